@@ -17,6 +17,7 @@ import type { Value } from "../sim/parts/condition.ts";
 import type { Usage } from "./bills.ts";
 import type { VersionRecorder } from "./examples/key-history.ts";
 import type { SystemFacts } from "./facts/case-facts.ts";
+import type { IncidentEvidence } from "./facts/incident.ts";
 import type { FaultTargetChecks } from "./fault-target-checks.ts";
 import type { Guarantee, RunConditions, SettingValues } from "./guarantee.ts";
 import type { LagDistribution } from "./lag-distribution.ts";
@@ -234,6 +235,8 @@ export interface Recorder {
   readonly isOfHistory?: true;
   /** Called after `measures`, before role states are released. */
   facts?(run: ObservedRun): SystemFacts;
+  /** Called after `facts`, if the run lost writes or was throttled. */
+  listAffected?(history: History): IncidentEvidence;
   /** Names a zone's Region, if each Region accepts writes without the others. */
   findRegion?(zone: string): string | undefined;
   curves?(): readonly StalenessCurve[];

@@ -28,6 +28,12 @@ export function recordDynamo(): Recorder {
         divergent = Math.max(divergent, countDivergentKeys(world));
       },
     },
+    listAffected: (history) =>
+      hasSets(history)
+        ? {
+            losses: { "lost-additions": findCartAdditions(history).lost.map(({ write }) => write) },
+          }
+        : {},
     measures({ history, marks }) {
       const countMark = (mark: string): Measure => ({ value: marks.get(mark) ?? 0, unit: "count" });
       return {
@@ -55,12 +61,12 @@ function measureMaxSiblings({ operations }: History): Measures {
   return max === 0 ? {} : { mostSiblings: { value: max, unit: "values" } };
 }
 
-/**
- * Returns no metrics if the workload has no sets. Sets are written as strings, and all other puts
- * write numbers.
- */
+/** Sets are written as strings, and all other puts write numbers. */
+const hasSets = ({ operations }: History): boolean =>
+  operations.some(({ argument }) => typeof argument === "string");
+
 function measureAdditions(history: History): Measures {
-  if (!history.operations.some(({ argument }) => typeof argument === "string")) return {};
+  if (!hasSets(history)) return {};
   const { additions: added, lost } = findCartAdditions(history);
   if (added.length === 0) return {};
   return {

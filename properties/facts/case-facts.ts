@@ -87,12 +87,14 @@ export interface OutageFacts {
   readonly isUnfinished?: true;
   /** Too few writes were admitted to show when the outage began or ended, so it has no `phases`. */
   readonly isLowerBound?: true;
-  /** Set if this is the longest of several outages of all keys. `total` is the sum of their lengths. */
+  /** Set if this is the longest of several outages. `total` is the sum of their lengths. */
   readonly series?: {
     readonly count: number;
     readonly total: number;
     readonly isLowerBound?: true;
   };
+  /** The whole period, including this outage, in which requests were served only in brief bursts. */
+  readonly intermittent?: { readonly from: number; readonly until: number };
   /** Set if the other partitions of the table served writes in the meantime. */
   readonly partitions?: { readonly affected: number; readonly total: number };
   /** Set if a side of a network partition could still write to some keys. */

@@ -2,7 +2,7 @@
 
 import type { FailureCause } from "../../sim/client/request-classes.ts";
 import type { LossKind, OutageFacts, QueryFacts } from "./case-facts.ts";
-import type { LagFacts, ResourceName } from "./table-facts.ts";
+import type { LagFacts, ResourceName, ThrottlingFacts } from "./table-facts.ts";
 
 /** "failures" are unserved requests outside any outage or throttling. A "violation" is any other failed check. */
 export type IncidentKind =
@@ -50,7 +50,7 @@ export interface IncidentScope {
   readonly resource?: ResourceName;
   readonly lag?: Pick<LagFacts, "kind" | "name" | "max">;
   readonly loss?: LossKind;
-  /** The name of the check that failed. */
+  /** The name of the check that failed. A violation without one is increments applied twice. */
   readonly check?: string;
 }
 
@@ -74,4 +74,22 @@ export interface RelatedWrites {
   readonly missed: Readonly<Record<number, number>>;
   /** The write whose value was kept instead of the lost one. A rollback has none. */
   readonly replacedBy: Readonly<Record<number, number>>;
+}
+
+export interface StaleRequest extends Pick<Incident, "from" | "until"> {
+  readonly request: number;
+  readonly missed: number | undefined;
+  readonly source?: QueryFacts["source"];
+}
+
+export interface ReplacedWrite {
+  readonly request: number;
+  readonly replacedBy?: number | undefined;
+}
+
+/** The requests behind the counts of a system's own recorder. */
+export interface IncidentEvidence {
+  /** By the ID of a throttled attempt, its entry in the facts' `throttling`. */
+  readonly limits?: ReadonlyMap<number, ThrottlingFacts>;
+  readonly losses?: Partial<Record<LossKind, readonly ReplacedWrite[]>>;
 }

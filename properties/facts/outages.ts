@@ -12,17 +12,23 @@ import {
   selectLongest,
 } from "../../sim/client/outage.ts";
 import { mayWrite } from "../../sim/client/request-classes.ts";
-import type { SimTime } from "../../sim/kernel/time.ts";
+import type { Duration, SimTime } from "../../sim/kernel/time.ts";
+import { groupBy } from "../group-by.ts";
 import type { Measures } from "../property.ts";
 import type { CaseFacts, OutageFacts } from "./case-facts.ts";
 import type { LeadershipRecorder } from "./leadership.ts";
 import { findLocalOutage, overlaps } from "./local-outage.ts";
 import {
+  type ScopedOutage,
+  scopeOutages,
+  separateOutages,
+  summarizeSeries,
+} from "./outage-series.ts";
+import {
   findReadOutages,
   isClearlyLonger,
   isUndersampled,
   measurePossibleOutage,
-  minExcess,
 } from "./possible-outage.ts";
 
 /** `equalSides` has the outages of the sides of network partitions without a single majority. */
@@ -50,6 +56,8 @@ export function measureOutages(
   "outage" | "minorityOutage" | "localOutage" | "readOutage" | "endsInOutage" | "possibleOutage"
 > & {
   readonly metrics: Measures;
+  /** Every outage. A request that fits several belongs to the first. */
+  readonly outages: readonly ScopedOutage[];
 } {
   const outages = findOutages(history, 0 as SimTime, loadEnds);
   const { minority } = outages;
@@ -61,54 +69,38 @@ export function measureOutages(
   const longest = selectLongest(outages);
   const reads = findReadOutages(history, 0 as SimTime, loadEnds);
   const possibleOutage = measurePossibleOutage(history, outages, reads);
-  const isOutsidePartition =
-    minority !== undefined &&
-    !history.scopes?.isolatedSides?.some(
-      ({ from, until, hasOtherClients }) =>
-        hasOtherClients && from < longest.until && longest.from < until,
-    );
   const local = findLocalOutage(history, loadEnds, longest);
-  const { scopes = {} } = history;
-  const listWrites = () => listWriteRequests(history, scopes.startsWrite);
+  const localOutage = local &&
+    isNoticeable(local.outage) && {
+      places: local.places,
+      ...toOutageFacts({ ...history, operations: local.writes }, local.outage, false),
+      ...(isUndersampled(history, local.writes, local.outage) && { isLowerBound: true as const }),
+    };
   // A single hung write says nothing about the length of this outage.
   const shownByReads = possibleOutage > outages.longestHang ? possibleOutage : 0;
-  const writes = isNoticeable(longest)
-    ? listWrites().filter((each) => !isOnMinoritySide(scopes, each))
-    : undefined;
-  const outage = writes && {
-    ...toOutageFacts(history, longest, false),
-    ...describeExtent(outages, longest, isNoticeable),
-    ...(coversOutage(outages.table, longest) &&
-      describeSeries(longest, outages.all.filter(isNoticeable), (each) =>
-        isUndersampled(history, writes, each),
-      )),
-    ...(isOutsidePartition && { isOutsidePartition }),
-    ...(isUndersampled(history, writes, longest, shownByReads)
-      ? { isLowerBound: true as const }
-      : describeFailover(outages, longest, explain)),
-  };
+  const main = isNoticeable(longest)
+    ? describeWrites(history, outages, { shortest, shownByReads, explain })
+    : [];
+  const isolated =
+    minority && isNoticeable(minority)
+      ? describeMinority(history, separateOutages(history, minority, outages.allMinority, shortest))
+      : [];
+  const unread = reads ? describeReads(history, reads, outages, shortest) : [];
   return {
-    ...(outage && { outage }),
-    ...(reads && describeReads(history, reads, outages, shortest)),
+    ...(main.length > 0 && { outage: summarizeSeries(main) }),
+    ...(unread.length > 0 && { readOutage: summarizeSeries(unread) }),
     ...(possibleOutage > longest.length && { possibleOutage }),
     ...(outages.ongoing && { endsInOutage: true }),
-    ...(minority &&
-      isNoticeable(minority) && {
-        minorityOutage: describeMinority(
-          history,
-          listWrites(),
-          minority,
-          outages.allMinority.filter(isNoticeable),
-        ),
-      }),
-    ...(local &&
-      isNoticeable(local.outage) && {
-        localOutage: {
-          places: local.places,
-          ...toOutageFacts({ ...history, operations: local.writes }, local.outage, false),
-          ...(isUndersampled(history, local.writes, local.outage) && { isLowerBound: true }),
-        },
-      }),
+    ...(isolated.length > 0 && { minorityOutage: summarizeSeries(isolated) }),
+    ...(localOutage && { localOutage }),
+    outages: [
+      ...scopeOutages(unread, { access: "read" }),
+      ...(localOutage
+        ? scopeOutages([localOutage], { access: "write", places: localOutage.places.names })
+        : []),
+      ...scopeOutages(main, { access: "write" }),
+      ...scopeOutages(isolated, { access: "write", side: "minority" }),
+    ],
     metrics: {
       longestOutage: { value: longest.length / 1_000, unit: "ms" },
       outageBegins: { value: longest.from / 1_000_000, unit: "s" },
@@ -119,36 +111,61 @@ export function measureOutages(
   };
 }
 
-function describeMinority(
+function describeWrites(
   history: History,
-  writes: History["operations"],
-  longest: Outage,
-  all: readonly Outage[],
-): OutageFacts {
-  const mayBeLonger = (outage: Outage) =>
-    isUndersampled(history, selectIsolated(history, writes, outage), outage);
-  return {
-    ...toOutageFacts(history, longest, true),
-    ...(mayBeLonger(longest) && { isLowerBound: true }),
-    ...(longest.partition === undefined && describeSeries(longest, all, mayBeLonger)),
-  };
+  outages: Outages,
+  options: Pick<OutageContext, "explain"> & { shortest: number; shownByReads: number },
+): readonly OutageFacts[] {
+  const { shortest, shownByReads, explain } = options;
+  const { scopes = {} } = history;
+  const writes = listWriteRequests(history, scopes.startsWrite).filter(
+    (each) => !isOnMinoritySide(scopes, each),
+  );
+  const candidates = [...outages.all, ...outages.allPartial, ...outages.equalSides];
+  const separate = separateOutages(history, selectLongest(outages), candidates, shortest);
+  return separate.map(({ outage, extent }, index) => {
+    const concurrent = separate.length === 1 ? outages : selectConcurrent(outages, outage);
+    const isOutsidePartition =
+      outages.minority !== undefined &&
+      !scopes.isolatedSides?.some((side) => side.hasOtherClients && overlaps(side, outage));
+    const { isPartial, ...facts } = toOutageFacts(history, outage, false);
+    return {
+      ...facts,
+      ...extent,
+      ...(isPartial && outages.equalSides.includes(outage) && { isPartial }),
+      ...describeExtent(concurrent, outage, ({ length }) => length >= shortest),
+      ...(isOutsidePartition && { isOutsidePartition }),
+      ...(isUndersampled(history, writes, outage, index === 0 ? shownByReads : 0)
+        ? { isLowerBound: true as const }
+        : describeFailover(outages, outage, explain)),
+    };
+  });
 }
 
-/** Counts the separate outages. A brief pause next to a long outage may be only a few unlucky writes. */
-function describeSeries(
-  longest: Outage,
-  all: readonly Outage[],
-  mayBeLonger: (outage: Outage) => boolean,
-): Pick<OutageFacts, "series"> {
-  const separate = [longest];
-  for (const outage of [...all].sort((one, other) => other.length - one.length)) {
-    if (outage.length < Math.min(minExcess, longest.length / 2)) break;
-    if (!separate.some((each) => overlaps(each, outage))) separate.push(outage);
-  }
-  if (separate.length === 1) return {};
-  const total = separate.reduce((sum, { length }) => sum + length, 0);
-  const isLowerBound = separate.some((each) => each.isUnfinished || mayBeLonger(each));
-  return { series: { count: separate.length, total, ...(isLowerBound && { isLowerBound }) } };
+/** Narrows the longest outages of the table and its partitions to the time of `outage`. */
+function selectConcurrent(outages: Outages, outage: Outage): Outages {
+  const select = (all: readonly Outage[]): Outage =>
+    all
+      .filter((each) => overlaps(each, outage))
+      .sort((one, other) => other.length - one.length)[0] ?? { ...outage, length: 0 as Duration };
+  const byPartition = groupBy(outages.allPartial, ({ partition }) => partition);
+  const partitions = [...outages.partitions.keys()].map(
+    (name) => [name, select(byPartition.get(name) ?? [])] as const,
+  );
+  return { ...outages, table: select(outages.all), partitions: new Map(partitions) };
+}
+
+function describeMinority(history: History, outages: ReturnType<typeof separateOutages>) {
+  const writes = listWriteRequests(history, history.scopes?.startsWrite);
+  return outages.map(
+    ({ outage, extent }): OutageFacts => ({
+      ...toOutageFacts(history, outage, true),
+      ...extent,
+      ...(isUndersampled(history, selectIsolated(history, writes, outage), outage) && {
+        isLowerBound: true,
+      }),
+    }),
+  );
 }
 
 /** Selects all writes of the clients that were on a minority side during the outage. */
@@ -160,34 +177,32 @@ function selectIsolated({ scopes }: History, writes: History["operations"], outa
   return writes.filter(({ process }) => sides.some(({ clients }) => clients.has(process)));
 }
 
-/** Reports the longest read outage, unless a write outage at that time was about as long. */
+/** Reports the read outages, unless a write outage at the time of the longest was about as long. */
 function describeReads(
   history: History,
   outages: Outages,
   writes: Outages,
   shortest: number,
-): Pick<CaseFacts, "readOutage"> {
+): readonly OutageFacts[] {
   const longest = selectLongest(outages);
-  const { from, until, length, isUnfinished } = longest;
   const writeOutage = [...writes.all, ...writes.partitions.values(), ...writes.equalSides]
     .filter((each) => overlaps(each, longest))
     .reduce((max, each) => Math.max(max, each.length), shortest);
-  if (!isClearlyLonger(length, writeOutage)) return {};
+  if (!isClearlyLonger(longest.length, writeOutage)) return [];
   const isPartial = !coversOutage(outages.table, longest);
   const attempts = history.operations.filter(
     (each) => each.phase === "load" && !mayWrite(each) && !isOnMinoritySide(history.scopes!, each),
   );
-  const mayBeLonger = (outage: Outage) => isUndersampled(history, attempts, outage);
-  const noticeable = outages.all.filter((each) => each.length >= shortest);
-  return {
-    readOutage: {
+  return separateOutages(history, longest, isPartial ? [] : outages.all, shortest).map(
+    ({ outage: { from, until, isUnfinished }, extent }) => ({
       from,
       until,
+      ...extent,
       ...(isUnfinished && { isUnfinished }),
-      ...(mayBeLonger(longest) && { isLowerBound: true }),
-      ...(isPartial ? { isPartial } : describeSeries(longest, noticeable, mayBeLonger)),
-    },
-  };
+      ...(isUndersampled(history, attempts, { from, until }) && { isLowerBound: true }),
+      ...(isPartial && { isPartial }),
+    }),
+  );
 }
 
 /** Returns the table partition that had the outage, or undefined if it was not a single one. */

@@ -4,6 +4,7 @@
  */
 
 import type { History, Operation } from "../../sim/client/history.ts";
+import type { ReplacedWrite } from "../facts/incident.ts";
 import { splitHistoryByItem } from "./by-item.ts";
 import { findLostAdditions } from "./counter-bounds.ts";
 import { type FinalValue, listWrittenItems, type WrittenItem } from "./final-values.ts";
@@ -21,6 +22,8 @@ export interface Durability {
   readonly items: number;
   /** The writes that a final read missed although the replicas have not lost them. */
   readonly unread: number;
+  /** Those writes, apart from the increments of counters. */
+  readonly unreadWrites: readonly ReplacedWrite[];
   /** The writes that a fault may have destroyed before a later write hid the loss. */
   readonly undecided: number;
   /** In the order of invocation. */
@@ -33,10 +36,11 @@ export interface Durability {
 }
 
 /** Only a summary, because holding the operations would keep a long history in memory. */
-type LostWrite = Pick<Operation, "request" | "kind" | "key" | "invoked" | "completed"> & {
-  /** True for a counter, whose sum does not show which of its increments was lost. */
-  readonly isCounter: boolean;
-};
+type LostWrite = Pick<Operation, "request" | "kind" | "key" | "invoked" | "completed"> &
+  ReplacedWrite & {
+    /** True for a counter, whose sum does not show which of its increments was lost. */
+    readonly isCounter: boolean;
+  };
 
 /** A history with a final state no longer changes, so it is examined only once. */
 const cache = new WeakMap<History, Durability>();
@@ -46,6 +50,7 @@ export function assessDurability(history: History): Durability {
   if (cached !== undefined) return cached;
   const counts = { acknowledged: 0, readBack: 0, preloaded: 0, items: 0, unread: 0, undecided: 0 };
   const lost: LostWrite[] = [];
+  const unreadWrites: ReplacedWrite[] = [];
   let overwrittenUpdates: number | undefined;
   for (const item of iterateItems(history)) {
     const itemResult = checkItem(item, history);
@@ -54,6 +59,8 @@ export function assessDurability(history: History): Durability {
     if (item.weakRead !== undefined) {
       const missed = checkItem({ ...item, finalValues: [item.weakRead] }, history).lost;
       counts.unread += Math.max(0, missed.size - itemResult.lost.size);
+      for (const write of itemResult.isSum ? [] : missed)
+        if (!itemResult.lost.has(write)) unreadWrites.push({ request: write.request });
     }
     const mayHideLoss =
       !itemResult.isSum &&
@@ -68,11 +75,20 @@ export function assessDurability(history: History): Durability {
       else if (isPreload(write)) counts.preloaded += 1;
     }
     if (counts.readBack + counts.preloaded > before) counts.items += 1;
+    const survivor = itemResult.lost.size > 0 && findSurvivor(item);
     for (const { request, kind, key, invoked, completed } of itemResult.lost) {
-      lost.push({ request, kind, key, invoked, completed, isCounter: itemResult.isSum });
+      lost.push({
+        request,
+        kind,
+        key,
+        invoked,
+        completed,
+        isCounter: itemResult.isSum,
+        ...survivor,
+      });
     }
   }
-  const durability = { ...counts, lost: lost.sort(byInvocation), overwrittenUpdates };
+  const durability = { ...counts, unreadWrites, lost: lost.sort(byInvocation), overwrittenUpdates };
   if (history.finalState !== undefined) cache.set(history, durability);
   return durability;
 }
@@ -95,6 +111,14 @@ function* iterateItems(history: History): Generator<WrittenItem, void> {
 
 const isFinal = (write: Operation, { finalValues }: WrittenItem): boolean =>
   finalValues.some(({ values }) => values.some((value) => mayProduce(write, value)));
+
+/** Names the write behind the final value, if only one can have produced it. */
+function findSurvivor(item: WrittenItem): Pick<ReplacedWrite, "replacedBy"> {
+  const [write, other] = item.writes.filter(
+    (each) => each.outcome !== "fail" && isFinal(each, item),
+  );
+  return write?.phase === "load" && other === undefined ? { replacedBy: write.request } : {};
+}
 
 /** Preloaded items appear in the history as puts at time 0 that no client sent. */
 const isPreload = ({ phase, invoked }: Operation): boolean => phase === "service" && invoked === 0;

@@ -1,6 +1,7 @@
 /** Distinguishes the two ways in which a read followed by a put loses an increment. */
 
-import type { History } from "../../sim/client/history.ts";
+import type { History, Operation } from "../../sim/client/history.ts";
+import type { ReplacedWrite } from "../facts/incident.ts";
 import { splitHistoryByItem } from "./by-item.ts";
 import { hasCounterKey } from "./counters.ts";
 
@@ -13,11 +14,11 @@ export interface OverwriteCounts {
 export function countOverwrites(
   history: History,
   staleReads: readonly { readonly request: number }[],
-): OverwriteCounts {
+): OverwriteCounts & { readonly writes: readonly ReplacedWrite[] } {
   const stale = new Set(staleReads.map(({ request }) => request));
-  const counts = { afterStaleRead: 0, afterFreshRead: 0 };
+  const counts = { afterStaleRead: 0, afterFreshRead: 0, writes: [] as ReplacedWrite[] };
   for (const { operations } of splitHistoryByItem(history)) {
-    const produced = new Set<string>();
+    const produced = new Map<string, Operation>();
     const wasReadStale = new Map<string, boolean>();
     for (const operation of operations) {
       const { kind, key, client, argument, result, outcome, request } = operation;
@@ -27,9 +28,14 @@ export function countOverwrites(
         continue;
       }
       const value = `${key} ${kind === "put" ? argument : result}`;
-      if (kind === "put" && produced.has(value))
-        counts[wasReadStale.get(`${client} ${value}`) ? "afterStaleRead" : "afterFreshRead"] += 1;
-      produced.add(value);
+      const other = produced.get(value);
+      produced.set(value, operation);
+      if (kind !== "put" || other === undefined) continue;
+      counts[wasReadStale.get(`${client} ${value}`) ? "afterStaleRead" : "afterFreshRead"] += 1;
+      const [first, second] =
+        (other.version ?? 0) > (operation.version ?? 0) ? [operation, other] : [other, operation];
+      counts.writes.push({ request: first.request, replacedBy: second.request });
+      produced.set(value, second);
     }
   }
   return counts;

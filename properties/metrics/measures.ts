@@ -7,6 +7,7 @@ import type { History } from "../../sim/client/history.ts";
 import type { Traffic } from "../../sim/kernel/observer.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import type { CaseFacts, RequestFacts } from "../facts/case-facts.ts";
+import type { ScopedOutage } from "../facts/outage-series.ts";
 import { measureOutages, type OutageContext } from "../facts/outages.ts";
 import { assessDurability } from "../histories/durability.ts";
 import type { Measures } from "../property.ts";
@@ -43,13 +44,17 @@ export interface Observed {
  */
 export const computeRunMetrics = (observed: Observed): Measures => measureRun(observed).measures;
 
-export type ClientFacts = Pick<
+type ClientFacts = Pick<
   CaseFacts,
   "requests" | "outage" | "minorityOutage" | "localOutage" | "endsInOutage" | "possibleOutage"
 >;
 
 /** Like `computeRunMetrics`, but also returns the facts that come from the same pass. */
-export function measureRun(observed: Observed): { measures: Measures; facts: ClientFacts } {
+export function measureRun(observed: Observed): {
+  measures: Measures;
+  facts: ClientFacts;
+  outages: readonly ScopedOutage[];
+} {
   const { history, loadEnds, spans, faults = [], unsent = {} } = observed;
   const operations = listWorkloadOperations(history.operations);
   const tally = tallyWorkload(operations, faults, loadEnds);
@@ -60,7 +65,11 @@ export function measureRun(observed: Observed): { measures: Measures; facts: Cli
   });
   const sent = tally.served.facts();
   const requests = sent && { ...sent, ...unsent };
-  const { metrics: outageMetrics, ...outages } = measureOutages(history, {
+  const {
+    metrics: outageMetrics,
+    outages,
+    ...outageFacts
+  } = measureOutages(history, {
     loadEnds,
     usualLatency: estimateUsualLatency(tally, requests, faults.length > 0),
     explain: observed.explainOutage,
@@ -99,7 +108,8 @@ export function measureRun(observed: Observed): { measures: Measures; facts: Cli
   };
   return {
     measures: { ...measures, ...selectMetrics(measures, readLatencies) },
-    facts: { ...(requests && { requests }), ...outages },
+    facts: { ...(requests && { requests }), ...outageFacts },
+    outages,
   };
 }
 

@@ -11,6 +11,10 @@ const [minNotableLag, alwaysNotableLag] = [1_000_000, 10_000_000];
 /** A batching window makes every lag long, which is no finding during an unrelated fault. */
 const minSlowdown = 5;
 
+/** Returns the lag from which a destination counts as behind. */
+export const getNotableLag = ({ p10, max }: LagFacts): number =>
+  max < minSlowdown * p10 ? minNotableLag : Math.max(minNotableLag, minSlowdown * p10);
+
 const listIndexLimits = ({ kind, name = "" }: LagFacts, { throttling = [] }: CaseFacts) =>
   throttling.filter(
     ({ resource, access, limit }) =>

@@ -47,6 +47,11 @@ export function qualifyReason(
 export const getLossTone = (kind: LossKind): Harm["tone"] =>
   kind === "conflicts" || kind === "unread" ? "degraded" : "bad";
 
+/** True if the check counts the same writes as the facts do. */
+export const isCountedAsLoss = (check: string, losses: WriteFacts["losses"]): boolean =>
+  losses.some(({ kind }) => getLossTone(kind) === "bad") &&
+  [survivalCheck, "added-things-stay-in", "no-lost-updates"].includes(check);
+
 /** Lists what was lost, the largest count first. */
 export function listLosses(
   result: MeasuredCase,
@@ -56,11 +61,9 @@ export function listLosses(
   const counted = losses.map((loss) =>
     (getLossTone(loss.kind) === "bad" ? bad : degraded)(describeLoss(loss), "loss", loss.cause),
   );
-  // These checks count the same writes as the facts do.
-  const repeats = ({ check }: Violation): boolean =>
-    counted.some(({ tone }) => tone === "bad") &&
-    [survivalCheck, "added-things-stay-in", "no-lost-updates"].includes(check.name);
-  const failedChecks = violations.filter((each) => each.aspect === "loss" && !repeats(each));
+  const failedChecks = violations.filter(
+    ({ aspect, check }) => aspect === "loss" && !isCountedAsLoss(check.name, losses),
+  );
   // The serializability check can find a lost update that no metric counts.
   const uncounted = violations.filter(
     ({ check }) => counted.length === 0 && check.anomaly?.name === "lost-update",

@@ -6,6 +6,7 @@ import { findItemsWithoutPositions } from "../histories/positions.ts";
 import { splitTransactions } from "../histories/single-item-operations.ts";
 
 export interface AcknowledgedWrite {
+  readonly request?: number;
   /** The time of the acknowledgment. */
   readonly at: number;
   readonly version: number;
@@ -45,16 +46,21 @@ export function createWriteIndex(operations: readonly Operation[]): WriteIndex {
 export function indexAcknowledgedWrites(operations: readonly Operation[]): AcknowledgedWrites {
   const writes = splitTransactions(operations)
     .filter((operation) => isWrite(operation) && operation.outcome === "ok")
-    .map(({ key, version = 0, completed, invoked }) => ({ key, version, at: completed ?? invoked }))
+    .map(({ request, key, version = 0, completed, invoked }) => ({
+      request,
+      key,
+      version,
+      at: completed ?? invoked,
+    }))
     .sort((one, other) => one.at - other.at || one.version - other.version);
   const byItem = new Map<string, AcknowledgedWrite[]>();
-  for (const { key, at, version } of writes) {
+  for (const { request, key, at, version } of writes) {
     const list = byItem.get(key) ?? [];
     byItem.set(key, list);
     const before = list.at(-1);
     const isNewest = before === undefined || version > before.newest;
     const { newest, newestAt } = isNewest ? { newest: version, newestAt: at } : before;
-    list.push({ at, version, newest, newestAt });
+    list.push({ request, at, version, newest, newestAt });
   }
   return byItem;
 }
@@ -104,6 +110,8 @@ export interface MissedWrites {
   readonly versions: number;
   /** When the first of those versions was acknowledged, or undefined if there are none. */
   readonly since: number | undefined;
+  /** The request that wrote that version. */
+  readonly request?: number | undefined;
 }
 
 /** Finds the writes that are newer than `version` and were acknowledged before `instant`. */
@@ -113,13 +121,13 @@ export function findMissedWrites(
   instant: number,
 ): MissedWrites {
   let versions = 0;
-  let since: number | undefined;
+  let first: AcknowledgedWrite | undefined;
   for (let index = countBefore(writes, instant) - 1; index >= 0; index -= 1) {
     const write = writes[index]!;
     if (write.newest <= version) break;
     if (write.version <= version) continue;
     versions += 1;
-    since = write.at;
+    first = write;
   }
-  return { versions, since };
+  return { versions, since: first?.at, request: first?.request };
 }

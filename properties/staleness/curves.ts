@@ -1,6 +1,7 @@
 import type { History, Operation } from "../../sim/client/history.ts";
 import { CountedValues } from "../../sim/parts/counted-values.ts";
 import type { QueryFacts } from "../facts/case-facts.ts";
+import type { StaleRequest } from "../facts/incident.ts";
 import {
   getReadType,
   listReturnedItems,
@@ -43,13 +44,19 @@ export function computeStaleness(
   indexes: readonly IndexDefinition[] = [],
 ): {
   readonly queries: readonly QueryFacts[];
+  readonly staleQueries: readonly StaleRequest[];
   readonly reads: CheckedReads;
   readonly metrics: Record<string, Measure>;
   readonly curves: readonly StalenessCurve[];
   /** How long before each stale eventual read the write that it missed was acknowledged. */
   readonly ages: CountedValues;
 } {
-  const { facts: queries, missing, revisedPages } = checkQueries(history, indexes);
+  const {
+    facts: queries,
+    stale: staleQueries,
+    missing,
+    revisedPages,
+  } = checkQueries(history, indexes);
   const revised =
     revisedPages.size === 0
       ? history.operations
@@ -80,6 +87,7 @@ export function computeStaleness(
   return {
     reads,
     queries,
+    staleQueries,
     metrics,
     ages,
     curves: readTypes.flatMap((type) => tallies[type].curve() ?? []),

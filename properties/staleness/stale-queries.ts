@@ -7,6 +7,7 @@ import { type History, isPaged, type Operation } from "../../sim/client/history.
 import { type ItemKey, itemName, toItemKey } from "../../sim/client/item-key.ts";
 import type { PageItem, SortKey } from "../../sim/client/operation.ts";
 import type { QueryFacts } from "../facts/case-facts.ts";
+import type { StaleRequest } from "../facts/incident.ts";
 import { appendTo, groupBy } from "../group-by.ts";
 import { getRegionlessItemName } from "../histories/global-item-name.ts";
 import { getEffectDeadline, getOperationItem } from "../histories/possible-writes.ts";
@@ -25,6 +26,7 @@ import {
 
 export interface CheckedQueries {
   readonly facts: readonly QueryFacts[];
+  readonly stale: readonly StaleRequest[];
   readonly missing: readonly MissingItems[];
   /** The pages of keys-only indexes, with the newest version that each entry stands for. */
   readonly revisedPages: ReadonlyMap<Operation, Operation>;
@@ -40,8 +42,9 @@ export function checkQueries(
       : undefined,
   );
   const missing: MissingItems[] = [];
+  const stale: StaleRequest[] = [];
   const revisedPages = new Map<Operation, Operation>();
-  if (queries.size === 0) return { facts: [], missing, revisedPages };
+  if (queries.size === 0) return { facts: [], stale, missing, revisedPages };
   const items = indexWrittenItems(history);
   const views = new Map<string, View>();
   const checkPages = (pages: readonly Operation[]): Findings => {
@@ -53,43 +56,52 @@ export function checkQueries(
     if (index?.isKeysOnly) for (const page of pages) revisedPages.set(page, view.revise(page));
     const omitted = view.findOmitted(pages);
     const type = getReadType(pages[0]!);
-    if (type && omitted?.count) missing.push({ type, ...omitted });
-    return { isOutdated: pages.some((page) => view.hasOutdatedItem(page)), omitted };
+    if (type && omitted?.count) missing.push({ type, count: omitted.count, own: omitted.own });
+    const missed = view.findMissedWrite(pages);
+    return { isOutdated: missed !== undefined, omitted, missed: missed ?? omitted?.write };
   };
   const bySource = groupBy([...queries.values()], ([first]) => getSource(first!));
   const facts = [...bySource].map(([source, group]): QueryFacts => {
     const found = group.map((pages) =>
       source === "transaction" ? checkTransaction(pages[0]!, items) : checkPages(pages),
     );
+    const before = stale.length;
+    for (const [index, { isOutdated, omitted, missed }] of found.entries()) {
+      const { request, invoked: from, completed: until = from } = group[index]![0]!;
+      if (isOutdated || omitted?.count)
+        stale.push({ request, from, until, source, missed: missed?.request });
+    }
     const count = (test: (each: Findings) => unknown): number => found.filter(test).length;
     return {
       source,
       total: found.length,
-      stale: count(({ isOutdated, omitted }) => isOutdated || omitted?.count),
+      stale: stale.length - before,
       outdated: count(({ isOutdated }) => isOutdated),
       incomplete: count(({ omitted }) => omitted?.count),
       withoutOwnWrite: count(({ omitted }) => omitted?.own),
       unchecked: count(({ omitted }) => omitted === undefined),
     };
   });
-  return { facts, missing, revisedPages };
+  return { facts, stale, missing, revisedPages };
 }
 
 interface Findings {
   readonly isOutdated: boolean;
   /** Undefined if the items that belong in the result are unknown. */
-  readonly omitted: Omit<MissingItems, "type"> | undefined;
+  readonly omitted: { count: number; own: number; write?: Operation | undefined } | undefined;
+  readonly missed: Operation | undefined;
 }
 
 const getSource = ({ range }: Operation): QueryFacts["source"] =>
   range === undefined ? "transaction" : range.index === undefined ? "table" : "index";
 
 function checkTransaction(read: Operation, items: WrittenItems): Findings {
-  const stale = read.parts!.filter((part) =>
+  const seen = read.parts!.map((part) =>
     items
       .getStates(getRegionlessItemName(part))
       .findOutdated(read, (state) => mayHold(state, part.result)),
   );
+  const stale = read.parts!.filter((_, index) => seen[index]);
   const absent = stale.filter(({ result }) => result === undefined);
   const own = absent.filter((part) =>
     items
@@ -97,6 +109,7 @@ function checkTransaction(read: Operation, items: WrittenItems): Findings {
       .hasOwnWrite(read, (state) => mayHold(state, undefined)),
   );
   return {
+    missed: seen.find(Boolean)?.replacedBy,
     isOutdated: stale.length > absent.length,
     omitted: { count: absent.length, own: own.length },
   };
@@ -147,10 +160,14 @@ class View {
       list.sort((one, other) => compareSortKeys(one.sort, other.sort));
   }
 
-  hasOutdatedItem(read: Operation): boolean {
-    return read.page!.items.some((item) =>
-      this.getStates(item).findOutdated(read, (state) => this.mayShow(state, item)),
-    );
+  /** Returns the write that had replaced the first outdated item. */
+  findMissedWrite(pages: readonly Operation[]): Operation | undefined {
+    for (const read of pages)
+      for (const item of read.page!.items) {
+        const seen = this.getStates(item).findOutdated(read, (state) => this.mayShow(state, item));
+        if (seen !== undefined) return seen.replacedBy;
+      }
+    return undefined;
   }
 
   /** A write that leaves an entry unchanged is not sent to the index, so the entry keeps its version. */
@@ -188,7 +205,7 @@ class View {
         (first.range!.backwards ? -1 : 1) * compareSortKeys(sort, returned.at(-1)!.sort) < 0);
     const seen = new Set(returned.map((item) => this.getStates(item)));
     const candidates = this.candidates.get(key) ?? [];
-    const omitted = { count: 0, own: 0 };
+    const omitted: Findings["omitted"] = { count: 0, own: 0 };
     for (let step = 0; step < candidates.length; step += 1) {
       const { states, sort, from, until } = candidates.at(
         first.range!.backwards ? -1 - step : step,
@@ -208,6 +225,7 @@ class View {
       if (states.listCurrent({ invoked, completed: last.completed }).some(isOutside)) continue;
       seen.add(states);
       omitted.count += 1;
+      omitted.write ??= states.findOutdated(first, isOutside)?.replacedBy;
       if (states.hasOwnWrite(first, isOutside)) omitted.own += 1;
     }
     return omitted;

@@ -4,13 +4,13 @@
  */
 
 import { type History, isWeak, type Operation } from "../../sim/client/history.ts";
+import type { StaleRequest } from "../facts/incident.ts";
 import { splitHistoryByItem } from "../histories/by-item.ts";
 import { getRegionlessItemName } from "../histories/global-item-name.ts";
 import { createWriteIndex, findMissedWrites, type WriteIndex } from "./acknowledged-writes.ts";
 import { type ItemState, indexWrittenItems, mayHold, type WrittenItems } from "./item-states.ts";
 
-interface StaleRead {
-  readonly request: number;
+interface StaleRead extends StaleRequest {
   readonly isEventual: boolean;
   /** How long before the read the first write that it missed was acknowledged, in µs. */
   readonly age: number;
@@ -55,7 +55,8 @@ export function checkReads(
         items ??= indexWrittenItems(part);
         miss = compareByValue(read, name, items);
       }
-      if (miss !== undefined) reads.stale.push({ request: read.request, isEventual, ...miss });
+      const { request, invoked: from, completed: until = from } = read;
+      if (miss !== undefined) reads.stale.push({ request, from, until, isEventual, ...miss });
     }
   }
   return reads;
@@ -65,11 +66,15 @@ export function checkReads(
 export const listStaleReads = (history: History): number[] =>
   checkReads(history).stale.map(({ request }) => request);
 
-type Miss = Pick<StaleRead, "age" | "isRemote" | "missing">;
+type Miss = Pick<StaleRead, "age" | "missed" | "isRemote" | "missing">;
 
 function compareByPosition(read: Operation, { acknowledged }: WriteIndex): Miss | undefined {
-  const { since } = findMissedWrites(acknowledged.get(read.key), read.version!, read.invoked);
-  return since === undefined ? undefined : { age: read.invoked - since, isRemote: false };
+  const { since, request: missed } = findMissedWrites(
+    acknowledged.get(read.key),
+    read.version!,
+    read.invoked,
+  );
+  return since === undefined ? undefined : { age: read.invoked - since, missed, isRemote: false };
 }
 
 /** A read that returned siblings is as fresh as its freshest value. */
@@ -81,6 +86,7 @@ function compareByValue(read: Operation, name: string, items: WrittenItems): Mis
   if (seen === undefined) return undefined;
   return {
     age: read.invoked - seen.until,
+    missed: seen.replacedBy!.request,
     isRemote: seen.replacedBy!.key !== read.key,
     ...(values[0] === undefined && {
       missing: states.hasOwnWrite(read, explains) ? "own" : "other",

@@ -15,7 +15,7 @@ export interface Outage {
   readonly length: Duration;
   /** No write was served between the outage and the end of the measured period. */
   readonly isUnfinished?: true;
-  /** Set for a side of a network partition that could still write to the table's other partitions. */
+  /** Set if the clients could still write to the table's other partitions. */
   readonly partition?: string;
 }
 
@@ -61,6 +61,8 @@ export class OutageTracker {
   /** The longest time for which a single attempt hung before a later write overtook it. */
   private longestHang = 0;
   private readonly all: Outage[] = [];
+  /** The outages in which at least two requests were waiting. */
+  readonly allOfSeveral: Outage[] = [];
   private longest: Outage;
   /** The longest outage in which at least two requests were waiting. */
   private longestOfSeveral: Outage;
@@ -161,6 +163,7 @@ export class OutageTracker {
     if (!isLongest && !isLongestOfSeveral && length < minOutage) return;
     const outage = { from, until, length, ...(isUnfinished && { isUnfinished }) } as Outage;
     if (length >= minOutage) this.all.push(outage);
+    if (length >= minOutage && hadSeveralRequests) this.allOfSeveral.push(outage);
     if (isLongest) this.longest = outage;
     if (isLongestOfSeveral) this.longestOfSeveral = outage;
   }

@@ -21,6 +21,8 @@ export interface Outages {
   readonly all: readonly Outage[];
   /** The same for the minority sides, whose outages can overlap. */
   readonly allMinority: readonly Outage[];
+  /** The same for single table partitions. */
+  readonly allPartial: readonly Outage[];
   /** Like `table`, for each table partition. Empty if no write was slow or failed. */
   readonly partitions: ReadonlyMap<string, Outage>;
   /** The longest outage on a minority side. Absent if no client there sent a write. */
@@ -122,7 +124,10 @@ export function findOutages(
     ...(sides.some(({ side, ongoing }) => ongoing && !side.hasOtherClients) && { ongoing: "part" }),
     ...table.finish(),
     equalSides: finishSides(false),
-    allMinority: sides.flatMap(({ side, all }) => (side.hasOtherClients ? all : [])),
+    allMinority: [
+      ...sides.flatMap(({ side, all }) => (side.hasOtherClients ? all : [])),
+      ...minorityOutages,
+    ],
     ...(minorityOutages.length > 0 && { minority: minorityOutages.reduce(pickLonger) }),
   };
 }
@@ -236,7 +241,10 @@ function surveyAttempts(attempts: readonly Operation[]) {
   return { retries, hasDelays };
 }
 
-type TableOutages = Pick<Outages, "table" | "all" | "partitions" | "ongoing" | "longestHang">;
+type TableOutages = Pick<
+  Outages,
+  "table" | "all" | "allPartial" | "partitions" | "ongoing" | "longestHang"
+>;
 
 /** Follows the writes of one group of clients, to the whole table and to each of its partitions. */
 class TableTracker {
@@ -269,6 +277,9 @@ class TableTracker {
       ...(table.isOngoing && { ongoing: "table" }),
       table: table.longest,
       all: table.all,
+      allPartial: [...this.partitions].flatMap(([partition, { allOfSeveral }]) =>
+        allOfSeveral.map((each) => ({ ...each, partition })),
+      ),
       longestHang: table.longestHang,
       // One delayed write does not show that its partition was unavailable.
       partitions: new Map(partitions.map(({ name, longestOfSeveral }) => [name, longestOfSeveral])),

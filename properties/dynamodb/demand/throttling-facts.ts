@@ -29,6 +29,8 @@ export interface ThrottlingLog {
   readonly loadEnds: number;
   readonly transactions: TransactionThrottles;
   readonly limits: Map<string, ExceededLimit>;
+  /** The limit of each throttled attempt. `listThrottlingFacts` fills it. */
+  readonly limitsByAttempt: Map<number, ThrottlingFacts>;
   /** By table, the periods in which a router throttled while its admission server was silent. */
   readonly fallbacks: Map<string, { readonly from: number; until: number }[]>;
   /** By the name of the new partition, in time order. */
@@ -92,8 +94,11 @@ function attributeThrottling(
   log: ThrottlingLog,
   run: ObservedRun,
 ): readonly ThrottlingFacts[] {
-  const describe = (attempts: readonly Operation[]) =>
-    [describeLimit(exceeded, attempts, log, run) ?? []].flat();
+  const describe = (attempts: readonly Operation[], revise = (facts: ThrottlingFacts) => facts) => {
+    const described = [describeLimit(exceeded, attempts, log, run) ?? []].flat().map(revise);
+    for (const { request } of attempts) log.limitsByAttempt.set(request, described[0]!);
+    return described;
+  };
   const periods = exceeded.partition === undefined ? log.fallbacks.get(exceeded.table) : undefined;
   if (periods === undefined) return describe(throttled);
   const overlaps = (start: number, end = start): boolean =>
@@ -104,7 +109,7 @@ function attributeThrottling(
     const isFallback = [indexUpdates.from, indexUpdates.until].every((at) =>
       overlaps(at - minWindow, at),
     );
-    return isFallback ? describe(throttled).map(asFallback) : describe(throttled);
+    return isFallback ? describe(throttled, asFallback) : describe(throttled);
   }
   const isFallback = ({ invoked, completed }: Operation): boolean => overlaps(invoked, completed);
   const [fallback] = describe(throttled.filter(isFallback));
@@ -113,7 +118,10 @@ function attributeThrottling(
     (fallback.demand ?? 0) > (fallback.capacity ?? Number.POSITIVE_INFINITY)
   )
     return describe(throttled);
-  return [asFallback(fallback), ...describe(throttled.filter((each) => !isFallback(each)))];
+  return [
+    ...describe(throttled.filter(isFallback), asFallback),
+    ...describe(throttled.filter((each) => !isFallback(each))),
+  ];
 }
 
 const asFallback = ({

@@ -1,6 +1,7 @@
 /** Metrics of global table replication between Regions: lag, merged writes and missing writes. */
 
 import type { Invoked } from "../../../sim/client/facts.ts";
+import type { History } from "../../../sim/client/history.ts";
 import type { Observer, World } from "../../../sim/kernel/observer.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import type { Version } from "../../../sim/systems/dynamodb/global-tables/versions.ts";
@@ -10,6 +11,8 @@ import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/c
 import type { StreamApplied } from "../../../sim/systems/dynamodb/streams/facts.ts";
 import { parseShardPartition } from "../../../sim/systems/dynamodb/streams/shard-placement.ts";
 import type { SystemFacts } from "../../facts/case-facts.ts";
+import type { IncidentEvidence, ReplacedWrite } from "../../facts/incident.ts";
+import { groupBy } from "../../group-by.ts";
 import { type LagDistribution, summarizeLags } from "../../lag-distribution.ts";
 import { LagsByDestination } from "../../lag-series.ts";
 import type { Measure, Measures } from "../../property.ts";
@@ -24,6 +27,7 @@ export interface ReplicationRecorder {
   /** Returns no metrics if there is no global table. */
   measures(run: { readonly world: Pick<World, "now"> }): Measures;
   facts(): SystemFacts;
+  listAffected(history: History): IncidentEvidence;
   findRegion(zone: string): string | undefined;
   /** How soon reads return writes made in other Regions. Empty if there were no such reads. */
   curves(): readonly StalenessCurve[];
@@ -32,6 +36,7 @@ export interface ReplicationRecorder {
 
 /** A write to a global table, as committed in its source Region. */
 interface SourceWrite {
+  readonly request: number;
   /** Table and key. */
   readonly item: string;
   readonly regions: readonly string[];
@@ -98,6 +103,9 @@ export function recordReplication(loadEnds: SimTime): ReplicationRecorder {
         ...lags.summarize(),
       })),
     }),
+    listAffected: (history) => ({
+      losses: { conflicts: listConflicts(tracked), overwritten: listOverwritten(tracked, history) },
+    }),
     findRegion(zone) {
       const [region = ""] = zone.split("-");
       return tracked.regions.has(region) ? formatRegion(region) : undefined;
@@ -153,7 +161,17 @@ function recordCommitted(
     else if (!tracked.sourceWrites.has(writeId)) {
       const missingIn = new Set(regions.filter((each) => each !== region));
       const isDelete = record.value === undefined;
-      const write = { item, regions, version, committed: now, replaces, isDelete, missingIn };
+      const { request } = record;
+      const write = {
+        request,
+        item,
+        regions,
+        version,
+        committed: now,
+        replaces,
+        isDelete,
+        missingIn,
+      };
       tracked.sourceWrites.set(writeId, write);
       tracked.byPosition.set(`${state.setup.partition} ${record.lsn}`, write);
     }
@@ -190,31 +208,48 @@ function recordPending({ sourceWrites, newest, lags }: ReplicationState, now: nu
   }
 }
 
-/** Counts the writes that were overwritten by another Region that had not yet received them. */
-function countConflicts({ sourceWrites }: ReplicationState): number {
-  const byItem = new Map<string, SourceWrite[]>();
-  for (const write of sourceWrites.values()) {
-    if (!byItem.has(write.item)) byItem.set(write.item, []);
-    byItem.get(write.item)!.push(write);
-  }
-  let count = 0;
-  for (const writes of byItem.values()) {
-    writes.sort((one, other) => (isLater(one.version, other.version) ? 1 : -1));
-    for (const [index, { version, isDelete }] of writes.entries()) {
+/** Returns the writes of each item, in the order in which the last writer wins. */
+const sortByItem = ({ sourceWrites }: ReplicationState): SourceWrite[][] =>
+  [...groupBy(sourceWrites.values(), ({ item }) => item).values()].map((writes) =>
+    writes.sort((one, other) => (isLater(one.version, other.version) ? 1 : -1)),
+  );
+
+const hasSeen = ({ replaces }: SourceWrite, version: Version): boolean =>
+  replaces !== undefined && !isLater(version, replaces);
+
+/** Lists the writes that were overwritten by another Region that had not yet received them. */
+const listConflicts = (tracked: ReplicationState): ReplacedWrite[] =>
+  sortByItem(tracked).flatMap((writes) =>
+    writes.flatMap(({ request, version, isDelete }, index) => {
       const next = writes[index + 1];
-      if (next === undefined || next.version.region === version.region) continue;
-      const wasSeen = next.replaces !== undefined && !isLater(version, next.replaces);
-      if (!wasSeen && !(isDelete && next.isDelete)) count += 1;
+      if (next === undefined || next.version.region === version.region) return [];
+      return hasSeen(next, version) || (isDelete && next.isDelete)
+        ? []
+        : { request, replacedBy: next.request };
+    }),
+  );
+
+/** Lists the acknowledged updates that their item's final version does not descend from. */
+function listOverwritten(tracked: ReplicationState, { operations }: History): ReplacedWrite[] {
+  const overwritten: ReplacedWrite[] = [];
+  for (const writes of sortByItem(tracked)) {
+    let survivor = writes.pop()!;
+    for (const write of writes.reverse()) {
+      if (hasSeen(survivor, write.version)) survivor = write;
+      else overwritten.push({ request: write.request, replacedBy: survivor.request });
     }
   }
-  return count;
+  const updates = new Set<number>();
+  for (const { kind, outcome, request } of overwritten.length > 0 ? operations : [])
+    if (kind === "update" && outcome === "ok") updates.add(request);
+  return overwritten.filter(({ request }) => updates.has(request));
 }
 
 function computeMetrics(tracked: ReplicationState, loadEnds: SimTime): Measures {
   if (tracked.cursors.size === 0) return {};
   const metrics: Record<string, Measure> = {
     replicationMerged: { value: tracked.merged, unit: "count" },
-    writeConflicts: { value: countConflicts(tracked), unit: "count" },
+    writeConflicts: { value: listConflicts(tracked).length, unit: "count" },
     ...tracked.lags.all.measure("replicationLag"),
   };
   for (const [region, count] of countMissingWrites(tracked, loadEnds)) {

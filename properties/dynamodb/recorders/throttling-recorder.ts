@@ -50,6 +50,7 @@ export function recordThrottling(loadEnds: number): Recorder {
   const log: ThrottlingLog = {
     loadEnds,
     limits: new Map(),
+    limitsByAttempt: new Map(),
     fallbacks: new Map(),
     splits: new Map(),
     transactions: new TransactionThrottles(),
@@ -133,6 +134,7 @@ export function recordThrottling(loadEnds: number): Recorder {
     },
     measures: () =>
       log.splits.size === 0 ? {} : { splits: { value: log.splits.size, unit: "count" } },
+    listAffected: () => ({ limits: log.limitsByAttempt }),
     facts: (run) => ({
       throttling: listThrottlingFacts(log, run),
       splits: listSplitFacts(log, run),

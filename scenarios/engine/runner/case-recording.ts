@@ -25,7 +25,8 @@ import { type FirstPass, recordFirstPass } from "./first-pass.ts";
 import { rerunWithObservers } from "./rerun.ts";
 import type { Ending } from "./run-ending.ts";
 
-export interface FinishedCase {
+export interface FinishedCase
+  extends Required<Pick<CaseRecording, "incidentRequests" | "relatedWrites">> {
   readonly result: CaseResult;
   readonly history: History;
   readonly simulation: Simulation;
@@ -88,7 +89,9 @@ export function startRecording(
       loadEnds: phases.loadEnds,
       ...(turningPoints.length === 0 ? {} : { turningPoints }),
       ...(indexes === undefined ? {} : { indexes }),
-      impact: collectClientImpact(sides, history, result, rolledBack),
+      impact: collectClientImpact(sides, history, result, rolledBack, finished.incidentRequests),
+      incidentRequests: finished.incidentRequests,
+      relatedWrites: finished.relatedWrites,
       lags: [...lags, ...summarizeLags({ kind: "stale" }, staleAges)],
       ...systemCharts,
       ...(examples && { examples: examples.examples(history, result.properties) }),

@@ -1,6 +1,7 @@
 /** Builds a case's result in three steps: inspect the final state, measure, and combine. */
 
 import type { CaseFacts } from "../../../properties/facts/case-facts.ts";
+import { findIncidents } from "../../../properties/facts/incidents.ts";
 import { summarizeWrites } from "../../../properties/facts/losses.ts";
 import { measureSides, summarizeSides } from "../../../properties/facts/sides.ts";
 import { summarizeStaleness } from "../../../properties/facts/staleness.ts";
@@ -28,7 +29,7 @@ import { createOutageScopes, listNetworkSides } from "./outage-scopes.ts";
 import { summarizeCase } from "./result-summary.ts";
 import { collectSystemMetrics, measureCase, measureFinalCopies } from "./run-metrics.ts";
 import { selectChecks } from "./select-checks.ts";
-import { collectSystemFacts } from "./system-facts.ts";
+import { collectAffected, collectSystemFacts, findTimeline } from "./system-facts.ts";
 import { describeUnusedPartitions } from "./unused-partitions.ts";
 export interface SimulatedCase {
   readonly scenarioCase: Case;
@@ -113,7 +114,7 @@ export function measureHistory(
     Math.min(assembled.phases.loadEnds, simulation.now),
   );
   const availability = measureAvailability(history, assembled, observers, deadline);
-  const { measures, facts } = measureCase(
+  const { measures, facts, outages } = measureCase(
     simulation,
     assembled,
     observers.history,
@@ -123,16 +124,16 @@ export function measureHistory(
     observers.unsent.count(history),
     workloadTraffic,
   );
-  return { measures, clientFacts: facts, staleness, sides, sideFacts, availability };
+  return { measures, clientFacts: facts, outages, staleness, sides, sideFacts, availability };
 }
 
 export function buildCaseResult(
   { scenarioCase, assembled, simulation, observers }: SimulatedCase,
   { checkInputs: { history }, skipped, staleCause, weakReadCause, systemFacts }: Inspection,
-  { measures, clientFacts, staleness, sideFacts }: ReturnType<typeof measureHistory>,
+  { measures, clientFacts, outages, staleness, sideFacts }: ReturnType<typeof measureHistory>,
   caseVerdict: CaseVerdict,
   { name, fingerprint }: Pick<CaseResult, "name" | "fingerprint">,
-): CaseResult {
+) {
   const { system, clientSettings, schedule, network, faultWarnings = [] } = assembled;
   const { verdict, properties } = caseVerdict;
   const curves = [
@@ -160,7 +161,7 @@ export function buildCaseResult(
     ...networkWarnings,
     ...describeUnusedPartitions(assembled, Math.min(simulation.now, assembled.phases.loadEnds)),
   ];
-  return {
+  const result = {
     name,
     system: system.name,
     verdict,
@@ -176,7 +177,21 @@ export function buildCaseResult(
     facts,
     ...(curves.length > 0 && { staleness: curves }),
     ...(warnings.length > 0 && { warnings }),
-  };
+  } satisfies CaseResult;
+  const { recorders } = observers;
+  // After a counter was reset, equal values no longer identify its lost updates.
+  const updates = overwrites?.writes.length === measures.lostUpdates?.value && overwrites?.writes;
+  const { incidents, listRequests } = findIncidents({
+    ...((facts.throttling || facts.writes.losses.length > 0) &&
+      collectAffected(recorders, history, { losses: { "lost-updates": updates || [] } })),
+    history,
+    result,
+    outages,
+    stale: [...staleness.reads.stale, ...staleness.staleQueries],
+    findTimeline: (lag) => findTimeline(recorders, lag),
+  });
+  if (incidents.length > 0) result.facts = { ...facts, incidents };
+  return { result, listRequests };
 }
 
 /** Counts the faults that would have started only after the workload. */

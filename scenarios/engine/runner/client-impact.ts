@@ -1,9 +1,9 @@
 /** Records which reads were stale, which writes were lost, and the sides of network partitions. */
 
 import type { ClientImpact } from "../../../properties/client-impact.ts";
+import type { IncidentRequests } from "../../../properties/facts/incident.ts";
 import { summarizeLostWrites } from "../../../properties/histories/durability.ts";
 import type { CaseResult } from "../../../properties/result.ts";
-import { listStaleReads } from "../../../properties/staleness/stale-reads.ts";
 import type { History } from "../../../sim/client/history.ts";
 
 /** @param rolledBack the acknowledgment times of the writes that the system rolled back */
@@ -12,9 +12,12 @@ export function collectClientImpact(
   history: History,
   result: CaseResult,
   rolledBack: readonly number[],
+  requests: IncidentRequests,
 ): ClientImpact {
   return {
-    staleReads: result.measures.staleReads?.value ? listStaleReads(history) : [],
+    staleReads: (result.facts?.incidents ?? [])
+      .filter(({ kind, scope }) => kind === "stale-reads" && scope.source === undefined)
+      .flatMap(({ id }) => requests[id]!),
     ...findLosses(history, result, rolledBack),
     sides,
   };

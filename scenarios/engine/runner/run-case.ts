@@ -159,11 +159,11 @@ export function* startCase(
     { ...checkInputs, randomFaults, measures, facts, others: earlierMetrics, stopped, cutShort },
   );
   const identity = { name, fingerprint: fingerprint.combined };
-  const result = buildCaseResult(run, inspection, measured, verdict, identity);
+  const { result, listRequests } = buildCaseResult(run, inspection, measured, verdict, identity);
   const reached = coverage?.features() ?? [];
   const finished = { result, history: checkInputs.history, simulation, ending, sides };
   const recording =
-    report?.finish({ ...finished, staleAges: staleness.ages }) ??
+    report?.finish({ ...finished, ...listRequests(), staleAges: staleness.ages }) ??
     createMinimalRecording(result, assembled);
   const { trace } = simulation;
   return {

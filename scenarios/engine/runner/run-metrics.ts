@@ -2,11 +2,7 @@
 
 import type { CaseFacts } from "../../../properties/facts/case-facts.ts";
 import type { LeadershipRecorder } from "../../../properties/facts/leadership.ts";
-import {
-  type ClientFacts,
-  measureRun,
-  type UnsentRequests,
-} from "../../../properties/metrics/measures.ts";
+import { measureRun, type UnsentRequests } from "../../../properties/metrics/measures.ts";
 import { computeNines } from "../../../properties/metrics/nines.ts";
 import { computeRequestMetrics } from "../../../properties/metrics/request-metrics.ts";
 import type { Measures } from "../../../properties/property.ts";
@@ -56,11 +52,15 @@ export function measureCase(
   leaders?: LeadershipRecorder,
   unsent: UnsentRequests = {},
   { sent, bytes = 0 }: Traffic = world.traffic(),
-): { readonly measures: Measures; readonly facts: ClientFacts & Pick<CaseFacts, "leadership"> } {
+): ReturnType<typeof measureRun> & { readonly facts: Pick<CaseFacts, "leadership"> } {
   const spans = new Map(clientGroups.map(({ tenant = "", from, until }) => [tenant, until - from]));
   const history = recorder.history();
   const bulkBytes = systemMetrics.reduce((sum, each) => sum + (each.bulkBytes?.value ?? 0), 0);
-  const { measures: commonMetrics, facts } = measureRun({
+  const {
+    measures: commonMetrics,
+    facts,
+    outages,
+  } = measureRun({
     explainOutage: leaders?.explain,
     spans,
     unsent,
@@ -82,5 +82,5 @@ export function measureCase(
     leadership && { failovers: { value: leadership.failovers, unit: "count" } },
     ...systemMetrics,
   ) as Measures;
-  return { measures, facts: { ...facts, ...(leadership && { leadership }) } };
+  return { measures, outages, facts: { ...facts, ...(leadership && { leadership }) } };
 }

@@ -1,10 +1,12 @@
 /** Collects the facts of a system's recorders, and relates them to the run's faults. */
 
 import type { SystemFacts } from "../../../properties/facts/case-facts.ts";
+import type { IncidentEvidence } from "../../../properties/facts/incident.ts";
 import type { LagFacts } from "../../../properties/facts/table-facts.ts";
 import type { LagTimeline } from "../../../properties/lag-distribution.ts";
 import type { FaultBand } from "../../../properties/result.ts";
 import type { ObservedRun, Recorder } from "../../../properties/system-checks.ts";
+import type { History } from "../../../sim/client/history.ts";
 
 export function collectSystemFacts(
   recorders: readonly Recorder[],
@@ -13,20 +15,31 @@ export function collectSystemFacts(
 ): SystemFacts {
   const parts = recorders.flatMap((recorder) => recorder.facts?.(run) ?? []);
   const lags = parts.flatMap((each) => each.lags ?? []);
-  const lagTimelines =
-    faults.length === 0 || lags.length === 0
-      ? []
-      : recorders.flatMap((each) => each.lags?.() ?? []);
-  const findTimeline = ({ kind, name }: LagFacts) =>
-    lagTimelines.find((each) => each.kind === kind && (each.index ?? each.region) === name)
-      ?.timeline;
   const facts: Required<SystemFacts> = {
-    lags: lags.map((lag) => relateToFaults(lag, faults, findTimeline(lag))),
+    lags:
+      faults.length === 0
+        ? lags
+        : lags.map((lag) => relateToFaults(lag, faults, findTimeline(recorders, lag))),
     throttling: parts.flatMap(({ throttling = [] }) => throttling),
     splits: parts.flatMap(({ splits = [] }) => splits),
     repairs: parts.flatMap(({ repairs = [] }) => repairs),
   };
   return Object.fromEntries(Object.entries(facts).filter(([, list]) => list.length > 0));
+}
+
+export const findTimeline = (recorders: readonly Recorder[], { kind, name }: LagFacts) =>
+  recorders
+    .flatMap((each) => each.lags?.() ?? [])
+    .find((each) => each.kind === kind && (each.index ?? each.region) === name)?.timeline;
+
+export function collectAffected(
+  recorders: readonly Recorder[],
+  history: History,
+  known: IncidentEvidence,
+): IncidentEvidence {
+  const parts = [known, ...recorders.flatMap((each) => each.listAffected?.(history) ?? [])];
+  const losses = Object.assign({}, ...parts.map((each) => each.losses));
+  return Object.assign({}, ...parts, { losses });
 }
 
 const overlaps = ({ from, until }: FaultBand, start: number, end: number): boolean =>

@@ -1,0 +1,219 @@
+/** Lists the incidents of a case, from the same findings as its other facts. */
+
+import type { History, Operation } from "../../sim/client/history.ts";
+import { mayWrite } from "../../sim/client/request-classes.ts";
+import { groupBy } from "../group-by.ts";
+import { assessDurability } from "../histories/durability.ts";
+import type { LagTimeline } from "../lag-distribution.ts";
+import { getNotableLag, listNotableLags } from "../outcome/lag-text.ts";
+import { isCountedAsLoss } from "../outcome/loss.ts";
+import { hasInjectedBug, listViolations } from "../outcome/violations.ts";
+import type { CaseResult } from "../result.ts";
+import type { CaseFacts, Loss, LossKind } from "./case-facts.ts";
+import type { Incident, IncidentEvidence, ReplacedWrite, StaleRequest } from "./incident.ts";
+import {
+  type AffectedRequest,
+  draftIncident,
+  draftPeriods,
+  findFault,
+  type IncidentDraft,
+  type IncidentSubject,
+  maxPeriods,
+  type Period,
+  spanPeriods,
+  splitAtPauses,
+  withFault,
+} from "./incident-periods.ts";
+import type { ScopedOutage } from "./outage-series.ts";
+import { listServiceIncidents } from "./service-incidents.ts";
+import { staleCauses } from "./staleness.ts";
+import type { LagFacts } from "./table-facts.ts";
+
+interface IncidentInputs extends IncidentEvidence {
+  readonly history: History;
+  readonly result: CaseResult & { readonly facts: CaseFacts };
+  readonly outages: readonly ScopedOutage[];
+  readonly stale: readonly StaleRequest[];
+  findTimeline(lag: LagFacts): LagTimeline | undefined;
+}
+
+const maxExamples = 5;
+
+export function findIncidents(inputs: IncidentInputs) {
+  const { history, result, outages, limits, stale } = inputs;
+  const { facts, faults } = result;
+  const lost = facts.writes.losses.map(({ kind }) => listLostWrites(kind, inputs));
+  const drafts = [
+    ...facts.writes.losses.flatMap((loss, index) => draftLosses(loss, lost[index]!, inputs)),
+    ...draftViolations(inputs),
+    ...listServiceIncidents(history, facts, faults, outages, limits),
+    ...listNotableLags(facts).flatMap((lag) => draftLags(lag, inputs)),
+    ...draftStaleReads(inputs),
+  ].sort((one, other) => one.from - other.from);
+  const numbers = new Map<string, number>();
+  const incidents = drafts.map(({ requests, ...draft }): Incident => {
+    numbers.set(draft.kind, (numbers.get(draft.kind) ?? 0) + 1);
+    const step = Math.ceil(requests.length / maxExamples);
+    const examples = [...new Set(requests.filter((_, index) => index % step === 0))];
+    return { id: `${draft.kind}-${numbers.get(draft.kind)}`, ...draft, examples };
+  });
+  const toRecord = (pairs: (number | undefined)[][]): Record<number, number> =>
+    Object.fromEntries(pairs.filter(([, write]) => write !== undefined));
+  /** Only a report needs these. */
+  const listRequests = () => ({
+    incidentRequests: Object.fromEntries(incidents.map(({ id }, at) => [id, drafts[at]!.requests])),
+    relatedWrites: {
+      missed: toRecord(stale.map(({ request, missed }) => [request, missed])),
+      replacedBy: toRecord(lost.flat().map(({ request, replacedBy }) => [request, replacedBy])),
+    },
+  });
+  return { incidents, listRequests };
+}
+
+function listLostWrites(kind: LossKind, inputs: IncidentInputs): readonly ReplacedWrite[] {
+  const { history, losses } = inputs;
+  if (kind === "rolled-back")
+    return Array.from(history.scopes?.rolledBack ?? [], (request) => ({ request }));
+  if (kind === "unread") return assessDurability(history).unreadWrites;
+  if (kind !== "missing" && kind !== "undone-deletes") return losses?.[kind] ?? [];
+  return assessDurability(history).lost.filter(
+    (each) => !each.isCounter && (each.kind !== "delete") === (kind === "missing"),
+  );
+}
+
+function selectAttempts({ operations }: History, test: (attempt: Operation) => boolean) {
+  const selected: AffectedRequest[] = [];
+  for (const attempt of operations) {
+    const { request, invoked: from, completed: until = from } = attempt;
+    if (test(attempt)) selected.push({ request, from, until });
+  }
+  return selected;
+}
+
+/** A transaction that lost several items is listed once for each. */
+function locateRequests(history: History, ids: readonly number[]): AffectedRequest[] {
+  const wanted = new Set(ids);
+  const found = ids.length === 0 ? [] : selectAttempts(history, (each) => wanted.has(each.request));
+  const byId = new Map(found.map((each) => [each.request, each]));
+  return ids.flatMap((id) => byId.get(id) ?? []);
+}
+
+/** Without its requests, an incident can have happened at any time of the workload. */
+const draftUnidentified = (
+  subject: IncidentSubject,
+  count: number,
+  known: readonly AffectedRequest[],
+  { scopes }: History,
+): IncidentDraft => ({
+  ...draftIncident(
+    subject,
+    known,
+    [],
+    spanPeriods([{ from: 0, until: scopes?.loadEnds ?? 0 }, ...known]),
+  ),
+  count,
+  isUnidentified: true,
+});
+
+function draftLosses(
+  { kind, count, cause: mechanism, isLowerBound }: Loss,
+  writes: readonly ReplacedWrite[],
+  { history, result: { faults } }: IncidentInputs,
+): readonly IncidentDraft[] {
+  const cause = mechanism === undefined ? {} : { mechanism };
+  const subject = {
+    kind: "loss" as const,
+    scope: { loss: kind },
+    cause,
+    ...(isLowerBound && { isLowerBound }),
+  };
+  const affected = locateRequests(
+    history,
+    writes.map(({ request }) => request),
+  );
+  if (affected.length !== count) return [draftUnidentified(subject, count, affected, history)];
+  if (kind !== "rolled-back" && kind !== "missing") return draftPeriods(subject, affected, faults);
+  // A fault also destroys writes that were acknowledged before it began.
+  return splitAtPauses(affected).map((group) => {
+    const draft = draftIncident(subject, group, faults);
+    const next = Math.min(...faults.map(({ from }) => from).filter((at) => at > draft.until));
+    const following =
+      kind === "rolled-back" ? findFault(faults, { from: next, until: next }) : undefined;
+    return withFault(draft, findFault(faults, draft) ?? following);
+  });
+}
+
+/** A check names only the requests that prove its violation. */
+function draftViolations({ history, result }: IncidentInputs): readonly IncidentDraft[] {
+  const { faults, facts } = result;
+  const { appliedTwice, losses } = facts.writes;
+  const drafts = listViolations(result)
+    .filter(({ check }) => !isCountedAsLoss(check.name, losses))
+    .map(({ check: { name, operations, at, count = 0 } }) => {
+      const subject = { kind: "violation", scope: { check: name }, cause: {} } as const;
+      const affected = locateRequests(history, operations);
+      const times = at === undefined ? affected : [...affected, { from: at, until: at }];
+      if (times.length === 0) return draftUnidentified(subject, count, [], history);
+      const draft = draftIncident(subject, affected, faults, spanPeriods(times));
+      return withFault({ ...draft, isLowerBound: true }, findFault(faults, draft));
+    });
+  const repeats = { kind: "violation", scope: {}, cause: {}, isLowerBound: true } as const;
+  return appliedTwice ? [...drafts, draftUnidentified(repeats, appliedTwice, [], history)] : drafts;
+}
+
+function draftStaleReads({ stale, result }: IncidentInputs): readonly IncidentDraft[] {
+  const { staleness, lags = [] } = result.facts;
+  const isAsynchronous = lags.some(({ kind }) => kind === "index");
+  return [...groupBy(stale, ({ source }) => source ?? "get")].flatMap(([source, reads]) => {
+    const mechanism =
+      source === "get"
+        ? staleness?.cause
+        : source === "index" && isAsynchronous && staleCauses.index;
+    const scope = { access: "read" as const, ...(source !== "get" && { source }) };
+    const cause = mechanism && !hasInjectedBug(result) ? { mechanism } : {};
+    return draftPeriods({ kind: "stale-reads", scope, cause }, reads, result.faults);
+  });
+}
+
+/** The requests of a lag are the writes that were acknowledged while its destination was behind. */
+function draftLags(lag: LagFacts, { history, result: { faults }, findTimeline }: IncidentInputs) {
+  const { kind, name, maxFrom, pending } = lag;
+  const isLocal = ({ process }: Operation): boolean =>
+    kind === "region" && history.scopes?.clientPlaces?.get(process)?.region === name;
+  const writes = selectAttempts(
+    history,
+    (each) => each.phase === "load" && each.outcome === "ok" && mayWrite(each) && !isLocal(each),
+  );
+  return listLagPeriods(lag, findTimeline(lag)).map(({ max, ...period }): IncidentDraft => {
+    const scope = { lag: { kind, ...(name !== undefined && { name }), max } };
+    const affected = writes.filter(({ until }) => until >= period.from && until <= period.until);
+    const slowest = max === lag.max ? affected.findIndex(({ until }) => until >= maxFrom) : 0;
+    if (slowest > 0) affected.unshift(...affected.splice(slowest, 1));
+    const draft = draftIncident({ kind: "lag", scope, cause: {} }, affected, faults, period);
+    // A fault does not explain a lag that was already long when it began.
+    const onset = { from: period.from, until: period.from + Math.min(max, getNotableLag(lag)) };
+    return {
+      ...withFault(draft, findFault(faults, onset)),
+      ...(pending !== undefined && max === lag.max && { isLowerBound: true }),
+    };
+  });
+}
+
+/** Merges the overlapping waits of the updates with a notable lag, and keeps the worst periods. */
+function listLagPeriods(
+  lag: LagFacts,
+  { ages, interval }: LagTimeline = { ages: [], interval: 0 },
+) {
+  const waits = ages
+    .map((max, at) => ({ from: (at + 1) * interval - max, until: (at + 1) * interval, max }))
+    .filter(({ max }) => max >= getNotableLag(lag) && max < lag.max)
+    .concat({ from: lag.maxFrom, until: lag.maxFrom + lag.max, max: lag.max })
+    .sort((one, other) => one.from - other.from);
+  const periods: (Period & { max: number })[] = [];
+  for (const wait of waits) {
+    const last =
+      wait.from - interval <= (periods.at(-1)?.until ?? -interval - 1) ? periods.pop()! : wait;
+    periods.push({ ...spanPeriods([last, wait]), max: Math.max(last.max, wait.max) });
+  }
+  return periods.sort((one, other) => other.max - one.max).slice(0, maxPeriods);
+}

@@ -1,0 +1,108 @@
+/** Assigns each request that failed, was throttled or waited for an outage to one incident. */
+
+import type { History, Operation } from "../../sim/client/history.ts";
+import { isOnMinoritySide, minOutage } from "../../sim/client/outage.ts";
+import { classifyFailure, mayWrite } from "../../sim/client/request-classes.ts";
+import { appendTo } from "../group-by.ts";
+import type { CaseFacts } from "./case-facts.ts";
+import {
+  type AffectedRequest,
+  draftIncident,
+  draftPeriods,
+  findFault,
+  type IncidentDraft,
+  type IncidentSubject,
+  type Period,
+  withFault,
+} from "./incident-periods.ts";
+import type { ScopedOutage } from "./outage-series.ts";
+import type { ThrottlingFacts } from "./table-facts.ts";
+
+/** In µs. An outage that begins this soon after a fault has ended is attributed to it. */
+const maxAftermath = 5_000_000;
+
+export function listServiceIncidents(
+  history: History,
+  { requests, throttling = [] }: CaseFacts,
+  faults: readonly Period[],
+  outages: readonly ScopedOutage[],
+  limits: ReadonlyMap<number, ThrottlingFacts> | undefined,
+): readonly IncidentDraft[] {
+  if (!requests?.failures.length && !requests?.throttledAttempts && outages.length === 0) return [];
+  const subjects = new Map<unknown, IncidentSubject>();
+  const getSubject = (attempt: Operation): IncidentSubject => {
+    const failure = classifyFailure(attempt)!.cause;
+    const limit = limits?.get(attempt.request);
+    if (!subjects.has(limit ?? failure))
+      subjects.set(limit ?? failure, {
+        kind: failure === "throttled" ? "throttling" : "failures",
+        scope: { failure, ...(limit && { access: limit.access, resource: limit.resource }) },
+        cause: limit ? { limit: throttling.indexOf(limit) } : {},
+      });
+    return subjects.get(limit ?? failure)!;
+  };
+  type Owner = ScopedOutage | IncidentSubject;
+  type Entry = AffectedRequest & { readonly owner: Owner; readonly isWrite: boolean };
+  // An unserved request belongs to its last attempt, and a served one to its last affected attempt.
+  const [unserved, delayed] = [new Map<number, Entry>(), new Map<number, Entry>()];
+  for (const attempt of history.operations) {
+    if (attempt.phase !== "load") continue;
+    const { request, retryOf, invoked: from, completed: until = from } = attempt;
+    if (retryOf !== undefined && !unserved.delete(retryOf)) continue;
+    const cause = classifyFailure(attempt)?.cause;
+    const isUnavailable = cause === undefined ? until - from >= minOutage : cause === "failed";
+    const outage = isUnavailable ? findOutage(history, outages, attempt) : undefined;
+    const owner = outage ?? (cause && getSubject(attempt));
+    if (owner === undefined) continue;
+    const entry = { request, from, until, owner, isWrite: mayWrite(attempt), isUnserved: false };
+    if (cause !== undefined) unserved.set(retryOf ?? request, entry);
+    if (outage || cause === "throttled") delayed.set(retryOf ?? request, entry);
+  }
+  const groups = new Map<Owner, Entry[]>();
+  for (const entry of unserved.values())
+    appendTo(groups, entry.owner, Object.assign(entry, { isUnserved: true }));
+  for (const [id, entry] of delayed) if (!unserved.has(id)) appendTo(groups, entry.owner, entry);
+  return [
+    ...outages.map((each) => {
+      const { outage, scope } = each;
+      const affected = (groups.get(each) ?? []).sort(
+        (one, other) => Number(other.isWrite) - Number(one.isWrite) || one.from - other.from,
+      );
+      const draft = draftIncident(
+        { kind: "outage", scope, cause: {} },
+        affected,
+        faults,
+        outage.intermittent ?? outage,
+      );
+      const isLowerBound = outage.isLowerBound ?? outage.isUnfinished;
+      const { from, until } = draft;
+      const fault =
+        findFault(faults, { from, until: from + minOutage }) ??
+        findFault(faults, { from: from - maxAftermath, until });
+      return {
+        ...withFault(draft, outage.series ? undefined : fault),
+        ...(isLowerBound && { isLowerBound }),
+        outage,
+      };
+    }),
+    ...[...subjects.values()].flatMap((each) => draftPeriods(each, groups.get(each) ?? [], faults)),
+  ];
+}
+
+/** Reads that fail during a write outage are part of it, unless they have an outage of their own. */
+function findOutage(
+  { scopes = {} }: History,
+  outages: readonly ScopedOutage[],
+  attempt: Operation,
+) {
+  const { invoked, completed = Number.POSITIVE_INFINITY, process } = attempt;
+  const place = scopes.clientPlaces?.get(process);
+  const isIsolated = isOnMinoritySide(scopes, attempt);
+  return outages.find(
+    ({ periods, scope: { side, places, access } }) =>
+      periods.some(({ from, until }) => invoked <= until && completed > from) &&
+      (side === "minority") === isIsolated &&
+      (access === "write" || !mayWrite(attempt)) &&
+      (places?.some((name) => name === place?.zone || name === place?.region) ?? true),
+  );
+}

@@ -1,0 +1,168 @@
+/** Ranks and words the incidents of a case. The order follows the findings of its outcome. */
+
+import type { CaseFacts } from "../facts/case-facts.ts";
+import type { Incident, IncidentKind } from "../facts/incident.ts";
+import { type LeadPicture, selectLeadCases } from "../lead.ts";
+import { countOf, countText, lengthText } from "../number-text.ts";
+import type { CaseResult, RunResult } from "../result.ts";
+import { examineCase } from "./case-outcome.ts";
+import {
+  describeLoss,
+  describePhases,
+  describePlaces,
+  describeRepeats,
+  formatOutageLength,
+} from "./fact-text.ts";
+import { capitalize, type Harm } from "./findings.ts";
+import { getLossTone } from "./loss.ts";
+import { findHeadlineAnswer, listTableHarms } from "./outcome.ts";
+import { summarizeThrottling } from "./throttling-text.ts";
+import { listViolations, type Violation } from "./violations.ts";
+
+/** Lists the incidents that a finding states, in the order of its wording and then by size. */
+function selectIncidents(harm: Harm, { incidents = [], writes }: CaseFacts): readonly Incident[] {
+  const { aspect, failure, tone, check } = harm as Harm & Partial<Pick<Violation, "check">>;
+  const select = (test: (each: Incident) => unknown) => incidents.filter(test).sort(bySize);
+  const ofKind = (kind: IncidentKind) => select((each) => each.kind === kind);
+  if (check !== undefined) return select(({ scope }) => scope.check === check.name);
+  if (failure !== undefined)
+    return select(({ scope, unserved }) => unserved && (scope.failure ?? "failed") === failure);
+  switch (aspect) {
+    case "loss":
+      return [
+        ...writes.losses
+          .filter(({ kind }) => getLossTone(kind) === tone)
+          .flatMap(({ kind }) => select(({ scope }) => scope.loss === kind)),
+        ...ofKind("violation").filter(({ scope }) => scope.check === undefined),
+      ];
+    case "outage":
+      return ofKind("outage").sort((one, other) => rankOutage(one) - rankOutage(other));
+    case "availability":
+      return ofKind("throttling");
+    case "lag":
+      return ofKind("lag");
+    case "staleness":
+      return ofKind("stale-reads").sort(
+        (one, other) => Number("source" in one.scope) - Number("source" in other.scope),
+      );
+    default:
+      return [];
+  }
+}
+
+const rankOutage = ({ scope: { places, side, access }, outage }: Incident): number =>
+  places ? 0 : access === "read" ? 4 : side ? 2 : outage!.isOutsidePartition ? 3 : 1;
+
+const getSize = ({ outage, scope, count }: Incident): number =>
+  outage?.series ? 0 : outage ? outage.until - outage.from : (scope.lag?.max ?? count);
+
+const bySize = (one: Incident, other: Incident): number => getSize(other) - getSize(one);
+
+/** The incident that the case's outcome is about comes first. */
+export function rankIncidents(result: CaseResult): Incident[] {
+  const { facts } = result;
+  if (facts?.incidents === undefined) return [];
+  const { stated, harms } = examineCase(result);
+  const ranked = [...stated, ...harms].flatMap((harm) => selectIncidents(harm, facts));
+  return [...new Set([...ranked, ...facts.incidents])];
+}
+
+const kindsByPicture: Partial<Record<LeadPicture, readonly IncidentKind[]>> = {
+  throttling: ["throttling"],
+  lag: ["lag", "stale-reads"],
+};
+
+/** Returns undefined if the run's headline is about no incident, as when it compares latencies. */
+export function findHeadlineIncident(
+  run: RunResult,
+): { readonly caseIndex: number; readonly incident: Incident } | undefined {
+  const isAboutTable = findHeadlineAnswer(run) !== undefined && run.verdict === "holds";
+  const [caseIndex = 0] = isAboutTable ? [0] : selectLeadCases(run);
+  const result = run.cases[caseIndex];
+  if (result?.facts?.incidents === undefined) return undefined;
+  const findings = examineCase(result);
+  const select = (harms: readonly Harm[]) =>
+    harms.flatMap((harm) => selectIncidents(harm, result.facts!));
+  let [incident] = select(isAboutTable ? listTableHarms(findings) : findings.stated);
+  if (!isAboutTable && run.subject !== undefined) {
+    const { covers } = run.subject;
+    const covered = select(findings.harms.filter(({ aspect }) => covers.includes(aspect)));
+    const kinds = run.lead?.picture && kindsByPicture[run.lead.picture];
+    incident = kinds
+      ? [...covered, ...rankIncidents(result)].find(({ kind }) => kinds.includes(kind))
+      : covered[0];
+  }
+  return incident && { caseIndex, incident };
+}
+
+/** The label has no time. The cause is a clause that starts in lower case. */
+export function describeIncident(
+  incident: Incident,
+  result: CaseResult,
+): { readonly label: string; readonly cause?: string } {
+  const { fault, limit, mechanism, isAlsoOutsideFaults } = incident.cause;
+  const band = result.faults[fault ?? -1];
+  const throttling = result.facts!.throttling?.[limit ?? -1];
+  const isCausedByFault = incident.outage !== undefined || incident.scope.loss === "rolled-back";
+  const during =
+    band &&
+    `during the ${band.label ?? band.name}${isAlsoOutsideFaults ? ", but also at other times" : ""}`;
+  const cause = [
+    throttling ? summarizeThrottling(throttling) : mechanism,
+    isCausedByFault ? band?.summary : during,
+    incident.outage && describePhases(incident.outage),
+  ]
+    .filter(Boolean)
+    .join("; ");
+  return { label: capitalize(labelIncident(incident, result)), ...(cause && { cause }) };
+}
+
+const staleNouns = {
+  get: "read",
+  index: "index read",
+  table: "range read",
+  transaction: "read transaction",
+};
+
+function labelIncident(incident: Incident, result: CaseResult): string {
+  const { kind, scope, count, unserved = 0, isLowerBound } = incident;
+  switch (kind) {
+    case "loss":
+      return describeLoss({ kind: scope.loss!, count, ...(isLowerBound && { isLowerBound }) });
+    case "violation":
+      return (
+        listViolations(result).find(({ check }) => check.name === scope.check)?.text ??
+        describeRepeats(result.facts!.writes)!
+      );
+    case "outage":
+      return labelOutage(incident, result.facts!);
+    case "throttling":
+    case "failures": {
+      const retried = `${countOf(count - unserved, "request")} throttled and retried`;
+      if (unserved === 0) return retried;
+      return `${countOf(unserved, "request")} ${scope.failure}${unserved < count ? `, and ${countText(count - unserved)} more served on a retry` : ""}`;
+    }
+    case "lag": {
+      const { kind: destination, name, max } = scope.lag!;
+      const subjects = {
+        index: `GSI ${name}`,
+        region: `replication to ${name}`,
+        stream: "the stream consumer",
+      };
+      return `${subjects[destination]} lagged by ${isLowerBound ? "at least" : "up to"} ${lengthText(max)}`;
+    }
+    case "stale-reads":
+      return countOf(count, `stale ${staleNouns[scope.source ?? "get"]}`);
+  }
+}
+
+function labelOutage({ scope, outage }: Incident, facts: CaseFacts): string {
+  const { series, partitions, isPartial, isOneSide, hasRolledBackWrites } = outage!;
+  const { access, side, places } = scope;
+  const origin = places ? ` from ${describePlaces(facts.localOutage!.places)}` : "";
+  const place = side ? " on the minority side" : isOneSide ? " on one side" : "";
+  if (series)
+    return `${countOf(series.count, `shorter ${access} outage`)}${place}, ${lengthText(series.total)} in total`;
+  const keys = partitions || isPartial ? ` ${access === "read" ? "of" : "to"} some keys` : "";
+  return `${access}s${origin}${keys} unavailable${hasRolledBackWrites ? " or rolled back" : ""} for ${formatOutageLength(outage!)}${place}`;
+}

@@ -136,7 +136,7 @@ module.exports = {
         "^reports/",
         "^properties/(property|result|evidence|comparison-result|display-names|number-text|operation-text|bills|bill-text|capacity-plan|capacity-answer|metrics/(quantile|metric-labels)|examples/example-data|lead|facts/stored-facts|(outcome|study)/[a-z-]+)\\.ts$",
         "^sim/client/(history|operation|outage|request-classes|request-latency)\\.ts$",
-        "^sim/kernel/(time|trace/trace)\\.ts$",
+        "^sim/kernel/(time|trace/trace|random/exact-math)\\.ts$",
         "^sim/parts/(condition|options)\\.ts$",
       ],
       "A report knows no system. It draws what properties/result.ts holds: add there what it lacks, and let systems tell it by properties/system-checks.ts.",

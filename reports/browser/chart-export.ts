@@ -1,6 +1,6 @@
 /** Saves a chart as a standalone SVG, PNG or CSV file. */
 
-import { formatCsv } from "../csv.ts";
+import { type CsvCell, formatCsvRow } from "../csv.ts";
 import { wrapText } from "../drawing/text-fit.ts";
 import { appendSvg, selectAll, setAttributes } from "./dom.ts";
 
@@ -8,7 +8,9 @@ interface ChartExport {
   readonly name: string;
   readonly title: string;
   readonly svg: SVGSVGElement;
-  readonly data: readonly (readonly unknown[])[];
+  readonly data: readonly (readonly CsvCell[])[];
+  /** The entries of a legend outside the SVG. */
+  readonly keys?: readonly { readonly text: string; readonly fill: string }[];
 }
 
 const styleNames =
@@ -30,18 +32,20 @@ function copyWithStyles(source: Element): Element {
   return copy;
 }
 
-function serializeSvg({ svg, title }: ChartExport): string {
+function serializeSvg({ svg, title, keys = [] }: ChartExport): string {
   const { width, height } = svg.viewBox.baseVal;
   const { backgroundColor, color, fontFamily } = getComputedStyle(document.body);
-  const lines = wrapText(title, width, { size: 14, style: "bold" });
+  const lines = [{ text: title, fill: color }, ...keys].flatMap(({ text, fill }) =>
+    wrapText(text, width, { size: 14, style: "bold" }).map((line) => ({ line, fill })),
+  );
   const top = margin + 18 * lines.length + 8;
   const size = { width: width + 2 * margin, height: top + height + margin };
   const file = document.createElementNS(svg.namespaceURI, "svg");
   setAttributes(file, { ...size, viewBox: `0 0 ${size.width} ${size.height}` });
   appendSvg(file, "rect", { ...size, fill: backgroundColor });
-  const font = { fill: color, "font-family": fontFamily, "font-size": 14, "font-weight": 600 };
-  for (const [index, line] of lines.entries())
-    appendSvg(file, "text", { ...font, x: margin, y: margin + 12 + 18 * index }).append(line);
+  const font = { "font-family": fontFamily, "font-size": 14, "font-weight": 600 };
+  for (const [index, { line, fill }] of lines.entries())
+    appendSvg(file, "text", { ...font, fill, x: margin, y: margin + 12 + 18 * index }).append(line);
   file.append(...[...selectAll("#diagonal"), svg].map(copyWithStyles));
   setAttributes(file.lastElementChild!, { x: margin, y: top, overflow: "visible" });
   return new XMLSerializer().serializeToString(file);
@@ -61,7 +65,7 @@ const formats: Record<string, (chart: ChartExport) => Blob | Promise<Blob>> = {
   SVG: (chart) => new Blob([serializeSvg(chart)], { type: "image/svg+xml" }),
   PNG: rasterize,
   // Without a byte order mark, Excel misreads "µs".
-  CSV: ({ data }) => new Blob(["\ufeff", formatCsv(data)], { type: "text/csv" }),
+  CSV: ({ data }) => new Blob(["\ufeff", data.map(formatCsvRow).join("")], { type: "text/csv" }),
 };
 
 export const createButton = (textContent: string, title: string, onclick: () => unknown) =>

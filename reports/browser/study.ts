@@ -1,6 +1,8 @@
 /** Draws a study's charts, and shows the replay command of the selected run. */
 
 import { measureText } from "../../properties/number-text.ts";
+import type { CsvCell } from "../csv.ts";
+import { createToolbar } from "./chart-export.ts";
 import { appendSvg, enableCopyButtons, getById, readJson } from "./dom.ts";
 import {
   drawStudyChart,
@@ -46,6 +48,30 @@ function createElement(tag: string, ...children: readonly (Node | string)[]): HT
   return element;
 }
 
+/** A study with many seeds draws only some of its runs. `runs.csv` has them all. */
+function listChartRuns({ kind, targets }: StudyChart): CsvCell[][] {
+  const names =
+    kind === "trade-off" ? [data.tradeOff[0], getField("against").value] : [getMetric().name];
+  const points = [...new Set(targets.map(({ point }) => point))];
+  const rows = data.metrics
+    .filter(({ name }) => names.includes(name))
+    .flatMap(({ name, unit, spreads }) =>
+      points.flatMap((point) => {
+        const { runs = [], p50 } = spreads[point] ?? {};
+        return runs.map(([seed, value, isBound]) => [
+          data.points[point]!.label,
+          name,
+          unit,
+          p50,
+          seed,
+          value,
+          `${!!isBound}`,
+        ]);
+      }),
+    );
+  return [["point", "metric", "unit", "median", "seed", "value", "lower_bound"], ...rows];
+}
+
 function createFigure(chart: StudyChart): HTMLElement {
   const { kind, title, caption, legend, targets } = chart;
   const svg = drawStudyChart(chart, { width });
@@ -78,6 +104,16 @@ function createFigure(chart: StudyChart): HTMLElement {
     createElement("figcaption", createElement("h3", title), caption),
     Object.assign(createElement("ul", ...keys), { className: "key-list" }),
     Object.assign(createElement("div", svg), { className: "wide", tabIndex: 0 }),
+    createToolbar(() => ({
+      name: `study-${kind}`,
+      title,
+      svg: svg as SVGSVGElement,
+      data: listChartRuns(chart),
+      keys: keys.map((key) => ({
+        text: `● ${key.textContent}`,
+        fill: getComputedStyle(key).getPropertyValue("--series"),
+      })),
+    })),
   );
   figure.dataset.chart = kind;
   return figure;

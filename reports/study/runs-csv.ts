@@ -1,6 +1,7 @@
 /** `runs.csv`: one row for each point, case and seed. A metric that a run lacks is empty. */
 
 import type { Study } from "../../properties/study/study-types.ts";
+import { formatCsvRow } from "../csv.ts";
 
 /** Yields lines that end in a newline. */
 export function* formatRunsCsv({ vary, points, columns }: Study): Iterable<string> {
@@ -13,7 +14,7 @@ export function* formatRunsCsv({ vary, points, columns }: Study): Iterable<strin
     one < other ? -1 : 1,
   );
   const fixed = ["baseline", "case", "seed", "verdict", "outcome", "lowerBounds"];
-  yield formatRow(["scenario", ...varied, ...fixed, ...headings]);
+  yield formatCsvRow(["scenario", ...varied, ...fixed, ...headings]);
   for (const [index, point] of points.entries()) {
     const { seeds, verdicts, tones, metrics, lowerBounds } = columns[index]!;
     const start = [
@@ -26,18 +27,7 @@ export function* formatRunsCsv({ vary, points, columns }: Study): Iterable<strin
     for (const [row, seed] of seeds.entries()) {
       const bounds = open.flatMap(([name, all]) => (all.has(seed) ? name : [])).join(" ");
       const run = [point.case, seed, verdicts[row], tones[row], bounds];
-      yield formatRow([...start, ...run, ...values.map((column) => column?.[row])]);
+      yield formatCsvRow([...start, ...run, ...values.map((column) => column?.[row])]);
     }
   }
-}
-
-const formatRow = (cells: readonly (string | number | undefined)[]): string =>
-  `${cells.map(formatCell).join(",")}\n`;
-
-/** A spreadsheet evaluates a cell that starts with =, +, - or @. Some also start a cell at ";". */
-function formatCell(cell: string | number = ""): string {
-  if (typeof cell === "number") return Number.isNaN(cell) ? "" : String(cell);
-  if (/^-\d+(\.\d+)?$/.test(cell)) return cell;
-  const text = cell.replace(/(^|[;\t\r\n])(?=[\s"]*[=+\-@])/g, "$1'");
-  return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

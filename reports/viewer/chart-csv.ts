@@ -1,12 +1,11 @@
 import { linkText } from "../../properties/number-text.ts";
+import type { CsvCell } from "../csv.ts";
 import type { Chart, Interval } from "./chart.ts";
 import { type ChartLayout, selectVisible, toInterval } from "./draw-chart.ts";
 
-type Cell = string | number | undefined;
-
 /** Lists the data in a chart's view, with one line for each step, point or interval. */
-export function listChartData(chart: Chart, { rows, frame }: ChartLayout): Cell[][] {
-  const lines: Cell[][] = [["row", "name", "from_s", "until_s", "value", "unit", "request"]];
+export function listChartData(chart: Chart, { rows, frame }: ChartLayout): CsvCell[][] {
+  const lines: CsvCell[][] = [["row", "name", "from_s", "until_s", "value", "unit", "request"]];
   const addIntervals = (row: string, intervals: readonly Interval[] | undefined): void => {
     for (const { label, legend, from, until, op } of selectVisible(intervals, frame.span)) {
       const name = op === undefined ? label || legend : (legend ?? label);

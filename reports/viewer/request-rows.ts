@@ -1,7 +1,7 @@
 /** Turns the requests in a view into bins, or into one shape each if there are few. */
 
-import { quantile } from "../../properties/metrics/quantile.ts";
 import { lengthText } from "../../properties/number-text.ts";
+import { computeQuantiles } from "../quantile.ts";
 import type { Chart, LaneRow, RequestRow, Series, SeriesRow, Span } from "./chart.ts";
 import { type RequestTable, requestFlags } from "./request-table.ts";
 import { defaultRowHeight, findIndexAt } from "./series-row.ts";
@@ -10,11 +10,11 @@ import { listMultiples, roundDuration } from "./ticks.ts";
 /** In stacking order. A request belongs to the last outcome whose flag it has. */
 const outcomes = [
   { name: "served", tone: "ok-fill", flag: 0 },
-  { name: "slow", tone: "ok", flag: requestFlags.slow },
+  { name: "slow", tone: "unknown", flag: requestFlags.slow },
   { name: "stale", tone: "b1", flag: requestFlags.stale },
   { name: "lost", tone: "ink", flag: requestFlags.lost },
-  { name: "throttled", tone: "unknown", flag: requestFlags.throttled },
-  { name: "failed", tone: "failed", flag: requestFlags.failed },
+  { name: "throttled", tone: "b3", flag: requestFlags.throttled },
+  { name: "failed or timed out", tone: "failed", flag: requestFlags.failed },
 ] as const;
 
 function classify(flags: number): number {
@@ -86,10 +86,10 @@ function buildLatencySeries(
       else if (latency >= getLatency(table, slowest[outcome] ?? index)) slowest[outcome] = index;
     }
     for (const index of Object.values(slowest)) points[classify(table.flags[index]!)]!.push(index);
-    return new Float64Array(latencies).sort();
+    return computeQuantiles(latencies);
   });
-  const buildQuantile = (name: string, tone: string, share: number): Series => {
-    const values = served.map((bin) => (bin.length === 0 ? null : quantile(bin, share)));
+  const buildQuantile = (name: string, tone: string, key: "p50" | "p99"): Series => {
+    const values = served.map((bin) => bin?.[key] ?? null);
     return { name, tone, style: "step", times, values: [...values, null] };
   };
   const dots = points.map(
@@ -102,8 +102,8 @@ function buildLatencySeries(
       ops: indexes.map((index) => table.id[index]!),
     }),
   );
-  if (served.every((bin) => bin.length < 5)) return dots;
-  return [...dots, buildQuantile("p99", "faint", 0.99), buildQuantile("median", "ink", 0.5)];
+  if (served.every((bin) => (bin?.count ?? 0) < 5)) return dots;
+  return [...dots, buildQuantile("p99", "faint", "p99"), buildQuantile("median", "ink", "p50")];
 }
 
 /** Bins requests by the start of their first attempt. */

@@ -1,12 +1,12 @@
 /** Draws steps, stacked areas, lines and points on one value scale. */
 
-import { scaleLinear, scaleLog } from "d3-scale";
 import { lengthText, plainText } from "../../properties/number-text.ts";
+import { ln } from "../../sim/kernel/random/exact-math.ts";
 import { findMax, sum } from "../collections.ts";
 import { join, type Markup, markup } from "../escape.ts";
 import type { Drawing, RowFrame, Series, SeriesRow, Span } from "./chart.ts";
 import { drawPath, tracePoint } from "./labels.ts";
-import { listMultiples, roundDuration } from "./ticks.ts";
+import { listMultiples, roundDuration, roundStep } from "./ticks.ts";
 
 /** Returns the index of the last time that is at most `time`, or -1. */
 export function findIndexAt(times: readonly number[], time: number): number {
@@ -61,21 +61,34 @@ function stackAreas(areas: readonly Series[]): Series[] {
   return stacked.reverse();
 }
 
-function createValueScale(row: SeriesRow, values: readonly number[], range: readonly number[]) {
+const floorToDecade = (value: number): number => Number(value.toExponential().replace(/.*e/, "1e"));
+
+/** d3-scale would add 30 KB to every page. */
+function createValueScale(
+  row: SeriesRow,
+  values: readonly number[],
+  bottom: number,
+  height: number,
+) {
   const max = Math.max(row.max ?? 0, findMax(values)) || 1;
+  const maxSteps = Math.max(1, Math.floor(height / 15));
   if (row.isLogarithmic) {
-    const min = values.reduce((low, value) => (value > 0 ? Math.min(low, value) : low), max);
-    const decades = [Number(min.toExponential().replace(/.*e/, "1e"))];
-    while (decades.length < 2 || decades.at(-1)! < max) decades.push(decades.at(-1)! * 10);
-    const stride = Math.ceil((decades.length - 1) / Math.floor((range[0]! - range[1]!) / 15));
-    const y = scaleLog([decades[0]!, decades.at(-1)!], range).clamp(true);
+    const low = floorToDecade(
+      values.reduce((min, value) => (value > 0 ? Math.min(min, value) : min), max),
+    );
+    const decades = [low, low * 10];
+    while (decades.at(-1)! < max) decades.push(decades.at(-1)! * 10);
+    const stride = Math.ceil((decades.length - 1) / maxSteps);
+    const scale = height / ln(decades.at(-1)! / low);
+    const y = (value: number) => bottom - scale * ln(Math.max(1, value / low));
     return { y, ticks: decades.filter((_, index) => index % stride === 0) };
   }
-  const y = scaleLinear([0, max], range).clamp(true);
-  if (row.unit === "µs")
-    return { y, ticks: listMultiples({ from: 0, until: max }, roundDuration(max / 3.9)) };
-  const ticks = y.ticks(range[0]! - range[1]! < 70 ? 2 : 3);
-  return { y, ticks: values.every(Number.isInteger) ? ticks.filter(Number.isInteger) : ticks };
+  const minStep = max / Math.min(4, maxSteps);
+  const unit = values.every(Number.isInteger) ? 1 : floorToDecade(minStep);
+  const step = row.unit === "µs" ? roundDuration(minStep) : roundStep(minStep, unit);
+  const top = Math.max(max, step);
+  const y = (value: number) => bottom - (height * Math.max(0, value)) / top;
+  return { y, ticks: listMultiples({ from: 0, until: top }, step) };
 }
 
 function formatTick(value: number, unit: string): string {
@@ -138,7 +151,7 @@ export function drawSeriesRow(row: SeriesRow, frame: RowFrame): Drawing {
     ...row.series.filter(({ style }) => style !== "area"),
   ];
   const values = layers.flatMap((layer) => layer.values.filter((value) => value !== null));
-  const { y, ticks } = createValueScale(row, values, [bottom, top + 8]);
+  const { y, ticks } = createValueScale(row, values, bottom, height - 8);
   const grid = (values.length === 0 ? [] : ticks).map(
     (tick) =>
       markup`<path class="grid" d="M${left} ${y(tick)}H${right}"/><text x="${left - 6}" y="${y(tick) + 4}" text-anchor="end">${formatTick(tick, unit)}</text>`,

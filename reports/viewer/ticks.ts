@@ -5,12 +5,17 @@ import type { Span } from "./chart.ts";
 const [second, minute, hour] = [1e6, 6e7, 3.6e9];
 const clockSteps = [second, minute].flatMap((unit) => [1, 2, 5, 10, 15, 30].map((n) => n * unit));
 
-/** Returns the shortest round duration of at least `min` µs. */
-export function roundDuration(min: number): number {
-  if (min > second && min <= 30 * minute) return clockSteps.find((step) => step >= min)!;
-  for (let unit = min > second ? hour : 1; ; unit *= 10)
-    for (const factor of [1, 2, 5]) if (!(factor * unit < min)) return factor * unit;
+/** Returns the smallest of 1, 2, 5, 10, 20 and so on times `unit` that is at least `min`. */
+export function roundStep(min: number, unit: number): number {
+  for (let decade = unit; ; decade *= 10)
+    for (const factor of [1, 2, 5]) if (!(factor * decade < min)) return factor * decade;
 }
+
+/** Returns the shortest round duration of at least `min` µs. */
+export const roundDuration = (min: number): number =>
+  min <= second
+    ? roundStep(min, 1)
+    : (clockSteps.find((step) => step >= min) ?? roundStep(min, hour));
 
 export function listMultiples({ from, until }: Span, step: number): number[] {
   const first = Math.ceil(from / step);

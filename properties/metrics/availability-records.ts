@@ -23,18 +23,27 @@ const outage = { states: "outage", harmfulAbove: minOutage / 1_000 } as const;
 
 const side = { topic: "sides", isSuccessShare: true } as const;
 
+const lateShare = (requests: string, position: string) =>
+  share(`${requests} in last quarter, ${position} side`, higher, compared, {
+    description: `Share of the ${position} side's ${requests} in the last quarter of a network partition that were served within the deadline.`,
+  });
+
 export const availability: MetricRecords = {
-  availabilityMinority: share("served in partition, minority side", higher, compared, {
+  availabilityMinority: share("served in time, minority side", higher, compared, {
     description:
       "Share of requests on the minority side of a network partition that were served within the deadline, including retries.",
   }),
-  writeAvailabilityMinority: share("writes served, minority side", higher, compared),
-  readAvailabilityMinority: share("reads served, minority side", higher, compared),
-  availabilityMajority: share("served in partition, majority side", higher, compared, {
+  writeAvailabilityMinority: share("writes served in time, minority side", higher, compared),
+  readAvailabilityMinority: share("reads served in time, minority side", higher, compared),
+  availabilityMajority: share("served in time, majority side", higher, compared, {
     description: "Share of requests on the majority side that were served within the deadline.",
   }),
-  writeAvailabilityMajority: share("writes served, majority side", higher, compared),
-  readAvailabilityMajority: share("reads served, majority side", higher, compared),
+  writeAvailabilityMajority: share("writes served in time, majority side", higher, compared),
+  readAvailabilityMajority: share("reads served in time, majority side", higher, compared),
+  writeAvailabilityMinorityLate: lateShare("writes", "minority"),
+  readAvailabilityMinorityLate: lateShare("reads", "minority"),
+  writeAvailabilityMajorityLate: lateShare("writes", "majority"),
+  readAvailabilityMajorityLate: lateShare("reads", "majority"),
   availabilityMajorityAfterFailover: share(
     "served after failover, majority side",
     higher,

@@ -146,7 +146,10 @@ function findPeriod(
   }
   const { from, until } = partition!;
   const { all, write, read } = sideMetrics[side];
-  const metrics = ["availabilityDuringFaults", all, mayWrite(request) ? write : read];
+  const byAccess = mayWrite(request) ? write : read;
+  const metrics = ["availabilityDuringFaults", all, byAccess];
+  // Leases and failure detectors make the start of a partition unlike the rest of it.
+  if (invoked >= until - (until - from) / 4) metrics.push(`${byAccess}Late`);
   if (side === "majority" && takeovers.some((at) => from < at && at <= invoked))
     metrics.push("availabilityMajorityAfterFailover");
   return { until, metrics };

@@ -36,12 +36,21 @@ export function describeSide(
     measuredKinds.length === 0 && combined.name in system.figures ? [combined] : measuredKinds;
   if (kinds.length === 0) return undefined;
   const entry = classifyShares(kinds.map(({ name }) => getShare(name)!));
-  const detail = kinds
-    .map(({ noun, name }) => `${noun} ${formatSystemMetric(system, name)}`)
-    .join(", ");
-  if (entry.tone === "good") return { ...entry, detail };
-  if ((getShare(`availability${side}AfterFailover`) ?? 0) >= minAvailableShare)
-    return { tone: "degraded", text: "Available after failover", detail };
+  const listShares = (suffix: string) =>
+    kinds
+      .map(({ noun, name }) => `${noun} ${formatSystemMetric(system, name + suffix)}`)
+      .join(", ");
+  if (entry.tone === "good") return { ...entry, detail: listShares("") };
+  const lateShares = kinds.flatMap(({ name }) => getShare(`${name}Late`) ?? []);
+  const late = lateShares.length === kinds.length ? classifyShares(lateShares) : entry;
+  const detail = `${listShares("")}${late.tone === entry.tone ? "" : `; last quarter: ${listShares("Late")}`}`;
+  const hasFailedOver = (getShare(`availability${side}AfterFailover`) ?? 0) >= minAvailableShare;
+  if (hasFailedOver || late.tone === "good") {
+    const text = `Available after ${hasFailedOver ? "failover" : "a delay"}`;
+    return { tone: "degraded", text, detail };
+  }
+  if (late.tone === "bad" && entry.tone !== "bad")
+    return { tone: "bad", text: "Became unavailable", detail };
   const rejectsWrites = (getShare(`writeAvailability${side}`) ?? 1) < maxUnavailableShare;
   return entry.tone === "degraded" && rejectsWrites
     ? { tone: "bad", text: "Unavailable for writes", detail }
@@ -109,17 +118,19 @@ export interface GuaranteeEntry extends OutcomeEntry {
 
 /**
  * Only a violated guarantee has the "bad" tone. Without a guarantee, a violation depends on the
- * seed and on assumptions, so its tone is the neutral "unknown".
+ * seed and on assumptions, so its tone is the neutral "unknown". As in `run`, the symbol is ✖ for
+ * lost data or a wrong result, and ▲ for an anomaly that the level allows.
  */
 function describeViolation(
   text: string,
   details: readonly string[],
   violated: readonly CheckOutcome[],
+  isHarmful = false,
 ): GuaranteeEntry {
   const isGuaranteed = violated.some(isPromised);
   return {
     tone: isGuaranteed ? "bad" : "unknown",
-    text: `✖ ${capitalizeFirst(text)}`,
+    text: `${isGuaranteed || isHarmful ? "✖" : "▲"} ${capitalizeFirst(text)}`,
     detail: [isGuaranteed ? "violates a guarantee" : "not guaranteed", details.join(", ")]
       .filter(Boolean)
       .join("; "),
@@ -147,8 +158,11 @@ export function describeConsistency(system: ComparedSystem): GuaranteeEntry {
         : `violates ${quoteCheck(system, name)}`;
     return `${text}${markAssumption(system, name)}`;
   });
+  const isHarmful = violated.some(
+    ({ name, aspect }: NamedCheck) => name !== "linearizable" && aspect !== "staleness",
+  );
   if (violation !== undefined)
-    return describeViolation(violation, [...listAnomalies(system), ...others], violated);
+    return describeViolation(violation, [...listAnomalies(system), ...others], violated, isHarmful);
   if (getValue(system, "indexUnlikeOwnWrites") > 0) {
     const share = formatSystemMetric(system, "indexUnlikeOwnWrites");
     return describeViolation("stale index reads", [`${share} missed the client's own write`], []);
@@ -210,7 +224,12 @@ export function describeLoss(system: ComparedSystem): GuaranteeEntry | undefined
   if (losses.length > 0 || survival?.verdict === "broken") {
     const [first = "some", ...others] = losses;
     const text = `${first}${markAssumption(system, survivalCheck)}`;
-    return describeViolation(text, others, checks.filter(isBroken));
+    const isHarmful =
+      losses.length === 0 ||
+      ["acknowledgedRolledBack", "lost", "lostIncrements"].some(
+        (name) => getValue(system, name) > 0,
+      );
+    return describeViolation(text, others, checks.filter(isBroken), isHarmful);
   }
   if (survival === undefined) return undefined;
   if (survival.verdict !== "holds") return { tone: "unknown", text: "Inconclusive" };

@@ -157,7 +157,7 @@ test("the color follows the guarantee, and the text follows the run", (t) => {
     [
       ["good", "Linearizable", "guaranteed"],
       ["unknown", "No violation in this run", "not guaranteed"],
-      ["unknown", "✖ Not linearizable", "not guaranteed"],
+      ["unknown", "▲ Not linearizable", "not guaranteed"],
       ["bad", "✖ Not linearizable", "violates a guarantee"],
     ],
   );
@@ -187,8 +187,8 @@ test("throttling and GSI lag have cells only in the rows that measured them", (t
 
 test("stale index reads and conflicts between Regions are shown, with what a database lacks", (t) => {
   t.deepEqual(listTexts(createSystem({ indexUnlikeOwnWrites: 1, writeConflicts: 2 })), [
-    "✖ Stale index reads",
-    "✖ 2 writes overwritten by another Region",
+    "▲ Stale index reads",
+    "▲ 2 writes overwritten by another Region",
   ]);
   const missingFeatures = [{ feature: "TTL", reason: "TTL not modeled" }];
   t.is(

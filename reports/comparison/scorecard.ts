@@ -104,6 +104,10 @@ function writeHeadline(
   if (systems.length === 0) return "None of these databases can run the workload.";
   const isAvailable = (system: ComparedSystem) =>
     availability.every(({ describe }) => describe(system)?.tone === "good");
+  const isPartlyAvailable = (system: ComparedSystem) =>
+    hasPartition &&
+    !isAvailable(system) &&
+    availability.every(({ describe }) => (describe(system)?.tone ?? "bad") !== "bad");
   const isConsistent = (system: ComparedSystem) => describeConsistency(system).tone === "good";
   const count = (test: (system: ComparedSystem) => boolean): string => {
     const { length } = systems.filter(test);
@@ -111,7 +115,10 @@ function writeHeadline(
   };
   const parts = [
     availability.length > 0 &&
+      (systems.some(isAvailable) || !systems.some(isPartlyAvailable)) &&
       `${count(isAvailable)} stayed available${hasPartition ? " on both sides" : ""}`,
+    systems.some(isPartlyAvailable) &&
+      `${count(isPartlyAvailable)} served both sides with interruptions`,
     systems.some(describeThrottling) &&
       `${count((system) => describeThrottling(system) !== undefined)} exceeded a capacity limit`,
     `${count(isConsistent)} stayed consistent as guaranteed`,

@@ -2,8 +2,9 @@
 
 import type { TestCli } from "../commands.test-helper.ts";
 import { type FileData, listPaths, removePath } from "./file-data.test-helper.ts";
-import { runFile } from "./file-run.test-helper.ts";
+import { type FileRun, runFile } from "./file-run.test-helper.ts";
 import { historyOracles } from "./history-oracles.test-helper.ts";
+import { checkIncidents } from "./incident-oracle.test-helper.ts";
 import { itemOracles } from "./item-oracles.test-helper.ts";
 import { rerunOracles } from "./rerun-oracles.test-helper.ts";
 
@@ -19,9 +20,14 @@ export interface FileCheck {
   readonly failures: readonly OracleFailure[];
 }
 
+const runOracles: Record<string, (run: FileRun) => Iterable<string>> = {
+  ...itemOracles,
+  incidents: checkIncidents,
+};
+
 export const oracleNames = [
   ...Object.keys(historyOracles),
-  ...Object.keys(itemOracles),
+  ...Object.keys(runOracles),
   ...Object.keys(rerunOracles),
 ];
 
@@ -30,7 +36,7 @@ function selectOracles(seed: number): readonly string[] {
   const reruns = Object.keys(rerunOracles);
   return [
     ...Object.keys(historyOracles),
-    ...Object.keys(itemOracles),
+    ...Object.keys(runOracles),
     reruns[seed % reruns.length]!,
   ];
 }
@@ -52,7 +58,7 @@ export async function checkFile(
       for (const message of historyOracles[oracle]?.(each) ?? [])
         failures.push({ oracle, message: `${message} (${each.name})` });
     }
-    for (const message of itemOracles[oracle]?.(run) ?? []) failures.push({ oracle, message });
+    for (const message of runOracles[oracle]?.(run) ?? []) failures.push({ oracle, message });
     for await (const message of rerunOracles[oracle]?.(run) ?? [])
       failures.push({ oracle, message });
   }

@@ -11,6 +11,7 @@ import {
 } from "../../sim/client/outage.ts";
 import { classifyFailure } from "../../sim/client/request-classes.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
+import type { OutageFacts } from "./case-facts.ts";
 import { minExcess } from "./possible-outage.ts";
 
 /** Fewer attempts can be lost by chance. */
@@ -40,6 +41,10 @@ export function findLocalOutage(history: History, end: SimTime, overall: Outage)
   });
   return region && (!zone || coversOutage(region.outage, zone.outage)) ? region : zone;
 }
+
+/** While one zone's writes fail, each pause between the other zones' writes looks like an outage. */
+export const isPauseWithin = ({ from, until, phases }: OutageFacts, local: OutageFacts): boolean =>
+  !phases && from >= local.from && until <= local.until && until - from < minExcess;
 
 export const overlaps = (one: { from: number; until: number }, other: Outage): boolean =>
   one.from < other.until && other.from < one.until;

@@ -17,7 +17,7 @@ import { groupBy } from "../group-by.ts";
 import type { Measures } from "../property.ts";
 import type { CaseFacts, OutageFacts } from "./case-facts.ts";
 import type { LeadershipRecorder } from "./leadership.ts";
-import { findLocalOutage, overlaps } from "./local-outage.ts";
+import { findLocalOutage, isPauseWithin, overlaps } from "./local-outage.ts";
 import {
   type ScopedOutage,
   scopeOutages,
@@ -98,7 +98,10 @@ export function measureOutages(
       ...(localOutage
         ? scopeOutages([localOutage], { access: "write", places: localOutage.places.names })
         : []),
-      ...scopeOutages(main, { access: "write" }),
+      ...scopeOutages(
+        main.filter((each) => !localOutage || !isPauseWithin(each, localOutage)),
+        { access: "write" },
+      ),
       ...scopeOutages(isolated, { access: "write", side: "minority" }),
     ],
     metrics: {

@@ -12,7 +12,7 @@ import type {
   StalenessFacts,
   WriteFacts,
 } from "../facts/case-facts.ts";
-import { minExcess } from "../facts/possible-outage.ts";
+import { isPauseWithin } from "../facts/local-outage.ts";
 import type { SideFacts } from "../facts/table-facts.ts";
 import { countOf, countText, lengthText, shareText } from "../number-text.ts";
 
@@ -83,10 +83,14 @@ export const formatOutageLength = ({
 }: OutageFacts): string =>
   `${isUnfinished || isLowerBound ? "at least " : ""}${lengthText(until - from)}`;
 
-const describeSeries = ({ series }: OutageFacts): string =>
-  series === undefined
-    ? ""
-    : ` (longest of ${countOf(series.count, "outage")}, ${series.isLowerBound ? "at least " : ""}${lengthText(series.total)} in total)`;
+export function describeSeries({ series, intermittent }: OutageFacts): string {
+  const notes = [
+    intermittent && `intermittently for ${lengthText(intermittent.until - intermittent.from)}`,
+    series &&
+      `longest of ${countOf(series.count, "outage")}, ${series.isLowerBound ? "at least " : ""}${lengthText(series.total)} in total`,
+  ].filter(Boolean);
+  return notes.length === 0 ? "" : ` (${notes.join("; ")})`;
+}
 
 const describeSideCount = ({ sideCount }: OutageFacts): string =>
   sideCount === undefined ? "one side" : countOf(sideCount, "side");
@@ -105,13 +109,7 @@ export function describeOutages(facts: CaseFacts): string | undefined {
   const { outage, ...others } = facts;
   const local = facts.localOutage;
   if (local === undefined) return describeSideOutages(facts);
-  // While one zone's writes fail, each pause between the other zones' writes looks like an outage.
-  const isPause =
-    outage &&
-    !outage.phases &&
-    outage.from >= local.from &&
-    outage.until <= local.until &&
-    outage.until - outage.from < minExcess;
+  const isPause = outage && isPauseWithin(outage, local);
   return [describeLocalOutage(local), describeSideOutages(isPause ? others : facts)]
     .filter(Boolean)
     .join(", and ");
@@ -137,7 +135,7 @@ function describeSideOutages(facts: CaseFacts): string | undefined {
   // The affected keys differ between the sides.
   const describeSide = (each: OutageFacts, side: string): string => {
     const keys = describeKeys(each, facts);
-    return `${formatLength(each)}${side}${keys ? ` (${keys})` : describeSeries(each)}`;
+    return `${formatLength(each)}${side}${keys ? ` (${keys})` : ""}${describeSeries(each)}`;
   };
   const place = outage.isOutsidePartition
     ? ` in a separate outage at ${lengthText(outage.from)}`

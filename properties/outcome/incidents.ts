@@ -2,6 +2,7 @@
 
 import type { CaseFacts } from "../facts/case-facts.ts";
 import type { Incident, IncidentKind } from "../facts/incident.ts";
+import { groupBy } from "../group-by.ts";
 import { type LeadPicture, selectLeadCases } from "../lead.ts";
 import { countOf, countText, lengthText } from "../number-text.ts";
 import type { CaseResult, RunResult } from "../result.ts";
@@ -11,7 +12,9 @@ import {
   describePhases,
   describePlaces,
   describeRepeats,
+  describeSeries,
   formatOutageLength,
+  lossWordings,
 } from "./fact-text.ts";
 import { capitalize, type Harm } from "./findings.ts";
 import { getLossTone } from "./loss.ts";
@@ -164,5 +167,36 @@ function labelOutage({ scope, outage }: Incident, facts: CaseFacts): string {
   if (series)
     return `${countOf(series.count, `shorter ${access} outage`)}${place}, ${lengthText(series.total)} in total`;
   const keys = partitions || isPartial ? ` ${access === "read" ? "of" : "to"} some keys` : "";
-  return `${access}s${origin}${keys} unavailable${hasRolledBackWrites ? " or rolled back" : ""} for ${formatOutageLength(outage!)}${place}`;
+  return `${access}s${origin}${keys} unavailable${hasRolledBackWrites ? " or rolled back" : ""} for ${formatOutageLength(outage!)}${place}${describeSeries(outage!)}`;
+}
+
+const [maxSubjects, maxTimes] = [2, 3];
+
+/** Says when the harms with several incidents occurred. Other rows have their totals and causes. */
+export function describeRecurrences(result: CaseResult): readonly string[] {
+  const groups = groupBy(rankIncidents(result), ({ kind, scope }) => {
+    const { access, side, loss, source = "get", failure, places } = scope;
+    if (kind === "outage")
+      return places ? undefined : `${side ? "minority " : ""}${access} outages`;
+    if (loss) return lossWordings[loss].join("s ");
+    if (kind === "stale-reads") return `stale ${staleNouns[source]}s`;
+    return failure === "throttled" ? "requests throttled at least once" : undefined;
+  });
+  const texts = [...groups].flatMap(([subject, incidents]) => {
+    if (incidents[0]!.outage !== undefined) {
+      const times = incidents
+        .slice(0, maxTimes)
+        .sort((one, other) => one.from - other.from)
+        .map(({ outage }) => `${formatOutageLength(outage!)} at ${lengthText(outage!.from)}`);
+      return incidents.length < 2
+        ? []
+        : `${subject}: ${times.join(", ")}${incidents.length > maxTimes ? " and others" : ""}`;
+    }
+    const during = incidents.reduce((sum, { duringFaults = 0 }) => sum + duringFaults, 0);
+    const outside = incidents.reduce((sum, { count }) => sum + count, -during);
+    return incidents.length < 2 || during === 0 || outside === 0
+      ? []
+      : `${subject}: ${countText(during)} during faults, ${countText(outside)} at other times`;
+  });
+  return texts.slice(0, maxSubjects);
 }

@@ -19,6 +19,7 @@ import {
 } from "../../../properties/outcome/fact-text.ts";
 import { listFindingRows } from "../../../properties/outcome/finding-rows.ts";
 import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
+import { describeRecurrences } from "../../../properties/outcome/incidents.ts";
 import {
   describeCaseOutcome,
   findEarlyStop,
@@ -58,6 +59,9 @@ export function listCaseRows(
     ...listFindingRows(onlyCase, isBrief ? 1 : undefined),
     ...listStreamProgress(measures),
     ...checkRows,
+    ...(isBrief ? [] : describeRecurrences(onlyCase)).map(
+      (text, index): Field => [index === 0 ? "incidents" : "", text],
+    ),
     ...listLatencies(measures, facts).slice(0, isBrief ? 1 : undefined),
     ...(price
       ? [["cost", `${measureText(price)} per million requests in on-demand mode`] as const]

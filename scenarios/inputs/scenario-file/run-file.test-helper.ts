@@ -4,9 +4,8 @@ import { prepare } from "../../engine/runner/prepare.ts";
 import { resultOnly, runCase } from "../../engine/runner/run-case.ts";
 import { parseScenario } from "./scenario-file.ts";
 
-export const runFile = async (text: string) =>
-  runScenario(await parseScenario(text), { seed: 1, changes: {}, mode: "fast", record: false })
-    .recording;
+export const runFile = async (text: string, { seed = 1, record = false } = {}) =>
+  runScenario(await parseScenario(text), { seed, changes: {}, mode: "fast", record }).recording;
 
 /** Runs each system of a file, and returns its result with the attempts of its workload. */
 export async function runEachSystem(text: string, seed = 1) {

@@ -1,0 +1,68 @@
+import test from "ava";
+import { findHeadlineIncident } from "../../../properties/outcome/incidents.ts";
+import { runFile } from "./run-file.test-helper.ts";
+
+async function run(...lines: readonly string[]) {
+  const { result, cases } = await runFile(lines.join("\n"), { seed: 7, record: true });
+  const { operations, incidentRequests, relatedWrites } = cases[0]!;
+  const facts = result.cases[0]!.facts!;
+  const find = (id: number | undefined) => operations.find(({ request }) => request === id)!;
+  const list = (kind: string) =>
+    facts
+      .incidents!.filter((each) => each.kind === kind)
+      .flatMap(({ id }) => incidentRequests![id]!.map(find));
+  return { facts, operations, find, list, ...relatedWrites!, ...findHeadlineIncident(result)! };
+}
+
+const isolatedRegion = [
+  "systems: [dynamodb]",
+  "table: { regions: [us-east-1, eu-west-1] }",
+  "faults: [{ at: 2s, isolate: eu-west-1, for: 3s }]",
+  "duration: 7s",
+];
+
+test("overwritten updates are identified, and not all blamed on the fault [long]", async (t) => {
+  const { incident, operations, list, find, replacedBy } = await run(
+    ...isolatedRegion,
+    "workload: { rate: 20/s, requests: add-one, keys: 1 }",
+  );
+  const lost = list("loss");
+  const kept = operations.filter(
+    (it) => it.kind === "update" && it.outcome === "ok" && !lost.includes(it),
+  );
+  const final = Number(operations.findLast(({ phase }) => phase === "audit")!.result);
+  t.deepEqual(
+    kept.map(({ result }) => Number(result)).sort((one, other) => one - other),
+    Array.from({ length: final }, (_, index) => index + 1),
+  );
+  for (const { request, key } of lost) t.not(find(replacedBy[request]).key, key);
+  const count = lost.filter((it) => it.completed! >= 2e6 && it.invoked <= 5e6).length;
+  t.like(incident, {
+    count,
+    scope: { loss: "overwritten" },
+    cause: { fault: 0, isAlsoOutsideFaults: true },
+  });
+  t.true(count < lost.length);
+});
+
+test("each stale read names an acknowledged write that it missed [long]", async (t) => {
+  const { list, find, missed } = await run(...isolatedRegion, "workload: { rate: 20/s, keys: 2 }");
+  for (const read of list("stale-reads")) {
+    const write = find(missed[read.request]);
+    t.like(write, { outcome: "ok", item: { key: read.item!.key } });
+    t.true(write.completed! < read.invoked && write.argument !== read.result);
+  }
+});
+
+test("writes that are acknowledged in bursts after one crash are one outage [long]", async (t) => {
+  const { facts, incident } = await run(
+    "systems: [mongodb]",
+    "workload: { rate: 20/s }",
+    "faults: [{ at: 10s, crash: primary }]",
+    "duration: 50s",
+  );
+  const { series, until, intermittent } = facts.outage!;
+  t.is(series, undefined);
+  t.true(intermittent!.until > until + 4e6);
+  t.deepEqual(facts.incidents, [{ ...incident, ...intermittent }]);
+});

@@ -22,7 +22,8 @@ const minSpanLength = 10;
 const minDragPixels = 6;
 const keyStepsPerChart = 100;
 
-export function getSpan({ chart: { span }, end }: Figure): Span {
+export function getSpan({ chart: { span, axis }, end }: Figure): Span {
+  if (axis) return span;
   const { t = 0 } = getView();
   // A link may point to a time after the workload.
   const { from = span.from, until = span.from === 0 && t > span.until ? end : span.until } =

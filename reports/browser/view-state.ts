@@ -1,6 +1,7 @@
 /** What the reader is looking at. It is kept in the URL fragment, so that a link restores it. */
 
 import { linkText } from "../../properties/number-text.ts";
+import { findEnclosing } from "./dom.ts";
 
 /** Times are in µs here, and in seconds in the URL. */
 export interface View {
@@ -21,9 +22,9 @@ const keys = ["case", "incident", "panel", "from", "until", "t", "op", "ev", "fi
 const isTime = (key: string): boolean => ["from", "until", "t"].includes(key);
 const isText = (key: string): boolean => ["incident", "film", "panel"].includes(key);
 
-function parseFragment(): View {
+function parseFragment(fragment = location.hash): View {
   const parameters = new URLSearchParams(
-    location.hash.slice(1).replace(/%26|%3D/gi, decodeURIComponent),
+    fragment.slice(1).replace(/%26|%3D/gi, decodeURIComponent),
   );
   const parsed: Record<string, string | number> = {};
   for (const key of keys) {
@@ -37,24 +38,21 @@ function parseFragment(): View {
 }
 
 function writeFragment(): void {
-  // The playground keeps its own parameters in the fragment.
-  const others = location.hash
-    .slice(1)
-    .split("&")
-    .filter((part) => part.includes("=") && !keys.some((key) => part.startsWith(`${key}=`)));
   const own = keys.flatMap((key) => {
     const value = view[key];
     if (value === undefined) return [];
     return `${key}=${isTime(key) ? linkText(Number(value)) : encodeURIComponent(value)}`;
   });
-  history.replaceState(null, "", `#${[...others, ...own].join("&")}`);
+  history.replaceState(null, "", `#${own.join("&")}`);
 }
 
 type Listener = (view: View, previous: View) => void;
 const listeners: Listener[] = [];
-let view = parseFragment();
+/** The playground uses the fragment for its scenario. */
+const usesUrl = (): boolean => !document.querySelector("[data-keeps-url]");
+let view = usesUrl() ? parseFragment() : {};
 
-function replaceView(next: View): void {
+export function replaceView(next: View): void {
   const previous = view;
   view = next;
   for (const listener of listeners) listener(view, previous);
@@ -65,11 +63,17 @@ export const getView = (): View => view;
 /** Browsers limit how often the URL may change, so the steps of a gesture are `isTransient`. */
 export function setView(change: View, { isTransient = false } = {}): void {
   replaceView({ ...view, ...change });
-  if (!isTransient) writeFragment();
+  if (!isTransient && usesUrl()) writeFragment();
 }
 
 export function onViewChange(listener: Listener): void {
   listeners.push(listener);
 }
 
-addEventListener("hashchange", () => replaceView(parseFragment()));
+addEventListener("hashchange", () => usesUrl() && replaceView(parseFragment()));
+addEventListener("click", (event) => {
+  const link = findEnclosing(event, "[data-keeps-url] a[href^='#']");
+  if (!link || event.defaultPrevented) return;
+  event.preventDefault();
+  replaceView(parseFragment(link.getAttribute("href")!));
+});

@@ -16,7 +16,7 @@ import { createToolbar } from "./chart-export.ts";
 import { selectAll } from "./dom.ts";
 import { readData } from "./page-data.ts";
 import { showTooltip } from "./tooltip.ts";
-import { getView, onViewChange } from "./view-state.ts";
+import { getView, onViewChange, replaceView } from "./view-state.ts";
 
 const figures = new Set<Figure>();
 const tables = new WeakMap<RequestTable, RequestTable>();
@@ -51,7 +51,7 @@ function draw(figure: Figure, width = figure.canvas.clientWidth): void {
 
 function showCursor(time = getView().t): void {
   const span = time === undefined ? undefined : { from: time, until: time };
-  for (const figure of figures) drawOverlay(figure, "time-cursor", span);
+  for (const figure of figures) if (!figure.chart.axis) drawOverlay(figure, "time-cursor", span);
 }
 
 /** Charts this close to the window are drawn too, so that scrolling never shows an outdated one. */
@@ -63,7 +63,10 @@ function drawVisible(): void {
   if (isPrinting) return;
   for (const figure of figures) {
     const { canvas } = figure;
-    if (!canvas.isConnected) figures.delete(figure);
+    if (!canvas.isConnected) {
+      figures.delete(figure);
+      observer.unobserve(canvas);
+    }
     if (canvas.closest("details:not([open])")) continue;
     const { top, bottom } = canvas.getBoundingClientRect();
     // The first drawing sets the height, which must not change while a link scrolls past it.
@@ -90,25 +93,32 @@ addEventListener("afterprint", () => {
 
 /** Makes the figures in `root` interactive. It skips those that already are. */
 export function mountViewer(root: ParentNode): void {
-  for (const canvas of selectAll(".viewer > .canvas:not([tabindex])", root)) {
+  // The playground has replaced its run, so the old zoom and selection no longer apply.
+  if (root instanceof Element && root.closest("[data-keeps-url]")) replaceView({});
+  for (const canvas of selectAll(".viewer > .canvas:not(.mounted)", root)) {
     const element = canvas.parentElement!;
     const chart = readData<Chart>("chart", element)!;
     const caseNumber = Number(element.dataset.case);
     const end = Math.max(Number(element.dataset.end), chart.span.until);
     const figure: Figure = { canvas, chart, caseNumber, end };
+    canvas.classList.add("mounted");
+    const toolbar = createToolbar(
+      () => {
+        draw(figure);
+        const [svg, data] = [canvas.querySelector("svg")!, listChartData(chart, figure.layout!)];
+        return { name: `case-${caseNumber}-${chart.id}`, title: svg.ariaLabel ?? "", svg, data };
+      },
+      chart.axis ? "" : "Drag to zoom",
+    );
+    canvas.after(toolbar);
+    figures.add(figure);
+    observer.observe(canvas);
+    if (chart.axis) continue;
     const ariaLabel = `${chart.title}. The arrow keys move the cursor, plus and minus zoom, and Enter selects a request.`;
     Object.assign(canvas, { tabIndex: 0, role: "application", ariaLabel });
     canvas.onkeydown = (event) => handleKey(figure, event);
     enablePointer(figure, showCursor);
-    const toolbar = createToolbar(() => {
-      draw(figure);
-      const [svg, data] = [canvas.querySelector("svg")!, listChartData(chart, figure.layout!)];
-      return { name: `case-${caseNumber}-${chart.id}`, title: svg.ariaLabel ?? "", svg, data };
-    }, "Drag to zoom");
     toolbar.prepend(...createZoomButtons(figure));
-    canvas.after(toolbar);
-    figures.add(figure);
-    observer.observe(canvas);
   }
   drawVisible();
 }

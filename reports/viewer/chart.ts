@@ -16,6 +16,8 @@ export interface Chart {
   readonly title: string;
   /** The time range before any zoom. */
   readonly span: Span;
+  /** Makes `span` a range of durations, as in a distribution. Such a chart does not zoom. */
+  readonly axis?: { readonly label: string; readonly isLogarithmic?: boolean };
   /** Stacked from top to bottom, above one time axis. */
   readonly rows: readonly Row[];
   /** Shaded behind all rows, such as faults. */
@@ -60,7 +62,7 @@ export interface SeriesRow extends RowBase {
   /** "µs" is formatted as a duration. Any other unit is shown as it is. */
   readonly unit: string;
   readonly isLogarithmic?: boolean;
-  /** The scale reaches at least this value, so that cases can share one. */
+  /** The scale reaches at least this value, so that cases can share one. A higher limit is only named. */
   readonly max?: number;
   readonly series: readonly Series[];
 }

@@ -1,7 +1,9 @@
 /** Draws a chart as SVG text. It needs no DOM, so Node and the browser draw the same picture. */
 
 import { lengthText, linkText } from "../../properties/number-text.ts";
-import { fitText, measureText } from "../drawing/text-fit.ts";
+import { ln } from "../../sim/kernel/random/exact-math.ts";
+import { groupBy } from "../collections.ts";
+import { measureText } from "../drawing/text-fit.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import type {
   Chart,
@@ -22,11 +24,12 @@ import {
   isStrong,
   type LegendEntry,
   paint,
+  textFont,
 } from "./labels.ts";
 import { resolveRequestRow } from "./request-rows.ts";
 import type { RequestTable } from "./request-table.ts";
 import { clipSeries, drawSeriesRow } from "./series-row.ts";
-import { listTimeTicks } from "./ticks.ts";
+import { listDecadeTicks, listTimeTicks } from "./ticks.ts";
 
 interface DrawOptions {
   readonly width: number;
@@ -95,21 +98,29 @@ function drawLane(
           box.left + box.width > left + 4 &&
           box.left < left + width,
       );
-    const text = pitch < 14 ? "" : fitText(interval.label, (cover ? cover.left - left : width) - 8);
-    return markup`<rect class="interval" x="${left}" y="${y}" width="${width}" height="${isPacked ? pitch * 0.9 : pitch}"${describeShape(interval)}${op !== undefined && interval.op === op && markup` data-selected=""`}/>${text && markup`<text class="inside" x="${left + 4}" y="${y + pitch / 2 + 3.5}"${paint(isStrong(interval.tone) ? "paper" : interval.tone === "unknown" ? "black" : "ink")}>${text}</text>`}`;
+    const room = (cover ? cover.left - left : width) - 6;
+    const text = pitch >= 14 && measureText(interval.label, textFont) <= room && interval.label;
+    return markup`<rect class="interval" x="${left}" y="${y}" width="${width}" height="${isPacked ? pitch * 0.9 : pitch}"${describeShape(interval)}${op !== undefined && interval.op === op && markup` data-selected=""`}/>${text && markup`<text class="inside" x="${left + 4}" y="${y + pitch / 2 + 4}"${paint(isStrong(interval.tone) ? "paper" : interval.tone === "unknown" ? "black" : "ink")}>${text}</text>`}`;
   });
   return { body, height };
 }
 
-function listLegendEntries(row: VisibleRow): readonly LegendEntry[] {
+function listLegendEntries(row: VisibleRow, { x }: RowFrame): readonly LegendEntry[] {
   if (row.kind === "messages") return [];
   if (row.kind === "series")
     return row.series.filter(({ values, style }) =>
       values.some((value) => (style === "area" ? value : value !== null)),
     );
-  return row.intervals.flatMap(({ legend, tone }) =>
-    legend === undefined ? [] : { name: legend, tone, style: "area" },
-  );
+  return [...groupBy(row.intervals, ({ tone }) => tone)].flatMap(([tone, intervals]) => {
+    const { label } = intervals[0]!;
+    // A label that fits nowhere moves to the legend, if it is the only meaning of its tone.
+    const isHidden = intervals.every(
+      (each) =>
+        each.label === label && x(each.until) - x(each.from) - 6 < measureText(label, textFont),
+    );
+    const names = new Set(intervals.map(({ legend }) => legend ?? (isHidden ? label : "")));
+    return [...names].filter(Boolean).map((name) => ({ name, tone, style: "area" as const }));
+  });
 }
 
 function clipRow(source: Row, chart: Chart, frame: RowFrame, requests?: RequestTable): VisibleRow {
@@ -126,15 +137,18 @@ function clipRow(source: Row, chart: Chart, frame: RowFrame, requests?: RequestT
 }
 
 /** Charts of the same width have the same edges, so that one cursor lines up across them. */
-function createFrame(span: Span, { width, op }: DrawOptions): RowFrame {
-  const [left, right] = [width > 900 ? 132 : 54, width - 14];
-  const scale = (right - left) / Math.max(1, span.until - span.from);
-  const x = (time: number) => Math.max(left, Math.min(right, left + (time - span.from) * scale));
+function createFrame(chart: Chart, { span = chart.span, width, op }: DrawOptions): RowFrame {
+  const [left, right] = [width > 900 ? 132 : 58, width - 14];
+  const project = (time: number) => (chart.axis?.isLogarithmic ? ln(Math.max(1, time)) : time);
+  const start = project(span.from);
+  const scale = (right - left) / (project(span.until) - start || 1);
+  const x = (time: number) =>
+    Math.max(left, Math.min(right, left + (project(time) - start) * scale));
   return { span, width, left, right, top: 0, x, op };
 }
 
 export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
-  const frame = createFrame(options.span ?? chart.span, options);
+  const frame = createFrame(chart, options);
   const { span, width, left, right, x } = frame;
   const parts: MarkupPart[] = [];
   let top = 0;
@@ -143,7 +157,7 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
     parts.push(drawing?.body, "\n");
     top += drawing?.height ?? 0;
   };
-  const ticks = listTimeTicks(span, right - left);
+  const ticks = (chart.axis?.isLogarithmic ? listDecadeTicks : listTimeTicks)(span, right - left);
   const bands = selectVisible(chart.bands, span);
   const markers = selectVisible(chart.markers?.map(toInterval), span);
   const bandLabels =
@@ -153,7 +167,7 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
   append((below) => drawAnnotations([...markers, ...bandLabels], below));
   const plotTop = top;
   const hasSideLabels = chart.rows.every(
-    ({ kind, label }) => kind !== "lane" || measureText(label) <= left - 6,
+    ({ kind, label }) => kind !== "lane" || measureText(label, textFont) <= left - 6,
   );
   const rows = chart.rows.map((source, index) => {
     const row = clipRow(source, chart, frame, options.requests);
@@ -161,7 +175,7 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
       source.kind === "lane" &&
       (hasSideLabels || left > 100) &&
       !row.note &&
-      measureText(row.label) <= left - 6;
+      measureText(row.label, textFont) <= left - 6;
     if (index > 0) top += chart.rows[index - 1]!.kind === "lane" ? 4 : 12;
     if (!isBeside) append((below) => drawHeading(row, below));
     const brackets = selectVisible(row.brackets, span);
@@ -200,13 +214,16 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
     markup`<path class="rule" d="M${left} ${top}H${right}${ticks.map(({ at }) => markup`M${x(at)} ${top}v4`)}"/>`,
     ticks.map(
       ({ at, label }) =>
-        markup`<text class="time" x="${Math.min(x(at), width - measureText(label) / 2)}" y="${top + 18}" text-anchor="middle">${label}</text>`,
+        markup`<text class="time" x="${Math.min(x(at), width - measureText(label, textFont) / 2)}" y="${top + 18}" text-anchor="middle">${label}</text>`,
     ),
   );
   top += 25;
   append((below) =>
+    drawAnnotations([{ ...span, tone: "soft", label: chart.axis?.label ?? "" }], below),
+  );
+  append((below) =>
     drawLegend(
-      rows.flatMap(({ row }) => listLegendEntries(row)),
+      rows.flatMap(({ row }) => listLegendEntries(row, frame)),
       below,
     ),
   );

@@ -48,14 +48,18 @@ interface FigureOptions {
 
 const phoneWidth = 358;
 
-export function renderChart(source: Chart, view: CaseView, options: FigureOptions = {}): Markup {
-  const { requests, recording, number } = view;
+export function renderChart(
+  source: Chart,
+  view: CaseView | undefined,
+  options: FigureOptions = {},
+): Markup {
+  const { requests, recording, number = 1 } = view ?? {};
   const { isStatic = false, width = chartWidth, caption } = options;
-  const isBinned = options.isBinned || requests.id.length < requests.total;
+  const isBinned = view && (options.isBinned || view.requests.id.length < view.requests.total);
   const chart = isBinned ? binRequestRows(source, view) : source;
   const picture = isStatic
     ? markup`${drawChart(chart, { width, requests })}<div class="narrow">${drawChart(chart, { width: phoneWidth, requests })}</div>`
     : markup`<p class="small soft">${chart.title}: this chart needs JavaScript.</p>`;
-  return markup`<figure class="viewer" data-case="${number}" data-chart="${chart.id}" data-end="${recording.result.virtualTime}">${caption && markup`<figcaption>${caption}</figcaption>`}<div class="canvas">${picture}</div>${renderData("chart", chart, recording)}</figure>
+  return markup`<figure class="viewer" data-case="${number}" data-chart="${chart.id}" data-end="${recording?.result.virtualTime ?? 0}">${caption && markup`<figcaption>${caption}</figcaption>`}<div class="canvas">${picture}</div>${renderData("chart", chart, recording)}</figure>
 `;
 }

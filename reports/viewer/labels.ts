@@ -6,8 +6,7 @@ import { type Markup, markup } from "../escape.ts";
 import type { Drawing, Row, RowFrame, Series, Tone } from "./chart.ts";
 
 const lineHeight = 15;
-const noteFont: Font = { size: 12 };
-const annotationFont: Font = { size: 11, style: "bold" };
+export const textFont: Font = { size: 12 };
 const maxAnnotationLines = 4;
 
 const fitLines = (text: string, width: number, font: Font): string[] =>
@@ -21,13 +20,13 @@ export const isStrong = (tone: Tone): boolean => /^(ok|failed|b\d|soft|.*ink)$/.
 
 export function drawHeading({ label, note = "" }: Row, { top, width }: RowFrame): Drawing {
   const lines =
-    label !== "" && measureText(label, labelFont) + 10 + measureText(note, noteFont) <= width
+    label !== "" && measureText(label, labelFont) + 10 + measureText(note, textFont) <= width
       ? [markup`<tspan class="name">${label}</tspan> <tspan dx="6">${note}</tspan>`]
       : [
           ...fitLines(label, width, labelFont).map(
             (line) => markup`<tspan class="name">${line}</tspan>`,
           ),
-          ...fitLines(note, width, noteFont),
+          ...fitLines(note, width, textFont),
         ];
   return {
     body: lines.map(
@@ -55,9 +54,9 @@ export function drawAnnotations(
   const seen = new Set<string>();
   let lineCount = 0;
   const placed = annotations.flatMap(({ label, tone = "ink", from, until }) => {
-    const lines = fitLines(label, width, annotationFont);
+    const lines = fitLines(label, width, labelFont);
     if (lines.length === 0) return [];
-    const half = Math.max(...lines.map((line) => measureText(line, annotationFont))) / 2;
+    const half = Math.max(...lines.map((line) => measureText(line, labelFont))) / 2;
     const center = Math.max(half, Math.min((x(from) + x(until)) / 2, width - half));
     const level = space.claim(
       Array.from({ length: seen.has(label) ? 1 : maxAnnotationLines }, (_, index) => ({
@@ -96,8 +95,8 @@ export function drawLegend(entries: readonly LegendEntry[], frame: RowFrame): Dr
   const start = frame.width < 500 ? 0 : frame.left;
   let [x, y] = [start, frame.top + 9];
   const body = [...distinct.values()].map((entry) => {
-    const text = fitText(entry.name, frame.width - start - 20);
-    const width = 20 + measureText(text);
+    const text = fitText(entry.name, frame.width - start - 20, textFont);
+    const width = 20 + measureText(text, textFont);
     if (x > start && x + width > frame.width) [x, y] = [start, y + 17];
     const left = x;
     x += width + 12;

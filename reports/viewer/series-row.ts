@@ -3,10 +3,11 @@
 import { lengthText, plainText } from "../../properties/number-text.ts";
 import { ln } from "../../sim/kernel/random/exact-math.ts";
 import { findMax, sum } from "../collections.ts";
+import { fitText } from "../drawing/text-fit.ts";
 import { join, type Markup, markup } from "../escape.ts";
 import type { Drawing, RowFrame, Series, SeriesRow, Span } from "./chart.ts";
-import { drawPath, tracePoint } from "./labels.ts";
-import { listMultiples, roundDuration, roundStep } from "./ticks.ts";
+import { drawPath, textFont, tracePoint } from "./labels.ts";
+import { formatRoundDuration, listMultiples, roundDuration, roundStep } from "./ticks.ts";
 
 /** Returns the index of the last time that is at most `time`, or -1. */
 export function findIndexAt(times: readonly number[], time: number): number {
@@ -93,7 +94,8 @@ function createValueScale(
 
 function formatTick(value: number, unit: string): string {
   if (value === 0) return "0";
-  if (unit === "µs") return lengthText(value).replace(/\.0+(?=\s)/, "");
+  if (unit === "µs") return formatRoundDuration(value);
+  if (value >= 1e5 && value < 1e6) return `${value / 1e3}k`;
   if (value >= 1e6) return value >= 1e9 ? `${value / 1e9}B` : `${value / 1e6}M`;
   return value < 1_000 ? String(Number(value.toPrecision(3))) : plainText(value);
 }
@@ -139,6 +141,19 @@ function drawPoints(series: Series, unit: string, { x, op }: RowFrame, y: Scale)
   );
 }
 
+/** Only a row's last limit gets a label, so that labels cannot overlap. */
+function drawLimit(limit: Series, { series, unit }: SeriesRow, frame: RowFrame, y: Scale): Markup {
+  const { x, left, right, top } = frame;
+  const values = limit.values.map((value) => (value !== null && y(value) >= top ? value : null));
+  const line = drawPath(limit, tracePath({ ...limit, values }, x, y));
+  const last = limit.values.findLast((value) => value !== null);
+  if (last === undefined || limit !== series.findLast(({ style }) => style === "limit"))
+    return line;
+  const text = `${y(last) < top ? "↑ " : ""}limit ${formatValue(last, unit)}`;
+  const baseline = y(last) < top + 14 ? Math.max(top, y(last)) + 13 : y(last) - 4;
+  return markup`${line}<text class="halo" x="${right - 2}" y="${baseline}" text-anchor="end">${fitText(text, right - left, textFont)}</text>`;
+}
+
 export const defaultRowHeight = 84;
 
 /** The row's series must be clipped to the frame. */
@@ -150,7 +165,8 @@ export function drawSeriesRow(row: SeriesRow, frame: RowFrame): Drawing {
     ...stackAreas(row.series.filter(({ style }) => style === "area")),
     ...row.series.filter(({ style }) => style !== "area"),
   ];
-  const values = layers.flatMap((layer) => layer.values.filter((value) => value !== null));
+  const scaled = layers.filter(({ style }) => style !== "limit" || row.max === undefined);
+  const values = scaled.flatMap((layer) => layer.values.filter((value) => value !== null));
   const { y, ticks } = createValueScale(row, values, bottom, height - 8);
   const grid = (values.length === 0 ? [] : ticks).map(
     (tick) =>
@@ -158,6 +174,7 @@ export function drawSeriesRow(row: SeriesRow, frame: RowFrame): Drawing {
   );
   const shapes = layers.map((layer) => {
     if (layer.style === "points") return drawPoints(layer, unit, frame, y);
+    if (layer.style === "limit") return drawLimit(layer, row, frame, y);
     const closing = layer.style === "area" && markup`V${bottom}H${left}Z`;
     return drawPath(layer, markup`${tracePath(layer, x, y)}${closing}`);
   });

@@ -20,6 +20,7 @@ import type { MinimalRun } from "./minimal-run.ts";
 import type { Topic } from "./outcome/outcome-types.ts";
 import type { CheckDescription, FoundAnomaly, Measure, Verdict } from "./property.ts";
 import type { ConsumerProgress, TokenTimeline } from "./recorded-timelines.ts";
+import type { CaseInputs, RecordedInputs } from "./run-inputs.ts";
 
 export type { DemandSeries, ResourceDemand, ThrottlingCause } from "./capacity-demand.ts";
 export type { NetworkSide } from "./client-impact.ts";
@@ -204,6 +205,7 @@ export interface IndexTimeline {
 
 /** The data that a report needs in addition to the result. A sweep does not keep it. */
 export interface CaseRecording {
+  readonly inputs?: CaseInputs;
   readonly result: CaseResult;
   readonly operations: readonly Operation[];
   /** The status of each role over time. */
@@ -330,4 +332,5 @@ export interface RunRecording {
    * The minimal run that fails the same check. Absent if no check failed or the run was not shrunk.
    */
   readonly leastRun?: MinimalRun;
+  readonly inputs?: RecordedInputs;
 }

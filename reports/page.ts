@@ -20,6 +20,7 @@ import { renderCollapsedPanel } from "./panels/collapsed-panel.ts";
 import { renderCaseSummary } from "./panels/comparison.ts";
 import { renderDefaults } from "./panels/configuration.ts";
 import { renderFailureExplanation } from "./panels/failure-panel.ts";
+import { renderInputsPanel } from "./panels/inputs-panel.ts";
 import { renderRawResults } from "./panels/raw-results.ts";
 
 /**
@@ -48,7 +49,7 @@ export function renderReport(
     lead?.findings,
     recording.leastRun && renderFailureExplanation(recording.leastRun, result),
     renderCaseSummary(result, cases),
-    renderReplay(result),
+    renderReplay(result, recording.inputs),
     renderDetails(recording, cases, lead?.picture === "animation"),
     renderRunFacts(result, options?.reportOnly === true, options?.navigation === undefined),
     footer,
@@ -58,7 +59,7 @@ export function renderReport(
 
 /** Renders the panels of the selected case, followed by those that cover the whole run. */
 function renderDetails(
-  { result, cases: recordings }: RunRecording,
+  { result, cases: recordings, inputs }: RunRecording,
   cases: readonly CaseView[],
   isAnimationShown: boolean,
 ): Markup {
@@ -70,6 +71,7 @@ function renderDetails(
         renderAnimationSection(animation),
       ]),
     result.bill && renderBillSection(result.bill),
+    renderInputsPanel(inputs),
     renderDefaults(result.cases),
     renderRawResults({ ...result, outcome: describeOutcome(result) }),
   ];

@@ -139,7 +139,7 @@ function choosePreset(from: string, scale: number, flags: WorkloadFlagValues): W
   throw new UsageError(`unknown workload preset "${name}"${didYouMean(name, names)}`);
 }
 
-function toWorkloadInput(log: RecordedLog, source: WorkloadSource): WorkloadInput {
+export function toWorkloadInput(log: RecordedLog, source: WorkloadSource): WorkloadInput {
   const { from, scale } = source;
   if (log.times.length === 0) {
     const [firstRejectedLine] = log.rejected;

@@ -25,6 +25,7 @@ import {
   texts,
 } from "../reading/file-schemas.ts";
 import { UsageError } from "../usage-error.ts";
+import { type StoredInputs, storedInputsSchema } from "./stored-inputs.ts";
 import { type UserTable, userTableSchema } from "./stored-table.ts";
 
 /** The source of a run's workload: a file or a built-in preset. */
@@ -76,6 +77,8 @@ export interface RunFile {
   readonly configHash: string;
   readonly fingerprint: string;
   readonly cases: readonly StoredCase[];
+  /** Absent up to version 0.3.0. */
+  readonly inputs?: StoredInputs;
 }
 
 /** The recorded fingerprint and event count of one case. */
@@ -130,6 +133,7 @@ const runFileSchema = objectSchema({
   workload: v.exactOptional(
     objectSchema({ from: text, sha256: v.exactOptional(text), scale: positive }),
   ),
+  inputs: v.exactOptional(storedInputsSchema),
   configHash: text,
   fingerprint: text,
   cases: listOf(
@@ -160,7 +164,8 @@ export function parseRunFile(content: string, name: string): ParsedRunFile {
     );
   }
   const run: RunFile = parseWithSchema(runFileSchema, document, name);
-  return { run, edited: document.checksum !== checksum(run) };
+  // The playground computes no checksum, and writes null.
+  return { run, edited: document.checksum !== null && document.checksum !== checksum(run) };
 }
 
 /** Distinguishes an edited file from a changed program. It is not a security measure. */

@@ -172,9 +172,11 @@ export function withFolderWriteError<T>(io: Io, folder: string, work: () => T): 
 }
 
 export interface InputFile {
-  /** The absolute path of the config.json or the shrunk scenario. */
+  /** The absolute path of the config.json, the report or the shrunk scenario. */
   readonly file: string;
+  /** For a report, the run file that it contains. */
   readonly text: string;
+  readonly isReport: boolean;
 }
 
 export const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
@@ -184,10 +186,22 @@ export function readInputFile(io: Io, path: string): InputFile {
   const absolutePath = resolve(io.directory, path);
   const file = isFolder(absolutePath) ? join(absolutePath, "config.json") : absolutePath;
   try {
-    return { file, text: readText(file) };
+    const text = readText(file);
+    const isReport = /\.html?$/i.test(file) || /^\s*</.test(text);
+    return { file, text: isReport ? extractRunFile(text) : text, isReport };
   } catch (error) {
     throw new UsageError(
       `cannot read ${displayPath(io, file)}: ${describeSystemError(error)}; expected the config.json of a run`,
     );
   }
+}
+
+/** The page is searched as text, so nothing in it runs. */
+function extractRunFile(page: string): string {
+  const link = page.match(/<a\s[^<>]*>/g)?.find((tag) => /\sid=["']?run-file\b/.test(tag));
+  const [, data] = /;base64,([\w+/=\s]+)/.exec(link ?? "") ?? [];
+  if (data !== undefined) return Buffer.from(data, "base64").toString();
+  throw new RangeError(
+    "the page contains no run (it is incomplete, older than version 0.4.0, or not from `quorate run`)",
+  );
 }

@@ -6,6 +6,7 @@
 import * as v from "valibot";
 import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
 import { warnIgnored } from "../../scenarios/inputs/tables/notes.ts";
+import type { Duration } from "../../sim/kernel/time.ts";
 import { listOf, objectSchema, oneOfThese, positive, text } from "../reading/file-schemas.ts";
 
 const units = v.exactOptional(positive);
@@ -15,7 +16,17 @@ const amount = v.exactOptional(v.pipe(v.number("a number"), v.minValue(0, "at le
  * An auto scaling policy: the min (`least`) and max (`most`) capacity, and the target utilization.
  */
 const policy = v.exactOptional(
-  objectSchema({ least: positive, most: positive, target: v.exactOptional(positive) }),
+  objectSchema({
+    least: positive,
+    most: positive,
+    target: v.exactOptional(positive),
+    scaleInCooldown: v.exactOptional(
+      v.pipe(
+        positive,
+        v.transform((micros) => micros as Duration),
+      ),
+    ),
+  }),
 );
 
 const capacity = objectSchema({

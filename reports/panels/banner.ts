@@ -11,11 +11,13 @@ import {
 } from "../../properties/outcome/outcome.ts";
 import { hasInjectedBug } from "../../properties/outcome/violations.ts";
 import type { RunResult } from "../../properties/result.ts";
+import type { RecordedInputs } from "../../properties/run-inputs.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { groupFaults } from "../lead/requests/events.ts";
 import { timeId } from "../links.ts";
 import { renderAnnouncements } from "./announcements.ts";
+import { formatReportCommand } from "./inputs-panel.ts";
 import { capitalizeFirst, renderOutcomeBadge } from "./verdict-badge.ts";
 
 /**
@@ -92,29 +94,36 @@ export function isAnnouncedInBanner(result: RunResult): boolean {
 }
 
 /** Renders the command that reproduces the run and, after a failure, commands to debug it. */
-export const renderReplay = (result: RunResult): Markup =>
+export const renderReplay = (result: RunResult, inputs?: RecordedInputs): Markup =>
   markup`<div class="reproduce"><p class="replay"><code id="replay">${result.replay}</code><button type="button" data-copy="replay" hidden>Copy</button><span class="small soft">reproduces this run exactly</span></p>
-${result.verdict === "broken" && renderNextSteps(result)}</div>
+${inputs?.runFile !== undefined && markup`<p class="small soft">If you received this page, use <code>${formatReportCommand("replay", inputs)}</code> (see <a href="#inputs">Inputs</a>).</p>`}${result.verdict === "broken" && renderNextSteps(result, inputs)}</div>
 `;
 
 /**
  * Suggests commands for debugging a failure: `shrink` to minimize the run and `trace` to follow one
  * request.
  */
-function renderNextSteps({ replay, cases }: RunResult): Markup | undefined {
+function renderNextSteps(
+  { replay, cases }: RunResult,
+  inputs?: RecordedInputs,
+): Markup | undefined {
   // Suggest nothing for a run with `--workload` or `--check`. Neither command accepts a recorded
   // log. `trace` accepts only settings, so it is suggested only if the run has no other flags.
   if (/ --(workload|check)\b/.test(replay)) return undefined;
-  const hasOtherFlags = / --(?!seed|set)/.test(replay);
+  const format = (command: string) =>
+    inputs?.runFile
+      ? formatReportCommand(command, inputs)
+      : replay.replace(" run ", ` ${command} `);
+  const hasOtherFlags = !inputs?.runFile && / --(?!seed|set)/.test(replay);
   const traceFlags = hasOtherFlags ? undefined : findTraceFlags(cases);
   const shrink = renderStep(
-    replay.replace(" run ", " shrink "),
+    format("shrink"),
     "finds the minimal set of requests and faults that still fails",
   );
   const trace =
     traceFlags !== undefined &&
     renderStep(
-      `${replay.replace(" run ", " trace ")}${traceFlags}`,
+      `${format("trace")}${traceFlags}`,
       "shows every event that one of the failing requests caused",
     );
   return markup`<ul class="steps">${shrink}${trace}</ul>

@@ -34,7 +34,7 @@ export function renderCaseSection(view: CaseView, run: RunResult): Markup {
     renderIndexPanel(view),
     renderOperationsPanel(view),
     renderMessagesPanel(view),
-    renderConfiguration(result, view.number),
+    renderConfiguration(view.recording, view.number),
   ];
   // A single case needs no heading, because the page's headline covers it.
   return markup`<article class="case" id="case-${view.number}">

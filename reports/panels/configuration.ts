@@ -1,26 +1,40 @@
 import { countOf, countText, instantText, lengthText } from "../../properties/number-text.ts";
-import type { CaseResult, FaultBand, SettingUsed } from "../../properties/result.ts";
+import type { CaseRecording, CaseResult, FaultBand, SettingUsed } from "../../properties/result.ts";
+import type { CaseInputs } from "../../properties/run-inputs.ts";
 import { type Markup, markup } from "../escape.ts";
 import { describeFaultBand } from "../fault-descriptions.ts";
 import { renderCollapsedPanel } from "./collapsed-panel.ts";
 
-/**
- * Renders a case's faults and its non-default settings. `renderDefaults` shows the other settings.
- */
-export function renderConfiguration({ settings, faults }: CaseResult, caseNumber: number): Markup {
-  const changed = settings.filter(({ isDefault }) => !isDefault);
-  const others = settings.length - changed.length;
+/** Renders a case's workload, faults and settings. `renderDefaults` shows the default settings. */
+export function renderConfiguration({ result, inputs }: CaseRecording, caseNumber: number): Markup {
+  const { settings, faults } = result;
+  const changed = settings.filter(
+    ({ name, isDefault }) => inputs?.userSettings.includes(name) ?? !isDefault,
+  );
+  const derived = settings.filter((each) => !each.isDefault && !changed.includes(each));
+  const others = settings.length - changed.length - derived.length;
   return renderCollapsedPanel(
     `case-${caseNumber}-configuration`,
     "Configuration",
-    "Which faults and settings did this case use?",
+    "Which workload, faults and settings did this case use?",
     [
+      inputs && renderWorkloads(inputs),
       markup`<h3 class="sub">Faults</h3>${renderFaultList(faults)}`,
       settings.length > 0 &&
         markup`<h3 class="sub">Settings</h3><p class="small soft">${changed.length > 0 && `${countOf(changed.length, "setting")} changed. `}${others > 0 && markup`<a href="#defaults">${countOf(others, "setting")} at ${others === 1 ? "its default" : "their defaults"}</a>.`}</p>`,
       changed.length > 0 && renderSettingTable(changed),
+      derived.length > 0 &&
+        markup`<details><summary>${countOf(derived.length, "setting")} that the scenario, its table or its topology implies</summary>${renderSettingTable(derived)}</details>`,
     ],
   );
+}
+
+function renderWorkloads({ workloads }: CaseInputs): Markup {
+  const labels = [...new Set(workloads.flatMap(Object.keys))];
+  const rows = workloads.map(
+    (each) => markup`<tr>${labels.map((label) => markup`<td>${each[label]}</td>`)}</tr>`,
+  );
+  return markup`<h3 class="sub">Workload</h3><div class="wide"><table><thead><tr>${labels.map((label) => markup`<th scope="col">${label}</th>`)}</tr></thead><tbody>${rows}</tbody></table></div>`;
 }
 
 export function renderDefaults(cases: readonly CaseResult[]): Markup | undefined {

@@ -15,6 +15,7 @@ import { type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
 import type { Assembled } from "./runner/assemble.ts";
 import { chooseDeadline } from "./runner/availability-metrics.ts";
 import type { CaseFingerprint } from "./runner/case-fingerprint.ts";
+import { describeCaseInputs } from "./runner/case-inputs.ts";
 import { type CaseSteps, finishCase } from "./runner/case-steps.ts";
 import { worstVerdict } from "./runner/case-verdict.ts";
 import { computeConfigHash } from "./runner/config-hash.ts";
@@ -129,6 +130,18 @@ export function planRun(
   const input = { ...options, changes: options.settings ?? options.changes ?? {} };
   const cases = prepare(scenario, input);
   const configHash = computeConfigHash(scenario, cases);
+  function addInputs(recording: RunRecording): RunRecording {
+    if (!options.record) return recording;
+    const file = scenario.file?.content;
+    return {
+      ...recording,
+      cases: recording.cases.map((each, index) => ({
+        ...each,
+        inputs: describeCaseInputs(cases[index]!, Object.keys(input.changes)),
+      })),
+      ...(file && { inputs: { file } }),
+    };
+  }
   return {
     cases,
     configHash,
@@ -152,7 +165,7 @@ export function planRun(
       });
     },
     combine: (runs) => ({
-      recording: buildRecording(scenario, input, configHash, runs),
+      recording: addInputs(buildRecording(scenario, input, configHash, runs)),
       traces: runs.flatMap(({ trace }) => (trace === undefined ? [] : [trace])),
       fingerprints: runs.map((run) => run.fingerprint),
       reached: sortFeatures(runs.flatMap((run) => run.reached)),

@@ -68,7 +68,12 @@ export const caseKeys = {
   workload: workloadKeys,
   tenants: tenantKeys,
   client: clientKeys,
-  column: { ...fileColumnKeys, name: true, level: { reads: true, writes: true } },
+  column: {
+    ...fileColumnKeys,
+    name: true,
+    userSettings: false,
+    level: { reads: true, writes: true },
+  },
   topology: topologyKeys,
   settle: true,
   drain: true,

@@ -73,6 +73,8 @@ export interface Case extends CaseSetup {
   /** The case's heading in `quorate compare`, and the consistency levels of its requests there. */
   readonly column?: {
     readonly name: string;
+    /** The settings that the scenario file gives this system. */
+    readonly userSettings?: readonly string[];
     readonly level?: { readonly reads?: string; readonly writes?: string };
   };
   /** Maps the name of each invariant that is expected to fail in this case to the reason. */

@@ -14,6 +14,7 @@ import {
 import type { ReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import type { Io } from "../../io.ts";
 import { readText } from "../../reading/text-file.ts";
+import type { UserTable } from "../../run-store/stored-table.ts";
 import { printable } from "../../terminal/printable.ts";
 import { UsageError } from "../../usage-error.ts";
 import { readScenarioText } from "./scenario-text.ts";
@@ -27,6 +28,8 @@ export interface LoadOptions extends Partial<Pick<ReleaseAdapter, "fileOptions" 
   readonly usesVary?: boolean;
   /** The content of a YAML or JSON file on another machine. No local file is read. */
   readonly text?: string | undefined;
+  /** The tables that `text` refers to. */
+  readonly tables?: readonly UserTable[];
 }
 
 interface LoadedFile {
@@ -51,20 +54,20 @@ export async function loadDataFile(
   path: string,
   err?: Io["err"],
   options: ParseScenarioOptions = {},
-  { systems, changes = {}, usesVary, text: remoteText }: LoadOptions = {},
+  { systems, changes = {}, usesVary, text: remoteText, tables }: LoadOptions = {},
 ): Promise<Scenario> {
   const textNotes: string[] = [];
   const location = resolve(directory, path);
   const text = remoteText ?? readScenarioText(location, path, textNotes);
   const edits = selectPaths(changes);
-  const key = JSON.stringify([options, edits, location, path, remoteText === undefined]);
+  const key = JSON.stringify([options, edits, location, path, remoteText === undefined, tables]);
   let file = loaded.get(key);
   if (file === undefined || !isCurrent(file, location, text)) {
     const texts = new Map([[location, text]]);
     const readTable =
-      remoteText === undefined &&
-      /\btable\b/.test(text) &&
-      (await createTableReader(dirname(location), texts));
+      remoteText === undefined
+        ? /\btable\b/.test(text) && (await createTableReader(dirname(location), texts))
+        : tables && ((reference: string) => findStoredTable(tables, reference));
     try {
       const parsed = await parseScenarioFile(
         text,
@@ -120,6 +123,12 @@ const isCurrent = ({ texts }: LoadedFile, location: string, text: string): boole
   [...texts].every(
     ([path, old]) => path === location || (existsSync(path) && readText(path) === old),
   );
+
+function findStoredTable(tables: readonly UserTable[], reference: string) {
+  const table = tables.find(({ from }) => from === reference);
+  if (table !== undefined) return table.described;
+  throw new InputError(`the stored run does not contain the table "${reference}"`);
+}
 
 /** The parsers of table files take long to load, and most scenario files need none. */
 async function createTableReader(directory: string, texts: Map<string, string>) {

@@ -10,9 +10,14 @@ export const isFile = (name: string): boolean =>
 export const isDataFile = (name: string): boolean =>
   /\.(ya?ml|json)$/i.test(splitSystemSuffix(name).base);
 
+export const isCodeFile = (name: string): boolean => isFile(name) && !isDataFile(name);
+
 /** Extracts the file path from the name of a user's scenario or fuzz target. */
-export const filePath = (name: string): string =>
-  name.startsWith(fuzzPrefix) ? name.slice(fuzzPrefix.length) : splitSystemSuffix(name).base;
+export function filePath(name: string): string {
+  const { base, system } = splitSystemSuffix(name);
+  if (system !== undefined) return filePath(base);
+  return name.startsWith(fuzzPrefix) ? name.slice(fuzzPrefix.length) : name;
+}
 
 /**
  * Converts a scenario's name for use in a file or folder name: "../lab/mine.mjs" becomes "mine".

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { isDataFile } from "./path.ts";
 
@@ -13,7 +13,7 @@ export function listSourceFiles(file: string): readonly string[] {
     const text = readFileSync(each, "utf8");
     for (const [, path = ""] of text.matchAll(/\b(?:from|import)\s*\(?\s*["'](\.[^"']+)["']/g)) {
       const imported = resolve(dirname(each), path);
-      if (existsSync(imported)) found.add(imported);
+      if (existsSync(imported) && statSync(imported).isFile()) found.add(imported);
     }
   }
   return [...found];

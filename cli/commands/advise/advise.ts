@@ -33,6 +33,7 @@ import { createProgress } from "../../terminal/progress.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { describeSkippedLines, workloadLines } from "../../terminal/workload-lines.ts";
 import { UsageError } from "../../usage-error.ts";
+import { loadStoredScenario } from "../replay/stored-version.ts";
 import { readPrices } from "../run/price-file.ts";
 import { toPlanOptions } from "../run/run-bill.ts";
 import { type Advice, computeAdvice } from "./advice.ts";
@@ -156,7 +157,11 @@ async function readAdviceRequest(
     return { parameters, input, notes: [] };
   }
   const parameters = parseRunFile(run.text, displayPath(io, run.file)).run;
-  const { name, about: rebuildForTable } = await findScenario(io, parameters.scenario);
+  const { name, about: rebuildForTable } = await loadStoredScenario(io, parameters, {
+    file: run.file,
+    flags: {},
+    followsPaths: !run.isReport,
+  });
   if (rebuildForTable === undefined) {
     throw new UsageError(
       `cannot advise on ${name}, because it defines its own tables: expected a run of my-table`,

@@ -15,6 +15,7 @@ import { decideComparison } from "../../../scenarios/comparison/expectations.ts"
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { chooseFolder, displayPath, linkLatest, writeFolder } from "../../run-store/store.ts";
+import { collectInputs } from "../../run-store/stored-inputs.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, type Field, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
 import { readVersionFields } from "../../version.ts";
@@ -47,7 +48,7 @@ export async function compareOnce(io: Io, request: CompareRequest): Promise<Exit
 export function storeComparison(
   io: Io,
   folder: string,
-  { flags, contenders, scenario: { name: scenario }, seed, seeds }: CompareRequest,
+  { flags, contenders, scenario, seed, seeds, input }: CompareRequest,
   replay: string,
   json: object,
   files: Parameters<typeof writeFolder>[2],
@@ -55,8 +56,16 @@ export function storeComparison(
   const config = {
     tool: "quorate",
     ...readVersionFields(),
-    comparison: { scenario, seed, seeds, systems: contenders.map(({ name }) => name) },
+    comparison: {
+      scenario: scenario.name,
+      seed,
+      seeds,
+      systems: contenders.map(({ name }) => name),
+    },
     replay,
+    ...input.load,
+    ...input.faults,
+    inputs: collectInputs(io.directory, scenario, { seed, changes: {}, cases: [] }, undefined),
   };
   writeFolder(io, folder, [
     ...files,

@@ -39,7 +39,7 @@ export function exportTrace(io: Io, history: string, flags: Flags): ExportConten
   };
 }
 
-function readTraces(io: Io, history: string): NamedTraces {
+export function readTraces(io: Io, history: string): NamedTraces {
   const file = join(dirname(history), "trace.bin");
   const name = displayPath(io, file);
   if (!existsSync(file)) {

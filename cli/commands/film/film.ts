@@ -1,4 +1,5 @@
 import { resolve } from "node:path";
+import type { Command } from "commander";
 import { lengthText } from "../../../properties/number-text.ts";
 import { renderAnimationPage } from "../../../reports/film/film-page.ts";
 import { type AnimationInput, chooseBestAnimation } from "../../../reports/film/film-section.ts";
@@ -6,6 +7,7 @@ import { type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { findScenario } from "../../catalog/catalog.ts";
+import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
@@ -20,6 +22,12 @@ import { replaceFile } from "../../run-store/write-file.ts";
 import { printable } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { UsageError } from "../../usage-error.ts";
+import { loadStoredRequest, repeatExactly } from "../replay/replay-run.ts";
+import {
+  readStoredArgument,
+  type StoredArgument,
+  scenarioOption,
+} from "../replay/stored-argument.ts";
 import { readRequest } from "../run/run-request.ts";
 
 interface Flags extends LoadFlags, FaultFlags, SystemFlag {
@@ -27,13 +35,17 @@ interface Flags extends LoadFlags, FaultFlags, SystemFlag {
   readonly set?: readonly string[];
   readonly case?: string;
   readonly out?: string;
+  readonly workload?: string;
 }
 
 /** `quorate film`: writes an animation of the key steps of a run, for a class or a presentation. */
 export const filmCommand: CommandFactory = (io, done) =>
   withLoadFlags(
     createCommand(io, "film", "write a step-by-step, full-screen animation of a run")
-      .argument("<scenario>", "a scenario name from `quorate list`, or a scenario file")
+      .argument(
+        "<scenario>",
+        "a scenario name from `quorate list`, a scenario file, or a run's folder or report",
+      )
       .option(
         "--seed <n>",
         "the random seed: a number or a commit hash; default $QUORATE_SEED, else random",
@@ -42,6 +54,8 @@ export const filmCommand: CommandFactory = (io, done) =>
       .option("--set <name=value>", "change a setting; may be repeated", collect)
       .option("--out <file>", "write the page to this file; default <scenario>-film.html")
       .option("--faults <which>", "none, random, random:3 or a file, as in the run to animate")
+      .option("--workload <file>", "for a stored run: your copy of its request log")
+      .addOption(scenarioOption())
       .addOption(systemOption()),
   )
     .addHelpText(
@@ -56,17 +70,15 @@ export const filmCommand: CommandFactory = (io, done) =>
         ],
       }),
     )
-    .action(async (name: string, flags: Flags) => {
-      const changes = parseChanges(flags.set);
-      const source = await findScenario(io, withSystemSuffix(name, flags), { changes });
-      const { scenario, parameters } = readRequest(io, source, {
-        ...flags,
-        report: false,
-        color: false,
-      });
-      const output = run(io, scenario, { seed: parameters.seed, changes });
+    .action(async (name: string, flags: Flags, command: Command) => {
+      const stored = readStoredArgument(io, command, ["case", "out", "workload"]);
+      const { scenario, output } = await (stored
+        ? runStored(io, stored)
+        : runNamed(io, name, flags));
+      // The name in a received run must not choose the directory.
+      const stem = stored ? toFileNamePart(scenario.name) : scenario.name;
       const chosen = selectAnimation(output, scenario, flags.case);
-      const file = resolve(io.directory, flags.out ?? `${scenario.name}-film.html`);
+      const file = resolve(io.directory, flags.out ?? `${stem}-film.html`);
       replaceFile(file, [renderAnimationPage(output.recording, chosen)]);
       const { title, steps } = chosen.animation;
       const lines = [
@@ -77,6 +89,24 @@ export const filmCommand: CommandFactory = (io, done) =>
       io.out.write(lines.map((line) => `${printable(line)}\n`).join(""));
       done(exitCode.holds);
     });
+
+async function runStored(io: Io, stored: StoredArgument) {
+  const request = await loadStoredRequest(io, stored);
+  return { scenario: request.scenario, output: repeatExactly(io, stored, request) };
+}
+
+async function runNamed(io: Io, name: string, flags: Flags) {
+  if (flags.workload !== undefined)
+    throw new UsageError(`--workload applies only to a stored run, and ${name} is not one`);
+  const changes = parseChanges(flags.set);
+  const source = await findScenario(io, withSystemSuffix(name, flags), { changes });
+  const { scenario, parameters } = readRequest(io, source, {
+    ...flags,
+    report: false,
+    color: false,
+  });
+  return { scenario, output: run(io, scenario, { seed: parameters.seed, changes }) };
+}
 
 function run(
   io: Io,

@@ -1,29 +1,31 @@
-import { existsSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
-import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import type { Io } from "../../io.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { checkChanges } from "../../options/settings.ts";
-import { chooseWorkload, type WorkloadInput } from "../../options/workload-input.ts";
+import type { WorkloadInput } from "../../options/workload-input.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { replayCommand } from "../../run-store/replay-command.ts";
-import type { ParsedRunFile, RunFile } from "../../run-store/run-file.ts";
+import type { RunFile } from "../../run-store/run-file.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";
 import { createProgress } from "../../terminal/progress.ts";
+import { UsageError } from "../../usage-error.ts";
 import { formatVersion, readVersion } from "../../version.ts";
 import { createRunOptions } from "../run/run-request.ts";
 import { readOutcome, type StoredOutcome } from "../stored/stored-outcome.ts";
 import { type PairedCases, pairCases } from "./case-pairs.ts";
 import type { TraceDivergence } from "./difference.ts";
 import { compareRun, type ReplayEvidence } from "./run-comparison.ts";
+import { loadStoredWorkload, type SourceFlags } from "./run-sources.ts";
+import type { StoredArgument } from "./stored-argument.ts";
 import {
   describeGeneratorChange,
   describeVersionChange,
   formatStoredVersion,
   hasEarlierGenerator,
   hasStateFingerprint,
+  loadStoredScenario,
 } from "./stored-version.ts";
 
 /** The result of repeating a recorded run. */
@@ -54,31 +56,31 @@ export interface ReplayOutcome {
   readonly remarks: readonly string[];
 }
 
-/**
- * Repeats the run that a run file describes.
- *
- * @param base the scenario before the run's options are applied
- * @param folder the run file's folder, which may also contain its workload
- * @throws UsageError if a setting or the workload does not exist
- */
-export function runAgain(
-  io: Io,
-  base: Scenario,
-  run: RunFile,
-  folder: string,
-  showProgress: boolean,
-): Rerun {
-  const input =
-    run.workload &&
-    chooseWorkload(
-      io,
-      resolveWorkloadPath(io, run.workload.from, folder),
-      run.workload.scale,
-      run.load,
-      run.table?.described,
-    );
+/** @throws UsageError if the scenario, a setting or the workload does not exist */
+export async function loadStoredRequest(io: Io, stored: StoredArgument) {
+  const { run } = stored;
+  const base = await loadStoredScenario(io, run, stored);
+  const input = loadStoredWorkload(io, run, stored);
   const scenario = applyScenarioOptions(base, run, input?.workload);
   checkChanges(scenario, run.changes);
+  return { scenario, input, parameters: run };
+}
+
+type StoredRequest = Awaited<ReturnType<typeof loadStoredRequest>>;
+
+/** @throws UsageError if the result is not the stored run */
+export function repeatExactly(io: Io, stored: StoredArgument, request: StoredRequest): RunOutput {
+  const rerun = runAgain(io, request, true);
+  const { identical, sentence } = compareWithRecording(stored, rerun);
+  if (identical) return rerun.output;
+  throw new UsageError(`the stored run cannot be repeated. ${sentence.replace(/\.$/, "")}`);
+}
+
+export function runAgain(
+  io: Io,
+  { scenario, input, parameters: run }: StoredRequest,
+  showProgress: boolean,
+): Rerun {
   const { options } = createRunOptions({ parameters: run, input }, run.seed, true);
   const progress = createProgress(io, showProgress);
   try {
@@ -97,18 +99,8 @@ export function runAgain(
   }
 }
 
-/** Resolves a workload path against the working directory, or else the run file's folder. */
-function resolveWorkloadPath(io: Io, from: string, folder: string): string {
-  const pathInRunFolder = resolve(folder, from);
-  return !existsSync(resolve(io.directory, from)) && existsSync(pathInRunFolder)
-    ? pathInRunFolder
-    : from;
-}
-
-/** @param file the path of the run file; the stored trace and history are in the same folder */
 export function compareWithRecording(
-  file: string,
-  { run, edited }: ParsedRunFile,
+  { file, run, edited, flags }: StoredArgument,
   { output, input }: Rerun,
 ): ReplayOutcome {
   const { fingerprint, configHash } = output.recording.result;
@@ -134,6 +126,7 @@ export function compareWithRecording(
     difference: difference ?? null,
     remarks: [
       ...inputChanges,
+      ...describeStoredCopies(run, flags),
       ...describeVersions(run),
       ...(identical ? [] : describeGenerator(run)),
       ...remarks,
@@ -171,6 +164,12 @@ const describeRecording = (file: string, run: RunFile) => ({
     basename(file) === "config.json" ? readOutcome(join(dirname(file), "results.json")) : {},
   versions: { recorded: run.version, now: readVersion().number },
 });
+
+/** A user who has edited a file since the run may expect the replay to read it. */
+export const describeStoredCopies = ({ inputs }: Pick<RunFile, "inputs">, flags: SourceFlags) =>
+  (["scenario", "workload"] as const)
+    .filter((name) => inputs?.[name === "scenario" ? "text" : "log"] && flags[name] === undefined)
+    .map((name) => `used the stored copy of the ${name}; --${name} FILE uses another`);
 
 const describeGenerator = (run: RunFile): readonly string[] =>
   hasEarlierGenerator(run)

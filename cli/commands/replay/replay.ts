@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, lstatSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { linkEventFiles } from "../../../reports/panels/banner.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
@@ -33,21 +33,27 @@ import type { ScenarioFile } from "../shrink/scenario-file.ts";
 import { formatShrunkScenario } from "../shrink/shrink-failure.ts";
 import {
   compareWithRecording,
+  describeStoredCopies,
   describeUnrepeatedRun,
+  loadStoredRequest,
   type ReplayOutcome,
   type Rerun,
   runAgain,
 } from "./replay-run.ts";
-import { explainUnrepeatable, findStoredScenario } from "./stored-version.ts";
+import type { RunSources, SourceFlags } from "./run-sources.ts";
+import { type StoredArgument, scenarioOption } from "./stored-argument.ts";
+import { explainUnrepeatable, loadStoredScenario } from "./stored-version.ts";
 
-interface Flags extends OutputFlags {
+interface Flags extends OutputFlags, SourceFlags {
   readonly writeFiles?: true;
 }
 
 /** `quorate replay`: repeats a recorded run and reports whether the result is identical. */
 export const replayCommand: CommandFactory = (io, done) =>
   createCommand(io, "replay", "repeat a recorded run and verify that every event matches")
-    .argument("<file>", "a run's folder or config.json, or a shrunk scenario file")
+    .argument("<file>", "a run's folder, report.html or config.json, or a shrunk scenario file")
+    .addOption(scenarioOption())
+    .option("--workload <file>", "your copy of the run's request log")
     .option("--json", "print only one JSON document on standard output")
     .option("--quiet", "print only the outcome")
     .option(
@@ -71,12 +77,19 @@ export const replayCommand: CommandFactory = (io, done) =>
     .action(async (path: string, flags: Flags) => {
       const input = readInputFile(io, path);
       if (isScenarioFile(input.text)) return done(await replayShrunk(io, input, flags));
-      const { file } = input;
-      const stored = parseRunFile(input.text, displayPath(io, file));
+      const { file, isReport } = input;
+      const stored = {
+        ...parseRunFile(input.text, displayPath(io, file)),
+        file,
+        flags,
+        followsPaths: !isReport,
+      };
+      if (flags.writeFiles && isReport)
+        throw new UsageError("--write-files does not apply to a report: expected a run's folder");
       if (stored.run.cases.length === 0)
         throw new UsageError('the run file is corrupt: "cases" is empty');
       if (flags.writeFiles) checkFolder(io, dirname(file));
-      const { outcome, rerun } = await replayRun(io, file, stored, !flags.quiet);
+      const { outcome, rerun } = await replayRun(io, stored, !flags.quiet);
       if (flags.writeFiles && rerun && outcome.identical)
         writeMissingFiles(io, dirname(file), rerun);
       else if (flags.writeFiles) io.err.write("no files were written, because the run differs\n");
@@ -88,14 +101,13 @@ export const replayCommand: CommandFactory = (io, done) =>
 
 async function replayRun(
   io: Io,
-  file: string,
-  stored: ParsedRunFile,
+  stored: StoredArgument,
   showProgress: boolean,
 ): Promise<{ readonly outcome: ReplayOutcome; readonly rerun?: Rerun }> {
-  const { run, edited } = stored;
+  const { file, run, edited } = stored;
   try {
-    const rerun = runAgain(io, await findStoredScenario(io, run), run, dirname(file), showProgress);
-    return { rerun, outcome: compareWithRecording(file, stored, rerun) };
+    const rerun = runAgain(io, await loadStoredRequest(io, stored), showProgress);
+    return { rerun, outcome: compareWithRecording(stored, rerun) };
   } catch (error) {
     if (edited) throw error;
     return { outcome: describeUnrepeatedRun(file, run, explainUnrepeatable(run, error)) };
@@ -111,7 +123,7 @@ function writeMissingFiles(io: Io, folder: string, { output }: Rerun): void {
   }
   // The report is edited, not rendered again, because a replay has no bill or minimal run.
   const report = join(folder, "report.html");
-  if (!existsSync(report)) return;
+  if (!lstatSync(report, { throwIfNoEntry: false })?.isFile()) return;
   withFolderWriteError(io, folder, () => {
     const page = readFileSync(report, "utf8");
     const updated = linkEventFiles(page);
@@ -123,14 +135,22 @@ function writeMissingFiles(io: Io, folder: string, { output }: Rerun): void {
  * Replays a shrunk scenario. The replay succeeds if the check fails again. It also reports whether
  * the events were identical.
  */
-async function replayShrunk(io: Io, { file, text }: InputFile, flags: Flags): Promise<ExitCode> {
-  if (flags.writeFiles) {
+async function replayShrunk(
+  io: Io,
+  { file, text, isReport }: InputFile,
+  flags: Flags,
+): Promise<ExitCode> {
+  if (flags.writeFiles || flags.workload !== undefined) {
     throw new UsageError(
-      "--write-files does not apply to a shrunk scenario: expected a run's folder",
+      `${flags.writeFiles ? "--write-files" : "--workload"} does not apply to a shrunk scenario: expected a run's folder`,
     );
   }
   const shrunk = parseScenarioFile(text, displayPath(io, file));
-  const { outcome, scenario } = await rerunShrunk(io, shrunk);
+  const { outcome, scenario } = await rerunShrunk(io, shrunk, {
+    file,
+    flags,
+    followsPaths: !isReport,
+  });
   const { reproduced, sentence } = outcome;
   if (flags.json) io.out.write(`${printableJson(outcome, 2)}\n`);
   else {
@@ -140,6 +160,8 @@ async function replayShrunk(io: Io, { file, text }: InputFile, flags: Flags): Pr
     );
     const outcomeLine = `${paint.verdict[reproduced ? "holds" : "broken"](outcomeLabel)} — ${printable(sentence)}\n`;
     if (!flags.quiet) {
+      for (const note of describeStoredCopies(shrunk, flags))
+        io.err.write(`quorate: note: ${note}\n`);
       const timeline = scenario && describeFileTimeline(scenario, shrunk);
       io.out.write(formatShrunkScenario({ ...shrunk, ...(timeline && { timeline }) }));
     }
@@ -149,10 +171,10 @@ async function replayShrunk(io: Io, { file, text }: InputFile, flags: Flags): Pr
 }
 
 /** A shrunk file is meant to be edited, so an invalid request, fault or check in it stays an error. */
-async function rerunShrunk(io: Io, shrunk: ScenarioFile) {
+async function rerunShrunk(io: Io, shrunk: ScenarioFile, sources: RunSources) {
   let scenario: Scenario;
   try {
-    scenario = await findStoredScenario(io, shrunk);
+    scenario = await loadStoredScenario(io, shrunk, sources);
   } catch (error) {
     return { outcome: describeUnrepeatedScenario(shrunk, explainUnrepeatable(shrunk, error)) };
   }

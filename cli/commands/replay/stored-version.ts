@@ -4,9 +4,12 @@ import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { loadCustomTarget, validateUserScenario } from "../../catalog/user-scenario/load.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
+import type { Io } from "../../io.ts";
 import { OwnCrash } from "../../own-crash.ts";
+import type { StoredInputs } from "../../run-store/stored-inputs.ts";
 import { UsageError } from "../../usage-error.ts";
 import { formatVersion, readVersion } from "../../version.ts";
+import { locateScenario, type RunSources } from "./run-sources.ts";
 
 /** The program that wrote a run, a shrunk scenario or the results of a sweep. */
 interface StoredVersion {
@@ -42,6 +45,7 @@ interface StoredRun extends StoredVersion {
   readonly scenario: string;
   readonly seed: number;
   readonly changes: Readonly<Record<string, string>>;
+  readonly inputs?: StoredInputs;
 }
 
 /** True if an earlier generator drew the run. Only its system, clients and network can be rebuilt. */
@@ -63,7 +67,11 @@ export async function findStoredScenario(
   const adapter = getReleaseAdapter(stored);
   const scenario =
     (await findReleasedFuzzScenario(io.directory, stored)) ??
-    (await findScenario(io, stored.scenario, { ...adapter, changes: stored.changes }));
+    (await findScenario(io, stored.scenario, {
+      ...adapter,
+      ...stored.inputs,
+      changes: stored.changes,
+    }));
   if (hasEarlierGenerator(stored)) checkFirstDraw(scenario, stored);
   const adapt = ({ generate, about, ...rest }: Scenario): Scenario => ({
     ...adapter.adaptScenario(rest),
@@ -71,6 +79,15 @@ export async function findStoredScenario(
     ...(generate && { generate: (seed, changes) => adapt(generate(seed, changes)) }),
   });
   return adapt(scenario);
+}
+
+export function loadStoredScenario(
+  io: Io,
+  stored: StoredRun,
+  sources: RunSources,
+): Promise<Scenario> {
+  const { directory, ...source } = locateScenario(io, stored, sources);
+  return findStoredScenario({ ...io, directory }, { ...stored, ...source });
 }
 
 async function findReleasedFuzzScenario(

@@ -3,8 +3,10 @@ import { join } from "node:path";
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
 import type { Io } from "../../io.ts";
 import { createReportOnlyArtifacts, createRunArtifacts } from "../../run-store/artifacts.ts";
-import type { RunFile } from "../../run-store/run-file.ts";
+import { formatRunFile } from "../../run-store/run-file.ts";
+import { createRunFile } from "../../run-store/run-record.ts";
 import { linkLatest, writeFolder } from "../../run-store/store.ts";
+import { collectInputs, listNeededFiles } from "../../run-store/stored-inputs.ts";
 import { readVersionFields } from "../../version.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import type { RunRequest } from "./run-request.ts";
@@ -14,21 +16,15 @@ import type { RunRequest } from "./run-request.ts";
  * list of stored runs. Returns the size of the written files in bytes.
  */
 export function storeRun(io: Io, folder: string, request: RunRequest, output: RunOutput): number {
-  const { parameters, flags } = request;
-  const { recording, traces } = output;
-  const { configHash, fingerprint, cases } = recording.result;
-  const run: RunFile = {
-    tool: "quorate",
-    ...readVersionFields(),
-    ...parameters,
-    configHash,
-    fingerprint,
-    cases: cases.map(({ name, fingerprint: caseFingerprint, events }, index) => ({
-      name,
-      fingerprint: caseFingerprint,
-      events,
-      parts: output.fingerprints[index]!.parts,
-    })),
+  const { scenario, parameters, input, flags } = request;
+  const { traces } = output;
+  const { cases } = output.recording.result;
+  const inputs = collectInputs(io.directory, scenario, { ...parameters, cases }, input?.log);
+  const run = createRunFile(output, { ...readVersionFields(), ...parameters, inputs });
+  const needed = listNeededFiles(run.scenario, inputs, run.workload);
+  const recording = {
+    ...output.recording,
+    inputs: { ...output.recording.inputs, runFile: formatRunFile(run), needed },
   };
   const artifacts = flags.reportOnly
     ? createReportOnlyArtifacts(recording, run)

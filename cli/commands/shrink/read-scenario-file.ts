@@ -12,6 +12,7 @@ import {
   text,
   texts,
 } from "../../reading/file-schemas.ts";
+import { storedInputsSchema } from "../../run-store/stored-inputs.ts";
 import { userTableSchema } from "../../run-store/stored-table.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { FaultLine, ScenarioFile } from "./scenario-file.ts";
@@ -31,6 +32,7 @@ const scenarioFileSchema = looseObjectSchema({
   seed: count,
   changes: texts,
   table: v.exactOptional(userTableSchema),
+  inputs: v.exactOptional(storedInputsSchema),
   load: v.exactOptional(texts),
   breaks: looseObjectSchema({ property: text, label: v.exactOptional(text), reason: text }),
   fingerprint: text,

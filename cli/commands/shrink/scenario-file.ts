@@ -18,6 +18,7 @@ import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
 import { assertFileWritable } from "../../run-store/check-writable.ts";
 import { displayPath } from "../../run-store/store.ts";
+import type { StoredInputs } from "../../run-store/stored-inputs.ts";
 import type { UserTable } from "../../run-store/stored-table.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
 import { describeSystemError, UsageError } from "../../usage-error.ts";
@@ -37,6 +38,7 @@ export interface ScenarioFile {
   /** The table and workload flags that replaced the scenario's own, if any. */
   readonly table?: UserTable;
   readonly load?: WorkloadFlagValues;
+  readonly inputs?: StoredInputs;
   /** The check that fails. */
   readonly breaks: {
     readonly property: string;

@@ -6,6 +6,7 @@ import { shrink } from "../../../scenarios/engine/shrinking/shrink.ts";
 import { describeTimeline } from "../../../scenarios/engine/shrinking/timeline.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
+import { getFileInputs } from "../../run-store/stored-inputs.ts";
 import { printable } from "../../terminal/printable.ts";
 import type { SharedOptions } from "../sweep/plan.ts";
 import { findCaseByName } from "./replay-scenario.ts";
@@ -41,8 +42,10 @@ export function shrinkFailure(
   const target = { scenario: withFaults, chosen, property, seed, changes };
   const shrunk = shrink(target, at, budget);
   if (shrunk === undefined) return undefined;
+  const inputs = getFileInputs(scenario);
   return {
     ...createScenarioFile({ ...options, scenario: scenario.name, seed }, shrunk),
+    ...(inputs && { inputs }),
     timeline: describeTimeline(target, shrunk.script, () => shrunk.isMinimal),
   };
 }

@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import { linearizableInTheLog } from "../../../properties/histories/linearizable-in-the-log.ts";
 import { quoteCheckLabel } from "../../../properties/lead.ts";
 import { findScenario } from "../../catalog/catalog.ts";
-import { isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
+import { isCodeFile } from "../../catalog/user-scenario/path.ts";
 import {
   type CommandFactory,
   createCommand,
@@ -24,8 +24,11 @@ import { displayPath } from "../../run-store/store.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, type Paint, renderVerdict } from "../../terminal/terminal.ts";
 import { UsageError } from "../../usage-error.ts";
+import { readVersion } from "../../version.ts";
+import { locateScenario } from "../replay/run-sources.ts";
+import { readStoredArgument, scenarioOption } from "../replay/stored-argument.ts";
 import { formatUnitReplay } from "../sweep/failure-groups.ts";
-import { runUnit } from "../sweep/run-unit.ts";
+import { runUnit, type WorkerTask } from "../sweep/run-unit.ts";
 import type { Failure, SeedLine } from "../sweep/seed-line.ts";
 import { readSharedOptions, type SharedFlags } from "../sweep/sweep-request.ts";
 import {
@@ -50,11 +53,11 @@ export const shrinkCommand: CommandFactory = (io, done) =>
   withLoadFlags(withShrinkOptions(createCommand(io, "shrink", summary)))
     .argument(
       "<scenario>",
-      "a name from `quorate list`, fuzz:<system>, or a scenario or protocol file",
+      "a name from `quorate list`, fuzz:<system>, a scenario or protocol file, or a run's folder or report",
     )
     .addHelpText("after", examples)
-    .action(async (name: string, flags: Flags) =>
-      done(await shrinkNamed(io, withSystemSuffix(name, flags), flags)),
+    .action(async (name: string, flags: Flags, command: Command) =>
+      done(await shrinkRun(io, readTask(io, name, flags, command), flags)),
     );
 
 const withShrinkOptions = (command: Command): Command =>
@@ -63,6 +66,7 @@ const withShrinkOptions = (command: Command): Command =>
     .option("--bug <name>", "inject a bug; the same as --set bug=<name>")
     .addOption(systemOption())
     .addOption(sdkOption())
+    .addOption(scenarioOption())
     .option("--set <name=value>", "change a setting; may be repeated", collect)
     .option("--faults <which>", "none, random, random:3 or a file, as in the run that failed")
     .option("--weather <x>", "the same as --faults random:<x>")
@@ -96,22 +100,39 @@ const examples = formatExamples(
   },
 );
 
-async function shrinkNamed(io: Io, name: string, flags: Flags): Promise<ExitCode> {
-  const options = readSharedOptions(io, flags);
-  const scenario = await findScenario(io, name, options);
+type Task = Omit<WorkerTask, "scenarios">;
+
+function readTask(io: Io, name: string, flags: Flags, command: Command): Task {
+  const allowed = ["case", "property", "out", "json", "quiet", "color"];
+  const stored = readStoredArgument(io, command, allowed);
+  if (stored === undefined) {
+    return {
+      scenario: withSystemSuffix(name, flags),
+      sharedOptions: readSharedOptions(io, flags),
+      seed: chooseSeed(io, flags.seed).seed,
+      directory: io.directory,
+    };
+  }
+  const { run } = stored;
+  if (run.workload !== undefined)
+    throw new UsageError(`cannot shrink ${name}: shrink does not support a run with --workload`);
+  if (run.version !== readVersion().number) {
+    io.err.write(
+      `quorate: note: version ${printable(run.version)} recorded this run; shrink runs its inputs with this version, so the events can differ\n`,
+    );
+  }
+  return { ...locateScenario(io, run, stored), seed: run.seed, sharedOptions: run };
+}
+
+async function shrinkRun(io: Io, unit: Task, flags: Flags): Promise<ExitCode> {
+  const { scenario: name, sharedOptions: options, directory, inputs } = unit;
+  const scenario = await findScenario({ ...io, directory }, name, { ...options, ...inputs });
   checkChanges(applyScenarioOptions(scenario, options), options.changes);
   const resolveOutputPath = (file: string): string =>
     resolve(io.directory, flags.out ?? join("store", "shrunk", file));
   checkScenarioPath(io, resolveOutputPath("x.json"));
-  const unit = { scenario: name, seed: chooseSeed(io, flags.seed).seed };
-  const seedResult = await runUnit({
-    ...unit,
-    sharedOptions: options,
-    scenarios: io.scenarios.href,
-    directory: io.directory,
-  });
-  const hasUserCode = isFile(name) && !isDataFile(name);
-  if (seedResult.crash !== undefined && hasUserCode) throw new UsageError(seedResult.crash);
+  const seedResult = await runUnit({ ...unit, scenarios: io.scenarios.href });
+  if (seedResult.crash !== undefined && isCodeFile(name)) throw new UsageError(seedResult.crash);
   if (seedResult.crash !== undefined)
     throw new OwnCrash(seedResult.crash, formatUnitReplay(unit, options));
   const failures = selectFailures(seedResult, flags);

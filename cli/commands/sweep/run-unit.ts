@@ -11,6 +11,7 @@ import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { applyVariant } from "../../options/vary.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";
+import type { StoredInputs } from "../../run-store/stored-inputs.ts";
 import { UsageError } from "../../usage-error.ts";
 import { withCapacityAnswer } from "../run/capacity-verdict.ts";
 import { formatUnitReplay } from "./failure-groups.ts";
@@ -44,6 +45,7 @@ export interface WorkerTask extends RunOrder, SweepInputs {
    * run.
    */
   readonly directory?: string | undefined;
+  readonly inputs?: StoredInputs;
 }
 
 /**
@@ -55,7 +57,11 @@ export async function runUnit(task: WorkerTask): Promise<SeedLine> {
   const options = applyVariant(name, task.sharedOptions, variant);
   const { changes, maxEvents, mode = "fast" } = options;
   const io = { scenarios: new URL(scenarios), directory };
-  const source = await findScenario(io, name, { changes, text: task.texts?.[name] });
+  const source = await findScenario(io, name, {
+    changes,
+    text: task.texts?.[name],
+    ...task.inputs,
+  });
   const configured = applyScenarioOptions(source, options, workload);
   const scenario = faults === undefined ? configured : withExtraFaults(configured, faults);
   const scratch = scratchFile();

@@ -1,7 +1,11 @@
+import { basename } from "node:path";
+import type { Command } from "commander";
 import { toDisplayName } from "../../../properties/display-names.ts";
 import { traceScenario } from "../../../scenarios/engine/run.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
+import { formatTraceRecord } from "../../../sim/kernel/trace/trace-text.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
@@ -14,9 +18,18 @@ import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/s
 import { parseTime } from "../../options/time-flag.ts";
 import { type LoadFlags, withLoadFlags } from "../../options/workload/load-flags.ts";
 import { OwnCrash } from "../../own-crash.ts";
+import { shellQuote } from "../../run-store/replay-command.ts";
 import { printable } from "../../terminal/printable.ts";
 import { UsageError } from "../../usage-error.ts";
+import { selectCase } from "../export/content.ts";
+import { loadStoredRequest, repeatExactly } from "../replay/replay-run.ts";
+import {
+  readStoredArgument,
+  type StoredArgument,
+  scenarioOption,
+} from "../replay/stored-argument.ts";
 import { type RunRequest, readRequest } from "../run/run-request.ts";
+import { findEventFile, readStoredEvents } from "./stored-events.ts";
 
 interface Flags extends FaultFlags, LoadFlags, SdkFlag, SystemFlag {
   readonly bug?: string;
@@ -32,6 +45,7 @@ interface Flags extends FaultFlags, LoadFlags, SdkFlag, SystemFlag {
   readonly until?: string;
 }
 
+type TraceRequest = Pick<RunRequest, "scenario" | "parameters" | "input">;
 type Selection = Parameters<typeof traceScenario>[1];
 
 /** `quorate trace`: prints the events of a run and the effects that each role requested. */
@@ -40,7 +54,7 @@ export const traceCommand: CommandFactory = (io, done) =>
     createCommand(io, "trace", "show the events of a run in order")
       .argument(
         "<scenario>",
-        "a name from `quorate list`, fuzz:<system>, or a scenario or protocol file",
+        "a name from `quorate list`, fuzz:<system>, a scenario or protocol file, or a run's folder or report",
       )
       .optionsGroup("Options:")
       .option(
@@ -61,6 +75,7 @@ export const traceCommand: CommandFactory = (io, done) =>
     .option("--pct <n>", "the depth of random server priorities, as in the run to trace")
     .addOption(systemOption())
     .addOption(sdkOption())
+    .addOption(scenarioOption())
     .option("--workload <file>", "replay a recorded request log, or preset:<name>")
     .option("--scale <x>", "replay the log x times as fast; default 1")
     .addHelpText(
@@ -79,7 +94,13 @@ export const traceCommand: CommandFactory = (io, done) =>
         ],
       }),
     )
-    .action(async (name: string, flags: Flags) => {
+    .action(async (name: string, flags: Flags, command: Command) => {
+      const allowed = ["case", "request", "role", "from", "until", "workload"];
+      const stored = readStoredArgument(io, command, allowed);
+      if (stored !== undefined) {
+        await traceStoredRun(io, stored, flags);
+        return done(exitCode.holds);
+      }
       const changes = parseChanges(flags.set);
       const scenario = await findScenario(io, withSystemSuffix(name, flags), { changes });
       // Interpret the flags in the same way as `quorate run`.
@@ -92,12 +113,67 @@ export const traceCommand: CommandFactory = (io, done) =>
       done(exitCode.holds);
     });
 
-function printTrace(io: Io, scenario: Scenario, selection: Selection): void {
+async function traceStoredRun(io: Io, stored: StoredArgument, flags: Flags): Promise<void> {
+  let request: TraceRequest;
+  try {
+    const loaded = await loadStoredRequest(io, stored);
+    repeatExactly(io, stored, loaded);
+    request = loaded;
+  } catch (error) {
+    const hasOwnFile = (stored.flags.scenario ?? flags.workload) !== undefined;
+    if (hasOwnFile || !(error instanceof UsageError || error instanceof OwnCrash)) throw error;
+    return printStoredEvents(io, stored, flags, error.message);
+  }
+  const { endsAsPlanned } = getReleaseAdapter(stored.run).runOptions;
+  printTrace(io, request.scenario, { ...readSelection(request, flags), endsAsPlanned });
+}
+
+function printStoredEvents(io: Io, { file, run }: StoredArgument, flags: Flags, reason: string) {
+  const source = findEventFile(file);
+  if (source === undefined)
+    throw new UsageError(
+      `${reason}. Only a run's folder with trace.bin or trace.jsonl has stored events`,
+    );
+  if (flags.request !== undefined)
+    throw new UsageError(
+      `${reason}. The stored events have no request IDs: use --role, --from and --until instead of --request`,
+    );
+  const { name } = selectCase(run.cases, flags.case ?? run.cases[0]?.name);
+  const from = parseTime("--from", flags.from) ?? 0;
+  const until = parseTime("--until", flags.until) ?? Number.POSITIVE_INFINITY;
+  io.err.write(`quorate: note: ${printable(reason)}\n`);
+  printLines(
+    io,
+    run.scenario,
+    run.seed,
+    `: the events stored in ${basename(source)}, not a replay`,
+    (write) => {
+      for (const record of readStoredEvents(io, source, name)) {
+        if (record.time > until) break;
+        if (record.time >= from && (flags.role ?? record.role) === record.role)
+          write(formatTraceRecord(record));
+      }
+    },
+  );
+}
+
+const printTrace = (io: Io, scenario: Scenario, selection: Selection): void =>
+  printLines(io, scenario.name, selection.seed, "", (write) =>
+    traceScenario(scenario, selection, write),
+  );
+
+function printLines(
+  io: Io,
+  name: string,
+  seed: number,
+  remark: string,
+  produce: (write: (line: string) => void) => void,
+): void {
   const output = createLineBuffer(io);
-  output.write(`# ${scenario.name}, seed ${selection.seed}`);
+  output.write(printable(`# ${name}, seed ${seed}${remark}`));
   let lines = 0;
   try {
-    traceScenario(scenario, selection, (line) => {
+    produce((line) => {
       lines += 1;
       output.write(printable(line));
     });
@@ -105,11 +181,12 @@ function printTrace(io: Io, scenario: Scenario, selection: Selection): void {
     if (error instanceof OutputClosedError) return;
     // The events before the error explain it.
     output.flush();
-    throw new OwnCrash(error, `npx quorate trace ${scenario.name} --seed ${selection.seed}`);
+    if (error instanceof UsageError) throw error;
+    throw new OwnCrash(error, `npx quorate trace ${shellQuote(name)} --seed ${seed}`);
   }
   if (lines === 0) {
     throw new UsageError(
-      `no event of ${scenario.name} with seed ${selection.seed} matches the filters: check --request, --role, --from and --until`,
+      `no event of ${name} with seed ${seed} matches the filters: check --request, --role, --from and --until`,
     );
   }
   output.flush();
@@ -137,7 +214,7 @@ function createLineBuffer(io: Io): { write(line: string): void; flush(): void } 
   };
 }
 
-function readSelection({ scenario, parameters, input }: RunRequest, flags: Flags): Selection {
+function readSelection({ scenario, parameters, input }: TraceRequest, flags: Flags): Selection {
   const { seed, changes } = parameters;
   const workloadOption = input === undefined ? {} : { workload: input.workload };
   const from = parseTime("--from", flags.from);

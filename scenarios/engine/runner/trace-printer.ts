@@ -19,6 +19,7 @@ import { prepare } from "./prepare.ts";
 import { resultOnly, runCase } from "./run-case.ts";
 import { type Ending, getDecisionTime, repeatEnding } from "./run-ending.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
+import { TraceNames } from "./trace-names.ts";
 
 export interface TraceOptions {
   readonly seed: number;
@@ -33,6 +34,8 @@ export interface TraceOptions {
   readonly request?: number;
   /** Prints only this role's events. */
   readonly role?: string;
+  /** See `RunOptions`. */
+  readonly endsAsPlanned?: boolean | undefined;
 }
 
 /** @throws RangeError with a user-facing message if the case or role does not exist */
@@ -69,8 +72,9 @@ export function traceScenario(
 /** How a run ends depends on its checks, so the case is run once more with them. */
 function findEnding(scenario: Scenario, options: TraceOptions): Ending {
   const { chosen, name, assembled } = findCase(scenario, options);
+  const { seed, endsAsPlanned } = options;
   try {
-    return runCase(chosen, name, assembled, { ...resultOnly, seed: options.seed }).ending;
+    return runCase(chosen, name, assembled, { ...resultOnly, seed, endsAsPlanned }).ending;
   } catch {
     // A trace is most useful when a role or a check throws. A role throws again in the trace itself.
     return { end: assembled.phases.end };
@@ -116,13 +120,17 @@ function createTracePrinter(
     const line = `${formatTime(now)}  ${subject.padEnd(addressWidth)}  ${text}`;
     for (const each of filterLines("", [line])) write(each);
   };
+  const names = new TraceNames();
   return {
     onStep(step, world) {
-      if (world.now < from) return;
       for (const role of roles) {
-        const lines = formatStep(step, role, world.now);
-        if (lines === undefined) continue;
-        for (const line of filterLines(step.by(role)!.who.address, lines)) write(line);
+        const roleStep = step.by(role);
+        if (roleStep === undefined) continue;
+        const { address } = roleStep.who;
+        names.observe(address, roleStep.effects);
+        if (world.now < from) return;
+        for (const line of filterLines(address, formatStep(step, role, world.now, names)))
+          write(line);
         return;
       }
     },
@@ -139,17 +147,16 @@ const addressWidth = 12;
 
 const formatTime = (now: number): string => (now / 1_000).toFixed(3).padStart(12);
 
-function formatStep(step: Step, role: AnyRole, now: number): string[] | undefined {
-  const roleStep = step.by(role);
-  if (roleStep === undefined) return undefined;
-  const { who: actor, event, effects } = roleStep;
+function formatStep(step: Step, role: AnyRole, now: number, names: TraceNames): string[] {
+  const { who: actor, event, effects } = step.by(role)!;
   const head = `${formatTime(now)}  ${actor.address.padEnd(addressWidth)}  `;
   const indent = " ".repeat(12 + 2 + addressWidth + 4);
   return [
-    head + formatEvent(event as Event<AnyMessage, AnyMessage> | undefined, role),
+    head +
+      names.apply(formatEvent(event as Event<AnyMessage, AnyMessage> | undefined, role), event),
     ...(effects as readonly Effect<AnyMessage, AnyMessage>[])
       .filter(({ kind }) => kind !== "note")
-      .map((effect) => indent + formatEffect(effect, role)),
+      .map((effect) => indent + names.apply(formatEffect(effect, role), effect)),
   ];
 }
 

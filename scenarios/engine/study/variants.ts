@@ -2,6 +2,7 @@
 
 import type { Variant, Variation } from "../../../properties/study/study-types.ts";
 import { parseDuration } from "../../../sim/parts/duration-text.ts";
+import type { DescribedTable } from "../described-table.ts";
 
 /** What a scenario keeps of the YAML or JSON file that it was read from. */
 export interface ScenarioOrigin {
@@ -9,6 +10,12 @@ export interface ScenarioOrigin {
   /** The values that replaced those of the file, by path. */
   readonly edits: Variant["values"];
   readonly hasSeeds: boolean;
+  /** The file, and the tables that it refers to, as parsed. */
+  readonly content?: {
+    readonly name: string;
+    readonly text: string;
+    readonly tables: readonly { readonly from: string; readonly described: DescribedTable }[];
+  };
 }
 
 export const maxCombinations = 500;

@@ -97,7 +97,12 @@ export async function parseScenarioFile(
   const file = new Entry(applyEdits(parseScenarioDocument(text, name), edits));
   const missingSystems = "expected a line such as systems: [mongodb, cassandra:QUORUM]";
   if (!isObject(file.value)) file.fail(`the file is not a scenario: ${missingSystems}`);
-  const setup = readFileSetup(file, options.readTable);
+  const tables: { from: string; described: ReturnType<TableReader> }[] = [];
+  const readTable: TableReader = (from) => {
+    tables.push({ from, described: options.readTable!(from) });
+    return tables.at(-1)!.described;
+  };
+  const setup = readFileSetup(file, options.readTable && readTable);
   const { fields, faults, layout, load } = setup;
   const { workload, duration } = load;
   const { topology } = layout;
@@ -140,7 +145,12 @@ export async function parseScenarioFile(
       fields.question?.line() ?? "How do the systems in this file handle its workload and faults?",
     ...(picture && { lead: { picture: picture.oneOf(leadPictures, "the name of a picture") } }),
     source: name,
-    file: { vary: readVary(fields.vary), edits, hasSeeds: fields.seeds !== undefined },
+    file: {
+      vary: readVary(fields.vary),
+      edits,
+      hasSeeds: fields.seeds !== undefined,
+      content: { name, text, tables },
+    },
     figures: { "–": answerMetrics },
     topology,
     workload,
@@ -208,11 +218,17 @@ function selectRunnable(all: readonly FileSystem[], { fields, actions }: FileSet
 }
 
 function createCase(
-  { file, system, client, level }: ConfiguredSystem,
+  { file, system, client, level, assignments }: ConfiguredSystem,
   sharedExpectations: readonly FileExpectation[],
   forOthers: FileColumn["forOthers"],
 ): Case {
-  const column: FileColumn = { name: file.heading, ...(level && { level }), forOthers };
+  const userSettings = assignments.flatMap(({ setting, isImplied }) => (isImplied ? [] : setting));
+  const column: FileColumn = {
+    name: file.heading,
+    userSettings,
+    ...(level && { level }),
+    forOthers,
+  };
   const { deployment, lacks = [] } = file;
   const workload = adaptWorkload(
     file.workload,

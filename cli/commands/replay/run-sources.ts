@@ -1,0 +1,96 @@
+/**
+ * Decides where the scenario and the workload of a stored run come from. A stored run may have been
+ * received from anyone, so this is the only module that follows a path in it.
+ */
+
+import { existsSync, realpathSync } from "node:fs";
+import { basename, dirname, resolve, sep } from "node:path";
+import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
+import { filePath, isCodeFile, isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
+import type { Io } from "../../io.ts";
+import {
+  chooseWorkload,
+  toWorkloadInput,
+  type WorkloadInput,
+} from "../../options/workload-input.ts";
+import type { RunFile } from "../../run-store/run-file.ts";
+import { hashCode, restoreLog, type StoredInputs } from "../../run-store/stored-inputs.ts";
+import { UsageError } from "../../usage-error.ts";
+
+/** The user's own copies of a stored run's files. */
+export interface SourceFlags {
+  readonly scenario?: string;
+  readonly workload?: string;
+}
+
+export interface RunSources {
+  /** The absolute path of the stored run's file. */
+  readonly file: string;
+  readonly flags: SourceFlags;
+  /** Only `replay` of a folder or JSON file opens the paths in it, as it has in every release. */
+  readonly followsPaths?: boolean;
+}
+
+interface ScenarioSource {
+  readonly scenario: string;
+  readonly inputs: StoredInputs;
+  /** Without a directory, `findScenario` neither reads nor imports a user's file. */
+  readonly directory: string | undefined;
+}
+
+export function locateScenario(
+  { directory }: Io,
+  { scenario, inputs = {} }: Pick<RunFile, "scenario" | "inputs">,
+  { file, flags: { scenario: given }, followsPaths }: RunSources,
+): ScenarioSource {
+  const path = filePath(scenario);
+  if (given !== undefined) {
+    if (!isFile(path)) throw new UsageError(`--scenario does not apply: ${scenario} is built in`);
+    if (!isFile(given) || isDataFile(given) !== isDataFile(path))
+      throw new UsageError(`invalid --scenario "${given}": expected a copy of ${path}`);
+    const hash = inputs.codeSha256 && hashCode(resolve(directory, given));
+    if (hash !== inputs.codeSha256) {
+      throw new UsageError(
+        `${given} or a file that it imports differs from the code of this run: expected SHA-256 ${inputs.codeSha256}, found ${hash}`,
+      );
+    }
+    const prefix = scenario.startsWith(fuzzPrefix) ? fuzzPrefix : "";
+    const suffix = scenario.slice(prefix.length + path.length);
+    return { scenario: prefix + given + suffix, inputs: {}, directory };
+  }
+  if (!isFile(path) || (isDataFile(path) && inputs.text !== undefined))
+    return { scenario, inputs, directory: undefined };
+  if (followsPaths && !(isCodeFile(path) && isInRunFolder(resolve(directory, path), file)))
+    return { scenario, inputs, directory };
+  throw new UsageError(
+    isCodeFile(path)
+      ? `this run needs the code in ${path}: if you trust that code, name your copy with --scenario FILE`
+      : `this run does not contain ${path}: name your copy with --scenario FILE`,
+  );
+}
+
+const isInRunFolder = (path: string, runFile: string): boolean =>
+  basename(runFile) === "config.json" &&
+  existsSync(path) &&
+  (path.startsWith(dirname(runFile) + sep) ||
+    realpathSync(path).startsWith(realpathSync(dirname(runFile)) + sep));
+
+export function loadStoredWorkload(
+  io: Io,
+  { workload, inputs, load, table }: RunFile,
+  { file, flags, followsPaths }: RunSources,
+): WorkloadInput | undefined {
+  if (workload === undefined) {
+    if (flags.workload === undefined) return undefined;
+    throw new UsageError("--workload does not apply: the stored run has no request log");
+  }
+  const { from, scale } = workload;
+  const read = (path: string) => chooseWorkload(io, path, scale, load, table?.described);
+  if (flags.workload !== undefined) return read(flags.workload);
+  if (inputs?.log) return toWorkloadInput(restoreLog(inputs.log), workload);
+  if (from.startsWith("preset:")) return read(from);
+  if (!followsPaths)
+    throw new UsageError(`this run does not contain ${from}: name your copy with --workload FILE`);
+  const beside = resolve(dirname(file), from);
+  return read(!existsSync(resolve(io.directory, from)) && existsSync(beside) ? beside : from);
+}

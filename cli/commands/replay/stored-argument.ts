@@ -1,0 +1,59 @@
+/** Lets `trace`, `film` and `shrink` take a stored run in place of a scenario. */
+
+import { existsSync, statSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { type Command, Option } from "commander";
+import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
+import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
+import { listScenarioFiles } from "../../catalog/catalog.ts";
+import { isFile } from "../../catalog/user-scenario/path.ts";
+import type { Io } from "../../io.ts";
+import { type ParsedRunFile, parseRunFile } from "../../run-store/run-file.ts";
+import { displayPath, readInputFile } from "../../run-store/store.ts";
+import { UsageError } from "../../usage-error.ts";
+import type { RunSources } from "./run-sources.ts";
+
+export type StoredArgument = ParsedRunFile & RunSources;
+
+export const scenarioOption = (): Option =>
+  new Option("--scenario <file>", "for a stored run: your copy of its code or scenario file");
+
+/**
+ * Returns undefined if the command's argument is a scenario.
+ *
+ * @param allowed the options that do not change the run
+ */
+export function readStoredArgument(
+  io: Io,
+  command: Command,
+  allowed: readonly string[],
+): StoredArgument | undefined {
+  const [name = ""] = command.args;
+  const flags = command.opts();
+  if (!isStoredRun(io, name)) {
+    if (flags.scenario === undefined) return undefined;
+    throw new UsageError(`--scenario applies only to a stored run, and ${name} is not one`);
+  }
+  const { file, text } = readInputFile(io, name);
+  const stored = parseRunFile(text, displayPath(io, file));
+  for (const option of command.options) {
+    const key = option.attributeName();
+    if (command.getOptionValueSource(key) !== "cli" || ["scenario", ...allowed].includes(key))
+      continue;
+    throw new UsageError(
+      `${option.long} cannot be combined with ${name}: a stored run has its own seed, settings, workload and faults`,
+    );
+  }
+  return { ...stored, file, flags };
+}
+
+function isStoredRun(io: Io, name: string): boolean {
+  // A built-in name keeps its meaning. "./NAME" selects a folder with the same name.
+  if (listScenarioFiles(io.scenarios).has(resolveScenarioAlias(name))) return false;
+  const path = resolve(io.directory, name);
+  if (!existsSync(path)) return /\.html?$/i.test(name);
+  if (!statSync(path).isFile()) return existsSync(join(path, "config.json"));
+  if (!/\.json$/i.test(name)) return !isFile(name);
+  const data = tryParseJson(readInputFile(io, name).text);
+  return isObject(data) && data.tool === "quorate" && data.is === undefined;
+}

@@ -1,0 +1,33 @@
+/** Reads the events in a run's folder, for a run that cannot be repeated. */
+
+import { existsSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
+import type { TraceRecord } from "../../../sim/kernel/trace/trace.ts";
+import { splitIntoLines } from "../../../sim/parts/lines.ts";
+import type { Io } from "../../io.ts";
+import { readTextChunks } from "../../reading/text-file.ts";
+import { UsageError } from "../../usage-error.ts";
+import { selectCase } from "../export/content.ts";
+import { readTraces } from "../export/trace-export.ts";
+
+/** A report, or a run file under another name, may be next to the trace of a different run. */
+export const findEventFile = (runFile: string): string | undefined =>
+  ["trace.bin", "trace.jsonl"]
+    .map((name) => join(dirname(runFile), name))
+    .find((path) => basename(runFile) === "config.json" && existsSync(path));
+
+export function* readStoredEvents(io: Io, file: string, caseName: string): Generator<TraceRecord> {
+  if (file.endsWith(".bin"))
+    return yield* selectCase(readTraces(io, file), caseName).trace.records();
+  for (const lines of splitIntoLines(readTextChunks(file))) {
+    for (const line of lines.filter((each) => each.trim() !== "")) {
+      const entry = tryParseJson(line);
+      if (!isObject(entry))
+        throw new UsageError(`trace.jsonl is corrupt at "${line.slice(0, 60)}"`);
+      if (Number(entry.leftOut) > 0)
+        io.err.write(`quorate: note: trace.jsonl omits ${Number(entry.leftOut)} records\n`);
+      if (entry.case === caseName) yield { ...entry, peer: entry.from } as unknown as TraceRecord;
+    }
+  }
+}

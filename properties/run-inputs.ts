@@ -1,0 +1,22 @@
+/** What a report shows about the inputs of a run. */
+export interface RecordedInputs {
+  /** The scenario file, if it is YAML or JSON. */
+  readonly file?: { readonly name: string; readonly text: string };
+  /** The content of config.json. With it, the command line accepts the page as a stored run. */
+  readonly runFile?: string;
+  /** The files that a replay needs and that the run identifies only by hash. */
+  readonly needed?: readonly NeededFile[];
+}
+
+export interface NeededFile {
+  readonly flag: "--scenario" | "--workload";
+  readonly name: string;
+  readonly sha256: string;
+}
+
+export interface CaseInputs {
+  /** The labeled properties of each group of clients. */
+  readonly workloads: readonly Readonly<Record<string, string>>[];
+  /** The names of the settings that the user set, in a file or with a flag. */
+  readonly userSettings: readonly string[];
+}

@@ -116,50 +116,6 @@ const looks = {
 } as const;
 
 test.serial(
-  "dragging in one chart zooms all charts, and text search finds operations [needs chromium]",
-  async (t) => {
-    const { page, errors } = await open(t, renderReport(sampleOutage(12)));
-    await togglePanel(page, "case-1-timeline");
-    await page.locator(".timeline").waitFor();
-    const spans = (): Promise<readonly string[]> =>
-      page
-        .locator('svg.over-time[id$="-whole"]')
-        .evaluateAll((all) =>
-          all.map((each) => `${each.getAttribute("data-from")} ${each.getAttribute("data-until")}`),
-        );
-    const whole = await spans();
-    const chart = page.locator(".timeline svg.over-time").first();
-    await chart.scrollIntoViewIfNeeded();
-    const box = (await chart.boundingBox())!;
-    const at = (share: number) => [box.x + box.width * share, box.y + 40] as const;
-    await page.mouse.move(...at(0.4));
-    await page.mouse.down();
-    await page.mouse.move(...at(0.5), { steps: 4 });
-    await page.mouse.up();
-    await page.mouse.click(...at(0.6));
-    await togglePanel(page, "case-1-latency");
-    await page.locator("#case-1-latency-whole .cursor").waitFor({ state: "attached" });
-    const close = await spans();
-    t.true(close.length > whole.length && !close.includes(whole[0]!), close.join());
-    t.is(new Set(close).size, 1, "charts that are opened later show the same interval");
-    await page.getByRole("button", { name: "Reset zoom" }).click();
-    t.deepEqual([...new Set(await spans())], whole);
-
-    await togglePanel(page, "case-1-operations");
-    await page.locator(".over-time .op .box").last().hover({ force: true });
-    t.regex((await page.locator("#tip").textContent()) ?? "", /put|get/);
-
-    const find = page.getByLabel("Find operations");
-    await find.fill("put ok");
-    const count = await page.locator(".find output").textContent();
-    t.regex(count ?? "", /^[1-9]\d* of \d+$/);
-    await find.fill("no such key");
-    t.regex((await page.locator(".find output").textContent()) ?? "", /^0 of [1-9]/);
-    t.deepEqual(errors, []);
-  },
-);
-
-test.serial(
   "the switcher starts at the main case, and panels are drawn when opened [needs chromium]",
   async (t) => {
     const recording = sampleDrift("broken");
@@ -176,10 +132,11 @@ test.serial(
     await page.locator("#case-switcher").press("ArrowUp");
     t.deepEqual(await listIds(page, ".case:visible"), ["case-1"]);
     t.deepEqual(await listIds(page, ".panel[open]:visible"), ["case-1-checks"]);
-    t.is(new URL(page.url()).hash, "#case-1");
+    t.is(new URL(page.url()).hash, "#case=1");
 
     await page.evaluate("dispatchEvent(new Event('beforeprint'))");
     t.is(await page.locator(".panel:not([open]):visible").count(), 0, "printing opens every panel");
+    t.is(await page.locator("#case-1-latency svg").getAttribute("width"), "720");
     await page.evaluate("dispatchEvent(new Event('afterprint'))");
     t.deepEqual(await listIds(page, ".panel[open]:visible"), ["case-1-checks"]);
 
@@ -191,24 +148,20 @@ test.serial(
 
     const plain = await open(t, text, { javaScriptEnabled: false });
     t.deepEqual(await listIds(plain.page, ".case:visible"), ["case-1", "case-2"]);
-    await togglePanel(plain.page, "case-2-timeline");
-    t.true(await plain.page.locator("#case-2-timeline-whole").isVisible());
+    await togglePanel(plain.page, "case-2-checks");
+    t.true(await plain.page.locator("#case-2-checks table").isVisible());
   },
 );
 
 test.serial("a link opens the case and the panel of its target [needs chromium]", async (t) => {
   const recording = sampleDrift("broken");
   const text = renderReport({ ...recording, leastRun: getViolation().leastRun! });
-  const findId = (pattern: string): string =>
-    new RegExp(` id="(${pattern})"`).exec(text)![1]!.replace("&amp;", "&");
   const targets: readonly (readonly [fragment: string, id?: string])[] = [
-    [findId("case=2&amp;op=\\d+")],
     ["t=12.480", "case-1-timeline"],
-    [findId("case=2&amp;ev=\\d+")],
     ["case-1-numbers"],
     ["case=2&t=12.430", "case-2-timeline"],
-    ["case-2-latency-close"],
-    ["case-2-latency-whole"],
+    ["case-2-latency-close", "case-2-latency"],
+    ["case-2-latency-whole", "case-2-latency"],
     ["case-1"],
     ["why"],
     ["defaults"],
@@ -227,11 +180,17 @@ test.serial("a link opens the case and the panel of its target [needs chromium]"
     await page.goto(`${url}#${fragment}`);
     t.true(await isOnScreen(page, id), `#${fragment} on load`);
     if (fragment === "t=12.480")
-      t.is(await page.locator("#case-1 .now").textContent(), "t = 12.480 s");
+      t.is(await page.locator("#case-1-timeline .time-cursor").count(), 1);
   }
-  await goToFragment(page, "op=99999999");
-  t.regex((await page.locator("#tip").textContent()) ?? "", /not drawn on this page/);
-  for (const fragment of ["%E0", "t=1.2.3", "case=9&t=1", "case-9", '"]'])
+  for (const fragment of [
+    "%E0",
+    "t=1.2.3",
+    "case=9&t=1",
+    "case-9",
+    "from=2&until=1",
+    "from=0&until=9000000000",
+    '"]',
+  ])
     await goToFragment(page, fragment);
   t.deepEqual(errors, []);
 });

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import test from "ava";
 import { StudyCollector } from "../../properties/study/collector.ts";
 import type { FormatReplay, Study, Variation } from "../../properties/study/study-types.ts";
@@ -76,6 +77,13 @@ test("the mouse and the keyboard select a run and a metric [needs chromium]", as
   t.is(await getCommand(), "run 😀 --seed 5 2,red");
   await page.locator("[data-chart=heat-map]").getByText("3 s", { exact: true }).first().click();
   t.is(await getCommand(), "run 😀 --seed 5 1,red");
+  const save = async (format: string): Promise<string> => {
+    const started = page.waitForEvent("download");
+    await page.locator("[data-chart=trend]").getByText(format).click();
+    return readFileSync(await (await started).path(), "utf8");
+  };
+  t.regex(await save("CSV"), /lease=2.*,lag,s,6,5,10,true\n/);
+  t.is((await save("SVG")).match(/<circle/g)?.length, 16);
   await page.selectOption("#study-metric", "staleReads");
   for (const chart of ["trend", "distribution", "trade-off"])
     t.is(await page.locator(`[data-chart=${chart}] circle`).count(), 30);

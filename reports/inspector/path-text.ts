@@ -1,0 +1,98 @@
+/** Describes what the path of a request shows. */
+
+import { instantText, lengthText } from "../../properties/number-text.ts";
+import { type MarkupPart, markup } from "../escape.ts";
+import { operationId } from "../links.ts";
+import { requestFlags } from "../viewer/request-table.ts";
+import { type CaseRequests, findRequest, type InspectedRequest, type PathStep, type RequestDetails } from "./request-details.ts";
+
+export const linkRequest = (caseNumber: number, id: number) =>
+  markup`<a href="#${operationId(caseNumber, id)}" data-request="${id}">r${id}</a>`;
+
+export const isMessage = ({ kind }: PathStep): boolean => kind === "message" || kind === "dropped";
+
+/** Adds the role's status at that time, such as "storage-b (follower)". */
+function nameRole({ statuses }: RequestDetails, role: string, at: number): string {
+  const status = statuses.find((each) => each.role === role && each.from <= at && at < each.until);
+  return status === undefined ? role : `${role} (${status.as})`;
+}
+
+export function describeStep(details: RequestDetails, step: PathStep): string {
+  const { kind, from, to, label, start, end, fault } = step;
+  if (kind === "mark") return `${to} reports “${label}”`;
+  if (kind === "disk") return `${to} waits for its disk (${label})`;
+  if (kind === "wait") return `waits at ${to} until ${label}`;
+  const problem = kind === "dropped" ? ", dropped" : fault === undefined ? "" : ", delayed";
+  return `${from} → ${problem ? to : nameRole(details, to, Math.max(start, end - 1))}: ${label}${problem}`;
+}
+
+/** Describes the messages that were dropped or that a fault delayed, with one sentence per cause. */
+export function describeBlocked({ faults }: RequestDetails, steps: readonly PathStep[]): string[] {
+  const byCause = new Map<string, Set<string>>();
+  for (const { kind, fault, label, from, to } of steps) {
+    if (kind !== "dropped" && fault === undefined) continue;
+    const cause = `${kind === "dropped" ? "Dropped" : "Delayed"}${fault === undefined ? "" : ` because ${faults[fault]!.text}`}`;
+    byCause.set(cause, (byCause.get(cause) ?? new Set<string>()).add(`“${label}” from ${from} to ${to}`));
+  }
+  return [...byCause].map(([cause, messages]) => `${cause}: ${[...messages].join("; ")}.`);
+}
+
+/** Finds the last role that the critical path reached, and those that sent the same response before it. */
+function findResponses({ attempts, client }: InspectedRequest): readonly PathStep[] {
+  const { steps, criticalPath } = attempts.at(-1)!;
+  const roles = [...new Set([client, ...criticalPath.map(({ to }) => to)])];
+  const last = criticalPath.findLast((step) => step.kind === "message" && step.from === roles.at(-1));
+  return steps.filter(({ kind, to, label, end }) => kind === "message" && to === last?.to && label === last.label && end <= last.end);
+}
+
+/** Says which replicas responded, and what happened to the write that was missed or that was kept. */
+export function describeResponse(data: CaseRequests, request: InspectedRequest): MarkupPart[] {
+  const { details } = data;
+  if (!(request.flags & (requestFlags.stale | requestFlags.lost))) return [];
+  const isStale = (request.flags & requestFlags.stale) !== 0;
+  const responses = isStale ? findResponses(request) : [];
+  const names = new Set(responses.map(({ from, start }) => nameRole(details, from, start)));
+  const source = names.size > 0 && `The data came from ${[...names].join(" and ")} at ${instantText(responses.at(-1)!.start, 6)}.`;
+  const id = request.id + details.related[request.row]!;
+  if (id === request.id) return [source];
+  const link = markup`${isStale ? "It missed the write" : "It was replaced by"} ${linkRequest(data.number, id)}`;
+  const write = findRequest(data, id);
+  if (write === undefined) return [source, markup`${link}.`];
+  const gap = request.start - (isStale ? write.end : write.start);
+  const timing = `${isStale ? "acknowledged" : "sent"} ${lengthText(Math.abs(gap))} ${gap < 0 ? "after" : "before"} this request began`;
+  const toReplicas = write.attempts.flatMap(({ steps }) => steps).filter((step) => isMessage(step) && responses.some(({ from }) => from === step.to));
+  const late = toReplicas.find(({ kind, end }) => kind === "message" && end > responses.at(-1)!.start);
+  return [
+    source,
+    markup`${link}, <code>${write.summary}</code> from ${write.client}, ${timing}.`,
+    late && `That write's “${late.label}” message reached ${late.to} only at ${instantText(late.end, 6)}.`,
+    ...describeBlocked(details, toReplicas).map((text) => `That write's messages were affected. ${text}`),
+  ];
+}
+
+export interface TimeShare {
+  readonly label: string;
+  readonly tone: string;
+  length: number;
+}
+
+export const stepTones = { message: "ok", dropped: "failed", disk: "b0", wait: "b1", mark: "soft" };
+
+/** Splits the latency of a request into parts that add up to it. */
+export function splitLatency({ attempts }: InspectedRequest): readonly TimeShare[] {
+  const shares = new Map<string, TimeShare>();
+  const add = (label: string, tone: string, length: number): void => {
+    if (length > 0) shares.set(label, { label, tone, length: length + (shares.get(label)?.length ?? 0) });
+  };
+  for (const { backoff, start, end, steps, criticalPath } of attempts) {
+    add("backoff", "unknown", backoff);
+    if (steps.length === 0) add("attempts", "faint", end - start);
+    else if (criticalPath.length === 0) add("waiting without a response", "failed", end - start);
+    for (const step of criticalPath) {
+      // The trace has the time at which a message was handled, but not the time at which it arrived.
+      const label = step.kind === "message" ? "network and processing" : step.kind === "wait" ? `waiting at ${step.to}` : "disk";
+      add(label, stepTones[step.kind], step.end - step.start);
+    }
+  }
+  return [...shares.values()].sort((one, other) => other.length - one.length);
+}

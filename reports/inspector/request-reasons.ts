@@ -1,0 +1,113 @@
+/** Explains the result of a request from the history and the incidents. */
+
+import type { Incident } from "../../properties/facts/incident.ts";
+import type { LimitKind } from "../../properties/facts/table-facts.ts";
+import { countOf, countText, instantText } from "../../properties/number-text.ts";
+import type { CaseResult } from "../../properties/result.ts";
+import { isStrong, isWeak, type Operation } from "../../sim/client/history.ts";
+import { classifyFailure, mayWrite, stillWaiting } from "../../sim/client/request-classes.ts";
+
+const errorMeanings = new Map(
+  Object.entries({
+    "time-out": "the client got no response before its timeout",
+    [stillWaiting]: "it was still waiting when the workload ended",
+    "no-answer": "the node that forwarded it got no response in time",
+    "no-leader": "no leader could be found to serve it",
+    "leader-changed": "the leader lost its leadership before it could respond",
+    "too-few-replicas": "fewer replicas responded than the request needs",
+    unavailable: "too few replicas were considered available to try it",
+    "no-host-available": "the driver found no node that could serve it",
+    "read-timeout": "too few replicas responded to the coordinator in time",
+    "write-timeout": "too few replicas acknowledged it to the coordinator in time",
+    "connection-reset": "its connection broke before a response arrived",
+    "connection-refused": "no process was listening at the server",
+  }),
+);
+
+const limitNames: Readonly<Record<LimitKind, string>> = {
+  partition: "the throughput of one partition",
+  provisioned: "the provisioned capacity",
+  "previous-peak": "the on-demand capacity, set by the previous peak,",
+  maximum: "the maximum on-demand throughput",
+  quota: "the account's throughput quota",
+  backlog: "the length of the update queue",
+  fallback: "the rate that a router admits, while it cannot reach the admission server, on behalf",
+};
+
+const lossReasons: Readonly<Record<NonNullable<Incident["scope"]["loss"]>, string>> = {
+  "rolled-back": "it was rolled back after a failover, because the new leader did not have it",
+  missing: "the final data does not reflect it",
+  "undone-deletes": "the deleted item came back",
+  "lost-updates": "the final value of the counter lacks it",
+  overwritten: "a concurrent write in another Region overwrote it",
+  conflicts: "a concurrent write in another Region replaced it",
+  unread: "the final reads did not return it, although a replica still has it",
+  "lost-additions": "the final set lacks its element",
+};
+
+export function describeResult(attempt: Operation): string {
+  const failure = classifyFailure(attempt);
+  if (failure === undefined) return attempt.outcome === "ok" ? "served" : "served (condition not met)";
+  const reason = failure.reason === "time-out" ? "timeout" : failure.reason;
+  const reasons = attempt.reasons === undefined ? "" : ` (${attempt.reasons.join(", ")})`;
+  return `${failure.cause}: ${reason}${attempt.throttle ? ` on ${attempt.throttle.resource}` : reasons}`;
+}
+
+function explainLimit({ cause }: Incident, { facts }: CaseResult): string[] {
+  const throttling = facts?.throttling?.[cause.limit ?? -1];
+  if (throttling === undefined) return [];
+  const { limit, resource, access, capacity, laterCapacity, demand, hotKey, affects } = throttling;
+  const units = (count: number) => `${countText(Math.round(count))} ${access === "read" ? "RCU" : "WCU"}`;
+  const name = `${resource.kind === "gsi" ? "GSI" : "table"} ${resource.name}${resource.region ? ` in ${resource.region}` : ""}`;
+  const change = laterCapacity === undefined ? "" : ` at ${instantText(throttling.from)}, and ${units(laterCapacity)} at ${instantText(throttling.until)}`;
+  return [
+    `The limit was ${limitNames[limit]} of ${name}${capacity === undefined ? "" : `: ${units(capacity)}${change}`}.`,
+    demand !== undefined && `The demand on ${name} was ${units(demand)}.`,
+    hotKey !== undefined && `Most throttled attempts were for the key ${hotKey.key}.`,
+    affects === "back-pressure" && "Writes to a table are throttled when its GSI cannot keep up (GSI back pressure).",
+  ].filter((sentence) => sentence !== false);
+}
+
+function explainStaleRead(read: Operation): string {
+  const stale = "This read was stale: it missed a write that was acknowledged before it began.";
+  if (isStrong(read)) return `${stale} Its consistency level, ${read.consistency}, does not allow this.`;
+  if (read.range?.index !== undefined)
+    return `${stale} An eventually consistent read of the index ${read.range.index} allows this, because a write does not wait for every replica of an index.`;
+  return isWeak(read)
+    ? `${stale} Its consistency level, ${read.consistency}, does not by itself guarantee the latest write, which some replicas receive after the acknowledgment.`
+    : stale;
+}
+
+function explainFailure(attempts: readonly Operation[]): string[] {
+  const last = attempts.at(-1)!;
+  const failure = classifyFailure(last);
+  const count = countOf(attempts.length, "attempt");
+  if (failure === undefined)
+    return attempts.length === 1 ? [] : [`This request was served after ${count}. The first ended as “${describeResult(attempts[0]!)}”.`];
+  const verb = failure.cause === "failed" ? "failed" : `was ${failure.cause}`;
+  const meaning = errorMeanings.get(failure.reason);
+  const conflict = failure.cause === "aborted" && last.reasons === undefined ? ", a conflict with other work" : "";
+  const sentence = `This request ${verb} after ${count}${meaning ? `, because ${meaning}` : `, with ${failure.reason}${conflict}`}.`;
+  if (!mayWrite(last)) return [sentence];
+  const isUnknown = attempts.some(({ outcome }) => outcome !== "fail");
+  return [sentence, isUnknown ? "The client cannot know whether it took effect." : "It had no effect."];
+}
+
+export function listReasons(
+  attempts: readonly Operation[],
+  incidents: readonly Incident[],
+  result: CaseResult,
+  { isStale = false, isRetryDenied = false },
+): string[] {
+  const last = attempts.at(-1)!;
+  const reasons = [
+    ...incidents.flatMap(({ scope: { loss } }) => loss ? `This write was acknowledged and then lost: ${lossReasons[loss]}.` : []),
+    ...(isStale ? [explainStaleRead(last)] : []),
+    ...explainFailure(attempts),
+    ...incidents.flatMap((incident) => explainLimit(incident, result)),
+  ];
+  if (isRetryDenied) reasons.push("The client stopped retrying because its retry quota was empty.");
+  if (last.phase === "audit") reasons.push("This is a final read, sent after all faults had healed.");
+  if (last.phase === "service") reasons.push("This is a preloaded item or the system's own write.");
+  return reasons;
+}

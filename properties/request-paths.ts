@@ -17,7 +17,7 @@ export interface Hop {
   readonly fault?: number;
 }
 
-export interface AttemptPath {
+interface AttemptPath {
   /** Indexes into `RequestPaths.hops`. */
   readonly hops: readonly number[];
   readonly lengths: readonly number[];
@@ -27,6 +27,8 @@ export interface RequestPaths {
   readonly hops: readonly Hop[];
   /** By attempt ID. A long run has only those that `selectRequests` puts first. */
   readonly attempts: Readonly<Record<number, AttemptPath>>;
-  /** The messages of the close-ups and of elections, in order of arrival. */
+  /** The attempts that were not retried only because the client's retry quota was empty. */
+readonly retriesDenied: readonly number[];
+/** The messages of the close-ups and of elections, in order of arrival. */
   readonly messages: readonly (readonly [hop: number, at: number, length: number, event?: number])[];
 }

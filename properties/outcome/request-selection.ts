@@ -3,10 +3,7 @@
 import type { Operation } from "../../sim/client/history.ts";
 import type { CaseRecording } from "../result.ts";
 
-export type RequestSource = Pick<
-  CaseRecording,
-  "result" | "operations" | "incidentRequests" | "relatedWrites"
->;
+
 
 const maxWitnesses = 12;
 const minSlowLatency = 200_000;
@@ -24,9 +21,9 @@ function sampleEvenly<Item>(items: readonly Item[], count: number): Item[] {
  * Returns the attempts of each chosen request, by priority: the examples of checks and incidents,
  * which are always included, then affected requests, then the others.
  */
-export function selectRequests(source: RequestSource, maxAttempts: number): Operation[][] {
-  const { result, operations, incidentRequests = {}, relatedWrites = {} } = source;
-  const withRelated = (ids: readonly number[]) => ids.flatMap((id) => [id, relatedWrites[id] ?? id]);
+export function selectRequests(source: CaseRecording, maxAttempts: number): Operation[][] {
+  const { result, operations, incidentRequests = {}, relatedWrites } = source;
+  const withRelated = (ids: readonly number[]) => ids.flatMap((id) => [id, relatedWrites?.missed[id] ?? relatedWrites?.replacedBy[id] ?? id]);
   const examples = withRelated([
     ...result.properties.flatMap((check) => check.operations.slice(0, maxWitnesses)),
     ...(result.facts?.incidents ?? []).flatMap((incident) => incident.examples),

@@ -6,19 +6,19 @@ import { drawMessageRow } from "../inspector/message-row.ts";
 import { linkRequest } from "../inspector/path-text.ts";
 import { listProblems, renderEventCard, renderRequestCard, renderStatus } from "../inspector/request-card.ts";
 import { type CaseRequests, findRequest, type RequestDetails, readRow } from "../inspector/request-details.ts";
-import { fromDeltas, type RequestTable, unpackRequests } from "../viewer/request-table.ts";
+import { fromDeltas } from "../viewer/request-table.ts";
 import { findEnclosing, getById, selectAll, splitWords } from "./dom.ts";
 import { readData } from "./page-data.ts";
 import { reveal } from "./panels.ts";
 import { getView, onViewChange, setView } from "./view-state.ts";
-import { setMessageDrawer } from "./viewer.ts";
+import { readRequests, setMessageDrawer } from "./viewer.ts";
 
 const pageLength = 10;
 const cases = new Map<number, CaseRequests>();
 
 function readCase(number: number): CaseRequests {
   if (!cases.has(number)) {
-    const table = unpackRequests(readData<RequestTable>(`requests-${number}`)!);
+    const table = readRequests(number)!;
     cases.set(number, { number, table, details: readData<RequestDetails>(`request-details-${number}`)! });
   }
   return cases.get(number)!;
@@ -122,7 +122,12 @@ function mountCase(inspector: HTMLElement): void {
   onViewChange((view, previous) => {
     if (view.op !== previous.op || view.ev !== previous.ev || (view.case ?? 1) !== (previous.case ?? 1)) showSelection();
   });
-  showSelection();
+  // A link to the current selection changes nothing, but the reader may have left its panel.
+document.addEventListener("click", (event) => {
+const link = findEnclosing(event, "a[href*='op=']");
+if (link?.getAttribute("href") === location.hash && !event.defaultPrevented) showSelection();
+});
+showSelection();
 }
 
 function zoomTo(number: number, [start = 0, end = 0]: readonly number[]): void {

@@ -70,7 +70,7 @@ export function describeResponse(data: CaseRequests, request: InspectedRequest):
   ];
 }
 
-export interface TimeShare {
+interface TimeShare {
   readonly label: string;
   readonly tone: string;
   length: number;

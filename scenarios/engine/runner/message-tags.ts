@@ -1,5 +1,6 @@
 /** Adds what the trace lacks about a message: its request, and the fault that affected it. */
 
+import type { Completed } from "../../../sim/client/facts.ts";
 import type { FaultBand } from "../../../properties/result.ts";
 import type { Endpoint, Fault } from "../../../sim/kernel/fault.ts";
 import type { Observer, World } from "../../../sim/kernel/observer.ts";
@@ -25,7 +26,13 @@ export function tagMessages() {
   const dropped: number[] = [];
   /** Each statement of an interactive transaction has its own ID, which the history lacks. */
   const transactions = new Map<number, number>();
-  const observer: Observer = {
+  const retriesDenied: number[] = [];
+let lastCompleted = -1;
+const observer: Observer = {
+onNote(_from, fact) {
+if (fact.kind === "completed") lastCompleted = (fact as Completed).request;
+else if (fact.kind === "retry-denied") retriesDenied.push(lastCompleted);
+},
     onMessage({ message, event, from }) {
       const { request, transaction } = message as TaggedMessage;
       const carried = typeof request === "object" ? request?.request : request;
@@ -42,7 +49,7 @@ export function tagMessages() {
     },
   };
   const read = (event: number) => chunks[Math.floor(event / chunkLength)]?.[event % chunkLength];
-  return { observer, dropped, read };
+  return { observer, dropped, retriesDenied, read };
 }
 
 export type FaultFinder = (from: string, to: string, sentAt: number, at: number) => number;

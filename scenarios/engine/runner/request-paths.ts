@@ -3,14 +3,19 @@
  * request's ID, and the other messages, disk accesses and marks that those caused.
  */
 
+import { selectRequests } from "../../../properties/outcome/request-selection.ts";
+import { getMessageGroup } from "../../../properties/recorders/message-display.ts";
+import { getSystemChecks } from "../../../properties/system-checks.ts";
+import type { Simulation } from "../../../sim/kernel/simulation.ts";
+import type { Assembled } from "./assemble.ts";
 import type { Hop, RequestPaths } from "../../../properties/request-paths.ts";
-import type { MessageGroup, Window } from "../../../properties/result.ts";
+import type { CaseRecording, MessageGroup, Window } from "../../../properties/result.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { isEventCode, type Trace, traceCodes } from "../../../sim/kernel/trace/trace.ts";
-import type { FaultFinder, MessageTags } from "./message-tags.ts";
+import { createFaultFinder, type FaultFinder, type MessageTags } from "./message-tags.ts";
 
 /** The number of attempts of a case whose paths are recorded. */
-export const maxTracedAttempts = 6_000;
+const maxTracedAttempts = 6_000;
 /** Replication can cause messages without end, so events without an ID are followed only this far. */
 const untaggedLimits = { depth: 6, steps: 48 };
 const maxSteps = 160;
@@ -54,7 +59,13 @@ const hopKinds: Readonly<Record<number, Hop["kind"]>> = {
   [traceCodes.mark]: "mark",
 };
 
-export function extractRequestPaths(inputs: PathInputs): RequestPaths {
+export function extractRequestPaths(recording: CaseRecording, assembled: Assembled, { trace, world }: Simulation, tags: MessageTags): RequestPaths {
+const { messageGroup } = getSystemChecks(assembled.system);
+const inputs: PathInputs = {
+trace: trace!, tags, attempts: selectRequests(recording, maxTracedAttempts).flat(), windows: recording.windows,
+findFault: createFaultFinder(assembled, recording.result.faults, world),
+getGroup: (label) => getMessageGroup(label, messageGroup),
+};
   const extractor = new PathExtractor(inputs);
   inputs.trace.forEachRow(extractor.visit);
   const attempts = inputs.attempts.map(({ request }) => {
@@ -62,7 +73,7 @@ export function extractRequestPaths(inputs: PathInputs): RequestPaths {
     return [request, { hops, lengths }];
   });
   const { hops, messages } = extractor;
-  return { hops, attempts: Object.fromEntries(attempts), messages };
+  return { hops, attempts: Object.fromEntries(attempts), retriesDenied: tags.retriesDenied, messages };
 }
 
 class PathExtractor {

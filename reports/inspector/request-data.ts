@@ -36,7 +36,7 @@ function matchIncidents({ result, incidentRequests }: CaseRecording, rows: reado
     const affected = [...new Set(ids.flatMap((id) => rowsById.get(id) ?? []))];
     for (const row of affected) byRow[row]!.push(incident);
     const { label, cause } = describeIncident(incident, result);
-    return { id: incident.id, text: cause ? `${label}. ${cause}` : label, rowDeltas: toDeltas(affected) };
+    return { id: incident.id, text: cause ? `${label} (${cause}).` : `${label}.`, rowDeltas: toDeltas(affected) };
   });
   return { byRow, incidents };
 }

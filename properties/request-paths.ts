@@ -28,7 +28,12 @@ export interface RequestPaths {
   /** By attempt ID. A long run has only those that `selectRequests` puts first. */
   readonly attempts: Readonly<Record<number, AttemptPath>>;
   /** The attempts that were not retried only because the client's retry quota was empty. */
-readonly retriesDenied: readonly number[];
-/** The messages of the close-ups and of elections, in order of arrival. */
-  readonly messages: readonly (readonly [hop: number, at: number, length: number, event?: number])[];
+  readonly retriesDenied: readonly number[];
+  /** The messages of the close-ups and of elections, in order of arrival. */
+  readonly messages: readonly (readonly [
+    hop: number,
+    at: number,
+    length: number,
+    event?: number,
+  ])[];
 }

@@ -9,7 +9,7 @@ import { type Bin, chooseBinWidth, getEndTime, groupIntoBins, type Span } from "
 import { findMax } from "./collections.ts";
 import { listBallots } from "./drawing/status-strip.ts";
 import { chooseHighlight, type Highlight, listViolations, type Violation } from "./highlight.ts";
-import { buildRequestTable } from "./inspector/request-rows.ts";
+import { buildRequestRows } from "./inspector/request-rows.ts";
 import { type OperationsWindow, selectOperationsWindow } from "./operations-window.ts";
 import {
   filterWorkloadOperations,
@@ -50,6 +50,8 @@ export interface CaseView {
   readonly allRequests: RequestTable;
   /** The rows of `allRequests` that the page contains. */
   readonly requests: RequestTable;
+  /** The attempts of the requests that the page describes, by priority. */
+  readonly selectedRequests: readonly Operation[][];
   readonly violations: readonly Violation[];
   readonly ballots: readonly number[];
   /** The interval shown as a close-up, if any. */
@@ -88,10 +90,8 @@ export function createCaseView(
     workload,
     classes,
   );
-  const allRequests = buildRequestTable(recording);
   return {
-    allRequests,
-    requests: allRequests,
+    ...buildRequestRows(recording, caseCount),
     number,
     recording,
     metricNames,

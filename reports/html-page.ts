@@ -9,6 +9,7 @@ import { playerScript, reportScript } from "./page-scripts.generated.ts";
 import { capacityStyle } from "./style/capacity-style.ts";
 import { chartStyle } from "./style/chart-style.ts";
 import { conflictStyle } from "./style/conflict-style.ts";
+import { inspectorStyle } from "./style/inspector-style.ts";
 import { outcomeStyle } from "./style/outcome-style.ts";
 import { pageStyle } from "./style/page-style.ts";
 import { panelStyle } from "./style/panel-style.ts";
@@ -33,7 +34,7 @@ const renderDocument = (
   content: Markup,
 ): Markup => markup`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy} ${scripts}"><title>${title}</title>
-<style>${trusted(theme + pageStyle + panelStyle + outcomeStyle + chartStyle + conflictStyle + capacityStyle + plotStyle + viewerStyle + viewerPageStyle)}</style></head><body>
+<style>${trusted(theme + pageStyle + panelStyle + outcomeStyle + chartStyle + conflictStyle + capacityStyle + plotStyle + viewerStyle + viewerPageStyle + inspectorStyle)}</style></head><body>
 ${content}</body></html>
 `;
 

@@ -3,8 +3,6 @@
 import type { Operation } from "../../sim/client/history.ts";
 import type { CaseRecording } from "../result.ts";
 
-
-
 const maxWitnesses = 12;
 const minSlowLatency = 200_000;
 
@@ -23,7 +21,8 @@ function sampleEvenly<Item>(items: readonly Item[], count: number): Item[] {
  */
 export function selectRequests(source: CaseRecording, maxAttempts: number): Operation[][] {
   const { result, operations, incidentRequests = {}, relatedWrites } = source;
-  const withRelated = (ids: readonly number[]) => ids.flatMap((id) => [id, relatedWrites?.missed[id] ?? relatedWrites?.replacedBy[id] ?? id]);
+  const withRelated = (ids: readonly number[]) =>
+    ids.flatMap((id) => [id, relatedWrites?.missed[id] ?? relatedWrites?.replacedBy[id] ?? id]);
   const examples = withRelated([
     ...result.properties.flatMap((check) => check.operations.slice(0, maxWitnesses)),
     ...(result.facts?.incidents ?? []).flatMap((incident) => incident.examples),

@@ -4,8 +4,18 @@ import { countOf, countText, instantText, lengthText } from "../../properties/nu
 import { markup } from "../escape.ts";
 import { drawMessageRow } from "../inspector/message-row.ts";
 import { linkRequest } from "../inspector/path-text.ts";
-import { listProblems, renderEventCard, renderRequestCard, renderStatus } from "../inspector/request-card.ts";
-import { type CaseRequests, findRequest, type RequestDetails, readRow } from "../inspector/request-details.ts";
+import {
+  listProblems,
+  renderEventCard,
+  renderRequestCard,
+  renderStatus,
+} from "../inspector/request-card.ts";
+import {
+  type CaseRequests,
+  findRequest,
+  type RequestDetails,
+  readRow,
+} from "../inspector/request-details.ts";
 import { fromDeltas } from "../viewer/request-table.ts";
 import { findEnclosing, getById, selectAll, splitWords } from "./dom.ts";
 import { readData } from "./page-data.ts";
@@ -19,13 +29,22 @@ const cases = new Map<number, CaseRequests>();
 function readCase(number: number): CaseRequests {
   if (!cases.has(number)) {
     const table = readRequests(number)!;
-    cases.set(number, { number, table, details: readData<RequestDetails>(`request-details-${number}`)! });
+    cases.set(number, {
+      number,
+      table,
+      details: readData<RequestDetails>(`request-details-${number}`)!,
+    });
   }
   return cases.get(number)!;
 }
 
 /** An ID finds its request whatever the filters are. Whole words win, so that "k1" does not find "k10". */
-function findRows(data: CaseRequests, query: string, problem: string, incidentId: string): number[] {
+function findRows(
+  data: CaseRequests,
+  query: string,
+  problem: string,
+  incidentId: string,
+): number[] {
   const { table, details } = data;
   const incident = details.incidents.find(({ id }) => id === incidentId);
   const rows = (incident ? fromDeltas(incident.rowDeltas) : [...table.id.keys()]).filter(
@@ -37,7 +56,9 @@ function findRows(data: CaseRequests, query: string, problem: string, incidentId
     const { summary, client, flags } = readRow(data, row);
     const result = details.texts[details.attempts[row]!.at(-1)![3]];
     const text = [summary, client, result, ...listProblems(flags)].join(" ").toLowerCase();
-    return words.every((word) => text.includes(word)) ? { row, words: text.split(/[\s=,:/()]/) } : [];
+    return words.every((word) => text.includes(word))
+      ? { row, words: text.split(/[\s=,:/()]/) }
+      : [];
   });
   const exact = matches.filter((match) => words.every((word) => match.words.includes(word)));
   const byId = findRequest(data, Number(/^(?:r|op )?(\d+)$/.exec(words.join(" "))?.[1]));
@@ -48,35 +69,53 @@ function findRows(data: CaseRequests, query: string, problem: string, incidentId
 function renderList(data: CaseRequests, rows: readonly number[]): string {
   const lines = rows.map((row) => {
     const { id, start, client, summary, flags } = readRow(data, row);
-    const latency = data.details.attempts[row]!.reduce((sum, [, backoff, length]) => sum + backoff + length, 0);
+    const latency = data.details.attempts[row]!.reduce(
+      (sum, [, backoff, length]) => sum + backoff + length,
+      0,
+    );
     return markup`<tr data-request="${id}"><td>${linkRequest(data.number, id)}</td><td class="number">${instantText(start)}</td><td>${client}</td><td><code>${summary}</code></td><td>${renderStatus(flags)}</td><td class="number">${lengthText(latency)}</td></tr>`;
   });
-  return markup`<table><thead><tr><th>ID</th><th class="number">Sent</th><th>Client</th><th>Request</th><th>Result</th><th class="number">Latency</th></tr></thead><tbody>${lines}</tbody></table>`.markup;
+  return markup`<table><thead><tr><th>ID</th><th class="number">Sent</th><th>Client</th><th>Request</th><th>Result</th><th class="number">Latency</th></tr></thead><tbody>${lines}</tbody></table>`
+    .markup;
 }
 
 function mountCase(inspector: HTMLElement): void {
   const number = Number(inspector.dataset.requests);
   const panel = inspector.closest("details")!;
   const find = (selector: string) => inspector.querySelector<HTMLInputElement>(selector);
-  const [list, card, search] = [find(".request-list")!, find(".request-card")!, find("[type=search]")!];
+  const [list, card, search] = [
+    find(".request-list")!,
+    find(".request-card")!,
+    find("[type=search]")!,
+  ];
   let rows: number[] = [];
   let first = 0;
 
   function markSelection(): void {
     const id = card.hidden ? undefined : findRequest(readCase(number), getView().op)?.id;
-    for (const line of selectAll("tbody tr", list)) line.ariaCurrent = String(Number(line.dataset.request) === id);
+    for (const line of selectAll("tbody tr", list))
+      line.ariaCurrent = String(Number(line.dataset.request) === id);
   }
   function showPage(start: number): void {
     if (start < 0 || start >= Math.max(1, rows.length)) return;
     first = start;
     const page = rows.slice(first, first + pageLength);
     list.innerHTML = renderList(readCase(number), page);
-    find("output")!.value = rows.length === 0 ? "No request on this page matches." : `${countText(first + 1)} to ${countText(first + page.length)} of ${countOf(rows.length, "request")}`;
-    for (const button of selectAll("[data-page]", inspector)) button.hidden = rows.length <= pageLength;
+    find("output")!.value =
+      rows.length === 0
+        ? "No request on this page matches."
+        : `${countText(first + 1)} to ${countText(first + page.length)} of ${countOf(rows.length, "request")}`;
+    for (const button of selectAll("[data-page]", inspector))
+      button.hidden = rows.length <= pageLength;
     markSelection();
   }
   function filter(): void {
-    rows = findRows(readCase(number), search.value, find("input:checked")?.value ?? "all", find("select")?.value ?? "");
+    rows = findRows(
+      readCase(number),
+      search.value,
+      find("input:checked")?.value ?? "all",
+      find("select")?.value ?? "",
+    );
     showPage(0);
   }
   function showSelection(): void {
@@ -85,17 +124,21 @@ function mountCase(inspector: HTMLElement): void {
     markSelection();
     if (card.hidden) return;
     const data = readCase(number);
-    card.innerHTML = (op === undefined ? renderEventCard(data, ev!) : renderRequestCard(data, op)).markup;
+    card.innerHTML = (
+      op === undefined ? renderEventCard(data, ev!) : renderRequestCard(data, op)
+    ).markup;
     if (list.childElementCount === 0) filter();
     reveal(card);
     // The list keeps the focus, so that the reader can go on to the next request.
-    if (list.contains(document.activeElement)) return card.firstElementChild!.scrollIntoView({ block: "center" });
+    if (list.contains(document.activeElement))
+      return card.firstElementChild!.scrollIntoView({ block: "center" });
     card.focus({ preventScroll: true });
     card.scrollIntoView();
   }
   const select = (op: number): void => setView({ case: number, op, ev: undefined });
 
-  for (const controls of selectAll(".request-filters,.request-pages", inspector)) controls.hidden = false;
+  for (const controls of selectAll(".request-filters,.request-pages", inspector))
+    controls.hidden = false;
   panel.addEventListener("toggle", filter, { once: true });
   inspector.addEventListener("input", filter);
   inspector.addEventListener("click", (event) => {
@@ -108,7 +151,10 @@ function mountCase(inspector: HTMLElement): void {
   });
   search.addEventListener("keydown", ({ key }) => {
     if (key !== "Enter") return;
-    const id = rows.length > 0 ? readRow(readCase(number), rows[0]!).id : /^r?(\d+)$/.exec(search.value)?.[1];
+    const id =
+      rows.length > 0
+        ? readRow(readCase(number), rows[0]!).id
+        : /^r?(\d+)$/.exec(search.value)?.[1];
     if (id !== undefined) select(Number(id));
   });
   list.addEventListener("keydown", (event) => {
@@ -120,14 +166,19 @@ function mountCase(inspector: HTMLElement): void {
     selectAll("a", list)[index % pageLength]!.focus();
   });
   onViewChange((view, previous) => {
-    if (view.op !== previous.op || view.ev !== previous.ev || (view.case ?? 1) !== (previous.case ?? 1)) showSelection();
+    if (
+      view.op !== previous.op ||
+      view.ev !== previous.ev ||
+      (view.case ?? 1) !== (previous.case ?? 1)
+    )
+      showSelection();
   });
   // A link to the current selection changes nothing, but the reader may have left its panel.
-document.addEventListener("click", (event) => {
-const link = findEnclosing(event, "a[href*='op=']");
-if (link?.getAttribute("href") === location.hash && !event.defaultPrevented) showSelection();
-});
-showSelection();
+  document.addEventListener("click", (event) => {
+    const link = findEnclosing(event, "a[href*='op=']");
+    if (link?.getAttribute("href") === location.hash && !event.defaultPrevented) showSelection();
+  });
+  showSelection();
 }
 
 function zoomTo(number: number, [start = 0, end = 0]: readonly number[]): void {

@@ -1,6 +1,7 @@
 /** The script of a report: charts, panels, deep links and buttons. */
 
 import { enableCopyButtons, findEnclosing, getById, readFragment, readJson } from "./dom.ts";
+import { mountInspector } from "./inspector.ts";
 import { enablePanels, findOrDraw, reveal } from "./panels.ts";
 import { getView } from "./view-state.ts";
 import { drawForPrinting, mountViewer } from "./viewer.ts";
@@ -38,6 +39,7 @@ document.addEventListener("click", (event) => {
 
 enablePanels();
 enableCopyButtons();
+mountInspector();
 mountViewer(document);
 addEventListener("panelopen", () => mountViewer(document));
 addEventListener("beforeprint", drawForPrinting);

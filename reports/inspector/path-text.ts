@@ -4,7 +4,13 @@ import { instantText, lengthText } from "../../properties/number-text.ts";
 import { type MarkupPart, markup } from "../escape.ts";
 import { operationId } from "../links.ts";
 import { requestFlags } from "../viewer/request-table.ts";
-import { type CaseRequests, findRequest, type InspectedRequest, type PathStep, type RequestDetails } from "./request-details.ts";
+import {
+  type CaseRequests,
+  findRequest,
+  type InspectedRequest,
+  type PathStep,
+  type RequestDetails,
+} from "./request-details.ts";
 
 export const linkRequest = (caseNumber: number, id: number) =>
   markup`<a href="#${operationId(caseNumber, id)}" data-request="${id}">r${id}</a>`;
@@ -32,7 +38,10 @@ export function describeBlocked({ faults }: RequestDetails, steps: readonly Path
   for (const { kind, fault, label, from, to } of steps) {
     if (kind !== "dropped" && fault === undefined) continue;
     const cause = `${kind === "dropped" ? "Dropped" : "Delayed"}${fault === undefined ? "" : ` because ${faults[fault]!.text}`}`;
-    byCause.set(cause, (byCause.get(cause) ?? new Set<string>()).add(`“${label}” from ${from} to ${to}`));
+    byCause.set(
+      cause,
+      (byCause.get(cause) ?? new Set<string>()).add(`“${label}” from ${from} to ${to}`),
+    );
   }
   return [...byCause].map(([cause, messages]) => `${cause}: ${[...messages].join("; ")}.`);
 }
@@ -41,8 +50,13 @@ export function describeBlocked({ faults }: RequestDetails, steps: readonly Path
 function findResponses({ attempts, client }: InspectedRequest): readonly PathStep[] {
   const { steps, criticalPath } = attempts.at(-1)!;
   const roles = [...new Set([client, ...criticalPath.map(({ to }) => to)])];
-  const last = criticalPath.findLast((step) => step.kind === "message" && step.from === roles.at(-1));
-  return steps.filter(({ kind, to, label, end }) => kind === "message" && to === last?.to && label === last.label && end <= last.end);
+  const last = criticalPath.findLast(
+    (step) => step.kind === "message" && step.from === roles.at(-1),
+  );
+  return steps.filter(
+    ({ kind, to, label, end }) =>
+      kind === "message" && to === last?.to && label === last.label && end <= last.end,
+  );
 }
 
 /** Says which replicas responded, and what happened to the write that was missed or that was kept. */
@@ -52,7 +66,9 @@ export function describeResponse(data: CaseRequests, request: InspectedRequest):
   const isStale = (request.flags & requestFlags.stale) !== 0;
   const responses = isStale ? findResponses(request) : [];
   const names = new Set(responses.map(({ from, start }) => nameRole(details, from, start)));
-  const source = names.size > 0 && `The data came from ${[...names].join(" and ")} at ${instantText(responses.at(-1)!.start, 6)}.`;
+  const source =
+    names.size > 0 &&
+    `The data came from ${[...names].join(" and ")} at ${instantText(responses.at(-1)!.start, 6)}.`;
   const id = request.id + details.related[request.row]!;
   if (id === request.id) return [source];
   const link = markup`${isStale ? "It missed the write" : "It was replaced by"} ${linkRequest(data.number, id)}`;
@@ -60,13 +76,20 @@ export function describeResponse(data: CaseRequests, request: InspectedRequest):
   if (write === undefined) return [source, markup`${link}.`];
   const gap = request.start - (isStale ? write.end : write.start);
   const timing = `${isStale ? "acknowledged" : "sent"} ${lengthText(Math.abs(gap))} ${gap < 0 ? "after" : "before"} this request began`;
-  const toReplicas = write.attempts.flatMap(({ steps }) => steps).filter((step) => isMessage(step) && responses.some(({ from }) => from === step.to));
-  const late = toReplicas.find(({ kind, end }) => kind === "message" && end > responses.at(-1)!.start);
+  const toReplicas = write.attempts
+    .flatMap(({ steps }) => steps)
+    .filter((step) => isMessage(step) && responses.some(({ from }) => from === step.to));
+  const late = toReplicas.find(
+    ({ kind, end }) => kind === "message" && end > responses.at(-1)!.start,
+  );
   return [
     source,
     markup`${link}, <code>${write.summary}</code> from ${write.client}, ${timing}.`,
-    late && `That write's “${late.label}” message reached ${late.to} only at ${instantText(late.end, 6)}.`,
-    ...describeBlocked(details, toReplicas).map((text) => `That write's messages were affected. ${text}`),
+    late &&
+      `That write's “${late.label}” message reached ${late.to} only at ${instantText(late.end, 6)}.`,
+    ...describeBlocked(details, toReplicas).map(
+      (text) => `That write's messages were affected. ${text}`,
+    ),
   ];
 }
 
@@ -82,7 +105,8 @@ export const stepTones = { message: "ok", dropped: "failed", disk: "b0", wait: "
 export function splitLatency({ attempts }: InspectedRequest): readonly TimeShare[] {
   const shares = new Map<string, TimeShare>();
   const add = (label: string, tone: string, length: number): void => {
-    if (length > 0) shares.set(label, { label, tone, length: length + (shares.get(label)?.length ?? 0) });
+    if (length > 0)
+      shares.set(label, { label, tone, length: length + (shares.get(label)?.length ?? 0) });
   };
   for (const { backoff, start, end, steps, criticalPath } of attempts) {
     add("backoff", "unknown", backoff);
@@ -90,7 +114,12 @@ export function splitLatency({ attempts }: InspectedRequest): readonly TimeShare
     else if (criticalPath.length === 0) add("waiting without a response", "failed", end - start);
     for (const step of criticalPath) {
       // The trace has the time at which a message was handled, but not the time at which it arrived.
-      const label = step.kind === "message" ? "network and processing" : step.kind === "wait" ? `waiting at ${step.to}` : "disk";
+      const label =
+        step.kind === "message"
+          ? "network and processing"
+          : step.kind === "wait"
+            ? `waiting at ${step.to}`
+            : "disk";
       add(label, stepTones[step.kind], step.end - step.start);
     }
   }

@@ -3,14 +3,37 @@
 import { instantText, lengthText } from "../../properties/number-text.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { fromDeltas, requestFlags } from "../viewer/request-table.ts";
-import { describeBlocked, describeResponse, describeStep, splitLatency, stepTones } from "./path-text.ts";
-import { type CaseRequests, findRequest, type InspectedAttempt, type InspectedRequest, type PathStep, type RequestDetails, readMessage } from "./request-details.ts";
+import {
+  describeBlocked,
+  describeResponse,
+  describeStep,
+  splitLatency,
+  stepTones,
+} from "./path-text.ts";
+import {
+  type CaseRequests,
+  findRequest,
+  type InspectedAttempt,
+  type InspectedRequest,
+  type PathStep,
+  type RequestDetails,
+  readMessage,
+} from "./request-details.ts";
 
-export const problemNames = ["failed", "aborted", "rejected", "throttled", "stale", "lost", "slow"] as const;
+export const problemNames = [
+  "failed",
+  "aborted",
+  "rejected",
+  "throttled",
+  "stale",
+  "lost",
+  "slow",
+] as const;
 
 /** Charts show aborted and rejected requests as failed, but headlines count them separately. */
 export function listProblems(flags: number): readonly string[] {
-  const own = flags & (requestFlags.aborted | requestFlags.rejected) ? flags & ~requestFlags.failed : flags;
+  const own =
+    flags & (requestFlags.aborted | requestFlags.rejected) ? flags & ~requestFlags.failed : flags;
   return problemNames.filter((name) => own & requestFlags[name]);
 }
 
@@ -26,31 +49,51 @@ function renderReasons(data: CaseRequests, request: InspectedRequest): MarkupPar
   const reasons = details.reasons[row]!.map((index) => details.texts[index]!);
   const [longest] = splitLatency(request);
   if (flags & requestFlags.slow)
-    reasons.push(`This request was slow (over ${lengthText(table.slowLatency)}). The largest part was ${longest!.label}, ${lengthText(longest!.length)}.`);
-  const incidents = details.incidents.filter(({ rowDeltas }) => fromDeltas(rowDeltas).includes(row));
+    reasons.push(
+      `This request was slow (over ${lengthText(table.slowLatency)}). The largest part was ${longest!.label}, ${lengthText(longest!.length)}.`,
+    );
+  const incidents = details.incidents.filter(({ rowDeltas }) =>
+    fromDeltas(rowDeltas).includes(row),
+  );
   const faults = details.faults.filter(({ from, until }) => from <= end && start < until);
   const paragraphs = [
     reasons.length === 0 ? ["This request was served on its first attempt."] : reasons,
     describeResponse(data, request),
-    describeBlocked(details, attempts.flatMap(({ steps }) => steps)),
+    describeBlocked(
+      details,
+      attempts.flatMap(({ steps }) => steps),
+    ),
     ...incidents.map(({ text }) => [markup`<b>Incident:</b>`, text]),
-    ...faults.map(({ text, from, until }) => [markup`<b>Active fault:</b>`, `${text} (${instantText(from)} to ${instantText(until)}).`]),
+    ...faults.map(({ text, from, until }) => [
+      markup`<b>Active fault:</b>`,
+      `${text} (${instantText(from)} to ${instantText(until)}).`,
+    ]),
   ];
   return markup`<div class="request-why">${paragraphs.map(renderParagraph)}</div>`;
 }
 
-function renderAttempt(details: RequestDetails, attempt: InspectedAttempt, index: number, count: number): Markup {
+function renderAttempt(
+  details: RequestDetails,
+  attempt: InspectedAttempt,
+  index: number,
+  count: number,
+): Markup {
   const { id, start, end, backoff, result, steps, criticalPath } = attempt;
   const toPercent = (time: number) => Math.min(100, (100 * (time - start)) / (end - start || 1));
   const renderStep = (step: PathStep): Markup => {
     const tone = step.fault === undefined ? stepTones[step.kind] : "failed";
-    const bar = step.start > end ? "after the attempt" : markup`<i style="margin-left:${toPercent(step.start)}%;width:${toPercent(step.end) - toPercent(step.start)}%;background:var(--${tone})"></i>`;
+    const bar =
+      step.start > end
+        ? "after the attempt"
+        : markup`<i style="margin-left:${toPercent(step.start)}%;width:${toPercent(step.end) - toPercent(step.start)}%;background:var(--${tone})"></i>`;
     const marks = steps.filter(({ kind, parent }) => kind === "mark" && parent === step);
     return markup`<tr class="${tone === "failed" ? "problem" : criticalPath.includes(step) ? "critical" : "soft"}"><td>${describeStep(details, step)}${marks.map((mark) => markup`<span class="under">${describeStep(details, mark)}</span>`)}</td><td class="number">+${lengthText(step.start - start)}</td><td class="number">${lengthText(step.end - step.start)}</td><td>${bar}</td></tr>`;
   };
   const heading = `Attempt ${index + 1} (r${id}) at ${instantText(start, 6)}${backoff > 0 ? `, after a backoff of ${lengthText(backoff)}` : ""}: ${result}, ${lengthText(end - start)}`;
   if (steps.length === 0) return markup`<p class="small">${heading}</p>`;
-  const rows = steps.filter(({ kind }) => kind !== "mark").sort((one, other) => one.start - other.start);
+  const rows = steps
+    .filter(({ kind }) => kind !== "mark")
+    .sort((one, other) => one.start - other.start);
   return markup`<details${(index === 0 || index === count - 1) && markup` open`}><summary>${heading}</summary><table class="waterfall"><thead><tr><th>Step${criticalPath.length > 0 && " (bold steps led to the response)"}</th><th class="number">Start</th><th class="number">Duration</th><th>Timeline</th></tr></thead><tbody>${rows.map(renderStep)}</tbody></table></details>`;
 }
 
@@ -58,7 +101,8 @@ export function renderRequestCard(data: CaseRequests, id: number): Markup {
   const { details } = data;
   const request = findRequest(data, id);
   const command = markup`<code>${details.traceCommand} --request r${id}</code> prints its events.`;
-  if (request === undefined) return markup`<p>This page has no request r${id}. If the run has one, ${command}</p>`;
+  if (request === undefined)
+    return markup`<p>This page has no request r${id}. If the run has one, ${command}</p>`;
   const { summary, client, start, end, flags, attempts, row } = request;
   const shares = splitLatency(request);
   const hasPath = details.pathHops[row]!.length > 0;
@@ -72,7 +116,8 @@ ${attempts.map((attempt, index) => renderAttempt(details, attempt, index, attemp
 
 export function renderEventCard({ details }: CaseRequests, event: number): Markup {
   const message = details.messages.find((each) => each[3] === event);
-  if (message === undefined) return markup`<p>This page has no event ${event}. <code>${details.traceCommand}</code> prints all events.</p>`;
+  if (message === undefined)
+    return markup`<p>This page has no event ${event}. <code>${details.traceCommand}</code> prints all events.</p>`;
   const step = readMessage(details, message);
   return markup`<h3>Event ${event}</h3><p>${describeStep(details, step)}. Sent at ${instantText(step.start, 6)} and handled ${lengthText(step.end - step.start)} later.</p><p><button type="button" data-zoom="${step.start} ${step.end}">Zoom the charts to this message</button></p>`;
 }

@@ -17,7 +17,8 @@ const maxSummaryLength = 300;
 /** Numbers values in the order of their first use. */
 function createDictionary<Value>() {
   const indexes = new Map<Value, number>();
-  const add = (value: Value): number => indexes.get(value) ?? indexes.set(value, indexes.size).size - 1;
+  const add = (value: Value): number =>
+    indexes.get(value) ?? indexes.set(value, indexes.size).size - 1;
   return { add, list: () => [...indexes.keys()] };
 }
 
@@ -29,14 +30,19 @@ function summarize(attempt: Operation): string {
 
 function matchIncidents({ result, incidentRequests }: CaseRecording, rows: readonly Operation[][]) {
   const rowsById = new Map<number, number>();
-  for (const [row, attempts] of rows.entries()) for (const { request } of attempts) rowsById.set(request, row);
+  for (const [row, attempts] of rows.entries())
+    for (const { request } of attempts) rowsById.set(request, row);
   const byRow = rows.map((): Incident[] => []);
   const incidents = (result.facts?.incidents ?? []).map((incident) => {
     const ids = incidentRequests?.[incident.id] ?? [];
     const affected = [...new Set(ids.flatMap((id) => rowsById.get(id) ?? []))];
     for (const row of affected) byRow[row]!.push(incident);
     const { label, cause } = describeIncident(incident, result);
-    return { id: incident.id, text: cause ? `${label} (${cause}).` : `${label}.`, rowDeltas: toDeltas(affected) };
+    return {
+      id: incident.id,
+      text: cause ? `${label} (${cause}).` : `${label}.`,
+      rowDeltas: toDeltas(affected),
+    };
   });
   return { byRow, incidents };
 }
@@ -44,7 +50,9 @@ function matchIncidents({ result, incidentRequests }: CaseRecording, rows: reado
 export function buildRequestDetails(view: CaseView, caseCount: number): RequestDetails {
   const { recording, requests: table, selectedRequests } = view;
   const { result, paths, relatedWrites, postures } = recording;
-  const byId = new Map<number, Operation[]>(selectedRequests.map((each) => [each[0]!.retryOf ?? each[0]!.request, each]));
+  const byId = new Map<number, Operation[]>(
+    selectedRequests.map((each) => [each[0]!.retryOf ?? each[0]!.request, each]),
+  );
   const others = selectedRequests.filter(([first]) => first!.phase !== "load");
   const rows = [...table.id.map((id) => byId.get(id)!), ...others];
   const [texts, hops] = [createDictionary<string>(), createDictionary<number>()];
@@ -57,17 +65,28 @@ export function buildRequestDetails(view: CaseView, caseCount: number): RequestD
     traced.add(attempts);
     for (const { request } of attempts) stepsLeft -= paths.attempts[request]!.hops.length;
   }
-  const rowPaths = rows.map((attempts) => traced.has(attempts) ? attempts.map(({ request }) => paths!.attempts[request]!) : []);
+  const rowPaths = rows.map((attempts) =>
+    traced.has(attempts) ? attempts.map(({ request }) => paths!.attempts[request]!) : [],
+  );
   const getId = (row: number): number => table.id[row] ?? rows[row]![0]!.request;
   return {
-    others: others.map(([first]) => ({ id: first!.request, start: first!.invoked, client: first!.process })),
+    others: others.map(([first]) => ({
+      id: first!.request,
+      start: first!.invoked,
+      client: first!.process,
+    })),
     summaries: rows.map((attempts) => summarize(attempts.at(-1)!)),
     attempts: rows.map((attempts, row) =>
       attempts.map((attempt, index) => {
         const { request, invoked, completed = invoked } = attempt;
         const previous = attempts[index - 1];
         const backoff = previous ? invoked - (previous.completed ?? previous.invoked) : 0;
-        return [request - getId(row), backoff, completed - invoked, texts.add(describeResult(attempt))];
+        return [
+          request - getId(row),
+          backoff,
+          completed - invoked,
+          texts.add(describeResult(attempt)),
+        ];
       }),
     ),
     reasons: rows.map((attempts, row) =>
@@ -78,16 +97,28 @@ export function buildRequestDetails(view: CaseView, caseCount: number): RequestD
     ),
     related: rows.map((attempts, row) => {
       const { request } = attempts.at(-1)!;
-      return (relatedWrites?.missed[request] ?? relatedWrites?.replacedBy[request] ?? getId(row)) - getId(row);
+      return (
+        (relatedWrites?.missed[request] ?? relatedWrites?.replacedBy[request] ?? getId(row)) -
+        getId(row)
+      );
     }),
     pathHops: rowPaths.map((each) => each.map((path) => path.hops.map(hops.add))),
     pathLengths: rowPaths.map((each) => each.map((path) => path.lengths)),
-    messages: (paths?.messages ?? []).slice(-pageLimits.messages / caseCount).map(([hop, ...rest]) => [hops.add(hop), ...rest]),
+    messages: (paths?.messages ?? [])
+      .slice(-pageLimits.messages / caseCount)
+      .map(([hop, ...rest]) => [hops.add(hop), ...rest]),
     hops: hops.list().map((index) => paths!.hops[index]!),
     texts: texts.list(),
     incidents,
-    faults: result.faults.map(({ from, until, summary, name, about }) => ({ from, until, text: summary ?? `${name} ${about}` })),
-    statuses: postures.length > pageLimits.statuses / caseCount ? [] : postures.map(({ role, from, until, as }) => ({ role, from, until, as })),
+    faults: result.faults.map(({ from, until, summary, name, about }) => ({
+      from,
+      until,
+      text: summary ?? `${name} ${about}`,
+    })),
+    statuses:
+      postures.length > pageLimits.statuses / caseCount
+        ? []
+        : postures.map(({ role, from, until, as }) => ({ role, from, until, as })),
     traceCommand: `npx quorate trace report.html${view.number === 1 ? "" : ` --case '${result.name.replaceAll("'", "'\\''")}'`}`,
   };
 }

@@ -11,7 +11,12 @@ export interface RequestDetails extends Pick<RequestPaths, "hops" | "messages"> 
   readonly others: readonly { id: number; start: number; client: string }[];
   readonly summaries: readonly string[];
   /** `id` is relative to the first attempt, and `backoff` to the end of the previous one. */
-  readonly attempts: readonly (readonly [id: number, backoff: number, length: number, result: number])[][];
+  readonly attempts: readonly (readonly [
+    id: number,
+    backoff: number,
+    length: number,
+    result: number,
+  ])[][];
   /** The sentences that explain the result. */
   readonly reasons: readonly (readonly number[])[];
   /** The write that was missed or that replaced this one, relative to this ID. 0 if there is none. */
@@ -63,21 +68,38 @@ export function readRequest(data: CaseRequests, row: number) {
   const { details } = data;
   const request = readRow(data, row);
   let end = request.start;
-  const attempts = details.attempts[row]!.map(([id, backoff, length, result], index): InspectedAttempt => {
-    const start = end + backoff;
-    end = start + length;
-    const steps: PathStep[] = [];
-    for (const [at, hopIndex] of (details.pathHops[row]![index] ?? []).entries()) {
-      const hop = details.hops[hopIndex]!;
-      const parent = steps[at - hop.back];
-      const from = parent?.end ?? start;
-      steps.push({ ...hop, parent, start: from, end: from + details.pathLengths[row]![index]![at]! });
-    }
-    const criticalPath: PathStep[] = [];
-    const response = steps.find((step) => step.kind === "message" && step.to === request.client && step.end === end);
-    for (let step = response; step; step = step.parent) criticalPath.unshift(step);
-    return { id: request.id + id, start, end, backoff, result: details.texts[result]!, steps, criticalPath };
-  });
+  const attempts = details.attempts[row]!.map(
+    ([id, backoff, length, result], index): InspectedAttempt => {
+      const start = end + backoff;
+      end = start + length;
+      const steps: PathStep[] = [];
+      for (const [at, hopIndex] of (details.pathHops[row]![index] ?? []).entries()) {
+        const hop = details.hops[hopIndex]!;
+        const parent = steps[at - hop.back];
+        const from = parent?.end ?? start;
+        steps.push({
+          ...hop,
+          parent,
+          start: from,
+          end: from + details.pathLengths[row]![index]![at]!,
+        });
+      }
+      const criticalPath: PathStep[] = [];
+      const response = steps.find(
+        (step) => step.kind === "message" && step.to === request.client && step.end === end,
+      );
+      for (let step = response; step; step = step.parent) criticalPath.unshift(step);
+      return {
+        id: request.id + id,
+        start,
+        end,
+        backoff,
+        result: details.texts[result]!,
+        steps,
+        criticalPath,
+      };
+    },
+  );
   return { ...request, row, end, attempts };
 }
 
@@ -90,6 +112,9 @@ export function findRequest(data: CaseRequests, id: number | undefined) {
   return row === -1 ? undefined : readRequest(data, row);
 }
 
-export function readMessage({ hops }: RequestDetails, [hop, end, length]: RequestDetails["messages"][number]): PathStep {
+export function readMessage(
+  { hops }: RequestDetails,
+  [hop, end, length]: RequestDetails["messages"][number],
+): PathStep {
   return { ...hops[hop]!, start: end - length, end };
 }

@@ -47,7 +47,8 @@ const lossReasons: Readonly<Record<NonNullable<Incident["scope"]["loss"]>, strin
 
 export function describeResult(attempt: Operation): string {
   const failure = classifyFailure(attempt);
-  if (failure === undefined) return attempt.outcome === "ok" ? "served" : "served (condition not met)";
+  if (failure === undefined)
+    return attempt.outcome === "ok" ? "served" : "served (condition not met)";
   const reason = failure.reason === "time-out" ? "timeout" : failure.reason;
   const reasons = attempt.reasons === undefined ? "" : ` (${attempt.reasons.join(", ")})`;
   return `${failure.cause}: ${reason}${attempt.throttle ? ` on ${attempt.throttle.resource}` : reasons}`;
@@ -57,20 +58,26 @@ function explainLimit({ cause }: Incident, { facts }: CaseResult): string[] {
   const throttling = facts?.throttling?.[cause.limit ?? -1];
   if (throttling === undefined) return [];
   const { limit, resource, access, capacity, laterCapacity, demand, hotKey, affects } = throttling;
-  const units = (count: number) => `${countText(Math.round(count))} ${access === "read" ? "RCU" : "WCU"}`;
+  const units = (count: number) =>
+    `${countText(Math.round(count))} ${access === "read" ? "RCU" : "WCU"}`;
   const name = `${resource.kind === "gsi" ? "GSI" : "table"} ${resource.name}${resource.region ? ` in ${resource.region}` : ""}`;
-  const change = laterCapacity === undefined ? "" : ` at ${instantText(throttling.from)}, and ${units(laterCapacity)} at ${instantText(throttling.until)}`;
+  const change =
+    laterCapacity === undefined
+      ? ""
+      : ` at ${instantText(throttling.from)}, and ${units(laterCapacity)} at ${instantText(throttling.until)}`;
   return [
     `The limit was ${limitNames[limit]} of ${name}${capacity === undefined ? "" : `: ${units(capacity)}${change}`}.`,
     demand !== undefined && `The demand on ${name} was ${units(demand)}.`,
     hotKey !== undefined && `Most throttled attempts were for the key ${hotKey.key}.`,
-    affects === "back-pressure" && "Writes to a table are throttled when its GSI cannot keep up (GSI back pressure).",
+    affects === "back-pressure" &&
+      "Writes to a table are throttled when its GSI cannot keep up (GSI back pressure).",
   ].filter((sentence) => sentence !== false);
 }
 
 function explainStaleRead(read: Operation): string {
   const stale = "This read was stale: it missed a write that was acknowledged before it began.";
-  if (isStrong(read)) return `${stale} Its consistency level, ${read.consistency}, does not allow this.`;
+  if (isStrong(read))
+    return `${stale} Its consistency level, ${read.consistency}, does not allow this.`;
   if (read.range?.index !== undefined)
     return `${stale} An eventually consistent read of the index ${read.range.index} allows this, because a write does not wait for every replica of an index.`;
   return isWeak(read)
@@ -83,14 +90,22 @@ function explainFailure(attempts: readonly Operation[]): string[] {
   const failure = classifyFailure(last);
   const count = countOf(attempts.length, "attempt");
   if (failure === undefined)
-    return attempts.length === 1 ? [] : [`This request was served after ${count}. The first ended as “${describeResult(attempts[0]!)}”.`];
+    return attempts.length === 1
+      ? []
+      : [
+          `This request was served after ${count}. The first ended as “${describeResult(attempts[0]!)}”.`,
+        ];
   const verb = failure.cause === "failed" ? "failed" : `was ${failure.cause}`;
   const meaning = errorMeanings.get(failure.reason);
-  const conflict = failure.cause === "aborted" && last.reasons === undefined ? ", a conflict with other work" : "";
+  const conflict =
+    failure.cause === "aborted" && last.reasons === undefined ? ", a conflict with other work" : "";
   const sentence = `This request ${verb} after ${count}${meaning ? `, because ${meaning}` : `, with ${failure.reason}${conflict}`}.`;
   if (!mayWrite(last)) return [sentence];
   const isUnknown = attempts.some(({ outcome }) => outcome !== "fail");
-  return [sentence, isUnknown ? "The client cannot know whether it took effect." : "It had no effect."];
+  return [
+    sentence,
+    isUnknown ? "The client cannot know whether it took effect." : "It had no effect.",
+  ];
 }
 
 export function listReasons(
@@ -101,13 +116,16 @@ export function listReasons(
 ): string[] {
   const last = attempts.at(-1)!;
   const reasons = [
-    ...incidents.flatMap(({ scope: { loss } }) => loss ? `This write was acknowledged and then lost: ${lossReasons[loss]}.` : []),
+    ...incidents.flatMap(({ scope: { loss } }) =>
+      loss ? `This write was acknowledged and then lost: ${lossReasons[loss]}.` : [],
+    ),
     ...(isStale ? [explainStaleRead(last)] : []),
     ...explainFailure(attempts),
     ...incidents.flatMap((incident) => explainLimit(incident, result)),
   ];
   if (isRetryDenied) reasons.push("The client stopped retrying because its retry quota was empty.");
-  if (last.phase === "audit") reasons.push("This is a final read, sent after all faults had healed.");
+  if (last.phase === "audit")
+    reasons.push("This is a final read, sent after all faults had healed.");
   if (last.phase === "service") reasons.push("This is a preloaded item or the system's own write.");
   return reasons;
 }

@@ -2,7 +2,12 @@
 
 import { selectRequests } from "../../properties/outcome/request-selection.ts";
 import type { CaseRecording } from "../../properties/result.ts";
-import { classifyFailure, mayWrite } from "../../sim/client/request-classes.ts";
+import {
+  classifyFailure,
+  classifyRequest,
+  mayWrite,
+  requestClasses,
+} from "../../sim/client/request-classes.ts";
 import { chooseSlowLatency, listClientRequests } from "../lead/requests/request-outcomes.ts";
 import { type RequestTable, requestFlags } from "../viewer/request-table.ts";
 
@@ -10,23 +15,28 @@ import { type RequestTable, requestFlags } from "../viewer/request-table.ts";
 const maxAttempts = 20_000;
 
 export function buildRequestRows(recording: CaseRecording, caseCount: number) {
-const allRequests = buildRequestTable(recording);
-const selectedRequests = selectRequests(recording, maxAttempts / caseCount);
-const ids = new Set<number>(selectedRequests.map(([first]) => first!.retryOf ?? first!.request));
-const rows = [...allRequests.id.keys()].filter((row) => ids.has(allRequests.id[row]!));
-const requests = { ...allRequests };
-for (const column of ["id", "start", "end", "client", "flags"] as const) requests[column] = rows.map((row) => allRequests[column][row]!);
-return { allRequests, requests, selectedRequests };
+  const allRequests = buildRequestTable(recording);
+  const selectedRequests = selectRequests(recording, maxAttempts / caseCount);
+  const ids = new Set<number>(selectedRequests.map(([first]) => first!.retryOf ?? first!.request));
+  const rows = [...allRequests.id.keys()].filter((row) => ids.has(allRequests.id[row]!));
+  const requests = { ...allRequests };
+  for (const column of ["id", "start", "end", "client", "requestClass", "flags"] as const)
+    requests[column] = rows.map((row) => allRequests[column][row]!);
+  return { allRequests, requests, selectedRequests };
 }
 
 const listAffected = ({ result, incidentRequests }: CaseRecording, wanted: string): Set<number> =>
-new Set(result.facts?.incidents?.flatMap(({ kind, id }) => (kind === wanted && incidentRequests?.[id]) || []));
+  new Set(
+    result.facts?.incidents?.flatMap(
+      ({ kind, id }) => (kind === wanted && incidentRequests?.[id]) || [],
+    ),
+  );
 
 function buildRequestTable(recording: CaseRecording): RequestTable {
   const requests = listClientRequests(recording);
   const slowLatency = chooseSlowLatency([requests]);
   const lostWrites = listAffected(recording, "loss");
-const staleReads = listAffected(recording, "stale-reads");
+  const staleReads = listAffected(recording, "stale-reads");
   const clients = [...new Set(requests.map(({ last }) => last.process))].sort();
   const clientIndexes = new Map(clients.map((name, index) => [name, index]));
   const { write, failed, throttled, stale, lost, slow } = requestFlags;
@@ -38,11 +48,16 @@ const staleReads = listAffected(recording, "stale-reads");
     start: requests.map(({ invoked }) => invoked),
     end: requests.map(({ invoked, latency }) => invoked + latency),
     client: requests.map(({ last }) => clientIndexes.get(last.process)!),
+    requestClass: requests.map(({ last }) => requestClasses.indexOf(classifyRequest(last))),
     flags: requests.map(({ last, latency, isStale }) => {
       const flags = (mayWrite(last) ? write : 0) | (lostWrites.has(last.request) ? lost : 0);
       const cause = classifyFailure(last)?.cause;
-if (cause) return flags | (cause === "throttled" ? throttled : failed | requestFlags[cause]);
-      return flags | (isStale || staleReads.has(last.request) ? stale : 0) | (latency > slowLatency ? slow : 0);
+      if (cause) return flags | (cause === "throttled" ? throttled : failed | requestFlags[cause]);
+      return (
+        flags |
+        (isStale || staleReads.has(last.request) ? stale : 0) |
+        (latency > slowLatency ? slow : 0)
+      );
     }),
   };
 }

@@ -18,21 +18,36 @@ import { listProblems, problemNames } from "./request-card.ts";
 import { buildRequestDetails } from "./request-data.ts";
 import { describeResult } from "./request-reasons.ts";
 
-function renderFilters({ allRequests, recording: { result, incidentRequests }, number }: CaseView): Markup {
+function renderFilters({
+  allRequests,
+  recording: { result, incidentRequests },
+  number,
+}: CaseView): Markup {
   const byFlags = new Map<number, number>();
   for (const flags of allRequests.flags) byFlags.set(flags, (byFlags.get(flags) ?? 0) + 1);
   const options = ["all", ...problemNames].map((name) => {
-    const matching = [...byFlags].filter(([flags]) => name === "all" || listProblems(flags).includes(name));
+    const matching = [...byFlags].filter(
+      ([flags]) => name === "all" || listProblems(flags).includes(name),
+    );
     const count = matching.reduce((sum, [, each]) => sum + each, 0);
-    return count > 0 && markup`<label><input type="radio" name="requests-${number}" value="${name}"${name === "all" && markup` checked`}> ${name} <b>${countText(count)}</b></label>`;
+    return (
+      count > 0 &&
+      markup`<label><input type="radio" name="requests-${number}" value="${name}"${name === "all" && markup` checked`}> ${name} <b>${countText(count)}</b></label>`
+    );
   });
   const incidents = (result.facts?.incidents ?? [])
     .filter(({ id }) => incidentRequests?.[id]?.length)
-    .map((incident) => markup`<option value="${incident.id}">${describeIncident(incident, result).label}</option>`);
+    .map(
+      (incident) =>
+        markup`<option value="${incident.id}">${describeIncident(incident, result).label}</option>`,
+    );
   return markup`<div class="request-filters" hidden><span role="radiogroup" aria-label="Result">${options}</span>${incidents.length > 0 && markup`<select aria-label="Incident"><option value="">Filter by incident</option>${incidents}</select>`}<input type="search" aria-label="Find requests" placeholder="ID, key, client or error"></div>`;
 }
 
-function renderWitnesses({ recording, number, selectedRequests }: CaseView, check: PropertyResult): Markup {
+function renderWitnesses(
+  { recording, number, selectedRequests }: CaseView,
+  check: PropertyResult,
+): Markup {
   const ids = new Set(check.operations.slice(0, 12));
   const rows = selectedRequests.flat().filter(({ request }) => ids.has(request));
   const order = check.order.filter((id) => ids.has(id));
@@ -43,7 +58,11 @@ function renderWitnesses({ recording, number, selectedRequests }: CaseView, chec
       { head: "Client", cell: ({ process }) => process },
       { head: "Request", cell: (operation) => markup`<code>${formatRequest(operation)}</code>` },
       { head: "From", number: true, cell: ({ invoked }) => instantText(invoked, 6) },
-      { head: "Until", number: true, cell: ({ completed }) => (completed === undefined ? "open" : instantText(completed, 6)) },
+      {
+        head: "Until",
+        number: true,
+        cell: ({ completed }) => (completed === undefined ? "open" : instantText(completed, 6)),
+      },
       { head: "Result", cell: describeResult },
     ],
   });
@@ -53,16 +72,38 @@ function renderWitnesses({ recording, number, selectedRequests }: CaseView, chec
 export function renderRequestsPanel(view: CaseView, run: RunResult): Markup {
   const { number, recording, requests } = view;
   const details = buildRequestDetails(view, run.cases.length);
-  const violated = recording.result.properties.find(({ verdict, operations }) => verdict === "broken" && operations.length > 0);
+  const violated = recording.result.properties.find(
+    ({ verdict, operations }) => verdict === "broken" && operations.length > 0,
+  );
   const pathCount = requests.id.filter((_, row) => details.pathHops[row]!.length > 0).length;
-  const limitNote = pathCount < requests.total && `To stay small, this page lists ${countText(requests.id.length)} of ${countOf(requests.total, "request")} and has the paths of ${countText(pathCount)}, starting with those of incidents. `;
-  const unidentifiedNote = recording.result.facts?.incidents?.some(({ isUnidentified }) => isUnidentified) && "The data shows how many requests an incident affected, but does not identify all of them. ";
-  const list = renderDisclosure(`case-${number}-operations`, "Requests", "What happened to each request, and why?",
+  const limitNote =
+    pathCount < requests.total &&
+    `To stay small, this page lists ${countText(requests.id.length)} of ${countOf(requests.total, "request")} and has the paths of ${countText(pathCount)}, starting with those of incidents. `;
+  const unidentifiedNote =
+    recording.result.facts?.incidents?.some(({ isUnidentified }) => isUnidentified) &&
+    "The data shows how many requests an incident affected, but does not identify all of them. ";
+  const list = renderDisclosure(
+    `case-${number}-operations`,
+    "Requests",
+    "What happened to each request, and why?",
     markup`${violated && renderWitnesses(view, violated)}<div class="inspector" data-requests="${number}">${renderFilters(view)}<div class="request-list"></div><p class="request-pages small soft" hidden><output></output><button type="button" data-page="-1">Previous</button><button type="button" data-page="1">Next</button></p><div class="request-card" role="group" aria-label="Selection" tabindex="-1" hidden></div></div>
-<p class="small soft note">${limitNote}${unidentifiedNote}<code>${details.traceCommand} --request rN</code> prints the events of any request.</p>`);
+<p class="small soft note">${limitNote}${unidentifiedNote}<code>${details.traceCommand} --request rN</code> prints the events of any request.</p>`,
+  );
   const rows = [{ kind: "messages", label: "Messages" }] as const;
-  const chart = { id: "message-lanes", title: "Messages between roles", span: view.span, bands: buildFaultBands(view), rows };
-  const caption = "A dot marks an arrival, and a cross marks a dropped message. Requests are blue, replication is green, and elections are purple. Most background messages, such as heartbeats, are omitted.";
-  const messages = renderCollapsedPanel(`case-${number}-messages`, "Messages", "Which messages were sent between roles, and in what order?", [renderChart(chart, view, { caption })]);
+  const chart = {
+    id: "message-lanes",
+    title: "Messages between roles",
+    span: view.span,
+    bands: buildFaultBands(view),
+    rows,
+  };
+  const caption =
+    "A dot marks an arrival, and a cross marks a dropped message. Requests are blue, replication is green, and elections are purple. Most background messages, such as heartbeats, are omitted.";
+  const messages = renderCollapsedPanel(
+    `case-${number}-messages`,
+    "Messages",
+    "Which messages were sent between roles, and in what order?",
+    [renderChart(chart, view, { caption })],
+  );
   return markup`${list}${messages}${renderData(`requests-${number}`, packRequests(requests), recording)}${renderData(`request-details-${number}`, details, recording)}`;
 }

@@ -1,9 +1,17 @@
 /** The requests of a case in columns, in order of their first attempts. Times are in µs. */
 
 /** An unserved request is either `failed` or `throttled`. Only a served request is `slow`. */
-export const requestFlags = { write: 1, failed: 2, throttled: 4, stale: 8, lost: 16, slow: 32,
-/** These two say why a `failed` request was not served. */
-aborted: 64, rejected: 128 };
+export const requestFlags = {
+  write: 1,
+  failed: 2,
+  throttled: 4,
+  stale: 8,
+  lost: 16,
+  slow: 32,
+  /** These two say why a `failed` request was not served. */
+  aborted: 64,
+  rejected: 128,
+};
 
 export interface RequestTable {
   /** The number of requests in the case. A table with fewer rows has only examples. */
@@ -16,6 +24,8 @@ export interface RequestTable {
   readonly end: readonly number[];
   /** An index into `clients`. */
   readonly client: readonly number[];
+  /** An index into `requestClasses`. */
+  readonly requestClass: readonly number[];
   /** A sum of `requestFlags`. */
   readonly flags: readonly number[];
 }

@@ -22,6 +22,8 @@ import { recordExamples } from "./examples.ts";
 import { planAnimation } from "./film/animation-plan.ts";
 import { withConsumers } from "./film/stream-consumers.ts";
 import { type FirstPass, recordFirstPass } from "./first-pass.ts";
+import { tagMessages } from "./message-tags.ts";
+import { extractRequestPaths } from "./request-paths.ts";
 import { rerunWithObservers } from "./rerun.ts";
 import type { Ending } from "./run-ending.ts";
 
@@ -48,7 +50,9 @@ export function startRecording(
   const statuses = recordStatuses(system, assembled.deployment, firstPass.onStatus);
   const chartRecorders = checks.drawn?.(at(phases.loadEnds)) ?? [];
   const examples = recordExamples(assembled);
+  const tags = tagMessages();
   const observers = [
+    tags.observer,
     statuses.observer,
     ...chartRecorders.map(({ observer }) => observer),
     ...(examples?.observers ?? []),
@@ -76,7 +80,7 @@ export function startRecording(
     });
     const turningPoints = findTurningPoints(statuses.marks, checks.headline?.marks);
     const rolledBack = recorders.flatMap((recorder) => recorder.rolledBackWrites?.() ?? []);
-    return {
+    const recording: CaseRecording = {
       result,
       operations,
       postures: statusHistory,
@@ -97,6 +101,7 @@ export function startRecording(
       ...(examples && { examples: examples.examples(history, result.properties) }),
       ...(checks.headline && { headings: toPlainHeadings(checks.headline) }),
     };
+    return { ...recording, paths: extractRequestPaths(recording, assembled, simulation, tags) };
   }
   return { observers, stop: firstPass.stop, finish };
 }

@@ -1,7 +1,7 @@
 /** Adds what the trace lacks about a message: its request, and the fault that affected it. */
 
-import type { Completed } from "../../../sim/client/facts.ts";
 import type { FaultBand } from "../../../properties/result.ts";
+import type { Completed } from "../../../sim/client/facts.ts";
 import type { Endpoint, Fault } from "../../../sim/kernel/fault.ts";
 import type { Observer, World } from "../../../sim/kernel/observer.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
@@ -27,12 +27,12 @@ export function tagMessages() {
   /** Each statement of an interactive transaction has its own ID, which the history lacks. */
   const transactions = new Map<number, number>();
   const retriesDenied: number[] = [];
-let lastCompleted = -1;
-const observer: Observer = {
-onNote(_from, fact) {
-if (fact.kind === "completed") lastCompleted = (fact as Completed).request;
-else if (fact.kind === "retry-denied") retriesDenied.push(lastCompleted);
-},
+  let lastCompleted = -1;
+  const observer: Observer = {
+    onNote(_from, fact) {
+      if (fact.kind === "completed") lastCompleted = (fact as Completed).request;
+      else if (fact.kind === "retry-denied") retriesDenied.push(lastCompleted);
+    },
     onMessage({ message, event, from }) {
       const { request, transaction } = message as TaggedMessage;
       const carried = typeof request === "object" ? request?.request : request;

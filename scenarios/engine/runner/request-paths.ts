@@ -5,13 +5,13 @@
 
 import { selectRequests } from "../../../properties/outcome/request-selection.ts";
 import { getMessageGroup } from "../../../properties/recorders/message-display.ts";
-import { getSystemChecks } from "../../../properties/system-checks.ts";
-import type { Simulation } from "../../../sim/kernel/simulation.ts";
-import type { Assembled } from "./assemble.ts";
 import type { Hop, RequestPaths } from "../../../properties/request-paths.ts";
 import type { CaseRecording, MessageGroup, Window } from "../../../properties/result.ts";
+import { getSystemChecks } from "../../../properties/system-checks.ts";
 import type { Operation } from "../../../sim/client/history.ts";
+import type { Simulation } from "../../../sim/kernel/simulation.ts";
 import { isEventCode, type Trace, traceCodes } from "../../../sim/kernel/trace/trace.ts";
+import type { Assembled } from "./assemble.ts";
 import { createFaultFinder, type FaultFinder, type MessageTags } from "./message-tags.ts";
 
 /** The number of attempts of a case whose paths are recorded. */
@@ -59,13 +59,21 @@ const hopKinds: Readonly<Record<number, Hop["kind"]>> = {
   [traceCodes.mark]: "mark",
 };
 
-export function extractRequestPaths(recording: CaseRecording, assembled: Assembled, { trace, world }: Simulation, tags: MessageTags): RequestPaths {
-const { messageGroup } = getSystemChecks(assembled.system);
-const inputs: PathInputs = {
-trace: trace!, tags, attempts: selectRequests(recording, maxTracedAttempts).flat(), windows: recording.windows,
-findFault: createFaultFinder(assembled, recording.result.faults, world),
-getGroup: (label) => getMessageGroup(label, messageGroup),
-};
+export function extractRequestPaths(
+  recording: CaseRecording,
+  assembled: Assembled,
+  { trace, world }: Simulation,
+  tags: MessageTags,
+): RequestPaths {
+  const { messageGroup } = getSystemChecks(assembled.system);
+  const inputs: PathInputs = {
+    trace: trace!,
+    tags,
+    attempts: selectRequests(recording, maxTracedAttempts).flat(),
+    windows: recording.windows,
+    findFault: createFaultFinder(assembled, recording.result.faults, world),
+    getGroup: (label) => getMessageGroup(label, messageGroup),
+  };
   const extractor = new PathExtractor(inputs);
   inputs.trace.forEachRow(extractor.visit);
   const attempts = inputs.attempts.map(({ request }) => {
@@ -73,7 +81,12 @@ getGroup: (label) => getMessageGroup(label, messageGroup),
     return [request, { hops, lengths }];
   });
   const { hops, messages } = extractor;
-  return { hops, attempts: Object.fromEntries(attempts), retriesDenied: tags.retriesDenied, messages };
+  return {
+    hops,
+    attempts: Object.fromEntries(attempts),
+    retriesDenied: tags.retriesDenied,
+    messages,
+  };
 }
 
 class PathExtractor {
@@ -94,7 +107,11 @@ class PathExtractor {
   constructor(inputs: PathInputs) {
     this.inputs = inputs;
     this.groups = inputs.trace.labels.map(inputs.getGroup);
-    this.closeUps = inputs.windows.map(({ from, until }) => ({ from, until, left: maxMessages.closeUp }));
+    this.closeUps = inputs.windows.map(({ from, until }) => ({
+      from,
+      until,
+      left: maxMessages.closeUp,
+    }));
     const size = Math.min(maxRecentEvents, inputs.trace.length);
     const [codes, labels] = [new Uint8Array(size), new Uint16Array(size)];
     this.recent = { times: new Float64Array(size), codes, labels };
@@ -112,7 +129,8 @@ class PathExtractor {
     if (kind === undefined) return;
     const { tags, findFault, trace } = this.inputs;
     const isMessage = kind === "message" || kind === "dropped";
-    const tag = kind === "dropped" ? tags.dropped[this.dropCount++]! : (tags.read(event ?? 0) ?? -1);
+    const tag =
+      kind === "dropped" ? tags.dropped[this.dropCount++]! : (tags.read(event ?? 0) ?? -1);
     const isTagged = isMessage && tag >= 0;
     const origin = this.pathEvents.get(cause);
     const path = isTagged ? this.paths.get(tag) : this.inheritPath(origin, label);
@@ -125,7 +143,9 @@ class PathExtractor {
     const from = isMessage ? peer : role;
     if (isListed) {
       const hop = this.findHop(kind, from, role, label, 0, fault);
-      this.messages.push(event === undefined ? [hop, at, at - start] : [hop, at, at - start, event]);
+      this.messages.push(
+        event === undefined ? [hop, at, at - start] : [hop, at, at - start, event],
+      );
     }
     if (path === undefined || start < path.attempt.invoked) return;
     if (path.hops.length >= maxSteps && at !== path.attempt.completed) return;
@@ -149,7 +169,9 @@ class PathExtractor {
 
   private findTime(event: number): number | undefined {
     const age = this.eventCount - event;
-    return age > 0 && age <= maxRecentEvents ? this.recent.times[event % maxRecentEvents] : undefined;
+    return age > 0 && age <= maxRecentEvents
+      ? this.recent.times[event % maxRecentEvents]
+      : undefined;
   }
 
   private inheritPath(origin: PathEvent | undefined, label: number): Path | undefined {
@@ -202,6 +224,13 @@ class PathExtractor {
     this.hopIndexes.set(key, this.hops.length);
     const hop = { kind, from: roles[from] ?? "", to: roles[to] ?? "", back };
     const text = typeof label === "string" ? label : (labels[label] ?? "");
-    return this.hops.push({ ...hop, label: text, ...(group && { group }), ...(fault >= 0 && { fault }) }) - 1;
+    return (
+      this.hops.push({
+        ...hop,
+        label: text,
+        ...(group && { group }),
+        ...(fault >= 0 && { fault }),
+      }) - 1
+    );
   }
 }

@@ -1,18 +1,18 @@
-import { countOf, countText, lengthText, plainText } from "../../properties/number-text.ts";
-import type { TurningPoint } from "../../properties/result.ts";
+import { countOf, countText, lengthText, shareText } from "../../properties/number-text.ts";
+import type { BucketLevels, TurningPoint } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { isThrottled } from "../../sim/client/request-classes.ts";
-import type { CaseView, TimeView } from "../case-view.ts";
-import { drawAdmissionOverTime } from "../charts/admission-over-time.ts";
-import { computeMinTokenLevels, drawTokensOverTime } from "../charts/tokens-over-time.ts";
-import { admissionLegend, renderLegend, tokenLegend } from "../drawing/legend.ts";
+import type { CaseView } from "../case-view.ts";
+import { findMax, groupBy } from "../collections.ts";
 import type { Markup } from "../escape.ts";
-import { computeTenantRates, type TenantRates } from "../rates-over-time.ts";
+import { minHotKeyShare } from "../lead/throttling/row-content.ts";
 import { filterWorkloadOperations } from "../summary.ts";
-import { createBinColumn, renderBinTable } from "./bin-table.ts";
+import type { Chart, SeriesRow } from "../viewer/chart.ts";
+import { buildFaultBands, renderChart } from "../viewer/figure.ts";
+import { chooseScaleMax, seriesLooks, thinSamples, toSteps } from "../viewer/series.ts";
+import { roundDuration } from "../viewer/ticks.ts";
 import { renderBusiestKeys } from "./busiest-keys.ts";
 import { renderCollapsedPanel } from "./collapsed-panel.ts";
-import { renderFigure } from "./figure.ts";
 
 /** True if the panel is relevant, because a request was throttled or the run has tenants. */
 export const hasAdmission = ({ recording }: CaseView): boolean =>
@@ -20,20 +20,32 @@ export const hasAdmission = ({ recording }: CaseView): boolean =>
     (each) => each.phase === "load" && (isThrottled(each) || each.tenant !== undefined),
   );
 
-export const renderAdmissionPanel = (view: CaseView): Markup =>
-  renderCollapsedPanel(
+export function renderAdmissionPanel(view: CaseView): Markup {
+  const { tokens, operations } = view.recording;
+  const chart = buildAdmissionChart(view);
+  const tokenChart = {
+    ...chart,
+    id: "tokens",
+    title: "Available capacity of the table and its partitions",
+  };
+  return renderCollapsedPanel(
     `case-${view.number}-admission`,
     "Throttling",
     "How much of each tenant's traffic was admitted, and how much was throttled?",
     [
-      ...view.views.map((timeView) => renderAdmissionChart(view, timeView)),
-      ...view.views.map((timeView) => renderTokenChart(view, timeView)),
-      renderBusiestKeys(filterWorkloadOperations(view.recording.operations)),
+      renderChart({ ...chart, rows: chart.rows.slice(0, maxRows) }, view, {
+        caption: `${chart.title}. Each retry counts as an attempt.${chart.rows.length > maxRows ? ` The chart shows the first ${maxRows} of ${countOf(chart.rows.length, "tenant")}.` : ""}`,
+      }),
+      tokens &&
+        renderChart({ ...tokenChart, rows: tokens.buckets.map(buildTokenRow) }, view, {
+          caption: `Available capacity units. Requests that exceed them are throttled. Each partition shows its replica with the fewest units${tokens.hidden > 0 ? `. Only the most depleted partitions are drawn, omitting ${countOf(tokens.hidden, "other")}` : ""}.`,
+        }),
+      renderBusiestKeys(filterWorkloadOperations(operations)),
     ],
   );
+}
 
-/** The maximum number of rows in the chart. The table lists all tenants. */
-const maxRows = 8;
+const maxRows = 16;
 
 /**
  * Returns the start of each phase if the tenants run one after another, and otherwise undefined.
@@ -56,82 +68,70 @@ function findWorkloadPhases(workload: readonly Operation[]): readonly TurningPoi
   return inOrder.map(([tenant = "", { from }]) => ({ at: from, text: tenant }));
 }
 
-function renderAdmissionChart({ number, recording }: CaseView, view: TimeView): Markup {
-  const { name, span, binWidth } = view;
-  const operations = filterWorkloadOperations(recording.operations);
-  const phaseStarts = findWorkloadPhases(operations);
-  const workload = phaseStarts
-    ? operations.map(({ tenant: _, ...operation }) => operation)
-    : operations;
-  const all = computeTenantRates(workload, span, binWidth);
-  const rows = all.slice(0, maxRows);
-  return renderFigure({
-    view: name,
-    caption: [
-      `Attempts per second by start time, in intervals of ${lengthText(binWidth)}. Each retry counts as an attempt. ${describeHiddenTenants(all, rows)}`,
-    ],
-    legend: renderLegend(admissionLegend),
-    picture: drawAdmissionOverTime({
-      id: `case-${number}-admission-${name}`,
-      span,
-      faults: recording.result.faults,
-      rows,
-      turningPoints: [...(phaseStarts ?? []), ...(recording.turningPoints ?? [])],
-    }),
-    tables: [
-      renderBinTable(
-        "Admitted and throttled per second",
-        binWidth,
-        all.flatMap(createTenantColumns),
+/** Returns one row for each tenant, all on the same scale. */
+export function buildAdmissionChart(view: CaseView): Chart {
+  const { operations, turningPoints = [], result } = view.recording;
+  const workload = filterWorkloadOperations(operations);
+  const phases = findWorkloadPhases(workload);
+  const binCount = Math.max(20, Math.min(150, workload.length / 30));
+  const width = roundDuration(Math.max(view.span.until / binCount, result.virtualTime / 2_000));
+  const computeRates = (attempts: readonly Operation[]): number[] => {
+    const rates = new Array<number>(Math.floor(result.virtualTime / width) + 1).fill(0);
+    for (const { invoked } of attempts) rates[Math.floor(invoked / width)]! += 1e6 / width;
+    return rates;
+  };
+  const tenants = [...groupBy(workload, ({ tenant }) => (!phases && tenant) || "Attempts")]
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .map(([label, attempts]) => ({
+      label,
+      admitted: computeRates(attempts.filter(({ outcome }) => outcome === "ok")),
+      throttled: computeRates(
+        attempts.filter((each) => each.outcome !== "ok" && isThrottled(each)),
       ),
-    ],
-  });
-}
-
-/** The number of chart bins per table row. */
-const binsPerRow = 2;
-
-function renderTokenChart({ number, recording }: CaseView, { name, span, binWidth }: TimeView) {
-  const { tokens, turningPoints = [], result } = recording;
-  if (tokens === undefined) return undefined;
-  const { buckets, hidden } = tokens;
-  const columns = buckets.map((bucket) =>
-    createBinColumn(
-      `${bucket.of} ${bucket.name}, ${bucket.side}s`,
-      computeMinTokenLevels(bucket, span, binWidth),
-      ({ units }) => (units === undefined ? "" : countText(Math.round(units))),
+    }));
+  const max = findMax(
+    tenants.flatMap(({ admitted, throttled }) =>
+      admitted.map((rate, bin) => rate + throttled[bin]!),
     ),
   );
-  return renderFigure({
-    view: name,
-    caption: [
-      `Available capacity units. Requests that exceed them are throttled. Each partition shows its replica with the fewest units${hidden > 0 ? `. Only the most depleted partitions are drawn, omitting ${countOf(hidden, "other")}` : ""}.`,
-    ],
-    legend: renderLegend(tokenLegend),
-    picture: drawTokensOverTime({
-      id: `case-${number}-tokens-${name}`,
-      span,
-      faults: result.faults,
-      buckets,
-      width: Math.ceil(binWidth / binsPerRow),
-      turningPoints,
+  return {
+    id: "admission",
+    title: `Attempts by start time, in intervals of ${lengthText(width)}`,
+    span: view.span,
+    bands: buildFaultBands(view),
+    markers: [...(phases ?? []), ...turningPoints].map(({ at, text }) => ({ at, label: text })),
+    rows: tenants.map(({ label, admitted, throttled }) => {
+      const series = [
+        { ...seriesLooks.consumed, name: "admitted", ...toSteps(admitted, width) },
+        { ...seriesLooks.throttled, ...toSteps(throttled, width) },
+      ];
+      return { kind: "series", label, unit: "per second", max, series };
     }),
-    tables: [renderBinTable("Available units", binWidth, columns)],
-  });
+  };
 }
 
-const describeHiddenTenants = (
-  all: readonly TenantRates[],
-  rows: readonly TenantRates[],
-): string =>
-  all.length === rows.length
-    ? ""
-    : `The chart shows the first ${rows.length} of ${countOf(all.length, "tenant")}.`;
-
-function createTenantColumns({ tenant, bins }: TenantRates) {
-  const prefix = tenant === undefined ? "" : `${tenant} `;
-  return [
-    createBinColumn(`${prefix}admitted`, bins, ({ admitted }) => plainText(admitted)),
-    createBinColumn(`${prefix}throttled`, bins, ({ throttled }) => plainText(throttled)),
+export function buildTokenRow(bucket: BucketLevels): SeriesRow {
+  const { name, of: kind, side: direction, perSecond, full, levels, busiest } = bucket;
+  const { times, values } = thinSamples(
+    levels.map(([at, units]) => [at, Math.max(0, Math.round(units * 100) / 100)]),
+  );
+  const series = [
+    // The level is unknown after the last sample.
+    {
+      ...seriesLooks.available,
+      times: [...times, (times.at(-1) ?? 0) + 1],
+      values: [...values, null],
+    },
+    { ...seriesLooks.limit, name: "bucket size", times: [0], values: [full] },
   ];
+  const isHot = busiest !== undefined && busiest.share >= minHotKeyShare;
+  return {
+    kind: "series",
+    label: `${kind} ${name}, ${direction}s`,
+    note: `refilled at ${countText(perSecond)} units per second${isHot ? `; ${shareText(busiest.share)} of requests are for ${busiest.key}` : ""}`,
+    unit: "units",
+    height: 64,
+    max: chooseScaleMax(series),
+    series,
+  };
 }

@@ -1,105 +1,53 @@
-import { quantile } from "../../properties/metrics/quantile.ts";
-import { countOf, countText, lengthText, shareText } from "../../properties/number-text.ts";
-import type { IndexTimeline } from "../../properties/result.ts";
-import type { CaseView, TimeView } from "../case-view.ts";
-import { computeMaxQueueLengths, drawBacklogOverTime } from "../charts/backlog-over-time.ts";
-import { drawLagDistribution } from "../charts/lag-distribution.ts";
+import { countOf } from "../../properties/number-text.ts";
+import type { CaseView } from "../case-view.ts";
 import { findMax } from "../collections.ts";
-import { backlogLegend, lagLegend, renderLegend } from "../drawing/legend.ts";
 import type { Markup } from "../escape.ts";
-import { createBinColumn, renderBinTable } from "./bin-table.ts";
+import { buildDistributionChart, buildDistributionRow } from "../lead/lag-rows.ts";
+import type { SeriesRow } from "../viewer/chart.ts";
+import { buildFaultBands, renderChart } from "../viewer/figure.ts";
+import { chooseScaleMax, seriesLooks, thinSamples } from "../viewer/series.ts";
 import { renderCollapsedPanel } from "./collapsed-panel.ts";
-import { renderFigure } from "./figure.ts";
-import { renderHtmlTable } from "./table.ts";
 
-/**
- * Renders the GSI backlog over time and the lag distributions. Returns false if the run has no GSI.
- */
+const maxRows = 6;
+
+/** Renders the GSI backlog over time and the lag distributions. Returns false without a GSI. */
 export function renderIndexPanel(view: CaseView): Markup | false {
-  const { indexes } = view.recording;
+  const { indexes, lags = [], result } = view.recording;
   if (indexes === undefined) return false;
+  const { queues } = indexes;
+  const rows = queues
+    .map((queue) => ({ peak: findMax(queue.steps.map(([, entries]) => entries)), ...queue }))
+    .sort((one, other) => other.peak - one.peak || (one.name < other.name ? -1 : 1))
+    .slice(0, maxRows)
+    .map(({ name, steps, full }): SeriesRow => {
+      const series = [
+        { ...seriesLooks.backlog, ...thinSamples(steps) },
+        { ...seriesLooks.limit, times: [0], values: [full] },
+      ];
+      return { kind: "series", label: name, unit: "entries", series, max: chooseScaleMax(series) };
+    });
+  const backlog = {
+    id: "backlog",
+    title: "GSI update backlog",
+    span: view.span,
+    rows,
+    bands: buildFaultBands(view),
+  };
+  const caption = [
+    "Updates from a partition's committed writes that the GSI has not applied yet. At the limit, writes are throttled.",
+    queues.length > maxRows &&
+      ` The chart shows the longest ${maxRows} of ${countOf(queues.length, "queue")}.`,
+  ];
+  const distributions = lags
+    .filter(({ kind }) => kind === "index" || kind === "replica")
+    .map((lag) => buildDistributionRow(lag, result));
   return renderCollapsedPanel(
     `case-${view.number}-indexes`,
     "Indexes",
     "How large was the GSI backlog, and how far did indexes and replicas lag?",
     [
-      ...view.views.map((one) => renderBacklogChart(view, indexes, one)),
-      renderLagChart(view, indexes),
+      rows.length > 0 && renderChart(backlog, view, { caption }),
+      distributions.length > 0 && renderChart(buildDistributionChart("lags", distributions), view),
     ],
   );
-}
-
-/** The number of chart bins per table row. */
-const binsPerRow = 8;
-
-/** The chart shows only this many of the longest queues. */
-const maxRows = 6;
-
-function renderBacklogChart(
-  { number, recording }: CaseView,
-  { queues }: IndexTimeline,
-  { name, span, binWidth }: TimeView,
-): Markup {
-  const getMaxLength = ({ steps }: IndexTimeline["queues"][number]): number =>
-    findMax(steps.map(([, entries]) => entries));
-  const rows = [...queues]
-    .sort(
-      (left, right) =>
-        getMaxLength(right) - getMaxLength(left) || (left.name < right.name ? -1 : 1),
-    )
-    .slice(0, maxRows);
-  const columns = rows.map((queue) =>
-    createBinColumn(queue.name, computeMaxQueueLengths(queue, span, binWidth), ({ entries }) =>
-      countText(entries),
-    ),
-  );
-  const omissionNote =
-    rows.length < queues.length
-      ? ` The chart shows the longest ${rows.length} of ${countOf(queues.length, "queue")}.`
-      : "";
-  return renderFigure({
-    view: name,
-    caption: [
-      `Index updates from a partition's committed writes that the index has not applied yet, in intervals of ${lengthText(Math.ceil(binWidth / binsPerRow))}.${omissionNote}`,
-    ],
-    legend: renderLegend(backlogLegend),
-    picture: drawBacklogOverTime({
-      id: `case-${number}-backlog-${name}`,
-      span,
-      faults: recording.result.faults,
-      queues: rows,
-      width: Math.ceil(binWidth / binsPerRow),
-    }),
-    tables: [renderBinTable("Queued entries", binWidth, columns)],
-  });
-}
-
-const quantiles = [0.1, 0.5, 0.9, 0.99, 1] as const;
-
-function renderLagChart({ number }: CaseView, { indexLags, replicaLags }: IndexTimeline): Markup {
-  const text = (lags: readonly number[], share: number): string =>
-    lags.length === 0 ? "" : lengthText(quantile(lags, share));
-  return renderFigure({
-    view: "always",
-    caption: [
-      "Cumulative distribution of the time from the commit of a write until it reaches the index, and until it reaches the slowest replica.",
-    ],
-    legend: renderLegend(lagLegend),
-    picture: drawLagDistribution({
-      id: `case-${number}-lags`,
-      index: indexLags,
-      replica: replicaLags,
-    }),
-    tables: [
-      renderHtmlTable({
-        caption: "Lags",
-        columns: [
-          { head: "Share of writes", cell: (share: number) => shareText(share) },
-          { head: "Index", number: true, cell: (share) => text(indexLags, share) },
-          { head: "Slowest replica", number: true, cell: (share) => text(replicaLags, share) },
-        ],
-        rows: quantiles,
-      }),
-    ],
-  });
 }

@@ -1,9 +1,9 @@
 import { countText, lengthText, shareText } from "../../properties/number-text.ts";
 import type { Measure, StalenessCurve } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
-import { drawWriteVisibility } from "../charts/write-visibility.ts";
-import { legendByReadType, renderLegend } from "../drawing/legend.ts";
 import { type Markup, markup } from "../escape.ts";
+import { buildDistributionChart, buildVisibilityRow, readTypeNames } from "../lead/lag-rows.ts";
+import { renderChart } from "../viewer/figure.ts";
 import {
   computeVisibilityPoints,
   findVisibilityTime,
@@ -11,7 +11,6 @@ import {
   type VisiblePoint,
 } from "../visibility.ts";
 import { renderCollapsedPanel } from "./collapsed-panel.ts";
-import { renderFigure } from "./figure.ts";
 import { type HtmlColumn, renderHtmlTable } from "./table.ts";
 
 interface StalenessRow extends StalenessCurve {
@@ -22,27 +21,21 @@ interface StalenessRow extends StalenessCurve {
  * Renders how soon reads return acknowledged writes. Returns false if the run has no staleness data
  * for replicas, indexes or Regions.
  */
-export function renderStalenessPanel({ number, recording }: CaseView): Markup | false {
-  const { staleness = [], measures } = recording.result;
+export function renderStalenessPanel(view: CaseView): Markup | false {
+  const { staleness = [], measures } = view.recording.result;
   if (staleness.length === 0) return false;
   const rows = staleness.map(
     (curve): StalenessRow => ({ ...curve, points: computeVisibilityPoints(curve) }),
   );
   return renderCollapsedPanel(
-    `case-${number}-staleness`,
+    `case-${view.number}-staleness`,
     "Staleness",
     "How soon after a write is acknowledged do reads return it?",
     [
       markup`<div class="wide">${renderSummaryTable(rows, measures)}</div>
 <p class="small soft note">A read is N behind if it missed N newer versions of the item that were acknowledged before it began.${hasSessions(rows) && " The last three columns count reads that missed the client's own write, returned an older version than its earlier read of the same type, or missed a causally earlier write."}</p>`,
-      renderFigure({
-        view: "always",
-        caption: [
-          `The share of reads that returned a write or a newer one, by the time since that write was acknowledged. The time axis is logarithmic. Each point represents at least ${minItemsPerInterval} reads.`,
-        ],
-        legend: renderLegend(rows.map(({ reads }) => legendByReadType[reads])),
-        picture: drawWriteVisibility({ id: `case-${number}-visibility`, curves: rows }),
-        tables: [renderVisibilityTable(rows)],
+      renderChart(buildDistributionChart("visibility", staleness.map(buildVisibilityRow)), view, {
+        caption: `The share of reads that returned a write or a newer one, by the time since that write was acknowledged. Each step represents at least ${minItemsPerInterval} reads.`,
       }),
     ],
   );
@@ -80,7 +73,7 @@ function renderSummaryTable(
     columns: [
       {
         head: "Reads",
-        cell: ({ reads }: StalenessRow) => markup`<b>${legendByReadType[reads].text}</b>`,
+        cell: ({ reads }: StalenessRow) => markup`<b>${readTypeNames[reads]}</b>`,
       },
       { head: "Items read", number: true, cell: ({ items }) => countText(items) },
       {
@@ -102,30 +95,4 @@ function formatVisibilityTime(points: readonly VisiblePoint[]): string {
   const from = findVisibilityTime(points, 0.99);
   if (from === undefined) return "not reached";
   return from === 0 ? "immediately" : `after ${lengthText(from)}`;
-}
-
-/** Renders one row for each time interval in which any curve has a point. */
-function renderVisibilityTable(rows: readonly StalenessRow[]): Markup {
-  const starts = [...new Set(rows.flatMap(({ visibility }) => visibility.map(([after]) => after)))];
-  const formatCell = ({ visibility }: StalenessRow, start: number): string => {
-    const interval = visibility.find(([after]) => after === start);
-    if (interval === undefined) return "";
-    // The number of items read in this interval, and how many of them were up to date.
-    const [, items, current] = interval;
-    return `${shareText(current / items)} of ${countText(items)}`;
-  };
-  return renderHtmlTable({
-    caption: "Reads that return a write or a newer one, by time since its acknowledgment",
-    columns: [
-      { head: "From", cell: (start: number) => lengthText(start) },
-      ...rows.map(
-        (row): HtmlColumn<number> => ({
-          head: legendByReadType[row.reads].text,
-          number: true,
-          cell: (start) => formatCell(row, start),
-        }),
-      ),
-    ],
-    rows: starts.sort((one, other) => one - other),
-  });
 }

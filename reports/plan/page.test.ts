@@ -2,12 +2,14 @@ import test from "ava";
 import { planCapacity } from "../../scenarios/capacity/plan/plan.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { findMax } from "../collections.ts";
-import { formatOffset, listTimeTicks, listValueTicks } from "./axes.ts";
 import { renderPlan } from "./page.ts";
-import { groupWindows } from "./step-chart.ts";
+import { formatOffset, groupWindows } from "./windows.ts";
 
 const command = "npx quorate plan";
 const hostile = `<img src="x.png" onerror="alert(1)">${"Long".repeat(20)}`;
+
+const renderWithoutScript: typeof renderPlan = (plan, options) =>
+  renderPlan(plan, options).replace(/<script>.*?<\/script>/gs, "");
 
 const createThrottledPlan = () =>
   planCapacity({
@@ -22,17 +24,8 @@ const createThrottledPlan = () =>
     },
   });
 
-test("time ticks use one natural unit, from seconds to a month", (t) => {
-  const texts = (seconds: number) => listTimeTicks(seconds * 1e6).map(({ text }) => text);
-  t.deepEqual(texts(10), ["0", "2 s", "4 s", "6 s", "8 s", "10 s"]);
-  t.deepEqual(texts(3_600).slice(-2), ["50 min", "60 min"]);
-  t.deepEqual(texts(86_400).slice(-2), ["20 h", "24 h"]);
-  t.deepEqual(texts(31 * 86_400).slice(-2), ["25 d", "30 d"]);
+test("a duration is not rounded to one unit", (t) => {
   t.is(formatOffset(90_060e6).replaceAll("\u00a0", " "), "1 d 1 h 1 min");
-  t.deepEqual(
-    listValueTicks(0.25, 5).map(({ text }) => text),
-    ["0", "0.05", "0.1", "0.15", "0.2", "0.25"],
-  );
 });
 
 test("grouping the windows of a month keeps a one-minute peak", (t) => {
@@ -44,11 +37,11 @@ test("grouping the windows of a month keeps a one-minute peak", (t) => {
 
 test("the page uses CloudWatch's names, and has no check mark beside throttling", (t) => {
   const plan = createThrottledPlan();
-  const page = renderPlan(plan, { command });
+  const page = renderWithoutScript(plan, { command });
   for (const name of [
     "ConsumedWriteCapacityUnits",
     "ProvisionedReadCapacityUnits",
-    "WriteThrottleEvents per",
+    ">WriteThrottleEvents<",
   ]) {
     t.true(page.includes(name), name);
   }
@@ -57,10 +50,12 @@ test("the page uses CloudWatch's names, and has no check mark beside throttling"
     ["capacity", "hot-keys", "stream", "bill", "alternatives", "assumptions"],
   );
   t.notRegex(page, /✔|NaN|undefined/);
-  const tolerated = renderPlan(plan, { command, targets: { maxThrottled: 1 } });
+  const tolerated = renderWithoutScript(plan, { command, targets: { maxThrottled: 1 } });
   t.regex(tolerated, /<title>Yes/);
   t.notRegex(tolerated, /✔/);
-  const served = renderPlan(planCapacity({ load: { rate: "10/s", length: "1min" } }), { command });
+  const served = renderWithoutScript(planCapacity({ load: { rate: "10/s", length: "1min" } }), {
+    command,
+  });
   t.regex(served, /✔/);
   t.notRegex(served, /Provisioned\w+CapacityUnits/);
 });

@@ -11,7 +11,7 @@ import {
 import type { CapacityPlan } from "../../properties/capacity-plan.ts";
 import { dollarText, plainText, shareText } from "../../properties/number-text.ts";
 import { type Markup, markup } from "../escape.ts";
-import { renderPlainPage } from "../html-page.ts";
+import { renderChartPage } from "../html-page.ts";
 import { renderBillSection, renderBillTable } from "../panels/bill.ts";
 import { renderPanel } from "../panels/figure.ts";
 import { type HtmlColumn, renderHtmlTable } from "../panels/table.ts";
@@ -47,7 +47,7 @@ export interface PlanPageOptions {
 export function renderPlan(plan: CapacityPlan, options: PlanPageOptions): string {
   const answerWord = formatPlanAnswer(plan, options.targets).isYes ? "Yes" : "No";
   const title = `${answerWord}: capacity plan for ${plan.table}`;
-  return renderPlainPage(title, renderPlanContent(plan, options)).markup;
+  return renderChartPage(title, renderPlanContent(plan, options)).markup;
 }
 
 export function renderPlanContent(plan: CapacityPlan, options: PlanPageOptions): Markup {

@@ -2,12 +2,12 @@ import { formatLongTime } from "../../properties/capacity-answer.ts";
 import type { CapacityPlan, StreamBacklog } from "../../properties/capacity-plan.ts";
 import { countOf, countText } from "../../properties/number-text.ts";
 import { findMax } from "../collections.ts";
-import { type Markup, markup } from "../escape.ts";
-import { renderFigure, renderPanel } from "../panels/figure.ts";
-import { renderHtmlTable } from "../panels/table.ts";
-import { formatOffset } from "./axes.ts";
-import { maxChartPoints, maxTableRows } from "./capacity-panel.ts";
-import { drawStepChart, groupWindows } from "./step-chart.ts";
+import type { Markup } from "../escape.ts";
+import { renderPanel } from "../panels/figure.ts";
+import type { Chart } from "../viewer/chart.ts";
+import { renderChart } from "../viewer/figure.ts";
+import { seriesLooks, toSteps } from "../viewer/series.ts";
+import { groupWindows } from "./windows.ts";
 
 export function renderStreamPanel(plan: CapacityPlan, stream: StreamBacklog): Markup {
   const { records, backlog, maxAge, expired, fallsBehindAt } = stream;
@@ -16,33 +16,16 @@ export function renderStreamPanel(plan: CapacityPlan, stream: StreamBacklog): Ma
       ? "The consumer keeps up with the stream."
       : `The consumer falls behind ${fallsBehindAt < 1e6 ? "immediately" : `after ${formatLongTime(fallsBehindAt)}`} and does not catch up.`;
   const summary = `The stream receives ${countOf(Math.round(records), "record")}. The highest IteratorAge is ${formatLongTime(maxAge)}.${expired >= 0.5 ? ` ${countText(expired)} records expire before they are processed.` : ""}`;
-  const intervals = groupWindows(plan, backlog.length, maxChartPoints);
+  const intervals = groupWindows(plan, backlog.length);
   const values = intervals.map(({ slice }) => findMax(slice(backlog)));
   const name = "Unprocessed records";
-  const figure = renderFigure({
-    view: "backlog",
-    caption: [summary],
-    legend: false,
-    picture: drawStepChart({
-      altText: `${name} over time. ${outcome}`,
-      length: plan.length,
-      intervals,
-      rows: [{ name, height: 100, series: [{ style: "ok fill", values }] }],
-    }),
-    tables: [
-      renderHtmlTable({
-        attributes: markup` tabindex="0"`,
-        columns: [
-          { head: "From", cell: ({ from }) => formatOffset(from) },
-          {
-            head: `${name} (max)`,
-            number: true,
-            cell: ({ slice }) => countText(findMax(slice(backlog))),
-          },
-        ],
-        rows: groupWindows(plan, backlog.length, maxTableRows),
-      }),
-    ],
-  });
+  const series = [{ ...seriesLooks.backlog, name, ...toSteps(values, intervals[0]?.until ?? 0) }];
+  const chart: Chart = {
+    id: "stream-backlog",
+    title: `${name} over time`,
+    span: { from: 0, until: plan.length },
+    rows: [{ kind: "series", label: name, unit: "records", series }],
+  };
+  const figure = renderChart(chart, undefined, { isStatic: true, caption: summary });
   return renderPanel("stream", "Stream backlog", outcome, [figure]);
 }

@@ -1,4 +1,4 @@
-/** The style sheet for metric bars and for the chart of demand against limits. */
+/** The style sheet for metric bars. */
 
 export const capacityStyle = `
 .metric-bars{table-layout:fixed;margin-top:8px;font-size:15px;line-height:1.25;--value:6.4em}.metric-bars.dense{font-size:13px}
@@ -13,8 +13,5 @@ export const capacityStyle = `
 .bar-line .clipped{mask:linear-gradient(105deg,#000 84%,#0000 0 87%,#000 0 90%,#0000 0 93%,#000 0)}
 .bar-line .absent{color:var(--soft);font-size:12px;font-style:italic}.bar-line .check-answer{color:var(--tone);background:var(--tone-tint);border:1px solid var(--tone);border-radius:3px;padding:1px 12px;font-weight:650}
 .bar-heading{display:none;font-size:12px;color:var(--soft)}
-.demand-row{margin-top:8px}.demand-row p{font-size:13px;line-height:17px;overflow-wrap:anywhere}.demand-row p b{font-size:14px}.demand-row p span{display:block;color:var(--soft)}.demand-row p .hit{color:var(--failed)}
-.demand-row svg{font-size:12px}.demand-row svg.fluid{padding:0 94px 0 44px}.demand-row .line.limit{stroke:var(--unknown-ink);stroke-width:2}.demand-row .p50{stroke-width:1.6}.burst.fill{fill:var(--unknown-soft)}.level.fill{fill:var(--faint);opacity:.6}
-.demand-label{font-weight:600;stroke:var(--paper);stroke-width:4px;stroke-linejoin:round}.demand-label.of-limit{fill:var(--unknown-ink)}.demand-label.hit{fill:var(--failed)}.demand-mark{stroke:var(--ink);stroke-dasharray:3 2}.demand-mark.hit{stroke:var(--failed)}.demand-note{font-size:13px;line-height:17px;color:var(--soft);margin-top:4px}
 @media (max-width:700px){.metric-bars,.metric-bars :is(tbody,tr,th,td),.bar-heading{display:block}.metric-bars thead{display:none}.metric-bars tr{padding:6px 0;border-bottom:1px solid var(--hair);--row:28px}.metric-bars tr>:is(th,td):nth-child(n){width:auto!important;height:auto;border:0;padding:2px 8px;box-shadow:none}}
 `;

@@ -1,5 +1,6 @@
 /** Selects the rows of the throttling picture: the limits that were hit, and what explains them. */
 
+import type { IncidentScope } from "../../../properties/facts/incident.ts";
 import type { CaseRecording, ResourceDemand, ThrottlingCause } from "../../../properties/result.ts";
 import { findMax, groupBy, sum } from "../../collections.ts";
 
@@ -23,7 +24,7 @@ export const findThrottling = ({ throttling }: ResourceDemand, cause: Throttling
   throttling.find((each) => each.cause === cause);
 
 /** Returns the highest demand as a fraction of the limit at that time, or 0 without a limit. */
-export const computePeakUse = ({ requested, limit }: ResourceDemand["total"]): number =>
+const computePeakUse = ({ requested, limit }: ResourceDemand["total"]): number =>
   findMax(requested.map((value, index) => (limit?.[index] ? value / limit[index] : 0)));
 
 /** True if more than two seconds of burst capacity was spent before the table's limit was hit. */
@@ -49,7 +50,21 @@ const createCandidate = (
   priority: number,
 ): Candidate => ({ name, direction, part, priority });
 
-export function selectRows(recordings: readonly CaseRecording[]): readonly RowChoice[] {
+export function isInScope(
+  { name, direction }: RowChoice,
+  { resource, access }: IncidentScope,
+): boolean {
+  if (resource === undefined || direction !== (access ?? direction)) return false;
+  // A row has a name such as "orders" or "eu_west_1:orders/by-day".
+  if (resource.region && !name.replaceAll("_", "-").startsWith(`${resource.region}:`)) return false;
+  return `:${name}`.endsWith(`${resource.kind === "gsi" ? "/" : ":"}${resource.name}`);
+}
+
+/** The rows of the limit in `scope` are never dropped for those of another. */
+export function selectRows(
+  recordings: readonly CaseRecording[],
+  scope: IncidentScope = {},
+): readonly RowChoice[] {
   const resources = recordings.flatMap(({ demand }) =>
     (demand?.resources ?? []).map((resource) => ({ resource, interval: demand!.interval })),
   );
@@ -66,9 +81,10 @@ export function selectRows(recordings: readonly CaseRecording[]): readonly RowCh
     ({ name, direction, part }) => `${direction} ${part} ${name}`,
   );
   const distinct = [...candidatesByRow.values()].map((group) => group[0]!);
-  const topRows = distinct
-    .toSorted((one, other) => other.priority - one.priority)
-    .slice(0, maxRows);
+  const rank = (row: Candidate): number =>
+    row.priority +
+    (row.priority > priorities.context && isInScope(row, scope) ? priorities.limitHit : 0);
+  const topRows = distinct.toSorted((one, other) => rank(other) - rank(one)).slice(0, maxRows);
   return distinct.filter((candidate) => topRows.includes(candidate));
 }
 

@@ -2,10 +2,10 @@
 
 import { countOf, countText, plainText, shareText } from "../../../properties/number-text.ts";
 import type { CaseRecording, DemandSeries, ResourceDemand } from "../../../properties/result.ts";
-import { computeMinTokenLevels, minHotKeyShare } from "../../charts/tokens-over-time.ts";
 import { findMax } from "../../collections.ts";
 import { capitalizeFirst } from "../../panels/verdict-badge.ts";
-import type { ChartSeries } from "../../plan/step-chart.ts";
+import type { Series, SeriesRow } from "../../viewer/chart.ts";
+import { type Sample, seriesLooks, thinSamples, toSteps } from "../../viewer/series.ts";
 import {
   findResource,
   findThrottling,
@@ -15,25 +15,9 @@ import {
   withQueuedDemand,
 } from "./demand-rows.ts";
 
-export const seriesStyles = {
-  requested: "line p50",
-  consumed: "ok fill",
-  burst: "burst fill",
-  throttled: "failed fill",
-  limit: "line limit",
-  level: "level fill",
-} as const;
-
-export interface RowContent {
-  readonly title: string;
-  readonly note: string;
-  readonly isThrottled: boolean;
-  /** Areas start at 0, so later series are drawn over earlier ones. */
-  readonly series: readonly ChartSeries[];
-  readonly limit?: { readonly name: string; readonly unit: string; values: readonly number[] };
-  /** The time of the first throttled attempt, in µs. */
-  readonly throttledFrom?: number | undefined;
-}
+/** A key with a smaller share of the requests than this is not reported as hot. */
+export const minHotKeyShare = 0.1;
+const maxSplitMarkers = 8;
 
 export const formatSeconds = (micros: number): string =>
   `${micros < 1e6 ? Math.round(micros / 1e4) / 100 : plainText(micros / 1e6)}\u00a0s`;
@@ -45,10 +29,7 @@ const getUnit = ({ direction }: ResourceDemand): string => (direction === "read"
 const nameResource = ({ kind, name }: ResourceDemand): string =>
   kind === "gsi" ? `GSI ${name.slice(name.indexOf("/") + 1)}` : `table ${name}`;
 
-export function buildRowContent(
-  recording: CaseRecording,
-  choice: RowChoice,
-): RowContent | undefined {
+export function buildDemandRow(recording: CaseRecording, choice: RowChoice): SeriesRow | undefined {
   const resource = findResource(recording, choice);
   if (resource === undefined) return undefined;
   switch (choice.part) {
@@ -56,7 +37,7 @@ export function buildRowContent(
       return buildTotalRow(withQueuedDemand(recording, resource), recording);
     case "busiest":
     case "second":
-      return buildPartitionRow(resource, choice.part === "busiest" ? 0 : 1);
+      return buildPartitionRow(recording, resource, choice.part === "busiest" ? 0 : 1);
     case "burst":
       return buildBurstRow(recording, resource);
     case "backlog":
@@ -65,23 +46,34 @@ export function buildRowContent(
 }
 
 /** The throttled area is the demand that was not served while attempts were being throttled. */
-function buildSeries(demand: DemandSeries, hasBurst: boolean): readonly ChartSeries[] {
+function buildSeries(
+  recording: CaseRecording,
+  demand: DemandSeries,
+  hasBurst = false,
+  limitName = "limit",
+): readonly Series[] {
+  const { interval, includesRetries, resources } = recording.demand!;
   const { requested, consumed, throttled, limit } = demand;
   const unserved = requested.map((value, index) =>
-    throttled[index]! > 0 ? Math.min(value, consumed[index]! + throttled[index]!) : 0,
+    Math.max(0, Math.min(value - consumed[index]!, throttled[index]!)),
   );
   const withinLimit = consumed.map((value, index) => Math.min(value, limit?.[index] ?? value));
   // An excess of up to 20% is too small to draw as a burst.
   const showsBurst = hasBurst && consumed.some((value, index) => value > 1.2 * withinLimit[index]!);
+  const excess = consumed.map((value, index) => value - withinLimit[index]!);
+  const retryNote = resources.some(({ retries }) => retries > 0) ? " (retries not counted)" : "";
+  const name = `requested${includesRetries ? " (includes retried transactions)" : retryNote}`;
+  const place = (values: readonly number[]) => toSteps(values, interval, recording.loadEnds);
   return [
-    ...(findMax(unserved) > 0 ? [{ style: seriesStyles.throttled, values: unserved }] : []),
-    ...(showsBurst ? [{ style: seriesStyles.burst, values: consumed }] : []),
-    { style: seriesStyles.consumed, values: showsBurst ? withinLimit : consumed },
-    { style: seriesStyles.requested, values: requested },
+    { ...seriesLooks.consumed, ...place(showsBurst ? withinLimit : consumed) },
+    ...(showsBurst ? [{ ...seriesLooks.burst, ...place(excess) }] : []),
+    { ...seriesLooks.throttled, ...place(unserved) },
+    { ...seriesLooks.requested, name, ...place(requested) },
+    ...(limit ? [{ ...seriesLooks.limit, name: limitName, ...place(limit) }] : []),
   ];
 }
 
-export function describePeak(demand: DemandSeries, resource: ResourceDemand): string {
+function describePeak(demand: DemandSeries, resource: ResourceDemand): string {
   const max = findMax(demand.requested);
   const peak = `${formatRate(max)} ${getUnit(resource)}`;
   const limit = demand.limit?.[demand.requested.indexOf(max)];
@@ -94,20 +86,29 @@ export function describePeak(demand: DemandSeries, resource: ResourceDemand): st
   return `${peak}, ${share} of the limit`;
 }
 
-function buildTotalRow(resource: ResourceDemand, recording: CaseRecording): RowContent {
+function buildTotalRow(resource: ResourceDemand, recording: CaseRecording): SeriesRow {
   const { total, mode, direction, hasBurst, throttling } = resource;
   const limitName = mode === "provisioned" ? mode : "limit";
+  const [busiest] = resource.busiest;
+  const headroom =
+    busiest && findThrottling(resource, "resource") && !findThrottling(resource, "partition")
+      ? ` No partition hit its own limit (peak: ${describePeak(busiest, resource)}).`
+      : "";
   return {
-    title: `${capitalizeFirst(nameResource(resource))}${mode === "on-demand" ? " (on-demand)" : ""}: ${direction}s, in ${getUnit(resource)}`,
+    kind: "series",
+    label: `${capitalizeFirst(nameResource(resource))}${mode === "on-demand" ? " (on-demand)" : ""}: ${direction}s, in ${getUnit(resource)}`,
     note:
-      describeThrottling(resource, recording) ??
+      describeThrottling(resource, recording)?.concat(headroom) ??
       `Not throttled. Peak demand: ${describePeak(total, resource)}.`,
-    isThrottled: throttling.length > 0,
-    series: buildSeries(total, hasBurst),
-    ...(total.limit && {
-      limit: { name: limitName, unit: getUnit(resource), values: total.limit },
-    }),
-    throttledFrom: throttling[0]?.from,
+    unit: getUnit(resource),
+    series: buildSeries(recording, total, hasBurst, limitName),
+    markers: throttling
+      .slice(0, 1)
+      .map(({ from }) => ({
+        at: from,
+        label: `throttled from ${formatSeconds(from)}`,
+        tone: "failed",
+      })),
   };
 }
 
@@ -153,7 +154,11 @@ function describeThrottling(
     : `${subject} ${causes}${delayText}.`;
 }
 
-function buildPartitionRow(resource: ResourceDemand, rank: 0 | 1): RowContent | undefined {
+function buildPartitionRow(
+  recording: CaseRecording,
+  resource: ResourceDemand,
+  rank: 0 | 1,
+): SeriesRow | undefined {
   const { partitions, hotKey, direction } = resource;
   const demand = resource.busiest[rank];
   if (demand === undefined) return undefined;
@@ -171,53 +176,46 @@ function buildPartitionRow(resource: ResourceDemand, rank: 0 | 1): RowContent | 
       : "";
   const owner = resource.kind === "gsi" ? ` of ${nameResource(resource)}` : "";
   return {
-    title: `${name}${owner}: ${direction}s, in ${getUnit(resource)}`,
+    kind: "series",
+    label: `${name}${owner}: ${direction}s, in ${getUnit(resource)}`,
     note: `Peak demand: ${describePeak(demand, resource)}.${keyNote}`,
-    isThrottled: isHot,
-    series: buildSeries(demand, false),
-    ...(demand.limit && {
-      limit: { name: "limit", unit: getUnit(resource), values: demand.limit },
-    }),
+    unit: getUnit(resource),
+    series: buildSeries(recording, demand),
+    markers: (recording.turningPoints ?? [])
+      .filter(({ mark }) => mark === "split-applied")
+      .slice(0, maxSplitMarkers)
+      .map(({ at }) => ({ at, label: "split" })),
   };
 }
 
-function buildBurstRow(
-  { tokens, demand, loadEnds }: CaseRecording,
-  resource: ResourceDemand,
-): RowContent | undefined {
+function buildBurstRow({ tokens }: CaseRecording, resource: ResourceDemand): SeriesRow | undefined {
   const bucket = tokens?.buckets.find(
     ({ name, of: resourceKind, side: direction }) =>
       resourceKind === "table" && name === resource.name && direction === resource.direction,
   );
   if (bucket === undefined) return undefined;
-  const levels = computeMinTokenLevels(bucket, { from: 0, until: loadEnds }, demand!.interval);
   // The bucket is first sampled at the first request. Until then, it has been filling or full.
   const [firstSampleTime = 0, firstLevel = 0] = bucket.levels[0] ?? [];
   const unitsPerMicro = (resource.total.limit?.[0] ?? 0) / 1e6;
   // The bucket started full if it holds over 10% more than it could have saved since the start.
   const startedFull = firstLevel > 1.1 * unitsPerMicro * firstSampleTime;
-  const values = resource.total.requested.map((_, index) => {
-    const time = index * demand!.interval;
-    const levelBeforeSampling = startedFull
-      ? firstLevel
-      : Math.min(firstLevel, unitsPerMicro * time);
-    return levels[index]?.units ?? (time < firstSampleTime ? levelBeforeSampling : 0);
-  });
+  const levels: Sample[] = [[0, startedFull ? firstLevel : 0], ...bucket.levels];
+  if (!startedFull && firstLevel < unitsPerMicro * firstSampleTime)
+    levels.splice(1, 0, [Math.round(firstLevel / unitsPerMicro), firstLevel]);
   const peak = findMax(bucket.levels.map(([, units]) => units));
-  // Capacity that was used up within one interval would leave the chart empty.
-  if (findMax(values) < peak / 4) return undefined;
   return {
-    title: `Unused capacity saved for bursts, in ${resource.direction} units`,
+    kind: "series",
+    label: `Unused capacity saved for bursts, in ${resource.direction} units`,
     note: `The ${resource.kind === "gsi" ? "GSI" : "table"} had saved at most ${countText(peak)} units.`,
-    isThrottled: false,
-    series: [{ style: seriesStyles.level, values }],
+    unit: "units",
+    series: [{ name: "burst capacity", tone: "b0", style: "line", ...thinSamples(levels) }],
   };
 }
 
 function buildBacklogRow(
   recording: CaseRecording,
   resource: ResourceDemand,
-): RowContent | undefined {
+): SeriesRow | undefined {
   const { demand } = recording;
   const queues = listQueues(recording, resource);
   const [firstQueue] = queues;
@@ -232,10 +230,13 @@ function buildBacklogRow(
     }
   }
   return {
-    title: `Updates waiting for ${nameResource(resource)}`,
+    kind: "series",
+    label: `Updates waiting for ${nameResource(resource)}`,
     note: `The ${queues.length > 1 ? "longest " : ""}backlog reached ${countOf(findMax(values), "entry", "entries")}.`,
-    isThrottled: false,
-    series: [{ style: seriesStyles.level, values }],
-    limit: { name: "limit", unit: "entries", values: values.map(() => firstQueue.full) },
+    unit: "entries",
+    series: [
+      { ...seriesLooks.backlog, ...toSteps(values, demand!.interval) },
+      { ...seriesLooks.limit, times: [0], values: [firstQueue.full] },
+    ],
   };
 }

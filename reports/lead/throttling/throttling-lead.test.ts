@@ -4,16 +4,28 @@ import type { RunRecording } from "../../../properties/result.ts";
 import { hotSpot, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { createCaseView } from "../../case-view.ts";
 import { sampleNothing } from "../../sample/recording.ts";
-import { withQueuedDemand } from "./demand-rows.ts";
-import { renderThrottlingLead } from "./throttling-lead.ts";
+import { selectRows, withQueuedDemand } from "./demand-rows.ts";
+import { buildThrottlingCharts, renderThrottlingLead } from "./throttling-lead.ts";
 
 function render({ result, cases: recordings }: RunRecording): string | undefined {
   const cases = recordings.map((recording, index) => createCaseView(recording, index + 1));
-  return renderThrottlingLead({ result, cases, leadCases: cases })?.markup.replaceAll(
-    "\u00a0",
-    " ",
-  );
+  const input = { result, cases, leadCases: cases };
+  const picture = renderThrottlingLead(input)?.markup;
+  // The picture wraps the notes, so they are read from the data.
+  const notes = picture && buildThrottlingCharts(input)[0]!.rows.map(({ note }) => note);
+  return picture && `${notes}${picture}`.replaceAll("\u00a0", " ");
 }
+
+test("the rows follow the limit of the incident", (t) => {
+  const capacity = { mode: "provisioned", read: 5, write: 10 } as const;
+  const recording = recordTableRun({ capacity }, {}, { burstSeconds: 0 }).cases[0]!;
+  const throttled = recording.demand!.resources.find(({ throttling }) => throttling.length > 0)!;
+  const resources = [..."abcd"].map((name) => ({ ...throttled, name }));
+  const cases = [{ ...recording, demand: { ...recording.demand!, resources } }];
+  const listNames = (scope = {}) => selectRows(cases, scope).map(({ name }) => name);
+  t.deepEqual(listNames(), ["a", "b", "c"]);
+  t.deepEqual(listNames({ resource: { kind: "table", name: "d" } }), ["a", "b", "d"]);
+});
 
 test("names the table's limit, and counts the throttled writes of the history", (t) => {
   const run = recordTableRun(
@@ -25,21 +37,21 @@ test("names the table's limit, and counts the throttled writes of the history", 
     ({ kind, error }) => kind === "put" && error === "throttled",
   );
   const picture = render(run)!;
-  t.true(picture.includes(`${throttled.length} writes throttled at the table&#39;s limit`));
-  t.regex(picture, />provisioned<.*?>10 WCU</);
+  t.true(picture.includes(`${throttled.length} writes throttled at the table's limit`));
+  t.regex(picture, />limit 10 WCU<.*>provisioned</s);
   t.true(picture.includes("No partition hit its own limit"));
 });
 
 test("shows the hot partition with its key as text, and summarizes the others", (t) => {
   const keys = hotSpot({ share: 0.8, of: ["<hot>"], others: uniformKeys({ keys: 500 }) });
   const picture = render(recordTableRun({ partitions: 4 }, { keys }, { partitionWriteLimit: 15 }))!;
-  t.regex(picture, /Hot partition.*key “&lt;hot&gt;”.*>15 WCU.*Busiest of 3 other partitions/s);
+  t.regex(picture, /Hot partition.*key “&lt;hot&gt;”.* 15 WCU.*Busiest of 3 other partitions/s);
 });
 
 test("shows the headroom of a table that is not throttled", (t) => {
   const picture = render(recordTableRun({}))!;
-  t.regex(picture, /Not throttled.*limit ↑.*4,000 WCU/s);
-  t.false(picture.includes("failed fill"));
+  t.regex(picture, /Not throttled.*↑ limit 4,000 WCU/s);
+  t.false(picture.includes(">throttled<"));
 });
 
 test("there is no picture for a system without capacity units", (t) => {

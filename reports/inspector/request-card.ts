@@ -61,7 +61,7 @@ function renderReasons(data: CaseRequests, request: InspectedRequest): MarkupPar
     describeResponse(data, request),
     describeBlocked(
       details,
-      attempts.flatMap(({ steps }) => steps),
+      attempts.flatMap((attempt) => attempt.steps.filter((step) => step.start <= attempt.end)),
     ),
     ...incidents.map(({ text }) => [markup`<b>Incident:</b>`, text]),
     ...faults.map(({ text, from, until }) => [

@@ -59,6 +59,9 @@ const hopKinds: Readonly<Record<number, Hop["kind"]>> = {
   [traceCodes.mark]: "mark",
 };
 
+/** The trace stores the end of a connection like a message from the peer. */
+const isConnectionNotice = (label = ""): boolean => label.startsWith("connection-");
+
 export function extractRequestPaths(
   recording: CaseRecording,
   assembled: Assembled,
@@ -138,7 +141,7 @@ class PathExtractor {
     if (path === undefined && !isListed) return;
     const start = origin?.at ?? this.findTime(cause);
     if (start === undefined) return;
-    const isAffected = kind === "dropped" || (isMessage && at - start >= minFaultDelay);
+    const isAffected = kind === "dropped" || (isMessage && at - start >= minFaultDelay && !isConnectionNotice(trace.labels[label]));
     const fault = isAffected ? findFault(trace.roles[peer]!, trace.roles[role]!, start, at) : -1;
     const from = isMessage ? peer : role;
     if (isListed) {
@@ -204,7 +207,9 @@ class PathExtractor {
     const step = path.hops.length;
     path.hops.push(this.findHop("wait", role, role, label, step - parent, -1));
     path.lengths.push(at - start);
-    path.events.push({ path, step, role, number: event, at, depth: 0 });
+    // A dropped message is recorded long after the event that sent it.
+const position = path.events.findLastIndex((each) => each.number <= event) + 1;
+path.events.splice(position, 0, { path, step, role, number: event, at, depth: 0 });
     return step;
   }
 

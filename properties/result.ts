@@ -20,6 +20,7 @@ import type { MinimalRun } from "./minimal-run.ts";
 import type { Topic } from "./outcome/outcome-types.ts";
 import type { CheckDescription, FoundAnomaly, Measure, Verdict } from "./property.ts";
 import type { ConsumerProgress, TokenTimeline } from "./recorded-timelines.ts";
+import type { RequestPaths } from "./request-paths.ts";
 import type { CaseInputs, RecordedInputs } from "./run-inputs.ts";
 
 export type { DemandSeries, ResourceDemand, ThrottlingCause } from "./capacity-demand.ts";
@@ -230,6 +231,7 @@ export interface CaseRecording {
   readonly impact?: ClientImpact;
   readonly incidentRequests?: IncidentRequests;
   readonly relatedWrites?: RelatedWrites;
+  readonly paths?: RequestPaths;
   readonly lags?: readonly LagDistribution[];
   /** The progress of each stream consumer. Absent if there are none. */
   readonly consumers?: readonly ConsumerProgress[];

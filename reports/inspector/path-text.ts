@@ -33,7 +33,11 @@ export function describeStep(details: RequestDetails, step: PathStep): string {
 }
 
 /** Describes the messages that were dropped or that a fault delayed, with one sentence per cause. */
-export function describeBlocked({ faults }: RequestDetails, steps: readonly PathStep[], subject = "Its messages"): string[] {
+export function describeBlocked(
+  { faults }: RequestDetails,
+  steps: readonly PathStep[],
+  subject = "Its messages",
+): string[] {
   const byCause = new Map<string, Set<string>>();
   for (const { kind, fault, label, from, to } of steps) {
     if (kind !== "dropped" && fault === undefined) continue;
@@ -62,27 +66,47 @@ function findResponses({ attempts, client }: InspectedRequest): readonly PathSte
 const maxListedReplicas = 9;
 
 /** Names the source of an error, and the statuses of the replicas if they differ. */
-function describeError({ statuses }: RequestDetails, { attempts, end }: InspectedRequest): MarkupPart[] {
-const { criticalPath } = attempts.at(-1)!;
-const error = criticalPath.find(({ kind, label }) => kind === "message" && label === criticalPath.at(-1)!.label);
-const current = statuses.filter(({ from, until }) => from <= end && end < until);
-const isListed = current.length <= maxListedReplicas && current.some(({ as }) => as !== current[0]!.as);
-return [
-error && `The error came from ${error.from}.`,
-isListed && `The replicas were then ${current.map(({ role, as }) => `${role} (${as})`).sort().join(", ")}.`,
-];
+function describeError(
+  { statuses }: RequestDetails,
+  { attempts, end }: InspectedRequest,
+): MarkupPart[] {
+  const { criticalPath } = attempts.at(-1)!;
+  const error = criticalPath.find(
+    ({ kind, label }) => kind === "message" && label === criticalPath.at(-1)!.label,
+  );
+  const current = statuses.filter(({ from, until }) => from <= end && end < until);
+  const isListed =
+    current.length <= maxListedReplicas && current.some(({ as }) => as !== current[0]!.as);
+  return [
+    error && `The error came from ${error.from}.`,
+    isListed &&
+      `The replicas were then ${current
+        .map(({ role, as }) => `${role} (${as})`)
+        .sort()
+        .join(", ")}.`,
+  ];
 }
 
 /** Says which replicas responded, and what happened to the write that was missed or that was kept. */
 export function describeResponse(data: CaseRequests, request: InspectedRequest): MarkupPart[] {
   const { details } = data;
   if (request.flags & requestFlags.failed) return describeError(details, request);
-if (!(request.flags & (requestFlags.stale | requestFlags.lost))) return [];
+  if (!(request.flags & (requestFlags.stale | requestFlags.lost))) return [];
   const isStale = (request.flags & requestFlags.stale) !== 0;
   const responses = isStale ? findResponses(request) : [];
   const names = new Set(responses.map(({ from, start }) => nameRole(details, from, start)));
-  const writers = new Set(request.attempts.at(-1)!.criticalPath.flatMap(({ kind, to, end }) => (kind === "disk" ? nameRole(details, to, end) : [])));
-const source = isStale ? names.size > 0 && `The data came from ${[...names].join(" and ")} at ${instantText(responses.at(-1)!.start, 6)}.` : writers.size > 0 && `It was acknowledged after a disk access at ${[...writers].join(" and ")}.`;
+  const writers = new Set(
+    request.attempts
+      .at(-1)!
+      .criticalPath.flatMap(({ kind, to, end }) =>
+        kind === "disk" ? nameRole(details, to, end) : [],
+      ),
+  );
+  const source = isStale
+    ? names.size > 0 &&
+      `The data came from ${[...names].join(" and ")} at ${instantText(responses.at(-1)!.start, 6)}.`
+    : writers.size > 0 &&
+      `It was acknowledged after a disk access at ${[...writers].join(" and ")}.`;
   const id = request.id + details.related[request.row]!;
   if (id === request.id) return [source];
   const link = markup`${isStale ? "It missed the write" : "It was replaced by"} ${linkRequest(data.number, id)}`;

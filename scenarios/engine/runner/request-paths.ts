@@ -141,7 +141,9 @@ class PathExtractor {
     if (path === undefined && !isListed) return;
     const start = origin?.at ?? this.findTime(cause);
     if (start === undefined) return;
-    const isAffected = kind === "dropped" || (isMessage && at - start >= minFaultDelay && !isConnectionNotice(trace.labels[label]));
+    const isAffected =
+      kind === "dropped" ||
+      (isMessage && at - start >= minFaultDelay && !isConnectionNotice(trace.labels[label]));
     const fault = isAffected ? findFault(trace.roles[peer]!, trace.roles[role]!, start, at) : -1;
     const from = isMessage ? peer : role;
     if (isListed) {
@@ -208,8 +210,8 @@ class PathExtractor {
     path.hops.push(this.findHop("wait", role, role, label, step - parent, -1));
     path.lengths.push(at - start);
     // A dropped message is recorded long after the event that sent it.
-const position = path.events.findLastIndex((each) => each.number <= event) + 1;
-path.events.splice(position, 0, { path, step, role, number: event, at, depth: 0 });
+    const position = path.events.findLastIndex((each) => each.number <= event) + 1;
+    path.events.splice(position, 0, { path, step, role, number: event, at, depth: 0 });
     return step;
   }
 

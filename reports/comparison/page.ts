@@ -2,24 +2,19 @@
 
 import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
 import { comparedMetrics, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
-import { countOf, lengthText, shareText } from "../../properties/number-text.ts";
+import { countOf, lengthText } from "../../properties/number-text.ts";
 import { validateOptions } from "../../sim/parts/options.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { type PageOptions, renderChartPage } from "../html-page.ts";
-import type { OutcomeBin } from "../lead/requests/request-outcomes.ts";
-import { createBinColumn, renderBinTable } from "../panels/bin-table.ts";
+import { renderChart } from "../viewer/figure.ts";
 import { renderCaseSwitcher } from "../panels/case-switcher.ts";
 import { renderCollapsedPanel } from "../panels/collapsed-panel.ts";
-import { renderFigure, renderPanel } from "../panels/figure.ts";
+import { renderPanel } from "../panels/figure.ts";
 import { renderRawResults } from "../panels/raw-results.ts";
 import { type HtmlColumn, renderHtmlTable } from "../panels/table.ts";
 import { renderVerdictBadge } from "../panels/verdict-badge.ts";
 import {
-  availabilityChartTitle,
-  drawAvailabilityChart,
-  renderAvailabilityLegend,
-  toOutcomeBins,
-} from "./availability-chart.ts";
+buildAvailabilityChart} from "./availability-chart.ts";
 import {
   checkResultLegend,
   findCheck,
@@ -99,31 +94,9 @@ const renderFindings = (comparison: Comparison): Markup =>
   ]);
 
 function renderAvailabilityPanel(comparison: Comparison): Markup {
-  const { systems, window: binWidth, deadline } = comparison;
-  const columns = systems.flatMap(({ name, course: sides }) =>
-    sides.map((side) =>
-      createBinColumn(`${name}, ${side.name}`, toOutcomeBins(side.windows, binWidth), describeBin),
-    ),
-  );
-  const figure = renderFigure({
-    view: "overview",
-    caption: [
-      `Each column shows the outcomes of the requests sent in ${lengthText(binWidth)} of simulated time, including retries.`,
-    ],
-    legend: renderAvailabilityLegend(deadline),
-    picture: drawAvailabilityChart(comparison),
-    tables: [
-      renderBinTable("Share of requests served, and number of stale reads", binWidth, columns),
-    ],
-  });
-  return renderPanel("course-panel", "Side by side", availabilityChartTitle, [
-    markup`<div class="timeline">${figure}</div><button type="button" class="unzoom note" hidden>Reset zoom</button>`,
-  ]);
-}
-
-function describeBin({ total, served, stale }: OutcomeBin): string {
-  if (total === 0) return "";
-  return `${shareText((served + stale) / total)}${stale === 0 ? "" : `, ${countOf(stale, "stale read")}`}`;
+  const chart = buildAvailabilityChart(comparison);
+  const caption = `Each column shows the requests sent in ${lengthText(comparison.window)}, including their retries. A gap means that none was sent.`;
+  return renderPanel("course-panel", "Side by side", chart.title, [renderChart(chart, undefined, { isStatic: true, caption })]);
 }
 
 type MetricRow = readonly [name: string, text: (system: ComparedSystem) => MarkupPart];

@@ -1,5 +1,6 @@
 /** The types and layout that all lead pictures share. A lead picture is the one that opens a report. */
 
+import type { Incident } from "../../properties/facts/incident.ts";
 import { getCaseLabel, type LeadPicture } from "../../properties/lead.ts";
 import { isControlRun } from "../../properties/outcome/expectations.ts";
 import { describeCaseOutcome } from "../../properties/outcome/outcome.ts";
@@ -14,6 +15,10 @@ export interface LeadInput {
   readonly cases: readonly CaseView[];
   /** The main case, followed by the cases to draw next to it. */
   readonly leadCases: readonly CaseView[];
+  /** The incident of the main case that the picture must show. */
+  readonly incident?: Incident | undefined;
+  /** False if only a script shows the picture, so that its charts need not be drawn in advance. */
+  readonly isStatic?: boolean;
 }
 
 /** Returns undefined if the run lacks the data for the picture. */
@@ -50,7 +55,7 @@ export function renderLeadPanes(input: LeadInput, { title, legend, draw }: LeadF
   const panes = input.leadCases.map(
     (view) => markup`<div class="pane">${renderPaneHeading(input, view)}${draw(view, width)}</div>`,
   );
-  return markup`<section class="lead" id="lead"><h2>${title}</h2>${legend}<div class="panes">${panes}</div></section>
+  return markup`<section class="lead"><h2>${title}</h2>${legend}<div class="panes">${panes}</div></section>
 `;
 }
 

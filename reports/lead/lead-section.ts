@@ -1,57 +1,153 @@
-/** Chooses and renders the picture that opens a report. */
+/** Renders the list of incidents, with the picture and animation of the selected one. */
 
-import { getCaseLabel, type LeadPicture, selectLeadCases } from "../../properties/lead.ts";
+import { getCaseLabel, selectLeadCases } from "../../properties/lead.ts";
 import { listFindingRows } from "../../properties/outcome/finding-rows.ts";
-import { findEarlyStop } from "../../properties/outcome/outcome.ts";
-import type { RunResult } from "../../properties/result.ts";
+import type { Incident } from "../../properties/facts/incident.ts";
+import { findHeadlineIncident, rankIncidents } from "../../properties/outcome/incidents.ts";
+import { findEarlyStop, findHeadlineAnswer } from "../../properties/outcome/outcome.ts";
+import type { Film, RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import type { Markup } from "../escape.ts";
 import { markup } from "../escape.ts";
-import { renderAnimationLead } from "./animation-lead.ts";
+import { animationScript, renderAnimation } from "../film/film-section.ts";
+import { renderData } from "../viewer/page-data.ts";
+import { renderIncidentList } from "./incident-list.ts";
 import { renderTransactionsLead } from "./conflicts/transactions-lead.ts";
 import { renderVersionsLead } from "./conflicts/versions-lead.ts";
 import { renderLagLead } from "./lag-lead.ts";
 import type { LeadInput, LeadRenderer } from "./lead-picture.ts";
 import { renderMetricsLead } from "./metrics-lead.ts";
-import { rankPictures } from "./picture-choice.ts";
-import { renderAvailabilityLead } from "./requests/availability-lead.ts";
-import { renderPartitionLead } from "./requests/partition-lead.ts";
+import { listIncidentPictures, listOverviewPictures, type Picture } from "./picture-choice.ts";
+import { renderAvailabilityLead, renderLossLead, renderPartitionLead } from "./requests/request-charts.ts";
 import { renderThrottlingLead } from "./throttling/throttling-lead.ts";
 
-const renderers: Partial<Record<LeadPicture, LeadRenderer>> = {
+const renderers: Record<Exclude<Picture, "animation">, LeadRenderer> = {
   availability: renderAvailabilityLead,
   partition: renderPartitionLead,
   lag: renderLagLead,
   transactions: renderTransactionsLead,
   versions: renderVersionsLead,
   metrics: renderMetricsLead,
-  animation: renderAnimationLead,
+  loss: renderLossLead,
   throttling: renderThrottlingLead,
 };
 
+/** A picture or an animation. */
+interface Part {
+  readonly picture: Picture;
+  readonly content: Markup;
+  readonly view: CaseView;
+}
+
 export interface LeadSection {
-  readonly picture: LeadPicture;
+  /** The kind of the first picture. */
+  readonly picture: Picture;
+  /** The first picture alone. */
+  readonly excerpt: Markup;
   readonly content: Markup;
   /** The rows about lag, throttling, sides and repairs, as in the terminal. */
   readonly findings: Markup;
 }
 
-export function renderLeadSection(
-  result: RunResult,
-  cases: readonly CaseView[],
-): LeadSection | undefined {
-  const selected = selectLeadCases(result).map((index) => cases[index]!);
+/** These limits bound the size of the page and the time to render it. */
+const [maxIncidents, maxAnimations] = [120, 6];
+
+export function renderLeadSection(result: RunResult, cases: readonly CaseView[]): LeadSection | undefined {
+  const headline = findHeadlineIncident(result);
+  const indexes = new Set([headline?.caseIndex ?? [], selectLeadCases(result)].flat());
+  const selected = [...indexes].map((index) => cases[index]!);
   const [main] = selected;
+  if (main === undefined) return undefined;
+  const ordered = [...new Set([...selected, ...cases])];
   // Every system of a scenario file is a subject, unless one of them failed a check.
-  const isFile = main?.recording.result.properties.some(({ expectation }) => expectation);
-  const shown = isFile && selected.length > 1 ? [...new Set([...selected, ...cases])] : selected;
-  for (const picture of main === undefined ? [] : rankPictures(result, main.recording)) {
-    // The metrics picture always has every case, and emphasizes the lead cases.
-    const input = { result, cases, leadCases: picture === "metrics" ? selected : shown };
-    const content = renderers[picture]?.(input);
-    if (content !== undefined) return { picture, content, findings: renderFindingList(input) };
+  const isFile = main.recording.result.properties.some(({ expectation }) => expectation);
+  const input = { result, cases, leadCases: isFile && selected.length > 1 ? ordered : selected };
+  const drawFirst = createPartRenderer(input, selected);
+  const { overview, initial } = drawOpening(input, headline?.incident, drawFirst);
+  const first = overview ?? initial[0];
+  if (first === undefined) return undefined;
+
+  const parts = [...initial];
+  const toNumber = (part: Part) => (parts.includes(part) ? parts.indexOf(part) : parts.push(part) - 1);
+  const ranked = ordered.map((view) => rankIncidents(result.cases[view.number - 1]!));
+  if (headline) ranked[0] = [...new Set([headline.incident, ...ranked[0]!])];
+  const entries = ordered.flatMap((view, index) =>
+    ranked[index]!.slice(0, Math.ceil(maxIncidents / cases.length)).map((incident) => {
+      const isSelected = incident === headline?.incident;
+      const pictures = listIncidentPictures(incident, view.recording);
+      const own = isSelected ? initial : drawIncident(pictures, (each) => drawFirst(each, view, incident));
+      return { view, incident, isSelected, parts: own.map(toNumber) };
+    }),
+  );
+  const list = renderIncidentList(result, entries, ranked.flat().length - entries.length);
+  const stored = parts.map(({ content, view }, number) => number >= initial.length && renderData(`part-${number}`, content.markup, view.recording));
+  const content = markup`${overview && markup`<div id="lead">${overview.content}</div>`}<div id="incidents">${list}<div class="stage"${!overview && markup` id="lead"`}>${initial.map((part) => markup`<div>${part.content}</div>`)}</div>${stored}</div>${parts.some(isAnimation) && animationScript}
+`;
+  return { picture: first.picture, excerpt: first.content, content, findings: renderFindingList(input) };
+}
+
+const isAnimation = ({ picture }: Part): boolean => picture === "animation";
+
+/** Returns a picture and the animation, in the order of `pictures`. */
+function drawIncident(pictures: readonly Picture[], draw: (pictures: readonly Picture[]) => Part | undefined): Part[] {
+  const stills = pictures.filter((picture) => picture !== "animation");
+  return [...new Set([draw(pictures), draw(stills), draw(["animation"])])].filter((part) => part !== undefined);
+}
+
+/** The scenario's own picture is an overview above the list, unless it shows the headline's incident. */
+function drawOpening(
+  { result, leadCases }: LeadInput,
+  incident: Incident | undefined,
+  drawFirst: ReturnType<typeof createPartRenderer>,
+): { readonly overview?: Part | undefined; readonly initial: readonly Part[] } {
+  const main = leadCases[0]!;
+  const draw = (pictures: readonly Picture[]) => drawFirst(pictures, main, incident, true);
+  const isUnexpected = result.verdict === "broken" && (incident?.kind === "violation" || incident?.kind === "loss");
+  // A user's table asks for the throttling picture only because that is its usual subject.
+  const isOverridden = isUnexpected || (incident && findHeadlineAnswer(result));
+  const requested = result.lead?.picture && !isOverridden ? [result.lead.picture] : [];
+  if (incident === undefined) {
+    const part = draw([...requested, ...listOverviewPictures(result, main.recording)]);
+    return part && isAnimation(part) ? { initial: [part] } : { overview: part, initial: [] };
   }
-  return undefined;
+  const pictures = listIncidentPictures(incident, main.recording);
+  return requested.every((each) => [...pictures, "animation", "partition"].includes(each))
+    ? { initial: drawIncident([...requested, ...pictures], draw) }
+    : { overview: draw(requested), initial: drawIncident(pictures, draw) };
+}
+
+/** Returns a function that draws the first picture that has data. Each part is drawn only once. */
+function createPartRenderer(input: LeadInput, emphasized: readonly CaseView[]) {
+  const { result, cases } = input;
+  const stills = new Map<string, Part | undefined>();
+  const animations = new Map<Film, Part>();
+
+  function drawAnimation(view: CaseView, incident?: Incident): Part | undefined {
+    const { film, films, operations, result: caseResult } = view.recording;
+    const animation = incident === undefined ? film : films?.[incident.id];
+    if (animation && !animations.has(animation) && animations.size < maxAnimations) {
+      const name = cases.length > 1 && { caseName: getCaseLabel(result, caseResult) };
+      const content = renderAnimation({ animation, operations, ...name }, { id: "film" });
+      animations.set(animation, { picture: "animation", content, view });
+    }
+    return animation && animations.get(animation);
+  }
+
+  function draw(picture: Picture, view: CaseView, isStatic: boolean, incident?: Incident) {
+    if (picture === "animation") return drawAnimation(view, incident);
+    const { resource, lag } = incident?.scope ?? {};
+    const key = JSON.stringify([picture, view.number, resource, lag?.kind, lag?.name]);
+    if (!stills.has(key)) {
+      // The metrics picture always has every case, and emphasizes the lead cases.
+      const leadCases = picture === "metrics" ? emphasized : isStatic ? input.leadCases : [view];
+      const content = renderers[picture]({ ...input, leadCases, incident, isStatic });
+      stills.set(key, content && { picture, content, view });
+    }
+    return stills.get(key);
+  }
+
+  return (pictures: readonly Picture[], view: CaseView, incident?: Incident, isStatic = false) =>
+    pictures.reduce<Part | undefined>((part, picture) => part ?? draw(picture, view, isStatic, incident), undefined);
 }
 
 function renderFindingList({ result, cases, leadCases }: LeadInput): Markup {

@@ -26,7 +26,7 @@ export const renderMetricsLead: LeadRenderer = (input) => {
     };
   });
   const title = cases.length === 1 ? "Key metrics of the run" : "How the cases compare";
-  return markup`<section class="lead" id="lead"><h2>${title}</h2>${drawMetricsByCase({ id: "lead-metrics", cases: rows, metrics: selectedMetrics })}</section>
+  return markup`<section class="lead"><h2>${title}</h2>${drawMetricsByCase({ id: "lead-metrics", cases: rows, metrics: selectedMetrics })}</section>
 `;
 };
 

@@ -45,7 +45,7 @@ export function renderCaseSummary(run: RunResult, cases: readonly CaseView[]): M
   const note =
     !isSingle &&
     markup`<p class="small soft">All cases use the same seed, and the same requests and faults unless a case overrides them.</p>`;
-  return markup`<section id="cases" class="summary"><h2>Summary</h2>${note}<div class="wide" id="cases-figures" tabindex="0" role="region" aria-label="Summary table">${renderHtmlTable({ columns, rows })}</div>${!isAnnouncedInBanner(run) && renderAnnouncements(run)}</section>
+  return markup`<div class="summary">${note}<div class="wide" id="cases-figures" tabindex="0" role="region" aria-label="Summary table">${renderHtmlTable({ columns, rows })}</div>${!isAnnouncedInBanner(run) && renderAnnouncements(run)}</div>
 `;
 }
 

@@ -1,158 +1,53 @@
-import {
-  countOf,
-  countText,
-  instantText,
-  lengthText,
-  shareText,
-} from "../../properties/number-text.ts";
-import type { StatusInterval } from "../../properties/result.ts";
-import type { Span } from "../bins.ts";
-import type { CaseView, TimeView } from "../case-view.ts";
-import { drawMasterTimeline, getTimelineRowNoun } from "../charts/master-timeline.ts";
-import { groupBy } from "../collections.ts";
-import { computeConsumerLag } from "../drawing/consumer-lane.ts";
-import { overlaps } from "../drawing/frame.ts";
-import { createStatusLegend, outcomeLegend, renderLegend } from "../drawing/legend.ts";
-import { selectDrawableStatuses } from "../drawing/status-strip.ts";
-import { type Markup, markup } from "../escape.ts";
-import { describeFaultBand } from "../fault-descriptions.ts";
-import { createBinColumn, renderBinTable } from "./bin-table.ts";
-import { renderCollapsedPanel } from "./collapsed-panel.ts";
-import { renderFigure } from "./figure.ts";
-import { renderHtmlTable } from "./table.ts";
-import { capitalizeFirst } from "./verdict-badge.ts";
+/** Faults, node states and request outcomes on one time axis. */
 
-/** Renders faults, replica states and request outcomes on one time axis. */
-export function renderTimelinePanel(view: CaseView): Markup {
-  return renderCollapsedPanel(
+import type { StatusInterval } from "../../properties/result.ts";
+import type { CaseView } from "../case-view.ts";
+import { groupBy } from "../collections.ts";
+import type { Markup } from "../escape.ts";
+import { buildConsumerRows } from "../lead/lag-rows.ts";
+import { buildCaseChart, buildOutcomeRows } from "../lead/requests/request-charts.ts";
+import type { Chart, Interval, LaneRow, Tone } from "../viewer/chart.ts";
+import { renderChart } from "../viewer/figure.ts";
+import { renderCollapsedPanel } from "./collapsed-panel.ts";
+
+const statusTones: Readonly<Record<StatusInterval["look"], Tone>> = {
+  serving: "b0",
+  striped: "b3",
+  underlined: "clock",
+  electing: "cut",
+  dashed: "unknown-soft",
+  standby: "hair",
+  recovering: "packet",
+  paused: "pause",
+  down: "failed-soft",
+};
+
+function toInterval(status: StatusInterval): Interval {
+  const { role, from, until, as: name, meaning = name, look, epoch, label: ballot } = status;
+  const label = epoch === undefined || ballot === "" ? name : `${name}, ${epoch} ${ballot}`;
+  return { from, until, label, tone: statusTones[look], legend: meaning, detail: `${role}: ${label}` };
+}
+
+export function buildTimeline(view: CaseView): Chart {
+  const lanes = [...groupBy(view.recording.postures, ({ role }) => role)]
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .map(([label, statuses]): LaneRow => ({ kind: "lane", label, intervals: statuses.map(toInterval) }));
+  const rows = [...buildOutcomeRows(view, 50), ...buildConsumerRows(view), ...lanes];
+  const chart = buildCaseChart(view, "timeline", "Faults, nodes and requests over time", rows);
+  const violations = view.violations.map(({ at, label, reason, isExpected }) => ({
+    at,
+    label: `violated${isExpected ? " as expected" : ""}: ${label}`,
+    detail: reason,
+    tone: "failed",
+  }));
+  const until = Math.max(view.span.until, ...violations.map(({ at }) => at));
+  return { ...chart, span: { from: 0, until }, markers: [...violations, ...chart.markers!] };
+}
+
+export const renderTimelinePanel = (view: CaseView): Markup =>
+  renderCollapsedPanel(
     `case-${view.number}-timeline`,
     "Timeline",
     "When did faults occur, what state were the nodes in, and which requests succeeded?",
-    [
-      markup`<div class="timeline">${view.views.map((one) => renderTimelineChart(view, one))}</div>`,
-    ],
+    [renderChart(buildTimeline(view), view)],
   );
-}
-
-/** Renders the chart of the whole run or of a close-up, with tables as its text alternative. */
-function renderTimelineChart(view: CaseView, timeView: TimeView): Markup {
-  const { name, span, binWidth, byClass } = timeView;
-  const { recording, highlight } = view;
-  const { postures: statuses } = recording;
-  const isWholeRun = name === "whole";
-  const statusesInSpan = statuses.filter((status) => overlaps(status, span));
-  const hidden = statusesInSpan.length - selectStatuses(statuses, span).length;
-  const captionStart = isWholeRun
-    ? markup`<b>The whole run.</b>`
-    : markup`<b>Close-up, ${instantText(span.from, 1)} to ${instantText(span.until, 1)}</b>, ${highlight?.focus}.`;
-  return renderFigure({
-    view: "overview",
-    caption: [
-      captionStart,
-      byClass.length > 0 &&
-        ` Each column in the bottom strips shows the outcomes of the attempts that ended in ${lengthText(binWidth)} of simulated time.`,
-      hidden > 0 && ` The rows omit ${countOf(hidden, "brief status change")}.`,
-    ],
-    legend:
-      isWholeRun &&
-      renderLegend([...createStatusLegend(statuses), ...(byClass.length > 0 ? outcomeLegend : [])]),
-    picture: drawTimeline(view, timeView),
-    tables: [
-      renderProgressTable(view, timeView),
-      renderFaultTable(view),
-      ...(statuses.length === 0 ? [] : [renderStatusTable(statusesInSpan, view.ballots)]),
-    ],
-  });
-}
-
-function renderProgressTable(
-  { recording }: CaseView,
-  { span, binWidth, byClass }: TimeView,
-): Markup {
-  const successColumns = byClass.map(({ name, completionBins }) =>
-    createBinColumn(name, completionBins, ({ attempted, ok }) =>
-      attempted === 0 ? "" : shareText(ok / attempted),
-    ),
-  );
-  const consumerColumns = (recording.consumers ?? []).flatMap((consumer) => {
-    const lag = computeConsumerLag(consumer, span, binWidth);
-    return [
-      createBinColumn(`records read by ${consumer.role}`, lag, ({ read }) => countText(read)),
-      createBinColumn("age of oldest unread", lag, ({ age }) => lengthText(age)),
-    ];
-  });
-  const caption = "Success rate of attempts, and progress of stream consumers";
-  return renderBinTable(caption, binWidth, [...successColumns, ...consumerColumns]);
-}
-
-/** Draws the chart without its caption and tables. */
-export function drawTimeline(view: CaseView, { name, span, byClass }: TimeView): Markup {
-  const { recording, number, highlight, summary, violations, ballots, views } = view;
-  const { result, postures: statuses, loadEnds } = recording;
-  const isWholeRun = name === "whole";
-  return drawMasterTimeline({
-    id: `case-${number}-timeline-${name}`,
-    span,
-    faults: result.faults,
-    statuses: selectStatuses(statuses, span),
-    ballots,
-    served: byClass.map((one) => ({ name: one.name, bins: one.completionBins })),
-    consumers: recording.consumers,
-    violations,
-    loadEnds,
-    outage: summary.outage,
-    closeUp: isWholeRun && views.length > 1 ? highlight : undefined,
-    linkedCase: isWholeRun ? number : undefined,
-  });
-}
-
-const selectStatuses = (
-  statuses: readonly StatusInterval[],
-  span: Span,
-): readonly StatusInterval[] =>
-  [...groupBy(statuses, ({ role }) => role).values()].flatMap((roleStatuses) =>
-    selectDrawableStatuses(roleStatuses, span),
-  );
-
-const renderFaultTable = ({ recording }: CaseView): Markup =>
-  renderHtmlTable({
-    caption: formatFaultCaption(recording.result.faults.length),
-    columns: [
-      { head: "From", number: true, cell: ({ from }) => instantText(from) },
-      { head: "Until", number: true, cell: ({ until }) => instantText(until) },
-      { head: "Fault", cell: ({ name }) => name },
-      { head: "Effect", cell: describeFaultBand },
-    ],
-    rows: recording.result.faults.slice(0, maxFaults),
-  });
-
-const maxFaults = 80;
-
-const formatFaultCaption = (count: number): string =>
-  count <= maxFaults ? "Faults" : `Faults (${countOf(count - maxFaults, "later fault")} omitted)`;
-
-const maxStatuses = 80;
-
-function renderStatusTable(
-  statuses: readonly StatusInterval[],
-  ballots: readonly number[],
-): Markup {
-  const rows = statuses.slice(0, maxStatuses);
-  const hidden = statuses.length - rows.length;
-  // `epoch` is the system's word for a leadership period, such as "ballot".
-  const epoch = statuses.find((status) => status.epoch !== undefined)?.epoch;
-  const name = getTimelineRowNoun(ballots);
-  return renderHtmlTable({
-    caption: hidden === 0 ? `${name}s` : `${name}s (${countOf(hidden, "later change")} omitted)`,
-    columns: [
-      { head: "From", number: true, cell: ({ from }) => instantText(from) },
-      { head: "Until", number: true, cell: ({ until }) => instantText(until) },
-      { head: name, cell: ({ role }) => role },
-      { head: "Status", cell: ({ as: statusName }) => statusName },
-      ...(epoch === undefined
-        ? []
-        : [{ head: capitalizeFirst(epoch), cell: ({ label }: StatusInterval) => label }]),
-    ],
-    rows,
-  });
-}

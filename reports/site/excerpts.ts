@@ -48,7 +48,7 @@ function renderPicture(recording: RunRecording, name: string): Markup | undefine
   );
   const lead = renderLeadSection(result, views);
   if (lead?.picture !== "animation")
-    return lead && embedFragment(lead.content, `${name}-`, toFileName(name));
+    return lead && embedFragment(lead.excerpt, `${name}-`, toFileName(name));
   // The report's own animation keeps its step in the URL, so an embedded one is drawn again.
   const { film: animation, operations } = cases[selectLeadCases(result)[0]!]!;
   return animation && renderAnimation({ animation, operations }, { id: `${name}-film` });

@@ -1,13 +1,10 @@
-/** Describes a run's faults and turning points in plain words. */
+/** Finds a run's leaders and turning points. */
 
-import { countOf, countText } from "../../../properties/number-text.ts";
 import type {
   CaseRecording,
-  FaultBand,
   StatusInterval,
   TurningPoint,
 } from "../../../properties/result.ts";
-import { describeFaultBand, getFaultLabel } from "../../fault-descriptions.ts";
 
 /** Only a system with elections gives its statuses an `epoch`. */
 const isLeading = ({ look, epoch }: StatusInterval): boolean =>
@@ -45,33 +42,4 @@ export function listTurningPoints(recording: CaseRecording): readonly TurningPoi
   return [...takeovers, ...(recording.turningPoints ?? [])]
     .filter(({ at }) => at < recording.loadEnds)
     .sort((one, other) => one.at - other.at);
-}
-
-export interface FaultGroup {
-  readonly faults: readonly FaultBand[];
-  /** From the most specific wording to the shortest. */
-  readonly wordings: readonly string[];
-}
-
-/** Groups faults by kind. If there are more than `maxGroups` kinds, the last group has the rest. */
-export function groupFaults(recording: CaseRecording, maxGroups: number): readonly FaultGroup[] {
-  const { faults } = recording.result;
-  const kinds = [...new Set(faults.toSorted((a, b) => a.from - b.from).map(({ name }) => name))];
-  const ownGroupKinds = kinds.length <= maxGroups ? kinds : kinds.slice(0, maxGroups - 1);
-  const groups = ownGroupKinds.map((kind) => {
-    const members = faults.filter(({ name }) => name === kind);
-    return { faults: members, wordings: describeFaults(members) };
-  });
-  const others = faults.filter(({ name }) => !ownGroupKinds.includes(name));
-  if (others.length === 0) return groups;
-  return [...groups, { faults: others, wordings: [countOf(others.length, "other fault")] }];
-}
-
-function describeFaults(faults: readonly FaultBand[]): readonly string[] {
-  const first = faults[0]!;
-  if (faults.length === 1) return [describeFaultBand(first), getFaultLabel(first)];
-  const count = `${countText(faults.length)} ${first.pluralLabel ?? `${getFaultLabel(first)}s`}`;
-  const targets = [...new Set(faults.map(({ about: target }) => target))];
-  const areMachines = targets.every((target) => !target.includes(" "));
-  return areMachines ? [`${count}: ${targets.join(", ")}`, count] : [count];
 }

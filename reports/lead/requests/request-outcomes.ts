@@ -1,19 +1,14 @@
-/** Classifies each request by how it ended for its caller, and counts the outcomes over time. */
+/** Lists the requests as their callers saw them. */
 
 import { quantile } from "../../../properties/metrics/quantile.ts";
 import type { CaseRecording } from "../../../properties/result.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import {
   isServed as isAttemptServed,
-  isThrottled,
   mayWrite,
 } from "../../../sim/client/request-classes.ts";
 import { groupAttemptsByRequest } from "../../../sim/client/request-latency.ts";
 import { filterWorkloadOperations } from "../../summary.ts";
-
-/** In stacking order. The first three count as served. */
-export const requestOutcomes = ["served", "stale", "slow", "throttled", "failed"] as const;
-export type RequestOutcome = (typeof requestOutcomes)[number];
 
 /** One request, including its retries. */
 export interface ClientRequest {
@@ -61,53 +56,4 @@ export function chooseSlowLatency(cases: readonly (readonly ClientRequest[])[]):
     const step = [2, 5, 10].find((each) => each * decade >= min);
     if (step !== undefined) return step * decade;
   }
-}
-
-export function classifyOutcome(request: ClientRequest, slowLatency: number): RequestOutcome {
-  if (!isServed(request)) return isThrottled(request.last) ? "throttled" : "failed";
-  if (request.isStale) return "stale";
-  return request.latency > slowLatency ? "slow" : "served";
-}
-
-export interface OutcomeBin extends Record<RequestOutcome, number> {
-  readonly from: number;
-  readonly until: number;
-  total: number;
-}
-
-export interface Binning {
-  /** The width of a bin, in µs. */
-  readonly width: number;
-  readonly slowLatency: number;
-}
-
-/**
- * Counts requests in the bin of their first attempt, and returns the bins that have any. The last
- * bin ends with the workload, so that its rate is not understated.
- */
-export function countOutcomes(
-  requests: readonly ClientRequest[],
-  { width, slowLatency }: Binning,
-  loadEnds: number,
-): readonly OutcomeBin[] {
-  const lastIndex = Math.max(Math.round(loadEnds / width) - 1, 0);
-  const bins: OutcomeBin[] = [];
-  for (const request of requests) {
-    const index = Math.min(Math.floor(request.invoked / width), lastIndex);
-    const from = index * width;
-    const until = index === lastIndex ? Math.max(loadEnds, from + 1) : from + width;
-    bins[index] ??= {
-      from,
-      until,
-      total: 0,
-      served: 0,
-      stale: 0,
-      slow: 0,
-      throttled: 0,
-      failed: 0,
-    };
-    bins[index].total += 1;
-    bins[index][classifyOutcome(request, slowLatency)] += 1;
-  }
-  return bins.filter((bin) => bin.total > 0);
 }

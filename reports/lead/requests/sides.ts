@@ -6,39 +6,15 @@ import { positionNames } from "../../../properties/outcome/side-text.ts";
 import type { CaseRecording, NetworkSide } from "../../../properties/result.ts";
 import { findLeaderTitle } from "./events.ts";
 
-/** Sides without clients are listed only if there are at most this many sides. */
-const maxSidesInFull = 3;
-
-export function listSides({ impact }: CaseRecording): readonly NetworkSide[] {
-  const sides = impact?.sides ?? [];
-  return sides.filter(({ clients }) => clients.length > 0 || sides.length <= maxSidesInFull);
-}
-
-/** Returns wordings from the most specific to the shortest. */
-export function describeSide(side: NetworkSide, recording: CaseRecording): readonly string[] {
-  const { regions, nodes, clients } = side;
+export function describeSide(side: NetworkSide, recording: CaseRecording): string {
+  const { regions, nodes } = side;
   const position = findFixedPosition(side);
-  if (regions !== undefined && position === "region") {
-    const suffix = clients.length === 0 ? " (no clients)" : "";
-    const names = `Region${regions.length > 1 ? "s" : ""} ${regions.join(", ")}`;
-    return [names + suffix, countOf(regions.length, "Region") + suffix];
-  }
-  if (nodes.length === 0 && position === "outside") return ["Clients that reach both sides"];
+  if (regions !== undefined && position === "region")
+    return `Region${regions.length > 1 ? "s" : ""} ${regions.join(", ")}`;
+  if (nodes.length === 0 && position === "outside") return "Clients that reach both sides";
   const allNodes = (recording.impact?.sides ?? []).flatMap((each) => each.nodes);
-  const size = `${nodes.length} of ${countOf(allNodes.length, "node")}`;
-  const clientNotes = clients.length === 0 ? ["no clients"] : [];
-  const notes = [...describeRole(side, allNodes, recording), ...clientNotes];
-  const heading = position && capitalize(positionNames[position]);
-  const members = describeMembers(side);
-  const name = heading === undefined ? members.replace(/^zone/, "Zone") : `${heading}: ${members}`;
-  const withNotes = (text: string, details: readonly string[]): string =>
-    details.length === 0 ? text : `${text} (${details.join(", ")})`;
-  return [
-    withNotes(name, [size, ...notes]),
-    withNotes(name, notes),
-    withNotes(`${heading ?? "One side"}: ${size}`, notes),
-    withNotes(heading ?? "One side", clients.length === 0 ? clientNotes : [size]),
-  ];
+  const notes = [describeMembers(side), ...describeRole(side, allNodes, recording)];
+  return `${capitalize(positionNames[position ?? "bridged"])} (${notes.join("; ")})`;
 }
 
 /** Returns the side's position, such as "minority", if it is the same in all network partitions. */

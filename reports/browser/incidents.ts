@@ -1,0 +1,50 @@
+/** Shows the picture and animation of the incident that the reader or the URL selects. */
+
+import { selectAll } from "./dom.ts";
+import { readData } from "./page-data.ts";
+import { getView, onViewChange, setView } from "./view-state.ts";
+
+let showSelected: (() => void) | undefined;
+onViewChange(() => showSelected?.());
+
+const toNumber = (text?: string) => (text === undefined ? undefined : Number(text));
+
+/** Call this before `mountCharts`, because it keeps the first picture's original markup. */
+export function mountIncidents(root: ParentNode, mountCharts: (root: ParentNode) => void): void {
+  const section = root.querySelector<HTMLElement>("#incidents");
+  if (!section || section.onclick) return;
+  const stage = section.querySelector(".stage")!;
+  const rows = selectAll("[data-incident]", section);
+  const initialParts = [...stage.children].map(({ innerHTML }) => innerHTML);
+  const initialRow = rows.find((row) => row.ariaCurrent === "true");
+  let current = initialRow;
+
+  showSelected = () => {
+    const { case: number = 1, incident } = getView();
+    const row =
+      rows.find(({ dataset }) => dataset.incident === incident && Number(dataset.case) === number) ??
+      (location.hash === "" ? initialRow : current);
+    if (row === current) return;
+    current = row;
+    for (const each of rows) each.ariaCurrent = String(each === row);
+    row?.closest("details")?.setAttribute("open", "");
+    const parts = row?.dataset.parts!.split(" ").map(
+      (part) => initialParts[Number(part)] ?? readData<string>(`part-${part}`, section),
+    );
+    // The parts are this page's own escaped markup.
+    stage.innerHTML = (parts ?? initialParts).join("");
+    // The first animation was copied after its player had started.
+    stage.querySelector(".film")?.classList.remove("film-plays");
+    mountCharts(stage);
+  };
+  section.onclick = (event) => {
+    const target = event.target as HTMLElement;
+    const data = target.closest<HTMLElement>("[data-incident]")?.dataset;
+    if (!data || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    const [number, from, until, op] = [data.case, data.from, data.until, target.dataset.example].map(toNumber);
+    const cleared = { t: undefined, ev: undefined, film: undefined, panel: undefined };
+    setView({ case: number, incident: data.incident, from, until, op, ...cleared });
+  };
+  showSelected();
+}

@@ -1,0 +1,40 @@
+/** The list from which the reader chooses an incident. `browser/incidents.ts` makes it interactive. */
+
+import type { Incident } from "../../properties/facts/incident.ts";
+import { getCaseLabel } from "../../properties/lead.ts";
+import { countOf, instantText } from "../../properties/number-text.ts";
+import { describeIncident } from "../../properties/outcome/incidents.ts";
+import type { RunResult } from "../../properties/result.ts";
+import type { CaseView } from "../case-view.ts";
+import { type Markup, markup } from "../escape.ts";
+
+export interface IncidentEntry {
+  readonly view: CaseView;
+  readonly incident: Incident;
+  /** The numbers of its picture and animation, which incidents can share. */
+  readonly parts: readonly number[];
+  readonly isSelected: boolean;
+}
+
+const visibleRows = 3;
+
+export function renderIncidentList(run: RunResult, entries: readonly IncidentEntry[], omitted: number): Markup | undefined {
+  if (entries.length === 0) return undefined;
+  const rows = entries.map((entry) => renderEntry(run, entry));
+  const others = rows.length > visibleRows + 1 ? rows.splice(visibleRows) : [];
+  return markup`<h2 class="eyebrow">${countOf(entries.length + omitted, "incident")}</h2><ul class="incident-list">${rows}</ul>${others.length > 0 && markup`<details><summary>${countOf(others.length + omitted, "more incident")}</summary><ul class="incident-list">${others}</ul>${omitted > 0 && markup`<p>The <a href="#raw">raw results</a> list ${countOf(omitted, "further incident")}.</p>`}</details>`}`;
+}
+
+function renderEntry(run: RunResult, { view, incident, parts, isSelected }: IncidentEntry): Markup {
+  const { id, from, until, count, examples: [example] } = incident;
+  const { result } = view.recording;
+  const { label, cause } = describeIncident(incident, result);
+  const link = `case=${view.number}&incident=${id}`;
+  const margin = Math.max(1_000_000, Math.round((until - from) / 2));
+  const [start, end] = [Math.max(0, from - margin), Math.min(view.span.until, until + margin)];
+  const zoom = end - start < view.span.until * 0.75 && markup` data-from="${start}" data-until="${end}"`;
+  // The other labels already contain their count.
+  const affected = (incident.kind === "outage" || incident.kind === "lag") && countOf(count, "request");
+  const times = new Set([from, until].map((at) => instantText(at, 2)));
+  return markup`<li id="${link}" data-case="${view.number}" data-incident="${id}" data-parts="${parts.join(" ")}" aria-current="${String(isSelected)}"${zoom}><span class="soft">${[...times].join(" to ")}</span><p><a href="#${link}">${run.cases.length > 1 && `${getCaseLabel(run, result)}: `}${label}</a> <span class="soft">${cause}</span></p><span class="soft">${affected} ${example !== undefined && markup`<a href="#${link}&amp;op=${example}" data-example="${example}">Example: r${example}</a>`}</span></li>`;
+}

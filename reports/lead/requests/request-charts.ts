@@ -1,0 +1,163 @@
+/** The availability, partition and loss pictures. */
+
+import type { Incident } from "../../../properties/facts/incident.ts";
+import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { countOf, countText, shareText } from "../../../properties/number-text.ts";
+import { describeLoss, describePlaces, formatOutageLength } from "../../../properties/outcome/fact-text.ts";
+import type { NetworkSide } from "../../../properties/result.ts";
+import type { CaseView } from "../../case-view.ts";
+import { groupBy, sum } from "../../collections.ts";
+import type { Chart, Interval, RequestRow, Row, SeriesRow } from "../../viewer/chart.ts";
+import { buildFaultBands, renderChart } from "../../viewer/figure.ts";
+import { requestFlags } from "../../viewer/request-table.ts";
+import { buildLagRows } from "../lag-rows.ts";
+import { type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
+import { listTurningPoints } from "./events.ts";
+import { describeSide } from "./sides.ts";
+
+const accesses = ["write", "read"] as const;
+type Access = (typeof accesses)[number];
+
+/** More markers than this would cover the rows. */
+const maxMarkers = 12;
+
+/** Puts rows on the case's time axis, with its faults and turning points. */
+export function buildCaseChart(view: CaseView, id: string, title: string, rows: readonly Row[]): Chart {
+  const points = listTurningPoints(view.recording).map(({ at, text }) => ({ at, label: text }));
+  const markers = points.length > maxMarkers ? [] : points;
+  return { id, title, rows, markers, span: view.span, bands: buildFaultBands(view) };
+}
+
+type Outage = Pick<Incident, "scope" | "outage">;
+
+function buildOutageBrackets({ recording }: CaseView, access: Access, side?: NetworkSide): Interval[] {
+  const { incidents, outage: longest, localOutage } = getCaseFacts(recording.result);
+  // A recording from an earlier version has only its longest outage.
+  const outages: readonly Outage[] =
+    incidents?.filter(({ outage }) => !outage?.series) ?? (longest ? [{ scope: {}, outage: longest }] : []);
+  return outages.flatMap(({ scope, outage }) => {
+    if (!outage || (scope.access ?? "write") !== access) return [];
+    if (side && !affectsSide({ scope, outage }, side)) return [];
+    const words = [
+      `no ${access}s`,
+      scope.places && localOutage && `from ${describePlaces(localOutage.places)}`,
+      (outage.partitions || outage.isPartial) && `${access === "read" ? "of" : "to"} some keys`,
+      !side && scope.side && "on the minority side",
+      outage.isOneSide && "on one side",
+      outage.hasRolledBackWrites && "that survived",
+      `for ${formatOutageLength(outage)}`,
+    ];
+    const label = words.filter(Boolean).join(" ");
+    return { from: outage.from, until: outage.until, label, tone: "failed" };
+  });
+}
+
+function affectsSide({ scope, outage }: Required<Outage>, side: NetworkSide): boolean {
+  const places = [...side.zones, ...(side.regions ?? [])];
+  if (scope.places) return places.length === 0 || scope.places.some((place) => places.includes(place));
+  const during = side.partitions.filter(({ from, until }) => from < outage.until && outage.from < until);
+  if (during.length === 0 || outage.isOutsidePartition) return scope.side === undefined;
+  return during.some(({ position }) => (position === "minority") === (scope.side === "minority"));
+}
+
+/** Returns a row for writes and a row for reads. An empty row would look like an outage, so it is omitted. */
+export function buildOutcomeRows(view: CaseView, height: number, side?: NetworkSide): RequestRow[] {
+  const { flags, client, clients } = view.allRequests;
+  const isIncluded = clients.map((name) => side?.clients.includes(name) ?? true);
+  const { write, failed, throttled, stale } = requestFlags;
+  return accesses.flatMap((access) => {
+    const own = flags.filter((each, row) => isIncluded[client[row]!] && Boolean(each & write) === (access === "write"));
+    if (own.length === 0) return [];
+    const count = (mask: number) => own.reduce((total, each) => total + (each & mask ? 1 : 0), 0);
+    const partitioned = side && view.recording.result.facts?.sides?.[listSides(view).indexOf(side)]?.[`${access}s`];
+    const served = partitioned?.sent
+      ? `${shareText(partitioned.served / partitioned.sent)} served while partitioned`
+      : `${shareText(1 - count(failed | throttled) / own.length)} of ${countText(own.length)} served`;
+    const name = access === "write" ? "Writes" : "Reads";
+    return {
+      kind: "outcomes",
+      access,
+      height,
+      label: side ? `${describeSide(side, view.recording)}: ${access}s` : name,
+      note: count(stale) > 0 ? `${served}, ${countText(count(stale))} stale in the run` : served,
+      brackets: buildOutageBrackets(view, access, side),
+      ...(side && { clients: side.clients }),
+    };
+  });
+}
+
+const listSides = ({ recording }: CaseView): readonly NetworkSide[] =>
+  recording.impact?.sides.filter(({ clients }) => clients.length > 0) ?? [];
+
+const maxSides = 3;
+const maxLossPoints = 1_000;
+
+/** Returns the running total of each kind of loss whose writes are known. */
+function buildLossRows({ recording, span }: CaseView): SeriesRow[] {
+  const { result, operations, incidentRequests } = recording;
+  const losses = result.facts?.incidents?.filter((each) => each.kind === "loss" && !each.isUnidentified);
+  return [...groupBy(losses ?? [], ({ scope }) => scope.loss!)].flatMap(([kind, incidents]) => {
+    const ids = incidents.flatMap(({ id }) => incidentRequests?.[id] ?? []);
+    if (ids.length === 0) return [];
+    const acknowledged = new Map(ids.map((id) => [id, 0]));
+    for (const { request, invoked, completed = invoked } of operations)
+      if (acknowledged.has(request)) acknowledged.set(request, completed);
+    const step = Math.ceil(ids.length / maxLossPoints);
+    const points = ids
+      .map((id) => acknowledged.get(id)!)
+      .sort((one, other) => one - other)
+      .flatMap((at, rank) => ((ids.length - 1 - rank) % step === 0 ? { at, total: rank + 1 } : []));
+    const during = sum(incidents.map(({ duringFaults = 0 }) => duringFaults));
+    const times = [0, ...points.map(({ at }) => at), span.until];
+    const values = [0, ...points.map(({ total }) => total), null];
+    return {
+      kind: "series",
+      label: describeLoss({ kind, count: ids.length }),
+      unit: "running total",
+      height: 80,
+      ...(result.faults.length > 0 && {
+        note: `${countText(during)} written during ${result.faults.length === 1 ? "the fault" : countOf(result.faults.length, "fault")}, ${countText(ids.length - during)} at other times`,
+      }),
+      series: [{ name: "acknowledged writes that did not survive", tone: "failed", style: "step", times, values }],
+    };
+  });
+}
+
+/** The picture applies if the main case has rows. Other cases then show at least their requests. */
+const createRenderer =
+  (id: string, title: string, buildRows: (view: CaseView) => readonly Row[]): LeadRenderer =>
+  (input) => {
+    const { leadCases, isStatic = true } = input;
+    const rows = leadCases.map(buildRows);
+    if (!rows[0]?.length) return undefined;
+    const span = { from: 0, until: Math.max(...leadCases.map((view) => view.span.until)) };
+    return renderLeadPanes(input, {
+      title,
+      draw(view, width) {
+        const own = rows[leadCases.indexOf(view)]!;
+        const chart = buildCaseChart(view, id, title, own.length > 0 ? own : buildOutcomeRows(view, 70));
+        return renderChart({ ...chart, span }, view, { isStatic, width });
+      },
+    });
+  };
+
+export const renderAvailabilityLead = createRenderer("availability", "Requests over time, by outcome", (view) => {
+  const [rows, losses] = [buildOutcomeRows(view, 70), buildLossRows(view)];
+  const access = rows[0]?.access;
+  if (losses.length > 0 || access === undefined) return [...rows, ...losses];
+  return [...rows, { kind: "latency", label: `Latency of ${access}s`, access, height: 70 }];
+});
+
+export const renderPartitionLead = createRenderer("partition", "Requests on each side of the network partition", (view) => {
+  const sides = listSides(view);
+  if (sides.length === 0 || sides.length > maxSides) return [];
+  return [...sides.flatMap((side) => buildOutcomeRows(view, 44, side)), ...buildLossRows(view)];
+});
+
+export const renderLossLead = createRenderer("loss", "Lost and overwritten writes over time", (view) => {
+  const losses = buildLossRows(view);
+  if (losses.length === 0) return [];
+  const lags = view.recording.lags?.filter(({ kind }) => kind === "region") ?? [];
+  const lagRows = buildLagRows({ ...view, recording: { ...view.recording, lags } });
+  return [...losses, ...lagRows, ...buildOutcomeRows(view, 50).slice(0, 1)];
+});

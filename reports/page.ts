@@ -9,7 +9,6 @@ import type { CaseRecording, RunRecording } from "../properties/result.ts";
 import { validateOptions } from "../sim/parts/options.ts";
 import { type CaseView, createCaseView } from "./case-view.ts";
 import { type Markup, markup } from "./escape.ts";
-import { chooseBestAnimation, renderAnimationSection } from "./film/film-section.ts";
 import { type PageOptions, renderChartPage } from "./html-page.ts";
 import { renderLeadSection } from "./lead/lead-section.ts";
 import { renderBanner, renderReplay, renderRunFacts } from "./panels/banner.ts";
@@ -46,11 +45,10 @@ export function renderReport(
   const content = [
     renderBanner(result, cases),
     lead?.content,
-    lead?.findings,
     recording.leastRun && renderFailureExplanation(recording.leastRun, result),
-    renderCaseSummary(result, cases),
+    cases.length > 1 && markup`<section id="cases"><h2>Summary</h2>${renderCaseSummary(result, cases)}</section>`,
     renderReplay(result, recording.inputs),
-    renderDetails(recording, cases, lead?.picture === "animation"),
+    renderDetails(recording, cases, lead?.findings),
     renderRunFacts(result, options?.reportOnly === true, options?.navigation === undefined),
     footer,
   ];
@@ -61,21 +59,19 @@ export function renderReport(
 function renderDetails(
   { result, cases: recordings, inputs }: RunRecording,
   cases: readonly CaseView[],
-  isAnimationShown: boolean,
+  findings: Markup | undefined,
 ): Markup {
-  const animation = isAnimationShown ? undefined : chooseBestAnimation(recordings, result.lead);
   const labels = recordings.map((each) => getCaseLabel(result, each.result));
+  const isSingle = cases.length === 1;
+  const summary = (isSingle || findings?.markup) && renderCollapsedPanel(isSingle ? "cases" : "findings", "Findings", "What did the application see, and why?", [isSingle && renderCaseSummary(result, cases), findings]);
   const runPanels = [
-    animation &&
-      renderCollapsedPanel("animation", "Animation", "What did the nodes do, step by step?", [
-        renderAnimationSection(animation),
-      ]),
+    !isSingle && summary,
     result.bill && renderBillSection(result.bill),
     renderInputsPanel(inputs),
     renderDefaults(result.cases),
     renderRawResults({ ...result, outcome: describeOutcome(result) }),
   ];
-  return markup`<section id="details">${renderCaseSwitcher(labels, selectLeadCases(result)[0])}${cases.map((view) => renderCaseSection(view, result))}
+  return markup`<section id="details">${renderCaseSwitcher(labels, selectLeadCases(result)[0])}${isSingle && summary}${cases.map((view) => renderCaseSection(view, result))}
 ${cases.length > 1 ? markup`<div class="run-panels"><p class="eyebrow">For all cases</p>${runPanels}</div>` : runPanels}</section>
 `;
 }

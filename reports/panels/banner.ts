@@ -1,9 +1,8 @@
 import { getExplanation } from "../../properties/capacity-answer.ts";
 import { selectLeadCases } from "../../properties/lead.ts";
 import { countText, instantText, lengthText } from "../../properties/number-text.ts";
-import { describeVerdict } from "../../properties/outcome/expectations.ts";
+import { describeVerdict, explainVerdict } from "../../properties/outcome/expectations.ts";
 import {
-  describeCaseOutcome,
   describeOutcome,
   findHeadlineAnswer,
   nameCapacityAnswer,
@@ -14,50 +13,36 @@ import type { RunResult } from "../../properties/result.ts";
 import type { RecordedInputs } from "../../properties/run-inputs.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
-import { groupFaults } from "../lead/requests/events.ts";
+import { findHeadlineIncident } from "../../properties/outcome/incidents.ts";
 import { timeId } from "../links.ts";
 import { renderAnnouncements } from "./announcements.ts";
 import { formatReportCommand } from "./inputs-panel.ts";
 import { capitalizeFirst, renderOutcomeBadge } from "./verdict-badge.ts";
 
-/**
- * Renders the scenario's question, the outcome for the application, and the answer. Whether the
- * scenario expected this outcome is a side note, unless it did not.
- */
+/** Renders the scenario's question, the outcome for the application, and the result of the checks. */
 export function renderBanner(result: RunResult, cases: readonly CaseView[]): Markup {
   const { verdict } = result;
   const mainCase = cases[selectLeadCases(result)[0] ?? 0];
   const link = renderViolationLink(cases, mainCase);
-  const isCapacityAnswer = verdict === "holds" && findHeadlineAnswer(result) !== undefined;
-  const note = markup`${isCapacityAnswer ? "No consistency check failed" : describeVerdict(result)}${link && markup` · ${link}`}`;
   const isExpected = verdict === "holds";
+  const note = markup`${describeVerdict(result)}${link && markup` · ${link}`}`;
   return markup`<header>
-<div class="topline"><p class="eyebrow">${result.tool} · <b>${result.scenario}</b></p>${isExpected && markup`<p class="eyebrow">${note}</p>`}</div>
+<div class="topline"><p class="eyebrow">${result.tool} · <b>${result.scenario}</b></p>${isExpected && link && markup`<p class="eyebrow">${link}</p>`}</div>
 <h1 class="question">${result.question}</h1>
-${isAnnouncedInBanner(result) && renderAnnouncements(result)}${renderOutcomeHeadline(result, note, mainCase && describeFaults(mainCase))}
+${isAnnouncedInBanner(result) && renderAnnouncements(result)}${renderOutcomeHeadline(result, note)}
 </header>
 `;
-}
-
-/** Names the faults if requests failed, because the scenario's answer may not mention them. */
-function describeFaults({ recording }: CaseView): string | undefined {
-  const { availability } = describeCaseOutcome(recording.result);
-  const groups = groupFaults(recording, 3);
-  if (groups.length === 0 || (availability?.tone ?? "good") === "good") return undefined;
-  // The longer wording of a single fault names its target.
-  const texts = groups.map(({ faults, wordings }) => wordings.at(faults.length === 1 ? 0 : -1));
-  return `Faults in this run: ${texts.join("; ")}.`;
 }
 
 /** @param note shown if the scenario did not expect the outcome */
 export function renderOutcomeHeadline(
   result: RunResult,
   note: Markup | string = describeVerdict(result),
-  faults?: string,
 ): Markup {
   const { verdict } = result;
   const { label, tone, cause: harmCause, detail, caseLabel } = describeOutcome(result);
-  const [answer, cause] = selectSentences(result);
+  const capacity = verdict === "holds" ? findHeadlineAnswer(result) : undefined;
+  const explanation = capacity ? getExplanation(capacity) : result.explanation;
   const finding = [
     renderOutcomeBadge(tone, label),
     harmCause !== undefined && markup` <span class="soft">(${harmCause})</span>`,
@@ -67,21 +52,12 @@ export function renderOutcomeHeadline(
   const paragraphs = [
     markup`<p class="finding${label.length > 70 && " long"}">${finding}</p>`,
     verdict !== "holds" && markup`<p class="unexpected ${verdict}">${note}</p>`,
-    markup`<p class="answer"${result.cause !== undefined && markup` data-label="Answer"`}>${answer}</p>`,
-    (cause ?? faults) !== undefined &&
-      markup`<p class="cause"${cause !== undefined && markup` data-label="Why"`}>${cause} ${faults !== undefined && markup`<span class="soft">${faults}</span>`}</p>`,
+    explanation && markup`<p class="answer">${explanation}</p>`,
+    !capacity && markup`<p class="cause">${explainVerdict(result)}</p>`,
     result.capacity?.caseName !== undefined &&
       markup`<p class="cause">${capitalizeFirst(nameCapacityAnswer(result))}: ${result.capacity.sentence}</p>`,
   ];
   return markup`<div class="result ${verdict === "broken" ? verdict : toneColors[tone]}">${paragraphs}</div>`;
-}
-
-/** For a user's table, the capacity answer replaces the sentence. The label already has its "Yes" or "No". */
-function selectSentences(result: RunResult) {
-  const { verdict, sentence, cause } = result;
-  const capacity = findHeadlineAnswer(result);
-  if (capacity === undefined || verdict !== "holds") return [sentence, cause] as const;
-  return [getExplanation(capacity), undefined] as const;
 }
 
 /**
@@ -115,7 +91,7 @@ function renderNextSteps(
       ? formatReportCommand(command, inputs)
       : replay.replace(" run ", ` ${command} `);
   const hasOtherFlags = !inputs?.runFile && / --(?!seed|set)/.test(replay);
-  const traceFlags = hasOtherFlags ? undefined : findTraceFlags(cases);
+  const traceFlags = hasOtherFlags ? undefined : findTraceFlags(result);
   const shrink = renderStep(
     format("shrink"),
     "finds the minimal set of requests and faults that still fails",
@@ -133,18 +109,14 @@ function renderNextSteps(
 const renderStep = (command: string, description: string): Markup =>
   markup`<li><code>${command}</code> <span class="small soft">${description}</span></li>`;
 
-/** Returns the `quorate trace` flags for the first request of an unexpected violation. */
-function findTraceFlags(cases: RunResult["cases"]): string | undefined {
-  for (const [index, { name, properties }] of cases.entries()) {
-    const violated = properties.find(
-      ({ verdict, expected, operations }) =>
-        verdict === "broken" && expected === "holds" && operations.length > 0,
-    );
-    if (violated === undefined) continue;
-    const caseFlag = index === 0 ? "" : ` --case '${name.replaceAll("'", "'\\''")}'`;
-    return `${caseFlag} --request r${violated.operations[0]}`;
-  }
-  return undefined;
+/** Returns the `quorate trace` flags for the example request of the headline's incident. */
+function findTraceFlags(result: RunResult): string | undefined {
+  const { caseIndex = 0, incident } = findHeadlineIncident(result) ?? {};
+  const example = incident?.examples[0];
+  if (example === undefined) return undefined;
+  const { name } = result.cases[caseIndex]!;
+  const caseFlag = caseIndex === 0 ? "" : ` --case '${name.replaceAll("'", "'\\''")}'`;
+  return `${caseFlag} --request r${example}`;
 }
 
 const eventFiles = ["history.jsonl", "history.txt", "trace.jsonl"];

@@ -1,6 +1,6 @@
 import { describeRunEvidence } from "../../properties/evidence.ts";
 import { getCaseLabel } from "../../properties/lead.ts";
-import { countOf, instantText } from "../../properties/number-text.ts";
+import { countOf } from "../../properties/number-text.ts";
 import { qualifyReason } from "../../properties/outcome/loss.ts";
 import { allowsCheckMark, describeCaseOutcome } from "../../properties/outcome/outcome.ts";
 import type { CaseResult, RunResult } from "../../properties/result.ts";
@@ -11,7 +11,6 @@ import { renderCheckTable } from "./check-table.ts";
 import { renderCollapsedPanel } from "./collapsed-panel.ts";
 import { renderConfiguration } from "./configuration.ts";
 import { renderEvidenceList } from "./evidence-list.ts";
-import { renderHeadline } from "./headline.ts";
 import { renderIndexPanel } from "./index-panel.ts";
 import { renderLatencyPanel } from "./latency-panel.ts";
 import { renderMessagesPanel } from "./messages-panel.ts";
@@ -21,7 +20,7 @@ import { renderStalenessPanel } from "./staleness-panel.ts";
 import { renderTimelinePanel } from "./timeline-panel.ts";
 import { renderOutcomeBadge } from "./verdict-badge.ts";
 
-/** Renders the key metrics of one case and its collapsed panels. */
+/** Renders the collapsed panels of one case. */
 export function renderCaseSection(view: CaseView, run: RunResult): Markup {
   const { result } = view.recording;
   const panels = [
@@ -38,13 +37,13 @@ export function renderCaseSection(view: CaseView, run: RunResult): Markup {
   ];
   // A single case needs no heading, because the page's headline covers it.
   return markup`<article class="case" id="case-${view.number}">
-${run.cases.length > 1 && renderCaseHeading(run, result)}${renderWarnings(result)}${renderHeadline(view, run.lead)}${renderTimeControls(view)}${panels}</article>
+${run.cases.length > 1 && renderCaseHeading(run, result)}${renderWarnings(result)}${panels}</article>
 `;
 }
 
 function renderCaseHeading(run: RunResult, result: CaseResult): Markup {
   const { tone, label } = describeCaseOutcome(result);
-  return markup`<div class="case-heading"><h2>${getCaseLabel(run, result)}</h2>${renderOutcomeBadge(tone, label)}</div><p class="case-summary small soft">${result.sentence}</p>`;
+  return markup`<div class="case-heading"><h2>${getCaseLabel(run, result)}</h2>${renderOutcomeBadge(tone, label)}</div>${result.verdict !== "holds" && markup`<p class="case-summary small soft">${result.sentence}</p>`}`;
 }
 
 /** Further warnings are collapsed. */
@@ -86,15 +85,3 @@ const renderNumbersPanel = (
     "How many requests succeeded, how fast were they, and why did the others fail?",
     [renderNumbers(summary, recording.result.measures, lead)],
   );
-
-/** Renders the sticky bar with the cursor's time and the zoom controls. It shows while a time chart is open. */
-function renderTimeControls({ number, views, highlight }: CaseView): Markup {
-  const renderViewOption = (name: string, text: string, checked: boolean): Markup =>
-    markup`<label><input type="radio" name="view-${number}" class="pick-${name}"${checked && markup` checked`}>${text}</label>`;
-  const options =
-    views.length > 1 &&
-    highlight &&
-    markup`<span class="views" role="radiogroup" aria-label="Time range">${renderViewOption("whole", "Whole run", true)}${renderViewOption("close", `Close-up ${instantText(highlight.from, 1)} to ${instantText(highlight.until, 1)}`, false)}</span>`;
-  return markup`<div class="bar"><span class="hint soft">Click a chart to pin the cursor. Drag to zoom.</span><span class="now" aria-hidden="true"></span><button type="button" class="unzoom" hidden>Reset zoom</button>${options}</div>
-`;
-}

@@ -46,7 +46,8 @@ export function renderReport(
     renderBanner(result, cases),
     lead?.content,
     recording.leastRun && renderFailureExplanation(recording.leastRun, result),
-    cases.length > 1 && markup`<section id="cases"><h2>Summary</h2>${renderCaseSummary(result, cases)}</section>`,
+    cases.length > 1 &&
+      markup`<section id="cases"><h2>Summary</h2>${renderCaseSummary(result, cases)}</section>`,
     renderReplay(result, recording.inputs),
     renderDetails(recording, cases, lead?.findings),
     renderRunFacts(result, options?.reportOnly === true, options?.navigation === undefined),
@@ -63,7 +64,14 @@ function renderDetails(
 ): Markup {
   const labels = recordings.map((each) => getCaseLabel(result, each.result));
   const isSingle = cases.length === 1;
-  const summary = (isSingle || findings?.markup) && renderCollapsedPanel(isSingle ? "cases" : "findings", "Findings", "What did the application see, and why?", [isSingle && renderCaseSummary(result, cases), findings]);
+  const summary =
+    (isSingle || findings?.markup) &&
+    renderCollapsedPanel(
+      isSingle ? "cases" : "findings",
+      "Findings",
+      "What did the application see, and why?",
+      [isSingle && renderCaseSummary(result, cases), findings],
+    );
   const runPanels = [
     !isSingle && summary,
     result.bill && renderBillSection(result.bill),
@@ -76,7 +84,7 @@ ${cases.length > 1 ? markup`<div class="run-panels"><p class="eyebrow">For all c
 `;
 }
 
-const footer: Markup = markup`<footer>All times are simulated. The same version, seed and configuration reproduce this page byte for byte. On a timeline, the arrow keys move the cursor, + and - zoom, and Escape resets the zoom. A link such as <code>#t=12.480</code> or <code>#op=381</code> jumps to a time or an operation.</footer>
+const footer: Markup = markup`<footer>All times are simulated. The same version, seed and configuration reproduce this page byte for byte.</footer>
 `;
 
 /** Gives the checks the scenario's own labels, so that the panels of a case need not know them. */

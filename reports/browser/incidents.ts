@@ -22,15 +22,16 @@ export function mountIncidents(root: ParentNode, mountCharts: (root: ParentNode)
   showSelected = () => {
     const { case: number = 1, incident } = getView();
     const row =
-      rows.find(({ dataset }) => dataset.incident === incident && Number(dataset.case) === number) ??
-      (location.hash === "" ? initialRow : current);
+      rows.find(
+        ({ dataset }) => dataset.incident === incident && Number(dataset.case) === number,
+      ) ?? (location.hash === "" ? initialRow : current);
     if (row === current) return;
     current = row;
     for (const each of rows) each.ariaCurrent = String(each === row);
     row?.closest("details")?.setAttribute("open", "");
-    const parts = row?.dataset.parts!.split(" ").map(
-      (part) => initialParts[Number(part)] ?? readData<string>(`part-${part}`, section),
-    );
+    const parts = row?.dataset
+      .parts!.split(" ")
+      .map((part) => initialParts[Number(part)] ?? readData<string>(`part-${part}`, section));
     // The parts are this page's own escaped markup.
     stage.innerHTML = (parts ?? initialParts).join("");
     // The first animation was copied after its player had started.
@@ -42,7 +43,12 @@ export function mountIncidents(root: ParentNode, mountCharts: (root: ParentNode)
     const data = target.closest<HTMLElement>("[data-incident]")?.dataset;
     if (!data || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
-    const [number, from, until, op] = [data.case, data.from, data.until, target.dataset.example].map(toNumber);
+    const [number, from, until, op] = [
+      data.case,
+      data.from,
+      data.until,
+      target.dataset.example,
+    ].map(toNumber);
     const cleared = { t: undefined, ev: undefined, film: undefined, panel: undefined };
     setView({ case: number, incident: data.incident, from, until, op, ...cleared });
   };

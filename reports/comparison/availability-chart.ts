@@ -2,15 +2,19 @@
 
 import type { Comparison, OutcomeWindow } from "../../properties/comparison-result.ts";
 import { lengthText } from "../../properties/number-text.ts";
-import { toFaultInterval } from "../viewer/figure.ts";
 import type { Chart, SeriesRow } from "../viewer/chart.ts";
+import { toFaultInterval } from "../viewer/figure.ts";
 
 export function buildAvailabilityChart(comparison: Comparison): Chart {
   const { systems, faults, window: binWidth, loadEnds, deadline } = comparison;
   const outcomes: readonly [name: string, tone: string, count: (bin: OutcomeWindow) => number][] = [
     ["served", "ok-fill", ({ fresh }) => fresh],
     ["stale: the read missed an acknowledged write", "b1", ({ stale }) => stale],
-    [`not served within ${lengthText(deadline * 1_000)}`, "failed", ({ asked, fresh, stale }) => asked - fresh - stale],
+    [
+      `not served within ${lengthText(deadline * 1_000)}`,
+      "failed",
+      ({ asked, fresh, stale }) => asked - fresh - stale,
+    ],
   ];
   const buildRow = (label: string, bins: readonly OutcomeWindow[]): SeriesRow => ({
     kind: "series",
@@ -22,7 +26,10 @@ export function buildAvailabilityChart(comparison: Comparison): Chart {
       tone,
       style: "area",
       times: Array.from({ length: bins.length + 1 }, (_, index) => index * binWidth),
-      values: [...bins.map((bin) => (bin.asked === 0 ? null : (100 * count(bin)) / bin.asked)), null],
+      values: [
+        ...bins.map((bin) => (bin.asked === 0 ? null : (100 * count(bin)) / bin.asked)),
+        null,
+      ],
     })),
   });
   return {
@@ -30,6 +37,8 @@ export function buildAvailabilityChart(comparison: Comparison): Chart {
     title: "Which requests were served, and which reads were stale, under the same faults?",
     span: { from: 0, until: loadEnds },
     bands: faults.map(toFaultInterval),
-    rows: systems.flatMap(({ name, course }) => course.map((side) => buildRow(`${name}, ${side.name}`, side.windows))),
+    rows: systems.flatMap(({ name, course }) =>
+      course.map((side) => buildRow(`${name}, ${side.name}`, side.windows)),
+    ),
   };
 }

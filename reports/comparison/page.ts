@@ -6,15 +6,14 @@ import { countOf, lengthText } from "../../properties/number-text.ts";
 import { validateOptions } from "../../sim/parts/options.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { type PageOptions, renderChartPage } from "../html-page.ts";
-import { renderChart } from "../viewer/figure.ts";
 import { renderCaseSwitcher } from "../panels/case-switcher.ts";
 import { renderCollapsedPanel } from "../panels/collapsed-panel.ts";
 import { renderPanel } from "../panels/figure.ts";
 import { renderRawResults } from "../panels/raw-results.ts";
 import { type HtmlColumn, renderHtmlTable } from "../panels/table.ts";
 import { renderVerdictBadge } from "../panels/verdict-badge.ts";
-import {
-buildAvailabilityChart} from "./availability-chart.ts";
+import { renderChart } from "../viewer/figure.ts";
+import { buildAvailabilityChart } from "./availability-chart.ts";
 import {
   checkResultLegend,
   findCheck,
@@ -96,7 +95,9 @@ const renderFindings = (comparison: Comparison): Markup =>
 function renderAvailabilityPanel(comparison: Comparison): Markup {
   const chart = buildAvailabilityChart(comparison);
   const caption = `Each column shows the requests sent in ${lengthText(comparison.window)}, including their retries. A gap means that none was sent.`;
-  return renderPanel("course-panel", "Side by side", chart.title, [renderChart(chart, undefined, { isStatic: true, caption })]);
+  return renderPanel("course-panel", "Side by side", chart.title, [
+    renderChart(chart, undefined, { isStatic: true, caption }),
+  ]);
 }
 
 type MetricRow = readonly [name: string, text: (system: ComparedSystem) => MarkupPart];

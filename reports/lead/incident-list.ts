@@ -18,7 +18,11 @@ export interface IncidentEntry {
 
 const visibleRows = 3;
 
-export function renderIncidentList(run: RunResult, entries: readonly IncidentEntry[], omitted: number): Markup | undefined {
+export function renderIncidentList(
+  run: RunResult,
+  entries: readonly IncidentEntry[],
+  omitted: number,
+): Markup | undefined {
   if (entries.length === 0) return undefined;
   const rows = entries.map((entry) => renderEntry(run, entry));
   const others = rows.length > visibleRows + 1 ? rows.splice(visibleRows) : [];
@@ -26,15 +30,23 @@ export function renderIncidentList(run: RunResult, entries: readonly IncidentEnt
 }
 
 function renderEntry(run: RunResult, { view, incident, parts, isSelected }: IncidentEntry): Markup {
-  const { id, from, until, count, examples: [example] } = incident;
+  const {
+    id,
+    from,
+    until,
+    count,
+    examples: [example],
+  } = incident;
   const { result } = view.recording;
   const { label, cause } = describeIncident(incident, result);
   const link = `case=${view.number}&incident=${id}`;
   const margin = Math.max(1_000_000, Math.round((until - from) / 2));
   const [start, end] = [Math.max(0, from - margin), Math.min(view.span.until, until + margin)];
-  const zoom = end - start < view.span.until * 0.75 && markup` data-from="${start}" data-until="${end}"`;
+  const zoom =
+    end - start < view.span.until * 0.75 && markup` data-from="${start}" data-until="${end}"`;
   // The other labels already contain their count.
-  const affected = (incident.kind === "outage" || incident.kind === "lag") && countOf(count, "request");
+  const affected =
+    (incident.kind === "outage" || incident.kind === "lag") && countOf(count, "request");
   const times = new Set([from, until].map((at) => instantText(at, 2)));
   return markup`<li id="${link}" data-case="${view.number}" data-incident="${id}" data-parts="${parts.join(" ")}" aria-current="${String(isSelected)}"${zoom}><span class="soft">${[...times].join(" to ")}</span><p><a href="#${link}">${run.cases.length > 1 && `${getCaseLabel(run, result)}: `}${label}</a> <span class="soft">${cause}</span></p><span class="soft">${affected} ${example !== undefined && markup`<a href="#${link}&amp;op=${example}" data-example="${example}">Example: r${example}</a>`}</span></li>`;
 }

@@ -1,8 +1,8 @@
 /** Renders the list of incidents, with the picture and animation of the selected one. */
 
+import type { Incident } from "../../properties/facts/incident.ts";
 import { getCaseLabel, selectLeadCases } from "../../properties/lead.ts";
 import { listFindingRows } from "../../properties/outcome/finding-rows.ts";
-import type { Incident } from "../../properties/facts/incident.ts";
 import { findHeadlineIncident, rankIncidents } from "../../properties/outcome/incidents.ts";
 import { findEarlyStop, findHeadlineAnswer } from "../../properties/outcome/outcome.ts";
 import type { Film, RunResult } from "../../properties/result.ts";
@@ -11,14 +11,18 @@ import type { Markup } from "../escape.ts";
 import { markup } from "../escape.ts";
 import { animationScript, renderAnimation } from "../film/film-section.ts";
 import { renderData } from "../viewer/page-data.ts";
-import { renderIncidentList } from "./incident-list.ts";
 import { renderTransactionsLead } from "./conflicts/transactions-lead.ts";
 import { renderVersionsLead } from "./conflicts/versions-lead.ts";
+import { renderIncidentList } from "./incident-list.ts";
 import { renderLagLead } from "./lag-lead.ts";
 import type { LeadInput, LeadRenderer } from "./lead-picture.ts";
 import { renderMetricsLead } from "./metrics-lead.ts";
 import { listIncidentPictures, listOverviewPictures, type Picture } from "./picture-choice.ts";
-import { renderAvailabilityLead, renderLossLead, renderPartitionLead } from "./requests/request-charts.ts";
+import {
+  renderAvailabilityLead,
+  renderLossLead,
+  renderPartitionLead,
+} from "./requests/request-charts.ts";
 import { renderThrottlingLead } from "./throttling/throttling-lead.ts";
 
 const renderers: Record<Exclude<Picture, "animation">, LeadRenderer> = {
@@ -52,7 +56,10 @@ export interface LeadSection {
 /** These limits bound the size of the page and the time to render it. */
 const [maxIncidents, maxAnimations] = [120, 6];
 
-export function renderLeadSection(result: RunResult, cases: readonly CaseView[]): LeadSection | undefined {
+export function renderLeadSection(
+  result: RunResult,
+  cases: readonly CaseView[],
+): LeadSection | undefined {
   const headline = findHeadlineIncident(result);
   const indexes = new Set([headline?.caseIndex ?? [], selectLeadCases(result)].flat());
   const selected = [...indexes].map((index) => cases[index]!);
@@ -68,30 +75,46 @@ export function renderLeadSection(result: RunResult, cases: readonly CaseView[])
   if (first === undefined) return undefined;
 
   const parts = [...initial];
-  const toNumber = (part: Part) => (parts.includes(part) ? parts.indexOf(part) : parts.push(part) - 1);
+  const toNumber = (part: Part) =>
+    parts.includes(part) ? parts.indexOf(part) : parts.push(part) - 1;
   const ranked = ordered.map((view) => rankIncidents(result.cases[view.number - 1]!));
   if (headline) ranked[0] = [...new Set([headline.incident, ...ranked[0]!])];
   const entries = ordered.flatMap((view, index) =>
     ranked[index]!.slice(0, Math.ceil(maxIncidents / cases.length)).map((incident) => {
       const isSelected = incident === headline?.incident;
       const pictures = listIncidentPictures(incident, view.recording);
-      const own = isSelected ? initial : drawIncident(pictures, (each) => drawFirst(each, view, incident));
+      const own = isSelected
+        ? initial
+        : drawIncident(pictures, (each) => drawFirst(each, view, incident));
       return { view, incident, isSelected, parts: own.map(toNumber) };
     }),
   );
   const list = renderIncidentList(result, entries, ranked.flat().length - entries.length);
-  const stored = parts.map(({ content, view }, number) => number >= initial.length && renderData(`part-${number}`, content.markup, view.recording));
+  const stored = parts.map(
+    ({ content, view }, number) =>
+      number >= initial.length && renderData(`part-${number}`, content.markup, view.recording),
+  );
   const content = markup`${overview && markup`<div id="lead">${overview.content}</div>`}<div id="incidents">${list}<div class="stage"${!overview && markup` id="lead"`}>${initial.map((part) => markup`<div>${part.content}</div>`)}</div>${stored}</div>${parts.some(isAnimation) && animationScript}
 `;
-  return { picture: first.picture, excerpt: first.content, content, findings: renderFindingList(input) };
+  return {
+    picture: first.picture,
+    excerpt: first.content,
+    content,
+    findings: renderFindingList(input),
+  };
 }
 
 const isAnimation = ({ picture }: Part): boolean => picture === "animation";
 
 /** Returns a picture and the animation, in the order of `pictures`. */
-function drawIncident(pictures: readonly Picture[], draw: (pictures: readonly Picture[]) => Part | undefined): Part[] {
+function drawIncident(
+  pictures: readonly Picture[],
+  draw: (pictures: readonly Picture[]) => Part | undefined,
+): Part[] {
   const stills = pictures.filter((picture) => picture !== "animation");
-  return [...new Set([draw(pictures), draw(stills), draw(["animation"])])].filter((part) => part !== undefined);
+  return [...new Set([draw(pictures), draw(stills), draw(["animation"])])].filter(
+    (part) => part !== undefined,
+  );
 }
 
 /** The scenario's own picture is an overview above the list, unless it shows the headline's incident. */
@@ -102,7 +125,8 @@ function drawOpening(
 ): { readonly overview?: Part | undefined; readonly initial: readonly Part[] } {
   const main = leadCases[0]!;
   const draw = (pictures: readonly Picture[]) => drawFirst(pictures, main, incident, true);
-  const isUnexpected = result.verdict === "broken" && (incident?.kind === "violation" || incident?.kind === "loss");
+  const isUnexpected =
+    result.verdict === "broken" && (incident?.kind === "violation" || incident?.kind === "loss");
   // A user's table asks for the throttling picture only because that is its usual subject.
   const isOverridden = isUnexpected || (incident && findHeadlineAnswer(result));
   const requested = result.lead?.picture && !isOverridden ? [result.lead.picture] : [];
@@ -147,7 +171,10 @@ function createPartRenderer(input: LeadInput, emphasized: readonly CaseView[]) {
   }
 
   return (pictures: readonly Picture[], view: CaseView, incident?: Incident, isStatic = false) =>
-    pictures.reduce<Part | undefined>((part, picture) => part ?? draw(picture, view, isStatic, incident), undefined);
+    pictures.reduce<Part | undefined>(
+      (part, picture) => part ?? draw(picture, view, isStatic, incident),
+      undefined,
+    );
 }
 
 function renderFindingList({ result, cases, leadCases }: LeadInput): Markup {

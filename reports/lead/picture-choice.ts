@@ -17,7 +17,10 @@ const picturesByKind: Readonly<Record<IncidentKind, readonly Picture[]>> = {
   "stale-reads": ["partition"],
 };
 
-export function listIncidentPictures({ kind, scope, cause }: Incident, { examples, result }: CaseRecording): readonly Picture[] {
+export function listIncidentPictures(
+  { kind, scope, cause }: Incident,
+  { examples, result }: CaseRecording,
+): readonly Picture[] {
   const applies: Partial<Record<Picture, boolean>> = {
     transactions: examples?.transactions[0]?.isAnomaly === true,
     versions: examples?.versions?.isAnomaly === true,

@@ -2,6 +2,7 @@ import { getExplanation } from "../../properties/capacity-answer.ts";
 import { selectLeadCases } from "../../properties/lead.ts";
 import { countText, instantText, lengthText } from "../../properties/number-text.ts";
 import { describeVerdict, explainVerdict } from "../../properties/outcome/expectations.ts";
+import { findHeadlineIncident } from "../../properties/outcome/incidents.ts";
 import {
   describeOutcome,
   findHeadlineAnswer,
@@ -13,7 +14,6 @@ import type { RunResult } from "../../properties/result.ts";
 import type { RecordedInputs } from "../../properties/run-inputs.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
-import { findHeadlineIncident } from "../../properties/outcome/incidents.ts";
 import { timeId } from "../links.ts";
 import { renderAnnouncements } from "./announcements.ts";
 import { formatReportCommand } from "./inputs-panel.ts";
@@ -79,10 +79,8 @@ ${inputs?.runFile !== undefined && markup`<p class="small soft">If you received 
  * Suggests commands for debugging a failure: `shrink` to minimize the run and `trace` to follow one
  * request.
  */
-function renderNextSteps(
-  { replay, cases }: RunResult,
-  inputs?: RecordedInputs,
-): Markup | undefined {
+function renderNextSteps(result: RunResult, inputs?: RecordedInputs): Markup | undefined {
+  const { replay } = result;
   // Suggest nothing for a run with `--workload` or `--check`. Neither command accepts a recorded
   // log. `trace` accepts only settings, so it is suggested only if the run has no other flags.
   if (/ --(workload|check)\b/.test(replay)) return undefined;

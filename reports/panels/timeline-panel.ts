@@ -25,13 +25,26 @@ const statusTones: Readonly<Record<StatusInterval["look"], Tone>> = {
 function toInterval(status: StatusInterval): Interval {
   const { role, from, until, as: name, meaning = name, look, epoch, label: ballot } = status;
   const label = epoch === undefined || ballot === "" ? name : `${name}, ${epoch} ${ballot}`;
-  return { from, until, label, tone: statusTones[look], legend: meaning, detail: `${role}: ${label}` };
+  return {
+    from,
+    until,
+    label,
+    tone: statusTones[look],
+    legend: meaning,
+    detail: `${role}: ${label}`,
+  };
 }
 
 export function buildTimeline(view: CaseView): Chart {
   const lanes = [...groupBy(view.recording.postures, ({ role }) => role)]
     .sort(([one], [other]) => (one < other ? -1 : 1))
-    .map(([label, statuses]): LaneRow => ({ kind: "lane", label, intervals: statuses.map(toInterval) }));
+    .map(
+      ([label, statuses]): LaneRow => ({
+        kind: "lane",
+        label,
+        intervals: statuses.map(toInterval),
+      }),
+    );
   const rows = [...buildOutcomeRows(view, 50), ...buildConsumerRows(view), ...lanes];
   const chart = buildCaseChart(view, "timeline", "Faults, nodes and requests over time", rows);
   const violations = view.violations.map(({ at, label, reason, isExpected }) => ({

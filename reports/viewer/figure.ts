@@ -1,5 +1,6 @@
 /** Embeds a chart's data in a page. `browser/viewer.ts` draws it and adds its buttons. */
 
+import type { FaultBand } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { chartWidth } from "../drawing/frame.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
@@ -9,13 +10,15 @@ import { drawChart } from "./draw-chart.ts";
 import { renderData } from "./page-data.ts";
 import { binRequests, listBinEdges } from "./request-rows.ts";
 
+export const toFaultInterval = (fault: FaultBand): Interval => ({
+  from: fault.from,
+  until: fault.until,
+  label: describeFaultBand(fault),
+  tone: getFaultFamily(fault),
+});
+
 export const buildFaultBands = ({ recording }: Pick<CaseView, "recording">): Interval[] =>
-  recording.result.faults.map((fault) => ({
-    from: fault.from,
-    until: fault.until,
-    label: describeFaultBand(fault),
-    tone: getFaultFamily(fault),
-  }));
+  recording.result.faults.map(toFaultInterval);
 
 /** Bins the request rows once, for a page that does not contain every request. */
 function binRequestRows(chart: Chart, { allRequests, recording }: CaseView): Chart {

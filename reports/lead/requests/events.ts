@@ -1,10 +1,6 @@
 /** Finds a run's leaders and turning points. */
 
-import type {
-  CaseRecording,
-  StatusInterval,
-  TurningPoint,
-} from "../../../properties/result.ts";
+import type { CaseRecording, StatusInterval, TurningPoint } from "../../../properties/result.ts";
 
 /** Only a system with elections gives its statuses an `epoch`. */
 const isLeading = ({ look, epoch }: StatusInterval): boolean =>

@@ -3,7 +3,11 @@
 import type { Incident } from "../../../properties/facts/incident.ts";
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { countOf, countText, shareText } from "../../../properties/number-text.ts";
-import { describeLoss, describePlaces, formatOutageLength } from "../../../properties/outcome/fact-text.ts";
+import {
+  describeLoss,
+  describePlaces,
+  formatOutageLength,
+} from "../../../properties/outcome/fact-text.ts";
 import type { NetworkSide } from "../../../properties/result.ts";
 import type { CaseView } from "../../case-view.ts";
 import { groupBy, sum } from "../../collections.ts";
@@ -22,7 +26,12 @@ type Access = (typeof accesses)[number];
 const maxMarkers = 12;
 
 /** Puts rows on the case's time axis, with its faults and turning points. */
-export function buildCaseChart(view: CaseView, id: string, title: string, rows: readonly Row[]): Chart {
+export function buildCaseChart(
+  view: CaseView,
+  id: string,
+  title: string,
+  rows: readonly Row[],
+): Chart {
   const points = listTurningPoints(view.recording).map(({ at, text }) => ({ at, label: text }));
   const markers = points.length > maxMarkers ? [] : points;
   return { id, title, rows, markers, span: view.span, bands: buildFaultBands(view) };
@@ -30,11 +39,16 @@ export function buildCaseChart(view: CaseView, id: string, title: string, rows: 
 
 type Outage = Pick<Incident, "scope" | "outage">;
 
-function buildOutageBrackets({ recording }: CaseView, access: Access, side?: NetworkSide): Interval[] {
+function buildOutageBrackets(
+  { recording }: CaseView,
+  access: Access,
+  side?: NetworkSide,
+): Interval[] {
   const { incidents, outage: longest, localOutage } = getCaseFacts(recording.result);
   // A recording from an earlier version has only its longest outage.
   const outages: readonly Outage[] =
-    incidents?.filter(({ outage }) => !outage?.series) ?? (longest ? [{ scope: {}, outage: longest }] : []);
+    incidents?.filter(({ outage }) => !outage?.series) ??
+    (longest ? [{ scope: {}, outage: longest }] : []);
   return outages.flatMap(({ scope, outage }) => {
     if (!outage || (scope.access ?? "write") !== access) return [];
     if (side && !affectsSide({ scope, outage }, side)) return [];
@@ -54,8 +68,11 @@ function buildOutageBrackets({ recording }: CaseView, access: Access, side?: Net
 
 function affectsSide({ scope, outage }: Required<Outage>, side: NetworkSide): boolean {
   const places = [...side.zones, ...(side.regions ?? [])];
-  if (scope.places) return places.length === 0 || scope.places.some((place) => places.includes(place));
-  const during = side.partitions.filter(({ from, until }) => from < outage.until && outage.from < until);
+  if (scope.places)
+    return places.length === 0 || scope.places.some((place) => places.includes(place));
+  const during = side.partitions.filter(
+    ({ from, until }) => from < outage.until && outage.from < until,
+  );
   if (during.length === 0 || outage.isOutsidePartition) return scope.side === undefined;
   return during.some(({ position }) => (position === "minority") === (scope.side === "minority"));
 }
@@ -66,10 +83,13 @@ export function buildOutcomeRows(view: CaseView, height: number, side?: NetworkS
   const isIncluded = clients.map((name) => side?.clients.includes(name) ?? true);
   const { write, failed, throttled, stale } = requestFlags;
   return accesses.flatMap((access) => {
-    const own = flags.filter((each, row) => isIncluded[client[row]!] && Boolean(each & write) === (access === "write"));
+    const own = flags.filter(
+      (each, row) => isIncluded[client[row]!] && Boolean(each & write) === (access === "write"),
+    );
     if (own.length === 0) return [];
     const count = (mask: number) => own.reduce((total, each) => total + (each & mask ? 1 : 0), 0);
-    const partitioned = side && view.recording.result.facts?.sides?.[listSides(view).indexOf(side)]?.[`${access}s`];
+    const partitioned =
+      side && view.recording.result.facts?.sides?.[listSides(view).indexOf(side)]?.[`${access}s`];
     const served = partitioned?.sent
       ? `${shareText(partitioned.served / partitioned.sent)} served while partitioned`
       : `${shareText(1 - count(failed | throttled) / own.length)} of ${countText(own.length)} served`;
@@ -95,7 +115,9 @@ const maxLossPoints = 1_000;
 /** Returns the running total of each kind of loss whose writes are known. */
 function buildLossRows({ recording, span }: CaseView): SeriesRow[] {
   const { result, operations, incidentRequests } = recording;
-  const losses = result.facts?.incidents?.filter((each) => each.kind === "loss" && !each.isUnidentified);
+  const losses = result.facts?.incidents?.filter(
+    (each) => each.kind === "loss" && !each.isUnidentified,
+  );
   return [...groupBy(losses ?? [], ({ scope }) => scope.loss!)].flatMap(([kind, incidents]) => {
     const ids = incidents.flatMap(({ id }) => incidentRequests?.[id] ?? []);
     if (ids.length === 0) return [];
@@ -118,7 +140,15 @@ function buildLossRows({ recording, span }: CaseView): SeriesRow[] {
       ...(result.faults.length > 0 && {
         note: `${countText(during)} written during ${result.faults.length === 1 ? "the fault" : countOf(result.faults.length, "fault")}, ${countText(ids.length - during)} at other times`,
       }),
-      series: [{ name: "acknowledged writes that did not survive", tone: "failed", style: "step", times, values }],
+      series: [
+        {
+          name: "acknowledged writes that did not survive",
+          tone: "failed",
+          style: "step",
+          times,
+          values,
+        },
+      ],
     };
   });
 }
@@ -135,29 +165,46 @@ const createRenderer =
       title,
       draw(view, width) {
         const own = rows[leadCases.indexOf(view)]!;
-        const chart = buildCaseChart(view, id, title, own.length > 0 ? own : buildOutcomeRows(view, 70));
+        const chart = buildCaseChart(
+          view,
+          id,
+          title,
+          own.length > 0 ? own : buildOutcomeRows(view, 70),
+        );
         return renderChart({ ...chart, span }, view, { isStatic, width });
       },
     });
   };
 
-export const renderAvailabilityLead = createRenderer("availability", "Requests over time, by outcome", (view) => {
-  const [rows, losses] = [buildOutcomeRows(view, 70), buildLossRows(view)];
-  const access = rows[0]?.access;
-  if (losses.length > 0 || access === undefined) return [...rows, ...losses];
-  return [...rows, { kind: "latency", label: `Latency of ${access}s`, access, height: 70 }];
-});
+export const renderAvailabilityLead = createRenderer(
+  "availability",
+  "Requests over time, by outcome",
+  (view) => {
+    const [rows, losses] = [buildOutcomeRows(view, 70), buildLossRows(view)];
+    const access = rows[0]?.access;
+    if (losses.length > 0 || access === undefined) return [...rows, ...losses];
+    return [...rows, { kind: "latency", label: `Latency of ${access}s`, access, height: 70 }];
+  },
+);
 
-export const renderPartitionLead = createRenderer("partition", "Requests on each side of the network partition", (view) => {
-  const sides = listSides(view);
-  if (sides.length === 0 || sides.length > maxSides) return [];
-  return [...sides.flatMap((side) => buildOutcomeRows(view, 44, side)), ...buildLossRows(view)];
-});
+export const renderPartitionLead = createRenderer(
+  "partition",
+  "Requests on each side of the network partition",
+  (view) => {
+    const sides = listSides(view);
+    if (sides.length === 0 || sides.length > maxSides) return [];
+    return [...sides.flatMap((side) => buildOutcomeRows(view, 44, side)), ...buildLossRows(view)];
+  },
+);
 
-export const renderLossLead = createRenderer("loss", "Lost and overwritten writes over time", (view) => {
-  const losses = buildLossRows(view);
-  if (losses.length === 0) return [];
-  const lags = view.recording.lags?.filter(({ kind }) => kind === "region") ?? [];
-  const lagRows = buildLagRows({ ...view, recording: { ...view.recording, lags } });
-  return [...losses, ...lagRows, ...buildOutcomeRows(view, 50).slice(0, 1)];
-});
+export const renderLossLead = createRenderer(
+  "loss",
+  "Lost and overwritten writes over time",
+  (view) => {
+    const losses = buildLossRows(view);
+    if (losses.length === 0) return [];
+    const lags = view.recording.lags?.filter(({ kind }) => kind === "region") ?? [];
+    const lagRows = buildLagRows({ ...view, recording: { ...view.recording, lags } });
+    return [...losses, ...lagRows, ...buildOutcomeRows(view, 50).slice(0, 1)];
+  },
+);

@@ -3,10 +3,7 @@
 import { quantile } from "../../../properties/metrics/quantile.ts";
 import type { CaseRecording } from "../../../properties/result.ts";
 import type { Operation } from "../../../sim/client/history.ts";
-import {
-  isServed as isAttemptServed,
-  mayWrite,
-} from "../../../sim/client/request-classes.ts";
+import { isServed as isAttemptServed, mayWrite } from "../../../sim/client/request-classes.ts";
 import { groupAttemptsByRequest } from "../../../sim/client/request-latency.ts";
 import { filterWorkloadOperations } from "../../summary.ts";
 

@@ -6,6 +6,7 @@ import { allowsCheckMark, describeCaseOutcome } from "../../properties/outcome/o
 import type { CaseResult, RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
+import { renderRequestsPanel } from "../inspector/requests-panel.ts";
 import { hasAdmission, renderAdmissionPanel } from "./admission-panel.ts";
 import { renderCheckTable } from "./check-table.ts";
 import { renderCollapsedPanel } from "./collapsed-panel.ts";
@@ -13,9 +14,7 @@ import { renderConfiguration } from "./configuration.ts";
 import { renderEvidenceList } from "./evidence-list.ts";
 import { renderIndexPanel } from "./index-panel.ts";
 import { renderLatencyPanel } from "./latency-panel.ts";
-import { renderMessagesPanel } from "./messages-panel.ts";
 import { renderNumbers } from "./numbers-table.ts";
-import { renderOperationsPanel } from "./operations-panel.ts";
 import { renderStalenessPanel } from "./staleness-panel.ts";
 import { renderTimelinePanel } from "./timeline-panel.ts";
 import { renderOutcomeBadge } from "./verdict-badge.ts";
@@ -25,14 +24,13 @@ export function renderCaseSection(view: CaseView, run: RunResult): Markup {
   const { result } = view.recording;
   const panels = [
     renderTimelinePanel(view),
+    renderRequestsPanel(view, run),
     renderChecksPanel(view),
     renderNumbersPanel(view, run),
     renderLatencyPanel(view),
     hasAdmission(view) && renderAdmissionPanel(view),
     renderStalenessPanel(view),
     renderIndexPanel(view),
-    renderOperationsPanel(view),
-    renderMessagesPanel(view),
     renderConfiguration(view.recording, view.number),
   ];
   // A single case needs no heading, because the page's headline covers it.

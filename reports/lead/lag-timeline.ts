@@ -1,1 +1,0 @@
-export { hasChangingLag } from "./lag-lead.ts";

@@ -2,7 +2,7 @@
 
 import { type CsvCell, formatCsvRow } from "../csv.ts";
 import { wrapText } from "../drawing/text-fit.ts";
-import { appendSvg, selectAll, setAttributes } from "./dom.ts";
+import { appendSvg, saveFile, selectAll, setAttributes } from "./dom.ts";
 
 interface ChartExport {
   readonly name: string;
@@ -83,9 +83,8 @@ export function createToolbar(getChart: () => ChartExport, hint = ""): HTMLEleme
   const buttons = Object.entries(formats).map(([format, encode]) =>
     createButton(format, `Save as ${format}`, async () => {
       const chart = getChart();
-      const href = URL.createObjectURL(await encode(chart));
       const download = `${chart.name.replace(/\W+/g, "-")}.${format.toLowerCase()}`;
-      Object.assign(document.createElement("a"), { href, download }).click();
+      saveFile(download, await encode(chart));
     }),
   );
   toolbar.append(Object.assign(document.createElement("span"), { textContent: hint }), ...buttons);

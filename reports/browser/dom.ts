@@ -60,3 +60,9 @@ export function enableCopyButtons(): void {
     });
   }
 }
+
+export function saveFile(download: string, content: Blob): void {
+  const href = URL.createObjectURL(content);
+  Object.assign(document.createElement("a"), { href, download }).click();
+  URL.revokeObjectURL(href);
+}

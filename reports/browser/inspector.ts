@@ -119,6 +119,7 @@ function mountCase(inspector: HTMLElement): void {
     showPage(0);
   }
   function showSelection(): void {
+    if (!inspector.isConnected) return;
     const { case: selectedCase = 1, op, ev } = getView();
     card.hidden = selectedCase !== number || (op ?? ev) === undefined;
     markSelection();
@@ -190,6 +191,8 @@ function zoomTo(number: number, [start = 0, end = 0]: readonly number[]): void {
 }
 
 export function mountInspector(): void {
+  // The playground mounts each new run.
+  cases.clear();
   setMessageDrawer((frame, number) => drawMessageRow(readCase(number), frame));
   for (const inspector of selectAll(".inspector")) mountCase(inspector);
 }

@@ -16,6 +16,7 @@ export interface LabLink {
 
 /** Returns the link's state, or the reason why it is invalid. The worker checks the values. */
 export function readLabLink(): LabLink | string {
+  if (history.state) return { state: history.state, edits: [], time: undefined };
   const fragment = location.hash.slice(1);
   if (fragment.length > maxLength) return `it is too long: expected ${linkLimitText}`;
   try {
@@ -50,14 +51,17 @@ export function readLabLink(): LabLink | string {
   };
 }
 
-/** Returns false if the state is too long for a link. The URL then has no state. */
-export function writeLabLink(state: LabState, time: string): boolean {
+/**
+ * Returns false if the state is too long for a link. Only the history entry then has the state.
+ * @param isEdit adds a history entry, so that the Back button undoes the edit
+ */
+export function writeLabLink(state: LabState, time: string, isEdit = false): boolean {
   const tab = new URLSearchParams(location.hash.slice(1)).get("tab") === "plan" ? "tab=plan" : "";
   const query = new URLSearchParams(tab);
   for (const key of stateKeys) if (state[key] !== undefined) query.set(key, state[key]);
   if (!state.isEarlier) query.set("v", "2");
   query.set("time", time);
   const fits = String(query).length + "&tab=plan".length <= maxLength;
-  history.replaceState(null, "", `#${fits ? query : tab}`);
+  history[isEdit ? "pushState" : "replaceState"](fits ? null : state, "", `#${fits ? query : tab}`);
   return fits;
 }

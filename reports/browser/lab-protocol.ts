@@ -1,5 +1,7 @@
 /** The data that the playground's lab exchanges with its worker. Times are in microseconds. */
 
+import type { Chart } from "../viewer/chart.ts";
+
 /** The parameters of the URL. A state has a scenario file or a catalog scenario. */
 export interface LabState {
   readonly seed: string;
@@ -66,6 +68,7 @@ export interface LabView {
   /** The controls that apply to this state, by name. */
   readonly controls: Readonly<Record<string, LabControl>>;
   readonly duration: number;
+  readonly lanes: Chart;
   /** The statuses of each node in time order, in the order of the diagram. */
   readonly nodes: readonly { readonly name: string; readonly statuses: readonly NodeStatus[] }[];
   readonly faults: readonly LabFault[];
@@ -75,7 +78,9 @@ export interface LabView {
   readonly replay: string;
   readonly headline: string;
   /** Escaped HTML, by the name of the element that shows it. */
-  readonly html: Readonly<Record<"cluster" | "lanes" | "notes" | "faults" | "result", string>>;
+  readonly html: Readonly<
+    Record<"cluster" | "announcements" | "notes" | "faults" | "result", string>
+  >;
 }
 
 export const labLimits = {

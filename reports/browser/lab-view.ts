@@ -1,7 +1,11 @@
 /** Shows the worker's reply in the lab, and the cluster at the selected time. */
 
+import { drawChart } from "../viewer/draw-chart.ts";
 import { getById, selectAll } from "./dom.ts";
+import { mountInspector } from "./inspector.ts";
 import type { LabFault, LabView, NodeStatus } from "./lab-protocol.ts";
+import { replaceView } from "./view-state.ts";
+import { mountViewer } from "./viewer.ts";
 
 export const timeSlider = getById<HTMLInputElement>("lab-time");
 
@@ -51,11 +55,14 @@ function saveFocus(): () => void {
 
 export function showView(view: LabView, time: number | undefined): void {
   const restoreFocus = saveFocus();
+  replaceView({});
   // The worker has escaped all text. Scripts that innerHTML inserts do not run.
   for (const [name, html] of Object.entries(view.html)) getById(`lab-${name}`).innerHTML = html;
-  // Links to the panels of a report lead nowhere here, and would replace the state in the URL.
-  for (const link of selectAll("#lab-result a[href]"))
-    if (!link.closest(".film-strip")) link.removeAttribute("href");
+  // The other panels of a report are not on this page.
+  for (const link of selectAll("#lab-result a[href^='#case-']")) link.removeAttribute("href");
+  mountInspector();
+  mountViewer(document);
+  showLanes(view);
   getById("lab-replay").textContent = view.replay;
   getById("lab-fingerprint").textContent = view.fingerprint;
   getById("lab-status").textContent = view.headline;
@@ -66,6 +73,15 @@ export function showView(view: LabView, time: number | undefined): void {
   timeSlider.value = String(requestedTime <= lastTime ? requestedTime : lastTime / 2);
   showTime(view);
   restoreFocus();
+}
+
+/** The style sheet aligns the slider and its cursor with these margins. */
+export const laneMargins = { left: 104, right: 14 };
+
+export function showLanes({ lanes }: LabView): void {
+  const element = getById("lab-lanes");
+  const width = element.clientWidth;
+  if (width > 0) element.innerHTML = drawChart(lanes, { width, left: laneMargins.left }).markup;
 }
 
 export function showTime(view: LabView): void {

@@ -33,6 +33,8 @@ function showState(
   getById("plan-cancel").hidden = state !== "running";
   // The worker has escaped all text from the files.
   getById("plan-result").innerHTML = reply?.content ?? "";
+  // The lab's script has the chart viewer.
+  dispatchEvent(new Event("panelopen"));
   URL.revokeObjectURL(download.href);
   download.hidden = reply === undefined;
   if (reply) download.href = URL.createObjectURL(new Blob([reply.page], { type: "text/html" }));

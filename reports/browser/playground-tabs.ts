@@ -19,7 +19,7 @@ export function enableTabs(onSelect?: (name: string) => void): void {
     const query = readQuery();
     if (tab === tabs[0]) query.delete("tab");
     else query.set("tab", tab.dataset.tab!);
-    history.replaceState(null, "", `#${query}`);
+    history.replaceState(history.state, "", `#${query}`);
     tab.focus();
     show(tab);
   }
@@ -36,6 +36,6 @@ export function enableTabs(onSelect?: (name: string) => void): void {
       select(tabs.at(target % tabs.length)!);
     });
   }
-  addEventListener("hashchange", followUrl);
+  addEventListener("popstate", followUrl);
   followUrl();
 }

@@ -1,6 +1,6 @@
 /** The lab: the playground's tab for editing a scenario and injecting faults. A worker runs it. */
 
-import { findEnclosing, getById } from "./dom.ts";
+import { findEnclosing, getById, saveFile } from "./dom.ts";
 import { linkLimitText, readLabLink, writeLabLink } from "./lab-link.ts";
 import {
   type LabEdit,
@@ -11,15 +11,21 @@ import {
 } from "./lab-protocol.ts";
 import {
   getSelectedTime,
+  laneMargins,
   listActiveFaults,
   showControls,
+  showLanes,
   showTime,
   showView,
   timeSlider,
 } from "./lab-view.ts";
+import { enablePanels } from "./panels.ts";
 import { clearSpread, toggleSpread } from "./playground-spread.ts";
 import { enableTabs } from "./playground-tabs.ts";
 import { createWorkerClient } from "./playground-worker-client.ts";
+import { showTooltip } from "./tooltip.ts";
+import { replaceView } from "./view-state.ts";
+import { mountViewer } from "./viewer.ts";
 
 const panel = getById("panel-lab");
 const editor = getById<HTMLTextAreaElement>("lab-text");
@@ -28,6 +34,7 @@ const fileInput = getById<HTMLInputElement>("lab-file");
 const getSelect = (name: string) => getById<HTMLSelectElement>(`lab-${name}`);
 const simulator = createWorkerClient<LabRequest, LabView>("lab");
 const fileReader = createWorkerClient<File, string>("read-scenario");
+const reportWriter = createWorkerClient<LabState, string>("report");
 const starter = { seed: "7", file: editor.defaultValue };
 
 /** The last successful result. */
@@ -59,17 +66,20 @@ function showStatus(state: "running" | "done" | "failed", error = ""): void {
   if (view !== undefined) showControls(view);
 }
 
+const linkErrorPrefix = "Cannot open this link: ";
+
 interface RunOptions {
   /** The time to select, in seconds. */
   readonly time?: number | undefined;
-  readonly errorPrefix?: string;
+  /** The request comes from the URL, which already has its history entry. */
+  readonly isLink?: boolean;
   /** Set if the starter scenario runs in place of a request that failed with this error. */
   readonly earlierError?: string;
 }
 
 /** After an error the last good result stays. If there is none, the starter scenario runs. */
 async function run(request: LabRequest, options: RunOptions = {}): Promise<void> {
-  const { time, errorPrefix = "", earlierError } = options;
+  const { time, isLink, earlierError } = options;
   fileReader.cancel();
   pendingRequest = request;
   // The reply will replace the text, so typing now would be lost.
@@ -79,12 +89,13 @@ async function run(request: LabRequest, options: RunOptions = {}): Promise<void>
   if (reply === undefined) return;
   if (reply.error !== undefined) {
     if (earlierError) return showStatus("failed", reply.error);
-    fail(errorPrefix + reply.error);
+    fail((isLink ? linkErrorPrefix : "") + reply.error);
     // An invalid file needs the editor, even if the last good run was of a catalog scenario.
     if (request.state.file !== undefined)
       for (const id of ["text", "run", "discard", "file-note"]) getById(`lab-${id}`).hidden = false;
     return;
   }
+  const isEdit = !isLink && JSON.stringify(view?.state) !== JSON.stringify(reply.value.state);
   view = reply.value;
   clearSpread();
   if (request.edits.length > 0 && view.state.file !== undefined) editor.value = view.state.file;
@@ -96,7 +107,7 @@ async function run(request: LabRequest, options: RunOptions = {}): Promise<void>
       "failed",
       `${earlierError} The result below is that of the starter scenario.`,
     );
-  writeLabLink(view.state, timeSlider.value);
+  writeLabLink(view.state, timeSlider.value, isEdit);
   showStatus("done");
 }
 
@@ -129,16 +140,15 @@ function update(change: Partial<LabState>, ...newEdits: readonly LabEdit[]): voi
 }
 
 function followLink(): void {
-  const errorPrefix = "Cannot open this link: ";
   const link = readLabLink();
-  if (typeof link === "string") return fail(errorPrefix + link);
+  if (typeof link === "string") return fail(linkErrorPrefix + link);
   // A link to a tab alone leaves the lab as it is.
   if (view !== undefined && Object.keys(link.state).length === 0)
     return void writeLabLink(view.state, timeSlider.value);
   const hasScenario = link.state.scenario !== undefined;
   if (!hasScenario) editor.value = link.state.file ?? starter.file;
   const state = { seed: starter.seed, ...link.state, ...(!hasScenario && { file: editor.value }) };
-  void run({ state, edits: link.edits }, { time: link.time, errorPrefix });
+  void run({ state, edits: link.edits }, { time: link.time, isLink: true });
 }
 
 async function openFile(files: FileList): Promise<void> {
@@ -190,10 +200,16 @@ onClick("faults", (event) => {
   if (entry !== undefined) update({}, { kind: "remove", entry });
 });
 onClick("lanes", ({ clientX }) => {
-  const { left, width } = panel.querySelector(".lab-axis")!.getBoundingClientRect();
-  timeSlider.value = String((((clientX - left) / width) * view!.duration) / 1e6);
+  const { left, width } = getById("lab-lanes").getBoundingClientRect();
+  const share =
+    (clientX - left - laneMargins.left) / (width - laneMargins.left - laneMargins.right);
+  timeSlider.value = String((share * view!.duration) / 1e6);
   selectTime();
 });
+getById("lab-lanes").onpointermove = (event) =>
+  showTooltip(findEnclosing(event, "[data-tip]")?.dataset.tip ?? "", event.clientX, event.clientY);
+getById("lab-lanes").onpointerleave = () => showTooltip("");
+addEventListener("resize", () => view && showLanes(view));
 timeSlider.addEventListener("input", () => view && showTime(view));
 timeSlider.addEventListener("change", selectTime);
 
@@ -239,11 +255,19 @@ onClick("discard", () => {
 });
 onClick("download", () => {
   const faultList = view?.faultList;
-  const link = document.createElement("a");
-  link.download = faultList === undefined ? "lab.yaml" : "faults.json";
-  link.href = URL.createObjectURL(new Blob([faultList ?? editor.value]));
-  link.click();
-  URL.revokeObjectURL(link.href);
+  saveFile(
+    faultList === undefined ? "lab.yaml" : "faults.json",
+    new Blob([faultList ?? editor.value]),
+  );
+});
+onClick("report", async () => {
+  if (view === undefined) return;
+  getById("lab-report").textContent = "Writing report…";
+  const reply = await reportWriter.run(view.state);
+  if (reply === undefined) return;
+  getById("lab-report").textContent = "Download report";
+  if (reply.error === undefined) saveFile("report.html", new Blob([reply.value]));
+  else fail(`Cannot write the report: ${reply.error}`);
 });
 onClick("share", () => {
   if (view === undefined) return;
@@ -269,11 +293,18 @@ for (const type of ["dragover", "drop"] as const) {
   });
 }
 
+enablePanels();
+addEventListener("panelopen", () => mountViewer(document));
+
 let isLinkRead = false;
-addEventListener("hashchange", () => {
+// Unlike hashchange, this also occurs between two states that are too long for a link.
+addEventListener("popstate", () => {
   isLinkRead = false;
 });
 enableTabs((tab) => {
+  // The tabs have different time axes.
+  replaceView({});
+  if (view !== undefined) showLanes(view);
   if (tab !== "lab" || isLinkRead) return;
   isLinkRead = true;
   followLink();

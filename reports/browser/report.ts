@@ -1,6 +1,6 @@
 /** The script of a report: charts, panels, deep links and buttons. */
 
-import { enableCopyButtons, findEnclosing, getById, readFragment, readJson } from "./dom.ts";
+import { enableCopyButtons, findEnclosing, readFragment, readJson } from "./dom.ts";
 import { mountInspector } from "./inspector.ts";
 import { enablePanels, findOrDraw, reveal } from "./panels.ts";
 import { getView } from "./view-state.ts";
@@ -44,9 +44,11 @@ mountViewer(document);
 addEventListener("panelopen", () => mountViewer(document));
 addEventListener("beforeprint", drawForPrinting);
 
-const download = getById<HTMLAnchorElement>("download");
-const results = `${JSON.stringify(readJson("results"), null, 2)}\n`;
-download.href = URL.createObjectURL(new Blob([results], { type: "application/json" }));
-download.hidden = false;
+const download = document.querySelector<HTMLAnchorElement>("#download");
+if (download) {
+  const results = `${JSON.stringify(readJson("results"), null, 2)}\n`;
+  download.href = URL.createObjectURL(new Blob([results], { type: "application/json" }));
+  download.hidden = false;
+}
 
 followLink();

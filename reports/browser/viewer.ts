@@ -17,7 +17,7 @@ import { selectAll } from "./dom.ts";
 import { mountIncidents } from "./incidents.ts";
 import { readData } from "./page-data.ts";
 import { showTooltip } from "./tooltip.ts";
-import { getView, onViewChange, replaceView } from "./view-state.ts";
+import { getView, onViewChange } from "./view-state.ts";
 
 const figures = new Set<Figure>();
 const tables = new WeakMap<RequestTable, RequestTable>();
@@ -95,8 +95,6 @@ addEventListener("afterprint", () => {
 /** Makes the figures in `root` interactive. It skips those that already are. */
 export function mountViewer(root: ParentNode): void {
   mountIncidents(root, mountViewer);
-  // The playground has replaced its run, so the old zoom and selection no longer apply.
-  if (root instanceof Element && root.closest("[data-keeps-url]")) replaceView({});
   for (const canvas of selectAll(".viewer > .canvas:not(.mounted)", root)) {
     const element = canvas.parentElement!;
     const chart = readData<Chart>("chart", element)!;

@@ -1,7 +1,6 @@
 /** The "lag" picture: lag over time if it changed, and otherwise its distribution. */
 
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
-import { lengthText } from "../../properties/number-text.ts";
 import { listNotableLags } from "../../properties/outcome/lag-text.ts";
 import type { CaseRecording } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
@@ -94,14 +93,6 @@ export function buildLagCharts({ leadCases, result, incident }: LeadInput): read
     if (!isTimeline) return buildDistributionChart("lag", rows, allRows);
     const { loadEnds } = view.recording;
     const end = until > 1.1 * loadEnds ? [{ at: loadEnds, text: "workload ends" }] : [];
-    if (pane === 0 && incident && affected.includes(rows[0]?.label ?? "")) {
-      const { brackets = [], ...row } = rows[0]!;
-      const bracket = { from: incident.from, until: incident.until, tone: "ink" };
-      rows[0] = {
-        ...row,
-        brackets: [...brackets, { ...bracket, label: `lag of up to ${lengthText(scope!.max)}` }],
-      };
-    }
     return {
       id: "lag",
       title: "Lag over time: the age of the oldest pending update",
@@ -126,7 +117,8 @@ export const renderLagLead: LeadRenderer = (input) => {
       const chart = charts[input.leadCases.indexOf(view)]!;
       const missing = [...labels].filter((label) => chart.rows.every((row) => row.label !== label));
       return [
-        chart.rows.length > 0 && renderChart(chart, view, { width, isStatic: !input.isDeferred }),
+        chart.rows.length > 0 &&
+          renderChart(chart, view, { width, isStatic: input.isStatic ?? true }),
         missing.map((label) => markup`<p class="small soft">${label}: none in this case</p>`),
       ];
     },

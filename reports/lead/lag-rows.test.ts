@@ -37,7 +37,7 @@ test("distributions have exact quantiles, and both cases share an axis", (t) => 
   t.is(Math.round(getValueAt((charts[0]!.rows[0] as SeriesRow).series[0]!, 250)!), 25);
 });
 
-test("the picture starts with the GSI of the incident, and marks its time", (t) => {
+test("the picture starts with the GSI of the incident", (t) => {
   const timeline = { interval: 10, ages: [1, 9] };
   const cases = [
     createView({ lags: [..."abcde"].map((index) => ({ ...createLag(1), index, timeline })) }),
@@ -55,7 +55,6 @@ test("the picture starts with the GSI of the incident, and marks its time", (t) 
   };
   t.like(buildLagCharts({ result, cases, leadCases: cases, incident })[0]!.rows[0], {
     label: "GSI e",
-    brackets: [{ from: 10, until: 19 }],
     series: [{ times: [0, 10, 20], values: [1, 9, null] }],
   });
 });

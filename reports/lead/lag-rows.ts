@@ -28,9 +28,16 @@ const listQuantiles = ({ p50, p99, max }: LagDistribution): Marker[] =>
 /** Returns the age of the oldest pending update over time, for each GSI, Region and stream. */
 export function buildLagRows({ recording: { lags = [], result } }: CaseView): SeriesRow[] {
   return lags.flatMap((lag): SeriesRow | [] => {
-    const { kind, index, timeline } = lag;
+    const { kind, index, region, timeline } = lag;
     if (timeline === undefined) return [];
     const backfill = result.facts?.lags?.find(({ name }) => name === index)?.backfill;
+    const brackets = (result.facts?.incidents ?? []).flatMap(({ from, until, scope }) =>
+      scope.lag?.kind === kind && scope.lag.name === (index ?? region)
+        ? { from, until, label: `lag of up to ${lengthText(scope.lag.max)}`, tone: "ink" }
+        : [],
+    );
+    if (backfill)
+      brackets.push({ until: result.virtualTime, ...backfill, label: "backfill", tone: "soft" });
     const steps = toSteps(timeline.ages, timeline.interval);
     return {
       kind: "series",
@@ -47,9 +54,7 @@ export function buildLagRows({ recording: { lags = [], result } }: CaseView): Se
           ...steps,
         },
       ],
-      brackets: backfill
-        ? [{ until: result.virtualTime, ...backfill, label: "backfill", tone: "soft" }]
-        : [],
+      brackets,
     };
   });
 }

@@ -30,7 +30,7 @@ interface InjectedBug {
   readonly affectedCases: string;
 }
 
-function listInjectedBugs(result: RunResult): readonly InjectedBug[] {
+export function listInjectedBugs(result: RunResult): readonly InjectedBug[] {
   const { cases } = result;
   const injections = cases.flatMap((each) =>
     each.settings

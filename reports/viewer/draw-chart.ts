@@ -33,6 +33,8 @@ import { listDecadeTicks, listTimeTicks } from "./ticks.ts";
 
 interface DrawOptions {
   readonly width: number;
+  /** The left edge of the plot. */
+  readonly left?: number;
   readonly span?: Span;
   readonly requests?: RequestTable | undefined;
   /** The ID of the selected request. */
@@ -137,8 +139,11 @@ function clipRow(source: Row, chart: Chart, frame: RowFrame, requests?: RequestT
 }
 
 /** Charts of the same width have the same edges, so that one cursor lines up across them. */
-function createFrame(chart: Chart, { span = chart.span, width, op }: DrawOptions): RowFrame {
-  const [left, right] = [width > 900 ? 132 : 58, width - 14];
+function createFrame(
+  chart: Chart,
+  { span = chart.span, width, op, left: margin }: DrawOptions,
+): RowFrame {
+  const [left, right] = [margin ?? (width > 900 ? 132 : 58), width - 14];
   const project = (time: number) => (chart.axis?.isLogarithmic ? ln(Math.max(1, time)) : time);
   const start = project(span.from);
   const scale = (right - left) / (project(span.until) - start || 1);

@@ -9,6 +9,7 @@ import {
 } from "../../../properties/number-text.ts";
 import { describeOutcome, nameCapacityAnswer } from "../../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../../properties/result.ts";
+import { listInjectedBugs } from "../../../reports/panels/announcements.ts";
 import { listUnknownLeadNames } from "../../../scenarios/engine/runner/lead.ts";
 import { findNearestName } from "../../../sim/parts/nearest.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
@@ -89,6 +90,12 @@ export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
       flags.prices,
     );
   const withNames = (text: string) => applyDisplayNames(text, output.recording.cases);
+  // The command does not show a bug that a file turns on.
+  if (!flags.json && isFile(request.parameters.scenario) && !request.parameters.changes.bug)
+    for (const { name, affectedCases } of listInjectedBugs(result))
+      io.out.write(
+        `deliberate bug${printable(`${affectedCases && ` in ${affectedCases}`}: ${name}`)}\n`,
+      );
   if (printsDetails) io.out.write(withNames(renderDetails(request, result, header, paint, width)));
   if (bills !== undefined && !flags.json) io.out.write(renderBills(bills, paint, width));
   if (advice !== undefined && !flags.json) io.out.write(renderAdvice(advice, paint, width));

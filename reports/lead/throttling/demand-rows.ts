@@ -50,10 +50,7 @@ const createCandidate = (
   priority: number,
 ): Candidate => ({ name, direction, part, priority });
 
-export function isInScope(
-  { name, direction }: RowChoice,
-  { resource, access }: IncidentScope,
-): boolean {
+function isInScope({ name, direction }: RowChoice, { resource, access }: IncidentScope): boolean {
   if (resource === undefined || direction !== (access ?? direction)) return false;
   // A row has a name such as "orders" or "eu_west_1:orders/by-day".
   if (resource.region && !name.replaceAll("_", "-").startsWith(`${resource.region}:`)) return false;

@@ -19,7 +19,7 @@ import {
 export const minHotKeyShare = 0.1;
 const maxSplitMarkers = 8;
 
-export const formatSeconds = (micros: number): string =>
+const formatSeconds = (micros: number): string =>
   `${micros < 1e6 ? Math.round(micros / 1e4) / 100 : plainText(micros / 1e6)}\u00a0s`;
 
 const formatRate = (rate: number): string => (rate < 10 ? plainText(rate) : countText(rate));
@@ -102,13 +102,11 @@ function buildTotalRow(resource: ResourceDemand, recording: CaseRecording): Seri
       `Not throttled. Peak demand: ${describePeak(total, resource)}.`,
     unit: getUnit(resource),
     series: buildSeries(recording, total, hasBurst, limitName),
-    markers: throttling
-      .slice(0, 1)
-      .map(({ from }) => ({
-        at: from,
-        label: `throttled from ${formatSeconds(from)}`,
-        tone: "failed",
-      })),
+    markers: throttling.slice(0, 1).map(({ from }) => ({
+      at: from,
+      label: `throttled from ${formatSeconds(from)}`,
+      tone: "failed",
+    })),
   };
 }
 

@@ -4,8 +4,8 @@ import type { Chart } from "../../viewer/chart.ts";
 import { buildFaultBands, renderChart } from "../../viewer/figure.ts";
 import { chooseScaleMax } from "../../viewer/series.ts";
 import { type LeadInput, type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
-import { isInScope, selectRows } from "./demand-rows.ts";
-import { buildDemandRow, formatSeconds } from "./row-content.ts";
+import { selectRows } from "./demand-rows.ts";
+import { buildDemandRow } from "./row-content.ts";
 
 const title = "Capacity requested and consumed per second, against the limit";
 /** The height of a row, by the number of rows. */
@@ -16,24 +16,18 @@ export function buildThrottlingCharts({ leadCases, incident }: LeadInput): reado
   const recordings = leadCases.map(({ recording }) => recording);
   const scope = incident?.kind === "throttling" ? incident.scope : {};
   const rows = selectRows(recordings, scope)
-    .map((choice) => ({ choice, peers: recordings.map((each) => buildDemandRow(each, choice)) }))
-    .filter(({ peers }) => peers.some((row) => row !== undefined));
-  const affected = rows.findIndex(({ choice }) => isInScope(choice, scope));
+    .map((choice) => recordings.map((each) => buildDemandRow(each, choice)))
+    .filter((peers) => peers.some((row) => row !== undefined));
   return leadCases.map((view, pane) => ({
     id: "throttling",
     title,
     span: { from: 0, until: Math.max(...recordings.map(({ loadEnds }) => loadEnds)) },
     bands: buildFaultBands(view),
-    rows: rows.flatMap(({ peers }, index) => {
+    rows: rows.flatMap((peers) => {
       const row = peers[pane];
       if (row === undefined) return [];
       const max = chooseScaleMax(peers.flatMap((each) => each?.series ?? []));
-      const scaled = { ...row, max, height: rowHeights[rows.length]! };
-      if (!incident || pane > 0 || index !== affected) return scaled;
-      const { from, until } = incident;
-      const label = `throttled from ${formatSeconds(from)} to ${formatSeconds(until)}`;
-      const markers = row.markers?.filter(({ tone }) => tone !== "failed") ?? [];
-      return { ...scaled, markers, brackets: [{ from, until, label, tone: "failed" }] };
+      return { ...row, max, height: rowHeights[rows.length]! };
     }),
   }));
 }
@@ -46,6 +40,9 @@ export const renderThrottlingLead: LeadRenderer = (input) => {
   return renderLeadPanes(shown, {
     title,
     draw: (view, width) =>
-      renderChart(charts[leadCases.indexOf(view)]!, view, { width, isStatic: !input.isDeferred }),
+      renderChart(charts[leadCases.indexOf(view)]!, view, {
+        width,
+        isStatic: input.isStatic ?? true,
+      }),
   });
 };

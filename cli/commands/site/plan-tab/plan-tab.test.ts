@@ -97,7 +97,7 @@ test("the plan tab gives the command line's answers and errors for dropped files
   }
 
   await page.setViewportSize({ width: 1280, height: 930 });
-  const chart = (await page.locator("#capacity figure svg.fluid").first().boundingBox())!;
+  const chart = (await page.locator("#capacity figure svg.chart").first().boundingBox())!;
   t.true(chart.y + chart.height <= 930, "the answer and its chart are on the first screen");
 
   await choose("#plan-traffic", "log.csv");

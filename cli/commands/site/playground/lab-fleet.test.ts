@@ -87,9 +87,9 @@ test("a GSI appears when it is added, and every entry of the timeline is listed 
 for (const key of ["topology", "table"]) {
   test(`the reader accepts the target of each button of ${key}.regions [long]`, async (t) => {
     const file = createFile(`${key}: {regions: [us-east-1, eu-west-1]}`);
-    const { html, nodes } = await run(file);
+    const { html, nodes, lanes } = await run(file);
     t.is(nodes.length, 24);
-    t.regex(html.lanes, /Leader of each partition in eu-west-1/);
+    t.regex(JSON.stringify(lanes), /Leader of each partition in eu-west-1/);
     const targets = [...html.cluster.matchAll(/data-place="([^"]+)"/g)].map(([, name]) => name!);
     t.is(targets.length, 1 + 2 + 6 + 24);
     const faults = targets.map((isolate, index) => ({

@@ -1,7 +1,7 @@
 /** Handles a playground request: applies its edits, runs the scenario and renders the result. */
 
 import { applyDisplayNames } from "../../../../properties/display-names.ts";
-import { selectLeadCases } from "../../../../properties/lead.ts";
+import { getCaseLabel, selectLeadCases } from "../../../../properties/lead.ts";
 import { describeOutcome, formatHeadline } from "../../../../properties/outcome/outcome.ts";
 import type { RunRecording } from "../../../../properties/result.ts";
 import {
@@ -12,8 +12,12 @@ import {
 } from "../../../../reports/browser/lab-protocol.ts";
 import { createCaseView } from "../../../../reports/case-view.ts";
 import { type Markup, markup } from "../../../../reports/escape.ts";
+import { renderRequestsPanel } from "../../../../reports/inspector/requests-panel.ts";
 import { renderLeadSection } from "../../../../reports/lead/lead-section.ts";
+import { renderReport } from "../../../../reports/page.ts";
+import { renderAnnouncements } from "../../../../reports/panels/announcements.ts";
 import { renderOutcomeHeadline } from "../../../../reports/panels/banner.ts";
+import { renderTimelinePanel } from "../../../../reports/panels/timeline-panel.ts";
 import { renderStudyBanner, renderStudySection } from "../../../../reports/study/study-section.ts";
 import { formatReplayCommand, runWithObservers } from "../../../../scenarios/engine/run.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/assemble.ts";
@@ -22,7 +26,9 @@ import { study } from "../../../../scenarios/engine/study/study.ts";
 import { InputError } from "../../../../scenarios/inputs/parsing.ts";
 import { EntryError } from "../../../../scenarios/inputs/scenario-file/entry.ts";
 import { parseSeed } from "../../../options/seed.ts";
+import { createRunFile } from "../../../run-store/run-record.ts";
 import { withCapacityAnswer } from "../../run/capacity-verdict.ts";
+import { describeRunChanges } from "../../run/run-changes.ts";
 import { listScenarioTableLines } from "../../run/table-lines.ts";
 import { type Catalog, loadCatalogScenario } from "./lab-catalog.ts";
 import { listNodes } from "./lab-cluster.ts";
@@ -34,7 +40,7 @@ import { expandEdit } from "./lab-features.ts";
 import { type LabFile, parseLabFile } from "./lab-file.ts";
 import { recordFleet } from "./lab-fleet.ts";
 import { namePartitions } from "./lab-partitions.ts";
-import { renderEvents, renderLanes } from "./lab-timeline.ts";
+import { buildLaneChart, renderEvents } from "./lab-timeline.ts";
 
 interface LoadedScenario {
   readonly scenario: Scenario;
@@ -43,9 +49,10 @@ interface LoadedScenario {
   readonly file?: LabFile;
 }
 
-export async function runLabRequest(request: LabRequest, catalog: Catalog): Promise<LabView> {
+async function simulate(request: LabRequest, catalog: Catalog) {
   const seed = parseSeed(request.state.seed, "the seed");
-  const { scenario, state, entries: faultEntries, file } = await loadScenario(request, catalog);
+  const loaded = await loadScenario(request, catalog);
+  const { scenario, state } = loaded;
   const changes = listChanges(state, scenario);
   const options = { seed, changes, mode: "fast", record: true, hashStates: false } as const;
   const observed: { assembled: Assembled; fleet: ReturnType<typeof recordFleet> }[] = [];
@@ -58,6 +65,39 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
     { scenario, parameters: options, input: undefined },
     output.recording,
   );
+  return { ...loaded, ...output, recording, seed, changes, observed };
+}
+
+/** Runs the scenario again, and returns a report that `quorate replay` accepts. */
+export async function renderLabReport(state: LabState, catalog: Catalog): Promise<string> {
+  const output = await simulate({ state, edits: [] }, catalog);
+  const { scenario, recording, seed, changes, file, entries } = output;
+  const schedule = !file &&
+    entries && { schedule: { from: "faults.json", faults: scenario.faults } };
+  const inputs = file && { inputs: { text: state.file! } };
+  const run = createRunFile(output, {
+    scenario: scenario.name,
+    seed,
+    mode: "fast",
+    changes,
+    ...schedule,
+    ...inputs,
+  });
+  const { result } = recording;
+  const edited = schedule && {
+    changes: describeRunChanges(schedule),
+    replay: `${result.replay} --faults faults.json`,
+  };
+  const runFile = JSON.stringify({ ...run, checksum: null });
+  return renderReport(
+    { ...recording, result: { ...result, ...edited }, inputs: { ...recording.inputs, runFile } },
+    { reportOnly: true },
+  );
+}
+
+export async function runLabRequest(request: LabRequest, catalog: Catalog): Promise<LabView> {
+  const output = await simulate(request, catalog);
+  const { scenario, state, entries: faultEntries, file, recording, seed, observed } = output;
   const { result } = recording;
   const caseIndex = file ? 0 : (selectLeadCases(result)[0] ?? 0);
   const { assembled, fleet } = observed[caseIndex]!;
@@ -68,6 +108,7 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
   const allFaults = listFaults(assembled, faultEntries);
   const startsBeforeEnd = (_: unknown, position: number) => allFaults[position]!.from < duration;
   const faults = allFaults.filter(startsBeforeEnd);
+  const lanes = buildLaneChart(nodes, partitions, faults, duration);
   const caseNote = `The controls and the cluster show the case “${result.cases[caseIndex]!.name}”.`;
   const notes = [...(result.cases.length > 1 ? [caseNote] : []), ...(file?.notes ?? [])];
   const tableLines = listScenarioTableLines(scenario, () => result.cases).map(
@@ -91,9 +132,10 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
     fingerprint: result.fingerprint,
     replay: `${result.replay}${!file && faultEntries ? " --faults faults.json" : ""}`,
     headline: formatHeadline(describeOutcome(result)),
+    lanes: JSON.parse(applyDisplayNames(JSON.stringify(lanes), recording.cases)),
     html: {
       cluster: toHtml(renderCluster(assembled, nodes, partitions)),
-      lanes: toHtml(renderLanes(nodes, partitions, faults, duration)),
+      announcements: renderAnnouncements(result)?.markup ?? "",
       notes: toHtml(
         markup`${renderEvents(partitions)}${tableLines}${notes.map((note) => markup`<p>${note}</p>`)}`,
       ),
@@ -156,5 +198,11 @@ function renderResult({ result, cases }: RunRecording, hasQuestion: boolean): Ma
     createCaseView(each, index + 1, result.figures, cases.length),
   );
   const lead = renderLeadSection(result, views);
-  return markup`${hasQuestion && markup`<h2>${result.question}</h2>`}${renderOutcomeHeadline(result)}${lead?.content}${lead?.findings}`;
+  const inspectors = views.map((view) => [
+    cases.length > 1 &&
+      markup`<p class="eyebrow">${getCaseLabel(result, view.recording.result)}</p>`,
+    renderRequestsPanel(view, result),
+    renderTimelinePanel(view),
+  ]);
+  return markup`${hasQuestion && markup`<h2>${result.question}</h2>`}${renderOutcomeHeadline(result)}${lead?.content}${lead?.findings}<section>${inspectors}</section>`;
 }

@@ -1,9 +1,9 @@
-/** Renders the playground's timeline: node roles, or the leaders of DynamoDB's partitions. */
+/** Builds the playground's timeline: node roles, or the leaders of DynamoDB's partitions. */
 
-import { scaleLinear } from "d3-scale";
 import { countOf } from "../../../../properties/number-text.ts";
 import type { NodeStatus } from "../../../../reports/browser/lab-protocol.ts";
 import { type Markup, markup } from "../../../../reports/escape.ts";
+import type { Chart, Interval, LaneRow } from "../../../../reports/viewer/chart.ts";
 import type { ClusterNode } from "./lab-cluster.ts";
 import type { ListedFault } from "./lab-faults.ts";
 import type { NamedPartition, PartitionEvent } from "./lab-partitions.ts";
@@ -18,8 +18,12 @@ interface Lane {
 }
 
 const maxLanes = 15;
-/** The width of one character of a label, as a fraction of its lane. */
-const characterWidth = 0.025;
+const tones: Readonly<Record<string, string>> = {
+  serving: "ok-soft",
+  standby: "hair",
+  down: "failed-soft",
+};
+const faultsHeading = "Nodes and zones with faults";
 
 /** A fleet has a lane for each partition, and one for each node, zone or Region with a fault. */
 function listLanes(
@@ -55,10 +59,10 @@ function listLanes(
       statuses: leaders,
       events,
     })),
-    ...nodes.filter(({ name }) => hasFault(name)).map((node) => toLane(node, "Faults")),
+    ...nodes.filter(({ name }) => hasFault(name)).map((node) => toLane(node, faultsHeading)),
     ...[...areas].map((area) => ({
       name: nodes.some(({ zone }) => zone === area) ? `zone ${area}` : area,
-      heading: "Faults",
+      heading: faultsHeading,
       statuses: listAreaStatuses(area, faults),
       networkPartitions: listNetworkPartitions(area),
     })),
@@ -81,45 +85,52 @@ function listAreaStatuses(area: string, faults: readonly ListedFault[]): readonl
 const countChanges = ({ statuses, networkPartitions = [], events = [] }: Lane): number =>
   statuses.length + networkPartitions.length + events.length;
 
-export function renderLanes(
+export function buildLaneChart(
   nodes: readonly ClusterNode[],
   partitions: readonly NamedPartition[],
   faults: readonly ListedFault[],
   duration: number,
-): Markup {
-  const percent = (time: number) => `${((100 * time) / duration).toFixed(2)}%`;
-  const place = (from: number, until: number) =>
-    `left:${percent(from)};width:${percent(until - from)}`;
+): Chart {
   const allLanes = listLanes(nodes, partitions, faults);
   const busiest = allLanes
     .toSorted((one, other) => countChanges(other) - countChanges(one))
     .slice(0, maxLanes);
   const visibleLanes = allLanes.filter((lane) => busiest.includes(lane));
-  const lanes = visibleLanes.map(
-    ({ name, heading, statuses, networkPartitions = [], events = [] }, row) => {
-      const segments = statuses.map(({ from, text, look }, index) => {
-        const until = statuses[index + 1]?.from ?? duration;
-        const label = [text.replace(/^storage-/, ""), shortenNodeName(text)].find(
-          ({ length }) => (until - from) / duration > (length + 1) * characterWidth,
-        );
-        return markup`<span data-look="${look}" style="${place(from, until)}" title="${text}">${label}</span>`;
+  const toHeading = (label: string): LaneRow => ({ kind: "lane", label, intervals: [], height: 0 });
+  const rows = visibleLanes.flatMap((lane, row): LaneRow[] => {
+    const { name, heading, statuses, networkPartitions = [], events = [] } = lane;
+    // A network partition divides the statuses that it overlaps.
+    const times = [
+      ...statuses.map(({ from }) => from),
+      ...networkPartitions.flatMap(({ from, until }) => [from, until]),
+    ];
+    const intervals = [...new Set(times)]
+      .sort((one, other) => one - other)
+      .map((from, index, all): Interval => {
+        const { text = "", look = "" } = statuses.findLast((status) => status.from <= from) ?? {};
+        const isCut =
+          look !== "down" &&
+          networkPartitions.some((each) => each.from <= from && from < each.until);
+        const label = [text.replace(/^storage-/, ""), isCut && "isolated"]
+          .filter(Boolean)
+          .join(", ");
+        return {
+          from,
+          until: all[index + 1] ?? duration,
+          label,
+          tone: isCut ? "cut" : (tones[look] ?? "unknown-soft"),
+        };
       });
-      const marks = [
-        ...networkPartitions.map(
-          ({ from, until, text }) => markup`<i style="${place(from, until)}" title="${text}"></i>`,
-        ),
-        ...events.map(
-          ({ at, text }) => markup`<b style="left:${percent(at)}" title="${text}">◆</b>`,
-        ),
-      ];
-      return markup`${heading !== visibleLanes[row - 1]?.heading && markup`<small>${heading}</small>`}<span>${name}</span><div class="lab-lane">${segments}${marks}</div>`;
-    },
-  );
-  const ticks = scaleLinear([0, duration / 1e6], [0, 1])
-    .ticks(4)
-    .filter((seconds) => seconds * 1e6 < duration * 0.95)
-    .map((seconds) => markup`<span style="left:${percent(seconds * 1e6)}">${seconds} s</span>`);
-  return markup`${lanes}<span>${visibleLanes.length < allLanes.length && `${visibleLanes.length} of ${allLanes.length}`}</span><div class="lab-axis">${ticks}</div>`;
+    const markers = events.map(({ at, text }) => ({ at, label: "◆", detail: text }));
+    const isNewGroup = heading !== undefined && heading !== visibleLanes[row - 1]?.heading;
+    return [
+      ...(isNewGroup ? [toHeading(heading)] : []),
+      { kind: "lane", label: name, intervals, markers },
+    ];
+  });
+  if (allLanes.length > maxLanes)
+    rows.push(toHeading(`Only ${maxLanes} of ${allLanes.length} lanes are shown`));
+  return { id: "lanes", title: "Roles over time", span: { from: 0, until: duration }, rows };
 }
 
 /** Shortens "storage-us_east_1-a-2" to "a-2". */

@@ -176,6 +176,63 @@ test.serial(
   },
 );
 
+test.serial(
+  "a bug is announced, Back undoes an edit, and reports replay [needs chromium]",
+  async (t) => {
+    const file = `systems: [dynamodb]
+workload: {rate: 100/s, writes: 50%, reads: strong, keys: 10}
+faults: [{at: 1s, isolate: leader-zone, for: 3s}]
+duration: 6s
+settings: {bug: read-without-lease}
+`;
+    const { page, click, follow, getFingerprint, assertQuiet } = await openLab(t, linkTo(file));
+    const cli = createTestCli(t).with({
+      scenarios: new URL("../../../../scenarios/catalog/", import.meta.url),
+    });
+    const replayReport = async () => {
+      const [download] = await Promise.all([
+        page.waitForEvent("download", { timeout: 300_000 }),
+        page.click("#lab-report"),
+      ]);
+      await download.saveAs(join(cli.directory, "report.html"));
+      const { out, err } = await cli.type("replay", "report.html");
+      t.regex(out, /identical/, err);
+      t.true(out.includes(await getFingerprint()), out);
+    };
+    const first = await getFingerprint();
+    t.regex(await page.innerText("#lab-announcements"), /Deliberate bug: read-without-lease/);
+    await replayReport();
+
+    const url = page.url();
+    await page.locator("#incidents [data-example]").first().click();
+    t.true(await page.isVisible(".request-card"));
+    t.is(page.url(), url);
+
+    await page.click("#lab-next");
+    const second = await getFingerprint();
+    t.false(await page.isVisible(".request-card"));
+    await page.fill("#lab-text", `${smallFile}# ${"too long for a link ".repeat(900)}`);
+    await page.click("#lab-run");
+    const third = await getFingerprint();
+    t.is(await page.innerText("#lab-announcements"), "");
+    await click(3, "Partition zone a");
+    for (const expected of [third, second, first]) {
+      await page.evaluate("new Promise((done) => { onpopstate = () => done(); history.back(); })");
+      t.is(await getFingerprint(), expected);
+    }
+    t.is(await page.inputValue("#lab-text"), file);
+
+    await follow("#scenario=leader-crash&seed=7&lease=1s&cuts=b%404.8");
+    await replayReport();
+    writeFileSync(join(cli.directory, "bug.yaml"), file);
+    for (const flags of [[], ["--quiet"]]) {
+      const { out } = await cli.type("run", "bug.yaml", "--seed", "7", "--no-report", ...flags);
+      t.regex(out, /deliberate bug: read-without-lease/);
+    }
+    assertQuiet();
+  },
+);
+
 const hostile = "</textarea></script><img id=injected src=x onerror=alert(1)>";
 
 test.serial("text from a link stays text [needs chromium]", async (t) => {

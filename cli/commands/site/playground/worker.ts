@@ -3,7 +3,7 @@
 import type { LabRequest, LabState } from "../../../../reports/browser/lab-protocol.ts";
 import type { PlanTabRequest } from "../../../../reports/browser/plan-tab-request.ts";
 import type { Catalog } from "./lab-catalog.ts";
-import { runLabRequest, runLabSeeds } from "./lab-request.ts";
+import { renderLabReport, runLabRequest, runLabSeeds } from "./lab-request.ts";
 
 interface Port {
   onmessage: (event: { readonly data: { readonly kind: string; readonly request: never } }) => void;
@@ -20,6 +20,7 @@ export function serve(
 ): void {
   const handlers: Readonly<Record<string, (request: never) => unknown>> = {
     lab: (request: LabRequest) => runLabRequest(request, catalog),
+    report: (state: LabState) => renderLabReport(state, catalog),
     spread: (state: LabState) => runLabSeeds(state, catalog),
     async plan(request: PlanTabRequest) {
       await loadHclParser(request.terraformParser);

@@ -158,7 +158,9 @@ test.serial(
     t.is(await main(["list", "--json"], io), 0);
     const listed: readonly Listed[] = JSON.parse(io.written.out);
     const rows = listed.map(({ name, question, claims }) => {
-      const [, answer] = /^ {2}answer: (.*)$/m.exec(golden(`${name}.txt`)) ?? [];
+      // The outcome of my-table needs the capacity plan, which a golden run lacks.
+      const line = name === "my-table" ? /^ {2}answer: (.*)$/m : /^ {2}outcome: . (.*)$/m;
+      const [, answer] = line.exec(golden(`${name}.txt`)) ?? [];
       return `| ${claims.join(", ") || "–"} | ${name} | ${question} | ${answer} |`;
     });
     hold(t, "docs/scenarios.md", "| claims | scenario | question | answer, seed 1 |", rows);

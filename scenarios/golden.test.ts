@@ -8,6 +8,8 @@ import test from "ava";
 import { renderShortResult } from "../cli/commands/run/short-result.ts";
 import { memoryIo } from "../cli/memory-io.test-helper.ts";
 import { createPaint, renderParagraph } from "../cli/terminal/terminal.ts";
+import { explainVerdict } from "../properties/outcome/expectations.ts";
+import { describeOutcome, formatHeadline, toneSymbols } from "../properties/outcome/outcome.ts";
 import type { CaseResult, RunResult } from "../properties/result.ts";
 import { formatChecks, omitAddedChecks } from "./baselines/checks.test-helper.ts";
 import { scenarioFiles, scenarioNames } from "./baselines/scenario-names.test-helper.ts";
@@ -65,8 +67,17 @@ function goldenOf(
   });
   const head = `seed ${seed}  ${result.verdict}  ${result.fingerprint}`;
   // Store the answer once, because other seeds only change its numbers.
-  const answer = seed === 1 && result.cause !== undefined ? [`  answer: ${result.sentence}`] : [];
+  const answer = seed === 1 && result.cause !== undefined ? listAnswerLines(result) : [];
   return { text: [head, ...answer, ...cases].join("\n"), events: result.events };
+}
+
+function listAnswerLines(result: RunResult): readonly string[] {
+  const outcome = describeOutcome(result);
+  return [
+    `  answer: ${result.sentence}`,
+    `  outcome: ${toneSymbols[outcome.tone]} ${formatHeadline(outcome)}`,
+    `  verdict: ${result.verdict} — ${explainVerdict(result)}`,
+  ];
 }
 
 /** The title, the question, the report's path and the three released lines surround the result. */
@@ -79,6 +90,9 @@ function requireShortTrueOutput({ answer, question }: Scenario, result: RunResul
   const problems = [
     renderParts(parts, result.cases).texts.length < parts.length &&
       "a part of the answer is dropped",
+    result.scenario === "hot-partition" &&
+      lines.filter((line) => line.includes("▲")).length !== 1 &&
+      "the limit is not named exactly once",
     lines.length + 5 > 40 && `the output has ${lines.length + 5} lines`,
     lines.some(({ length }) => length > 100) && "a line is too wide",
     result.cases.some(({ facts }) => facts!.writes.checked < facts!.writes.acknowledged) &&
@@ -131,3 +145,19 @@ for (const name of scenarioNames) {
     },
   );
 }
+
+test.serial("the outcomes and verdicts of the catalog are short", (t) => {
+  const texts = scenarioNames.map((name) =>
+    readFileSync(new URL(`./golden/${name}.txt`, here), "utf8"),
+  );
+  const sortLines = (pattern: RegExp) =>
+    texts.map((text) => pattern.exec(text)![1]!).sort((one, other) => one.length - other.length);
+  const [outcomes, verdicts] = [sortLines(/^ {2}outcome: (.+)/m), sortLines(/^ {2}verdict: (.+)/m)];
+  const middle = Math.floor(texts.length / 2);
+  t.deepEqual(
+    outcomes.filter(({ length }) => length > 180),
+    [],
+  );
+  t.true(outcomes[middle]!.length <= 110, outcomes[middle]);
+  t.true(verdicts[middle]!.length <= 120, verdicts[middle]);
+});

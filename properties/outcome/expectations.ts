@@ -32,10 +32,11 @@ export function explainVerdict(result: RunResult): string {
 }
 
 function explainBadOutcome(result: RunResult, main: CaseResult): string {
-  const subject = result.cases.length > 1 ? `The case "${getCaseLabel(result, main)}"` : "The run";
+  const label = getCaseLabel(result, main);
+  const subject = result.cases.length > 1 ? `The case "${label}"` : "The run";
   if (hasInjectedBug(main)) return `${subject} has a deliberate bug.`;
   if (isControlRun(result, main))
-    return `${subject} is a control, whose conditions allow this outcome.`;
+    return `The database allows this as configured in the control case "${label}".`;
   return examineCase(main).harms.some(({ tone }) => tone === "bad")
     ? "The database allows this outcome under these conditions."
     : "The database allows this: its guarantees do not cover capacity or cost.";

@@ -1,6 +1,6 @@
 /** Whether acknowledged writes survived. */
 
-import type { LossKind, WriteFacts } from "../facts/case-facts.ts";
+import type { Loss, LossKind, WriteFacts } from "../facts/case-facts.ts";
 import { countRolledBack, survivalCheck } from "../facts/losses.ts";
 import { countOf, countText } from "../number-text.ts";
 import type { PropertyResult } from "../result.ts";
@@ -52,6 +52,19 @@ export const isCountedAsLoss = (check: string, losses: WriteFacts["losses"]): bo
   losses.some(({ kind }) => getLossTone(kind) === "bad") &&
   [survivalCheck, "added-things-stay-in", "no-lost-updates"].includes(check);
 
+/** A loss that also occurs outside the faults must not read as if they caused all of it. */
+function explainLoss({ kind, cause }: Loss, { facts }: MeasuredCase): string | undefined {
+  const incidents = facts?.incidents?.filter(({ scope }) => scope.loss === kind) ?? [];
+  if (!incidents.some((each) => each.cause.isAlsoOutsideFaults)) return cause;
+  const outside = incidents.reduce(
+    (sum, { count, duringFaults = count }) => sum + count - duringFaults,
+    0,
+  );
+  return [cause ?? [], `${countText(outside)} occurred while no fault was active`]
+    .flat()
+    .join("; ");
+}
+
 /** Lists what was lost, the largest count first. */
 export function listLosses(
   result: MeasuredCase,
@@ -59,7 +72,11 @@ export function listLosses(
   violations: readonly Violation[],
 ): readonly Harm[] {
   const counted = losses.map((loss) =>
-    (getLossTone(loss.kind) === "bad" ? bad : degraded)(describeLoss(loss), "loss", loss.cause),
+    (getLossTone(loss.kind) === "bad" ? bad : degraded)(
+      describeLoss(loss),
+      "loss",
+      explainLoss(loss, result),
+    ),
   );
   const failedChecks = violations.filter(
     ({ aspect, check }) => aspect === "loss" && !isCountedAsLoss(check.name, losses),

@@ -47,7 +47,7 @@ export function describeOutcome(result: RunResult): Outcome {
   const mainLabel = cases.length > 1 ? getCaseLabel(result, mainCase) : undefined;
   let chosen: Headline = main.outcome;
   if (isAboutTable) chosen = labelCapacity(capacity, main);
-  else if (isAboutSubject) chosen = labelSubject(subject, main, verdict, mainLabel);
+  else if (isAboutSubject) chosen = labelSubject(subject, main, verdict, mainLabel, findings);
   const { label, tone, cause, detail } = chosen;
   const headline = { label, tone, ...(cause && { cause }), ...(detail && { detail }) };
   if (cases.length === 1) return { ...headline, cases };
@@ -80,17 +80,22 @@ function labelSubject(
   { outcome, harms }: CaseFindings,
   verdict: Verdict,
   caseLabel: string | undefined,
+  all: readonly CaseFindings[],
 ): Headline {
   const label = capitalize(clauses.join("; "));
   const subject = caseLabel === undefined ? "the run" : `the case "${caseLabel}"`;
   if (verdict === "unknown")
     return { label, tone: "unknown", detail: `${subject} did not fail as predicted` };
   const others = harms
-    .filter(({ aspect, tone }) => (tone === "bad" || aspect === "loss") && !covers.includes(aspect))
+    .filter(({ aspect, tone }) => aspect === "loss" || (tone === "bad" && outcome.tone === "bad"))
+    .filter(({ aspect }) => !covers.includes(aspect))
     .slice(0, 1)
     .map(({ text }) => text);
   if (verdict === "broken") others.push("a metric is outside the range that the scenario predicts");
-  const scope = caseLabel === undefined || others.length === 0 ? "" : ` (case: ${caseLabel})`;
+  const isInAllCases = others.every((text) =>
+    all.every((each) => each.harms.some((harm) => harm.text === text)),
+  );
+  const scope = caseLabel === undefined || isInAllCases ? "" : ` (case: ${caseLabel})`;
   return {
     label,
     tone: verdict === "broken" && outcome.tone === "good" ? "degraded" : outcome.tone,

@@ -12,6 +12,7 @@ import {
 import { countOf, shareText } from "../../../properties/number-text.ts";
 import { examineCase } from "../../../properties/outcome/case-outcome.ts";
 import {
+  countFailures,
   describeOutages,
   describePhases,
   describeReadOutage,
@@ -25,6 +26,7 @@ import {
   type OutcomeTone,
   toneSymbols,
 } from "../../../properties/outcome/outcome.ts";
+import { describeThrottlingCauses } from "../../../properties/outcome/throttling-text.ts";
 import type { CaseResult, RunResult } from "../../../properties/result.ts";
 import { type Cell, type Paint, renderColumns, widestCell } from "../../terminal/terminal.ts";
 
@@ -154,6 +156,7 @@ const noteRanks = {
   outage: 3,
   failures: 4,
   failovers: 5,
+  limit: 6,
 };
 
 /**
@@ -166,6 +169,9 @@ export function listCaseNotes(result: RunResult): readonly string[] {
   const hasOutageColumn = (lead?.metrics ?? figures ?? listKeyMetrics(result)).some(
     (name) => findMetricRecord(name)?.states === "outage",
   );
+  const hasServedColumn = ["requestsServed", "writesServed"].some((name) =>
+    lead?.metrics?.includes(name),
+  );
   const failoverCounts = new Set(cases.flatMap(({ measures }) => measures.failovers?.value ?? []));
   const listsFailovers =
     failoverCounts.size > 1 && lead?.metrics === undefined && figures !== undefined;
@@ -176,8 +182,20 @@ export function listCaseNotes(result: RunResult): readonly string[] {
       notes.get(text)!.labels.push(getCaseLabel(result, each));
     };
     const { harms, outcome } = examineCase(each);
+    const facts = getCaseFacts(each);
+    // Without retries, the column of throttled attempts already gives the share of requests.
+    const isThrottlingShown =
+      lead?.metrics?.includes("throttledShare") &&
+      each.measures.throttled?.value === countFailures(facts.requests, "throttled");
+    const limits = describeThrottlingCauses(
+      facts.throttling?.map(({ hotKey: _, ...rest }) => rest),
+    );
+    if (isThrottlingShown && limits) add(`throttled (${limits})`, "degraded", noteRanks.limit);
+    // An outcome that answers the scenario's question leaves out failed requests.
+    const addsFailures = each === leadCase && result.subject && !hasServedColumn;
     const shown = harms
-      .filter(({ tone, cause }) => tone === "bad" || cause !== undefined)
+      .filter(({ failure }) => !isThrottlingShown || failure !== "throttled")
+      .filter(({ tone, cause, failure }) => tone === "bad" || cause || (addsFailures && failure))
       .slice(0, 2);
     if (shown.length > 0)
       add(
@@ -185,7 +203,6 @@ export function listCaseNotes(result: RunResult): readonly string[] {
         outcome.tone,
         outcome.tone === "bad" ? noteRanks.severeHarm : noteRanks.mildHarm,
       );
-    const facts = getCaseFacts(each);
     const unsent = facts.requests && describeUnsent(facts.requests);
     if (unsent) add(unsent, "degraded", noteRanks.failures);
     const outage = findEarlyStop(each) ? undefined : describeOutages(facts);
@@ -205,8 +222,12 @@ export function listCaseNotes(result: RunResult): readonly string[] {
   }
   return [...notes]
     .sort(([, one], [, other]) => one.rank - other.rank)
-    .map(([text, { tone, labels }]) => {
-      const subject = labels.length === cases.length ? "all cases" : labels.join("; ");
+    .map(([text, { tone, rank, labels }]) => {
+      const names =
+        rank === noteRanks.limit && labels.length > 2
+          ? countOf(labels.length, "case")
+          : labels.join("; ");
+      const subject = labels.length === cases.length ? "all cases" : names;
       return `${toneSymbols[tone]} ${subject}: ${text}`;
     });
 }

@@ -93,6 +93,7 @@ test("the loss of the leader's zone is one failover, not two elections [long]", 
   const { text, result } = await runScenario(t, "leader-zone-outage");
   t.is(result.cases[0]!.facts!.leadership?.failovers, 1);
   t.regex(text, / failovers 1 /);
+  t.is(text.match(/of failure detection/g)?.length, 1);
   t.notRegex(text, /\d elections/);
 });
 

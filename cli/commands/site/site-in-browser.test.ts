@@ -86,7 +86,7 @@ test.serial(
     }
     await page.locator(".stop:target [rel=prev]").click();
     t.is(page.url(), `${root}tour.html#gsi-lag`);
-    const { out } = await type("run", "leader-crash", "--seed", "1", "--no-report", "--quiet");
+    const { out } = await type("run", "leader-crash", "--seed", "1", "--no-report");
     const answer = await readText(page, "#leader-election .run-answer b");
     t.true(/\d/.test(answer) && out.includes(answer), answer);
 

@@ -39,19 +39,15 @@ export default scenario({
     outcome: ["ONE", "QUORUM"].map((level) =>
       about(
         level,
-        ({ figure, outage }) => `at ${level}: ${outage()}, ${figure("staleReads")} of reads stale`,
+        ({ figure }) =>
+          `at ${level}, the minority served ${figure("minorityWritesServed")} of its writes and ${figure("staleReads")} of all reads were stale`,
       ),
     ),
     result: [
-      about(
-        "ONE",
-        ({ loss }) =>
-          `At ONE, both sides accepted writes, but reads missed the other side's writes (${loss()}).`,
-      ),
+      about("ONE", "At ONE, both sides accepted writes, but reads missed the other side's writes."),
       about(
         "QUORUM",
-        ({ loss }) =>
-          `At QUORUM, the minority side could not write, and the history was not linearizable (${loss()}).`,
+        "At QUORUM, the minority side could not write, and the history was not linearizable.",
       ),
     ],
     cause: [

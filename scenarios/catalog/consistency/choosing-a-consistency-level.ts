@@ -69,13 +69,7 @@ export default scenario({
           `on a hot key, ${one.figure("staleReads")} of reads were stale at ONE and ${quorum.figure("staleReads")} at QUORUM`,
       ),
     ],
-    result: [
-      about(
-        ["ONE", "QUORUM", "ALL"],
-        (one, quorum, all) =>
-          `Each higher level was slower: the median write took ${one.figure("writeLatencyP50")} at ONE, ${quorum.figure("writeLatencyP50")} at QUORUM and ${all.figure("writeLatencyP50")} at ALL.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "QUORUM, hot key",

@@ -36,12 +36,11 @@ export default scenario({
       about(
         "1 % slow, within the bound",
         ({ finding }) =>
-          `with the leader's clock 1 % slow, reads were ${finding("linearizable", "linearizable")}`,
+          `reads were ${finding("linearizable", "linearizable")} with the leader's clock 1 % slow`,
       ),
       about(
         "15 % slow, beyond it",
-        ({ finding }) =>
-          `with the clock 15 % slow, reads were ${finding("linearizable", "linearizable")}`,
+        ({ finding }) => `${finding("linearizable", "linearizable")} with it 15 % slow`,
       ),
     ],
     result: [
@@ -51,8 +50,7 @@ export default scenario({
       ),
       about(
         "15 % slow, beyond it",
-        ({ figure }) =>
-          `With a drift of 15 %, two replicas served as leader for ${figure("servingOverlap")}, and strong reads returned stale values.`,
+        "With a drift of 15 %, two replicas served as leader, and strong reads returned stale values.",
       ),
     ],
     cause: [

@@ -47,26 +47,17 @@ export default scenario({
       about("versions side by side", ({ loss }) => `${loss()} when Dynamo keeps siblings`),
       about("last writer wins", ({ loss }) => `${loss()} when the last writer wins`),
     ],
-    result: [
-      about(
-        "versions side by side",
-        "Deleted keys came back when Dynamo kept conflicting versions as siblings.",
-      ),
-      about(
-        "last writer wins",
-        "When the last writer won, the keys stayed deleted, because each delete was the later write.",
-      ),
-      about(
-        "dynamodb",
-        ({ figure }) =>
-          `DynamoDB served ${figure("writesServed")} of writes, because it needs a majority.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "versions side by side",
         "With siblings, a delete supersedes only the versions that its client has seen.",
       ),
+      about(
+        "last writer wins",
+        "When the last writer won, the keys stayed deleted, because each delete was the later write.",
+      ),
+      about("dynamodb", "DynamoDB accepts writes only on the majority side."),
     ],
   },
   source: "DeCandia et al., SOSP 2007, §4.4; basho/riak_kv #311 and #1813",

@@ -57,11 +57,6 @@ export default scenario({
         ["merged by the shop", "last writer wins"],
         "Dynamo accepted both updates, and then either restored a removed item or lost an added one.",
       ),
-      about(
-        "conditional writes",
-        ({ figure }) =>
-          `DynamoDB kept each cart consistent, but served ${figure("writesServed")} of writes.`,
-      ),
     ],
     cause: [
       about(

@@ -38,22 +38,16 @@ export default scenario({
       about(
         ["eventual", "strong"],
         (eventual, strong) =>
-          `an eventual read cost ${eventual.figure("eventualReadUnitsEach")} RCU and a strong read ${strong.figure("strongReadUnitsEach")} RCU`,
+          `each cost ${eventual.figure("eventualReadUnitsEach")} RCU, and a strong read ${strong.figure("strongReadUnitsEach")} RCU`,
       ),
     ],
-    result: [
-      about(
-        "eventual",
-        ({ figure }) =>
-          `On a few frequently written keys, the p99 staleness of the stale reads was ${figure("stalenessP99")}.`,
-      ),
-      about("strong", "Strong reads were never stale and cost twice as much."),
-    ],
+    result: [],
     cause: [
       about(
         "eventual",
         "Two out of three eventual reads go to a follower, which applies a write shortly after the leader.",
       ),
+      about("eventual", "This workload has only a few keys, which are written frequently."),
     ],
   },
   lead: {

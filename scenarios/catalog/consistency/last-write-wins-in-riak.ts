@@ -82,16 +82,7 @@ export default scenario({
           `with a network partition, it lost ${figure("lostAdditions")} of sequential additions (${loss()})`,
       ),
     ],
-    result: [
-      about(
-        ["last writer wins, healthy network", "last writer wins, network split"],
-        "Last-write-wins lost most of the acknowledged additions, with or without a network partition.",
-      ),
-      about(
-        "sets are merged, network split",
-        ({ figure }) => `Merging the sets lost ${figure("lostAdditions")} of additions.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "last writer wins, healthy network",

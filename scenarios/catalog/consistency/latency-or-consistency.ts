@@ -52,16 +52,10 @@ export default scenario({
       about(
         quorum,
         ({ figure }) =>
-          `at ${quorum}, Dynamo's median write took ${figure("writeLatencyP50")} and ${figure("staleReads")} of reads were stale`,
+          `at ${quorum}: median write ${figure("writeLatencyP50")}, ${figure("staleReads")} of reads stale`,
       ),
     ),
-    result: [
-      about(
-        ["R = W = 1", "R = W = 2"],
-        (one, two) =>
-          `Waiting for one replica instead of two also cut Dynamo's median read from ${two.figure("eventualReadLatencyP50")} to ${one.figure("eventualReadLatencyP50")}, but allowed stale reads.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "R = W = 1",

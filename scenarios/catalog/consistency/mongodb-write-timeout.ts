@@ -36,11 +36,7 @@ export default scenario({
       ),
     ],
     result: [
-      about(
-        "cut off for 4 s",
-        ({ counted }) =>
-          `A timeout does not undo a write. In the 4 s partition, ${counted("writeUnknown", "write")} timed out, and MongoDB rolled back ${counted("rolledBack", "write")}.`,
-      ),
+      about("cut off for 4 s", "A timeout does not undo a write."),
       about(
         "cut off for 26 s",
         "After the 26 s partition, the old primary rolled back its unreplicated writes.",

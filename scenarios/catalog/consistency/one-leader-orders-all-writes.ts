@@ -34,12 +34,12 @@ export default scenario({
       about(
         "copies ignored",
         ({ figure }) =>
-          `${figure("writesOutOfOrder")} of ${figure("writesOrdered")} writes were logged out of order with duplicate filtering`,
+          `${figure("writesOutOfOrder")} of ${figure("writesOrdered")} writes were logged out of order`,
       ),
       about(
         "copies carried out",
         ({ figure }) =>
-          `${figure("writesOutOfOrder")} of ${figure("writesOrdered")} were out of order or repeated without it`,
+          `without duplicate filtering, ${figure("writesOutOfOrder")} were misordered or repeated`,
       ),
     ],
     result: [

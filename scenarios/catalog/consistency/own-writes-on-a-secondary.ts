@@ -30,21 +30,15 @@ export default scenario({
       about(
         "reads from secondaries",
         ({ counted }) =>
-          `without a session, ${counted("eventualReadYourWritesBroken", "read")} missed the client's own write`,
+          `${counted("eventualReadYourWritesBroken", "read")} missed the client's write without a session`,
       ),
       about(
         "reads from secondaries, in sessions",
         ({ counted }) =>
-          `in causally consistent sessions, ${counted("eventualReadYourWritesBroken", "read")} missed the client's own write`,
+          `${counted("eventualReadYourWritesBroken", "read")} missed it in a causally consistent session`,
       ),
     ],
-    result: [
-      about(
-        ["reads from secondaries, in sessions", "reads from the primary"],
-        (session, primary) =>
-          `A client in a causally consistent session always read its own writes from a secondary. Its p99 read latency was ${session.figure("eventualReadLatencyP99")}, compared with ${primary.figure("eventualReadLatencyP99")} on the primary.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "reads from secondaries, in sessions",

@@ -63,8 +63,7 @@ export default scenario({
     outcome: [
       about(
         "strong and eventual reads",
-        ({ figure }) =>
-          `reads are strong (${figure("strongReadUnitsEach")} RCU) or eventual (${figure("eventualReadUnitsEach")} RCU, ${figure("staleShare")} stale)`,
+        ({ figure }) => `reads are strong or eventual (${figure("staleShare")} stale)`,
       ),
       about(
         "the leader's zone lost, if W were 3",
@@ -77,11 +76,7 @@ export default scenario({
         "strong and eventual reads",
         "A caller chooses only between strong and eventual reads.",
       ),
-      about(
-        "the leader's zone lost",
-        ({ outage, loss }) =>
-          `At the fixed write quorum of two, a zone outage left ${outage()}, with ${loss()}.`,
-      ),
+      about("the leader's zone lost", "The write quorum is fixed at two."),
     ],
     cause: [
       about(

@@ -32,21 +32,15 @@ export default scenario({
       about(
         "an ordinary day",
         ({ figure }) =>
-          `median replica lag was ${figure("replicaLagP50")} (max ${figure("replicaLagMax")}) under normal conditions`,
+          `median replica lag was ${figure("replicaLagP50")} (max ${figure("replicaLagMax")}) normally`,
       ),
       about(
         "a slow link to one zone",
         ({ figure }) =>
-          `median lag was ${figure("replicaLagP50")} (max ${figure("replicaLagMax")}) with a slow link to one zone`,
+          `${figure("replicaLagP50")} (max ${figure("replicaLagMax")}) with a slow link`,
       ),
     ],
-    result: [
-      about(
-        ["an ordinary day", "a slow link to one zone"],
-        (normal, slow) =>
-          `The slow link delayed one replica, but writes did not wait for it: the median write took ${slow.figure("writeLatencyP50")}, compared with ${normal.figure("writeLatencyP50")} under normal conditions.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "a slow link to one zone",

@@ -50,14 +50,7 @@ export default scenario({
           `with a lagging replica, ${figure("strongUnlikeOwnWrites")} of strong and ${figure("eventualUnlikeOwnWrites")} of eventual reads missed the client's own write, and ${figure("strongBackInTime")} and ${figure("eventualBackInTime")} were not monotonic`,
       ),
     ],
-    result: [
-      about("a slow link to one zone", "Only strong reads provided both guarantees."),
-      about(
-        "an ordinary day",
-        ({ figure }) =>
-          `Even without faults, ${figure("indexUnlikeOwnWrites")} of the items read from a GSI missed the client's own write.`,
-      ),
-    ],
+    result: [about("a slow link to one zone", "Only strong reads provided both guarantees.")],
     cause: [
       about(
         "a slow link to one zone",

@@ -42,21 +42,15 @@ export default scenario({
           `${figure("lostAdditions")} of additions lost with a unique version per write`,
       ),
     ],
-    result: [
-      about(
-        "a count for each machine",
-        ({ figure }) =>
-          `With one counter per node, Dynamo lost ${figure("lostAdditions")} of additions although nothing failed.`,
-      ),
-      about(
-        "writes told apart",
-        "With a unique version per write, Dynamo kept concurrent updates as siblings for the client to merge.",
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "a count for each machine",
         "A counter per node cannot show that two writes through the same node were concurrent.",
+      ),
+      about(
+        "writes told apart",
+        "With a unique version per write, Dynamo kept concurrent updates as siblings for the client to merge.",
       ),
     ],
   },

@@ -38,8 +38,7 @@ export default scenario({
     outcome: ["sloppy quorum", "strict quorum"].map((quorum) =>
       about(
         quorum,
-        ({ figure }) =>
-          `with a ${quorum}, ${figure("staleReads")} of reads were stale and ${figure("writesServed")} of writes served`,
+        ({ figure }) => `with a ${quorum}, ${figure("staleReads")} of reads were stale`,
       ),
     ),
     result: [

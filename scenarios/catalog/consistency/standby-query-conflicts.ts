@@ -39,30 +39,23 @@ export default scenario({
       about(
         shortDelayCase,
         ({ figure }) =>
-          `replay removes row versions that queries need: with replay delayed up to 1 s, ${figure("scansCanceled")} were canceled, ${figure("staleShare")} of reads stale by a median of ${figure("stalenessP50")}`,
+          `replay removed row versions that ${figure("scansCanceled")} of the queries needed`,
       ),
-      about(
-        "the standby waits for 30 s",
-        ({ figure }) =>
-          `up to 30 s: ${figure("scansCanceled")} canceled, ${figure("staleShare")} stale by ${figure("stalenessP50")}`,
-      ),
-    ],
-    result: [
       about(
         [shortDelayCase, "the standby waits for 30 s"],
         (short, long) =>
-          `Letting the queries finish raised median staleness from ${short.figure("stalenessP50")} to ${long.figure("stalenessP50")}.`,
-      ),
-      about(
-        "hot_standby_feedback",
-        ({ figure }) =>
-          `With hot_standby_feedback, they finished and ${figure("staleShare")} of reads were stale, because the primary kept old row versions.`,
+          `delaying it took median staleness from ${short.figure("stalenessP50")} to ${long.figure("stalenessP50")}`,
       ),
     ],
+    result: [],
     cause: [
       about(
         shortDelayCase,
         "A standby cannot replay the removal of row versions that a query is reading, so it must cancel the query or fall behind.",
+      ),
+      about(
+        "hot_standby_feedback",
+        "With hot_standby_feedback, the queries finished, because the primary kept old row versions.",
       ),
     ],
   },

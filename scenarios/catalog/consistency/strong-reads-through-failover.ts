@@ -36,8 +36,8 @@ export default scenario({
     outcome: [
       about(
         "inside the lease",
-        ({ finding, counted }) =>
-          `with a lease, strong reads were ${finding("linearizable", "linearizable")} through ${counted("failovers", "failover")}`,
+        ({ counted, finding }) =>
+          `strong reads were ${finding("linearizable", "linearizable")} through ${counted("failovers", "failover")}`,
       ),
       about(
         "without a lease",
@@ -45,11 +45,7 @@ export default scenario({
       ),
     ],
     result: [
-      about(
-        "inside the lease",
-        ({ figure }) =>
-          `None of the ${figure("strongReadOk")} strong reads was stale, although clocks drifted by up to 1 %.`,
-      ),
+      about("inside the lease", "No strong read was stale, although clocks drifted by up to 1 %."),
       about("without a lease", "Without a lease, a deposed leader returned old values."),
     ],
     cause: [

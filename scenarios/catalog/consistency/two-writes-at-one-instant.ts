@@ -40,11 +40,7 @@ export default scenario({
     ],
     result: [
       about("plain writes", "Plain writes left a row that neither client wrote."),
-      about(
-        "lightweight transactions",
-        ({ counted }) =>
-          `With lightweight transactions, one client won each row, and the condition failed for ${counted("conditionsFailed", "write")}.`,
-      ),
+      about("lightweight transactions", "With lightweight transactions, one client won each row."),
     ],
     cause: [
       about(

@@ -44,25 +44,16 @@ export default scenario({
       ),
       about(
         "up to nine entries",
-        ({ counted }) =>
-          `${counted("siblingReads", "read")} returned false conflicts with clocks of up to nine entries`,
+        ({ counted }) => `${counted("siblingReads", "read")} had conflicts with up to nine`,
       ),
     ],
-    result: [
-      about(
-        "two entries",
-        "Truncated vector clocks produced conflicting versions, although there was only one client.",
-      ),
-      about(
-        "up to nine entries",
-        "Vector clocks with room for every coordinator produced no conflicts.",
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "two entries",
         "A vector clock that drops its oldest entry no longer shows that the new version descends from the old one.",
       ),
+      about("two entries", "There was only one client, so no conflict was real."),
     ],
   },
   source: "DeCandia et al., SOSP 2007, §4.4 (clock truncation); basho/riak_core #613",

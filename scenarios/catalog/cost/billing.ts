@@ -87,7 +87,7 @@ export default scenario({
       about(
         "1x",
         ({ figure }) =>
-          `item sizes predicted ${figure("predictedUnits")} capacity units and ${figure("units")} were billed`,
+          `${figure("predictedUnits")} capacity units predicted and ${figure("units")} billed`,
       ),
       about(
         ["1x", "1x, in two bursts"],

@@ -26,12 +26,7 @@ export default scenario({
           `median latency was ${figure("writeLatencyP50")} for a write, ${figure("strongReadLatencyP50")} for a strong read and ${figure("eventualReadLatencyP50")} for an eventual read`,
       ),
     ],
-    result: [
-      about(
-        ({ figure }) =>
-          `Every request succeeded, with a p99 latency of ${figure("writeLatencyP99")} for writes and ${figure("strongReadLatencyP99")} for strong reads.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "A write waits for two of three replicas. A read waits for one: the leader if it is strong, and any replica otherwise.",

@@ -123,7 +123,7 @@ export default scenario({
       about(
         ["A, 1 GB, 50/s", "A, 800 GB, 4000/s"],
         (small, large) =>
-          `median write latency was ${small.figure("writeLatencyP50")} at 1 GB and 50 requests per second, and ${large.figure("writeLatencyP50")} at 800 GB and 4,000 requests per second`,
+          `median write latency was ${small.figure("writeLatencyP50")} at 1 GB and 50 requests per second, and ${large.figure("writeLatencyP50")} at 800 GB and 4,000 per second`,
       ),
     ],
     result: [
@@ -133,8 +133,7 @@ export default scenario({
       ),
       about(
         "A, one partition of a tenth of the limits, 500/s",
-        ({ figure }) =>
-          `An undersized partition throttled ${figure("throttledShare")} of requests instead of slowing down.`,
+        "An undersized partition throttled requests instead of slowing down.",
       ),
     ],
     cause: [

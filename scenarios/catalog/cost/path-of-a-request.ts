@@ -67,13 +67,9 @@ export default scenario({
       about(
         "routers know the way",
         ({ figure }) =>
-          `a request passes a load balancer and a router, in ${figure("pathMessagesEach")} messages with a cached route`,
+          `a request passes a load balancer and a router, in ${figure("pathMessagesEach")} messages`,
       ),
-      about(
-        "routers begin cold",
-        ({ figure }) =>
-          `a router looks up a missing route (${figure("cacheHitShare")} hits from an empty cache)`,
-      ),
+      about("routers begin cold", "a missing route is looked up"),
       about(
         "leaders change",
         ({ figure }) =>

@@ -93,30 +93,17 @@ export default scenario({
   answer: {
     outcome: [
       about(
-        "one of three, the leader's zone lost",
-        ({ loss }) => `${loss()} in a zone outage at a quorum of one`,
-      ),
-      about(
         "two of three, the leader's zone lost",
         ({ loss }) => `${loss()} in a zone outage at a quorum of two`,
       ),
+      about("one of three, the leader's zone lost", ({ loss }) => `${loss()} at one`),
       about(
         ["two of three, a slow disk", "three of three, a slow disk"],
         (two, three) =>
-          `with one slow disk, the median write took ${two.figure("writeLatencyP50")} at two and ${three.figure("writeLatencyP50")} at three`,
+          `with a slow disk, write p50 was ${two.figure("writeLatencyP50")} at two and ${three.figure("writeLatencyP50")} at three`,
       ),
     ],
-    result: [
-      about(
-        ["two of three", "three of three"],
-        (two, three) =>
-          `Without faults, the median write took ${two.figure("writeLatencyP50")} at a quorum of two and ${three.figure("writeLatencyP50")} at three.`,
-      ),
-      about(
-        "one of three",
-        ({ figure }) => `At a quorum of one, it took ${figure("writeLatencyP50")}.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "one of three, the leader's zone lost",
@@ -130,7 +117,7 @@ export default scenario({
   },
   lead: {
     picture: "metrics",
-    cases: ["one of three, the leader's zone lost", "two of three, the leader's zone lost"],
+    cases: ["two of three, the leader's zone lost", "one of three, the leader's zone lost"],
     metrics: ["writeLatencyP50", "lost"],
     labels: {
       "two of three": "quorum of two (DynamoDB)",

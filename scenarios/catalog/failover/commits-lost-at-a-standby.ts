@@ -50,17 +50,7 @@ export default scenario({
       about("asynchronous", ({ loss }) => `${loss()} with asynchronous replication`),
       about("one synchronous standby", ({ loss }) => `${loss()} with a synchronous standby`),
     ],
-    result: [
-      about(
-        "asynchronous",
-        "With asynchronous replication, a crash lost the last commits before it.",
-      ),
-      about(
-        ["asynchronous, two primaries", "asynchronous, fenced"],
-        (unfenced, fenced) =>
-          `A network partition ended with ${unfenced.loss()} without fencing and ${fenced.loss()} with fencing.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "asynchronous",

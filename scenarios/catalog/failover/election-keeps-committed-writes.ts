@@ -87,20 +87,14 @@ export default scenario({
     outcome: [
       about(
         "eight deaths",
-        ({ counted, loss }) => `${loss()} across ${counted("failovers", "failover")}`,
+        ({ counted, loss }) => `${loss()} in ${counted("failovers", "failover")}`,
       ),
       about(
         "the worst death, not catching up",
         ({ loss }) => `${loss()} with a bug that skips the new leader's catch-up`,
       ),
     ],
-    result: [
-      about("eight deaths", "Every new leader had all committed writes."),
-      about(
-        "the worst death",
-        ({ loss }) => `The case in which the leader's disk failed also ended with ${loss()}.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "eight deaths",

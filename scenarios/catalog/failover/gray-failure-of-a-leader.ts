@@ -23,8 +23,8 @@ const noNeedlessElection = atMost(
 
 const describeElections = ({ value }: CaseFigures): string =>
   value("electionsStarted") > 1
-    ? `${countOf(value("electionsStarted") - 1, "election")} after the first`
-    : "no election after the first";
+    ? `${countOf(value("electionsStarted") - 1, "needless election")}`
+    : "no needless election";
 
 /**
  * Two gray failures. First, the leader's messages reach only one of its followers. Then the leader
@@ -38,19 +38,10 @@ export default scenario({
     "Does a pre-vote prevent needless elections when a gray failure hides the leader from one follower?",
   answer: {
     outcome: [
-      about("asking", (run) => `${describeElections(run)} and ${run.outage()} with pre-vote`),
-      about(
-        "asking off",
-        (run) => `${describeElections(run)} and ${run.outage()} without pre-vote`,
-      ),
+      about("asking", (run) => `${describeElections(run)} with pre-vote`),
+      about("asking off", (run) => `${describeElections(run)} without pre-vote`),
     ],
-    result: [
-      about(
-        "asking",
-        ({ counted }) =>
-          `Pre-vote prevented ${counted("electionsDropped", "needless election")}, and the leader never changed.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "asking",

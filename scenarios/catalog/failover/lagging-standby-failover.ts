@@ -47,12 +47,7 @@ export default scenario({
       ),
       about("up to 1 kB", ({ loss, outage }) => `waiting for the primary: ${loss()}, ${outage()}`),
     ],
-    result: [
-      about(
-        [defaultLimitCase, "up to 1 kB"],
-        "Promoting the standby shortened the outage at the cost of acknowledged writes.",
-      ),
-    ],
+    result: [],
     cause: [
       about(
         defaultLimitCase,

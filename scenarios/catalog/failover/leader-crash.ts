@@ -29,10 +29,7 @@ export default scenario({
           `A follower took over after ${figure("longestOutage")}, with ${loss()}.`,
       ),
     ],
-    cause: [
-      about(({ failover }) => `The outage consisted of ${failover()}.`),
-      about("A write is acknowledged only after a second replica has it."),
-    ],
+    cause: [about("A write is acknowledged only after a second replica has it.")],
   },
   lead: { picture: "animation", metrics: [] },
   source:

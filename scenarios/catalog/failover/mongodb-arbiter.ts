@@ -38,18 +38,13 @@ export default scenario({
       about(majorityCase, ({ outage }) => `${outage()} with an arbiter and w:majority`),
       about("three copies", ({ outage }) => `${outage()} with three data-bearing members`),
     ],
-    result: [
-      about(
-        majorityCase,
-        "With an arbiter, w:majority writes stopped while the secondary was down.",
-      ),
-      about("an arbiter, and writes wait for the primary", "Writes with w:1 continued."),
-    ],
+    result: [],
     cause: [
       about(
         majorityCase,
         "An arbiter votes in elections but stores no data, so it cannot acknowledge a write.",
       ),
+      about("an arbiter, and writes wait for the primary", "Writes with w:1 continued."),
     ],
   },
   lead: {

@@ -42,22 +42,13 @@ export default scenario({
   answer: {
     outcome: [
       about("it crashes", ({ outage }) => `${outage()} after a power loss`),
-      about("it is killed", ({ outage }) => `${outage()} after a process crash`),
+      about("it is killed", ({ figure }) => `${figure("longestOutage")} after a process crash`),
       about(
         "it is told to step down",
-        ({ figure }) => `writes paused for ${figure("longestOutage")} during a planned stepdown`,
+        ({ figure }) => `${figure("longestOutage")} in a planned stepdown`,
       ),
     ],
-    result: [
-      about(
-        "it crashes",
-        ({ failover }) => `The outage after the power loss consisted of ${failover()}.`,
-      ),
-      about(
-        "it crashes, and is missed after 2 s",
-        ({ outage }) => `A power loss with a 2 s election timeout left ${outage()}.`,
-      ),
-    ],
+    result: [],
     cause: [
       about("it is killed", "The secondaries start an election only after the election timeout."),
       about(

@@ -50,12 +50,7 @@ export default scenario({
       ),
       about("not waiting", (run) => `${describeOverlap(run)} with a bug that skips the lease wait`),
     ],
-    result: [
-      about(
-        "waiting for the old lease",
-        "Two leaders never served at the same time, and the history is linearizable.",
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "waiting for the old lease",

@@ -71,21 +71,9 @@ export default scenario({
       about("lease of 2 s", ({ outage }) => `${outage()} with a 2 s lease`),
       about("lease of 10 s", ({ outage }) => `${outage()} with a 10 s lease`),
     ],
-    result: [
-      about(
-        ["lease of 2 s", "lease of 10 s"],
-        "A longer lease lengthened the outage after a crash.",
-      ),
-      about(
-        "planned, handed over",
-        ({ figure }) => `A planned handover paused writes for at most ${figure("longestOutage")}.`,
-      ),
-    ],
+    result: [],
     cause: [
-      about(
-        "lease of 10 s",
-        ({ failover }) => `With a 10 s lease, the outage consisted of ${failover()}.`,
-      ),
+      about("lease of 10 s", "A new leader must wait for the old lease to expire."),
       about("planned, handed over", "In a handover, the leader gives up its lease."),
     ],
   },

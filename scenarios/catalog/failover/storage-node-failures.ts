@@ -41,10 +41,7 @@ export default scenario({
       about("dynamo", "Dynamo kept accepting writes, whichever node failed."),
       about("dynamodb", "DynamoDB needed a failover when its leader failed."),
     ],
-    cause: [
-      about("dynamo", "Any Dynamo node can accept a write, but concurrent writes conflict."),
-      about("dynamodb", ({ failover }) => `DynamoDB's longest outage consisted of ${failover()}.`),
-    ],
+    cause: [about("dynamo", "Any Dynamo node can accept a write, but concurrent writes conflict.")],
   },
   lead: {
     picture: "availability",

@@ -42,10 +42,7 @@ export default scenario({
         cancelCase,
         "A canceled commit still succeeded on the isolated primary, and the failover then rolled it back.",
       ),
-      about(
-        "MySQL, semi-synchronous for 1 s",
-        ({ loss }) => `MySQL stopped waiting by itself after 1 s, and ended with ${loss()}.`,
-      ),
+      about("MySQL, semi-synchronous for 1 s", "MySQL stopped waiting by itself after 1 s."),
     ],
     cause: [
       about(

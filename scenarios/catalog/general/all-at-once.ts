@@ -73,22 +73,18 @@ export default scenario({
     "Are writes lost or strong reads wrong when partition splits, node failures, replica moves and deployments overlap?",
   answer: {
     outcome: [
-      about(
-        "dynamodb",
-        ({ loss, finding }) =>
-          `with spare capacity: ${loss()}, ${finding("linearizable", "linearizable")}`,
-      ),
-      about(
-        "overloaded nodes",
-        ({ loss, finding }) =>
-          `with overloaded nodes: ${loss()}, ${finding("linearizable", "linearizable")}`,
-      ),
+      about(["dynamodb", "overloaded nodes"], (...runs) => {
+        const [spare, overloaded] = runs.map(
+          ({ loss, finding }) =>
+            `${loss()}, and reads were ${finding("linearizable", "linearizable")}`,
+        );
+        return spare === overloaded ? spare! : `${spare}; with overloaded nodes, ${overloaded}`;
+      }),
     ],
     result: [
       about(
         "dynamodb",
-        ({ counted }) =>
-          `With spare capacity, the table acknowledged ${counted("acknowledged", "write")} through partition splits, replica rebuilds and ${counted("failovers", "failover")}.`,
+        "The table kept its writes through partition splits, replica rebuilds and failovers.",
       ),
       about(
         "overloaded nodes",

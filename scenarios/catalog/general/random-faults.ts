@@ -21,7 +21,7 @@ export const survivalAnswer: Answer = {
   result: [
     about(
       ({ counted }) =>
-        `No check failed in a run with ${counted("acknowledged", "acknowledged write")}, ${counted("strongReadOk", "strong read")} and ${counted("failovers", "failover")}.`,
+        `The checks covered ${counted("strongReadOk", "strong read")} and found no stale read or lost write.`,
     ),
   ],
 };

@@ -25,15 +25,13 @@ export default scenario({
           `${figure("requestsServed")} of requests were served, the median write took ${figure("writeLatencyP50")}, and one million requests cost ${figure("onDemandCostPerMillion")} on demand`,
       ),
     ],
-    result: [
-      about(
-        ({ counted }) =>
-          `This run used a synthetic workload of ${counted("requests", "request")}. To replay your own request log, add --workload FILE.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "The cost follows from the size of each item and from whether a read is strong or eventual.",
+      ),
+      about(
+        "This run used a synthetic workload. To replay your own request log, add --workload FILE.",
       ),
     ],
   },

@@ -25,12 +25,7 @@ export default scenario({
           `${loss()} during shard migrations, and reads were ${finding("linearizable", "linearizable")}`,
       ),
     ],
-    result: [
-      about(
-        ({ counted }) =>
-          `No check failed while the balancer migrated documents in a run with ${counted("acknowledged", "acknowledged write")} and ${counted("failovers", "failover")}.`,
-      ),
-    ],
+    result: [about("The migrations kept every document despite the faults.")],
     cause: [
       about(
         "A shard releases documents only after a majority of the destination shard's members has them.",

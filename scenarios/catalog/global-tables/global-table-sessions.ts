@@ -79,7 +79,7 @@ export default scenario({
       about(
         "eventually consistent",
         ({ finding }) =>
-          `after a Region switch, ${finding("roaming-customers-never-go-back", "both guarantees held")} with eventual consistency`,
+          `${finding("roaming-customers-never-go-back", "both guarantees held")} with eventual consistency`,
       ),
       about(
         "strongly consistent",
@@ -94,15 +94,13 @@ export default scenario({
       ),
       about(
         ["strongly consistent", "eventually consistent"],
-        (strong, eventual) =>
-          `Strong consistency raised the median read in the second Region from ${eventual.figure("roaming-eu.readLatencyP50")} to ${strong.figure("roaming-eu.readLatencyP50")}.`,
+        "Strong consistency made reads in the second Region slower.",
       ),
     ],
     cause: [
       about(
         "eventually consistent",
-        ({ figure }) =>
-          `An eventually consistent write took a median of ${figure("eu.replicationLagP50")} to reach that Region, which served older values until then.`,
+        "An eventually consistent table serves older values there until a write has been replicated.",
       ),
     ],
   },

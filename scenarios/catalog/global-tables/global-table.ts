@@ -64,19 +64,13 @@ export default scenario({
       about(
         "the last writer wins",
         ({ finding, loss }) =>
-          `${finding("regions-converge", "Regions converged")} when the later timestamp won, with ${loss()}`,
-      ),
-      about(
-        "the last arrival wins",
-        ({ finding }) =>
-          `${finding("regions-converge", "Regions converged")} when the last arrival won`,
+          `${finding("regions-converge", "Regions converged")}, with ${loss()}`,
       ),
     ],
     result: [
       about(
         "the last writer wins",
-        ({ counted }) =>
-          `Both Regions ended with the same data, but conflict resolution overwrote ${counted("overwrittenUpdates", "acknowledged update")}.`,
+        "Both Regions ended with the same data, but conflict resolution overwrote acknowledged updates.",
       ),
     ],
     cause: [

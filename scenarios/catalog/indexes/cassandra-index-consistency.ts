@@ -55,16 +55,8 @@ export default scenario({
       ),
     ],
     result: [
-      about(
-        "ONE",
-        ({ figure }) =>
-          `At ONE, queries returned orders that had moved to other customers, with a median latency of ${figure("queryLatencyP50")}.`,
-      ),
-      about(
-        "QUORUM",
-        ({ figure }) =>
-          `At QUORUM, queries returned only current rows, with a median latency of ${figure("queryLatencyP50")}.`,
-      ),
+      about("ONE", "At ONE, queries returned orders that had moved to other customers."),
+      about("QUORUM", "At QUORUM, they returned only current rows."),
     ],
     cause: [
       about("ONE", "A single replica may have missed a write."),

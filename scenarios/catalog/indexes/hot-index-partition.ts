@@ -70,21 +70,14 @@ export default scenario({
       about(
         "nine in ten of one status",
         ({ figure }) =>
-          `the table throttled ${figure("throttledShare")} of writes when 90 % of items shared one GSI key`,
+          `${figure("throttledShare")} of table writes were throttled with a hot GSI key`,
       ),
       about(
         "statuses without number",
-        ({ counted }) =>
-          `it throttled ${counted("refusedByIndex", "write")} with a high-cardinality key`,
+        ({ counted }) => `${counted("refusedByIndex", "write")} throttled with many distinct keys`,
       ),
     ],
-    result: [
-      about(
-        "nine in ten of one status",
-        ({ counted }) =>
-          `The hot GSI partition throttled ${counted("refusedByIndex", "write")} to the table, although the table had spare capacity.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "nine in ten of one status",
@@ -94,6 +87,7 @@ export default scenario({
         "statuses without number",
         "A high-cardinality key spreads the entries over all GSI partitions.",
       ),
+      about("nine in ten of one status", "The table itself had spare capacity."),
     ],
   },
   lead: {

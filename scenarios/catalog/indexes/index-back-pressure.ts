@@ -85,26 +85,16 @@ export default scenario({
       about(
         "an index too small",
         ({ counted, figure }) =>
-          `the underprovisioned GSI's backlog reached ${counted("indexBacklogMax", "update")}, and back pressure throttled ${figure("throttledShare")} of writes to the table`,
+          `the GSI's backlog reached ${counted("indexBacklogMax", "update")}, and back pressure throttled ${figure("throttledShare")} of writes to the table`,
       ),
     ],
-    result: [
-      about(
-        "an index too small",
-        ({ counted }) =>
-          `The GSI throttled ${counted("refusedByIndex", "write")} although the table had spare capacity.`,
-      ),
-      about(
-        "no back-pressure",
-        ({ counted }) =>
-          `Without back pressure, the backlog grew to ${counted("indexBacklogMax", "update")}.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "an index too small",
         "The queue of pending GSI updates is bounded, and the table throttles writes that would overflow it.",
       ),
+      about("an index too small", "The table itself had spare capacity."),
     ],
   },
   lead: {

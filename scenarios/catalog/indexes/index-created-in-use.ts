@@ -37,11 +37,7 @@ export default scenario({
       ),
     ],
     result: [
-      about(
-        "an ordinary day",
-        ({ figure }) =>
-          `Yes. The table served ${figure("requestsServed")} of writes, and the new GSI matched it at the end.`,
-      ),
+      about("an ordinary day", "The table kept serving writes during the backfill."),
       about(
         "a leader dies at the scan",
         "The GSI also matched the table after a leader crashed during the backfill.",

@@ -68,17 +68,7 @@ export default scenario({
           `median write latency was ${none.figure("writeLatencyP50")} with no GSI and ${five.figure("writeLatencyP50")} with five GSIs`,
       ),
     ],
-    result: [
-      about(
-        ["no index", "five indexes"],
-        "No. Five GSIs left median write latency almost unchanged.",
-      ),
-      about(
-        "five indexes, synchronous",
-        ({ figure }) =>
-          `With five synchronously updated GSIs, the median write took ${figure("writeLatencyP50")}.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "five indexes",

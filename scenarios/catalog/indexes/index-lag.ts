@@ -56,17 +56,7 @@ export default scenario({
           `median GSI lag was ${figure("indexLagP50")} (max ${figure("indexLagMax")}), and median replica lag was ${figure("replicaLagP50")}`,
       ),
     ],
-    result: [
-      about(
-        "an ordinary day",
-        ({ figure }) =>
-          `A GSI lags further than a replica: p99 lag was ${figure("indexLagP99")} for the GSI and ${figure("replicaLagP99")} for replicas.`,
-      ),
-      about(
-        "a propagator that never waits",
-        ({ figure }) => `Without queueing, median GSI lag was ${figure("indexLagP50")}.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "an ordinary day",

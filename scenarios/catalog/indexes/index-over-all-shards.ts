@@ -69,19 +69,13 @@ export default scenario({
           `the median query without the shard key took ${many.figure("queryLatencyP50")} on 64 shards and ${one.figure("queryLatencyP50")} on 1 shard`,
       ),
     ],
-    result: [
-      about("64 shards", "A query without the shard key waits for the slowest of all shards."),
-      about(
-        "64 shards, by the shard key",
-        ({ figure }) =>
-          `With the shard key, the median query on 64 shards took ${figure("queryLatencyP50")}.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "64 shards",
         "Each shard indexes only its own documents, so only the shard key can limit a query to one shard.",
       ),
+      about("64 shards", "A query without the shard key waits for the slowest of all shards."),
     ],
   },
   lead: {

@@ -64,13 +64,7 @@ export default scenario({
           `the median index query took ${one.figure("queryLatencyP50")} on 1 Cassandra node, ${four.figure("queryLatencyP50")} on 4 nodes and ${many.figure("queryLatencyP50")} on 64 nodes`,
       ),
     ],
-    result: [
-      about(["4 nodes", "64 nodes"], "Query latency grows with the number of nodes."),
-      about(
-        "global index",
-        ({ figure }) => `The median query of a DynamoDB GSI took ${figure("queryLatencyP50")}.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "64 nodes",

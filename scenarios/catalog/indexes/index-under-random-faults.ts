@@ -76,24 +76,14 @@ export default scenario({
   question: "Does a GSI converge with its table despite crashes and partition splits?",
   answer: {
     outcome: [
-      about(
-        "leaders crash",
-        ({ finding }) =>
-          `the ${finding("indexes-converge", "index matches the table")} after leaders crash`,
-      ),
-      about(
-        "partitions split",
-        ({ finding }) =>
-          `the ${finding("indexes-converge", "index matches the table")} after partitions split`,
-      ),
+      about(["leaders crash", "partitions split"], (...runs) => {
+        const [crashes, splits] = runs.map(({ finding }) =>
+          finding("indexes-converge", "GSI matched the table"),
+        );
+        return `the ${crashes} after crashes and ${crashes === splits ? "" : `the ${splits} after `}splits`;
+      }),
     ],
-    result: [
-      about(
-        "leaders crash",
-        ({ counted }) =>
-          `Yes. The GSIs matched the table after ${counted("acknowledged", "write")} and ${counted("failovers", "failover")}.`,
-      ),
-    ],
+    result: [about("leaders crash", "The GSIs caught up after the failovers.")],
     cause: [
       about(
         "leaders crash",

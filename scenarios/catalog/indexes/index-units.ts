@@ -103,22 +103,7 @@ export default scenario({
           `a put of a new item under 1 KB consumed ${one.figure("unitsPerPut")} WCU with one GSI and ${five.figure("unitsPerPut")} WCU with five GSIs`,
       ),
     ],
-    result: [
-      about(
-        "changed, five indexes",
-        ({ figure }) =>
-          `With five GSIs, a put consumed ${figure("unitsPerPut")} WCU for a changed item.`,
-      ),
-      about(
-        "moved, five indexes",
-        ({ figure }) =>
-          `Changing all five GSI keys consumed ${figure("unitsPerPut")} WCU on average.`,
-      ),
-      about(
-        "untouched, five indexes",
-        ({ figure }) => `An item outside the indexes consumed ${figure("unitsPerPut")} WCU.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "new, one index",

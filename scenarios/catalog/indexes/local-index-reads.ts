@@ -38,25 +38,22 @@ export default scenario({
       about(
         "a leader dies",
         ({ figure }) =>
-          `${figure("strongUnlikeOwnWrites")} of items in strong LSI reads missed the client's own write`,
+          `${figure("strongUnlikeOwnWrites")} of strongly read LSI items missed the client's write`,
       ),
       about(
         "collections of 40 KB at most",
-        ({ counted }) =>
-          `a 40 KB limit on item collections rejected ${counted("collectionsFull", "write")}`,
+        ({ counted }) => `a 40 KB collection limit rejected ${counted("collectionsFull", "write")}`,
       ),
     ],
-    result: [
-      about(
-        "a leader dies",
-        "Strong reads of an LSI saw the client's own writes and never went back in time, even when a leader crashed.",
-      ),
-      about("collections of 40 KB at most", "Writes to a full item collection were rejected."),
-    ],
+    result: [],
     cause: [
       about(
         "collections of 40 KB at most",
         "An item and its LSI entry are updated atomically in one partition, so an item collection must fit in that partition (10 GB in DynamoDB).",
+      ),
+      about(
+        "a leader dies",
+        "Strong reads of an LSI saw the client's own writes and never went back in time, even when a leader crashed.",
       ),
     ],
   },

@@ -107,25 +107,21 @@ export default scenario({
       about(
         ["one counter", "UUIDs as partition key"],
         (counter, uuid) =>
-          `${counter.figure("requestsServed")} of requests were served with a counter (${counter.figure("putsPerSecond")} inserts per second) and ${uuid.figure("requestsServed")} with UUIDs`,
+          `${counter.figure("requestsServed")} of requests served with a counter and ${uuid.figure("requestsServed")} with UUIDs`,
       ),
       about(
         ["one counter, its leader dies", "UUIDs as partition key, the same node dies"],
         (counter, uuid) =>
-          `at a lower rate with a leader crash, ${counter.figure("requestsServed")} with a counter and ${uuid.figure("requestsServed")} with UUIDs`,
+          `at a lower rate with a leader crash, ${counter.figure("requestsServed")} and ${uuid.figure("requestsServed")}`,
       ),
     ],
     result: [
       about(
         ["one counter", "UUIDs as partition key"],
-        (counter, uuid) =>
-          `The counter limited inserts to ${counter.figure("putsPerSecond")} per second. UUIDs kept up with the offered ${uuid.figure("putsPerSecond")} per second.`,
+        (_, uuid) =>
+          `The counter limited inserts, while UUIDs kept up with the offered ${uuid.figure("putsPerSecond")} per second.`,
       ),
-      about(
-        "one counter, its leader dies",
-        ({ figure }) =>
-          `A crash of the counter's leader stopped all inserts for ${figure("longestOutage")}.`,
-      ),
+      about("one counter, its leader dies", "A crash of the counter's leader stopped all inserts."),
     ],
     cause: [
       about(

@@ -45,7 +45,7 @@ export default scenario({
       about(
         ["conditions, counters, queries, transactions", "the same"],
         (original, service) =>
-          `in a workload with conditions, counters, queries and transactions, Dynamo served ${original.figure("requestsServed")} of requests and DynamoDB served ${service.figure("requestsServed")}`,
+          `with conditions, counters, queries and transactions, Dynamo served ${original.figure("requestsServed")} of requests and DynamoDB ${service.figure("requestsServed")}`,
       ),
     ],
     result: [

@@ -86,7 +86,7 @@ export default scenario({
       about(
         ["time-sortable id", "random id", "order id as partition key, scan with filter"],
         (sortable, random, scan) =>
-          `fetching recent orders cost ${sortable.figure("queryUnitsEach")} RCU with a time-sortable ID, ${random.figure("queryUnitsEach")} RCU with a random ID and ${scan.figure("scanUnitsEach")} RCU with a filtered scan`,
+          `a fetch cost ${sortable.figure("queryUnitsEach")} RCU with a time-sortable ID, ${random.figure("queryUnitsEach")} RCU with a random ID and ${scan.figure("scanUnitsEach")} RCU with a filtered scan`,
       ),
     ],
     result: [

@@ -110,23 +110,12 @@ export default scenario({
   answer: {
     outcome: [
       about(
-        "ordinary day",
-        ({ finding }) =>
-          `${finding("queries-agree", "complete and ordered query results")} without faults`,
-      ),
-      about(
         "a leader dies",
         ({ finding }) =>
-          `${finding("queries-agree", "complete and ordered query results")} with a leader crash`,
+          `${finding("queries-agree", "complete and ordered query results")} in a run with a leader crash`,
       ),
     ],
-    result: [
-      about(
-        "a leader dies",
-        ({ counted }) =>
-          `Queries returned ${counted("queryPages", "page")} in the run with a leader crash, and the checked results were complete and in sort key order.`,
-      ),
-    ],
+    result: [about("a leader dies", "A leader crash did not disturb pagination.")],
     cause: [
       about(
         "a leader dies",

@@ -56,19 +56,10 @@ export default scenario({
       ),
       about(
         "back after that, and repaired",
-        ({ loss }) => `${loss()} when the node missed the hint window but was repaired`,
+        ({ loss }) => `${loss()} with a repair after the hint window`,
       ),
     ],
-    result: [
-      about(
-        "back when deletes are forgotten",
-        "Deleted rows came back after an outage longer than gc_grace_seconds.",
-      ),
-      about(
-        "back after that, and repaired",
-        "Repair restored the writes that a node had missed after the hint window.",
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "back when deletes are forgotten",

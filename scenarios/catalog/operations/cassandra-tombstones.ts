@@ -58,24 +58,15 @@ export default scenario({
       about(
         "deletes remembered for ten days",
         ({ figure }) =>
-          `with ten-day tombstones, ${figure("refusedReadFailure")} of the queries failed on the tombstone limit (${figure("requestsServed")} of requests served)`,
+          `${figure("refusedReadFailure")} of the queries failed with ten-day tombstones`,
       ),
       about(
         "for two seconds",
         ({ figure }) =>
-          `with two-second tombstones, ${figure("requestsServed")} of requests served`,
+          `${figure("requestsServed")} of requests were served with two-second tombstones`,
       ),
     ],
-    result: [
-      about(
-        "deletes remembered for ten days",
-        "With tombstones kept for ten days, queries failed once too many jobs had been deleted.",
-      ),
-      about(
-        "for two seconds",
-        "Purging tombstones after two seconds kept every query under the limit.",
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "for two seconds",

@@ -64,17 +64,9 @@ export default scenario({
           ? "the DNS record was never empty with the 2025 design"
           : `a delayed enactor applied an old plan, ${finding("active-plan-exists", "the plan was kept")}, and the DNS record was empty for ${figure("emptyRecord")}`,
       ),
-      about(
-        "compare-and-set",
-        ({ figure }) => `with compare-and-set, ${figure("requestsServed")} of requests succeeded`,
-      ),
     ],
     result: [
-      about(
-        "as in 2025",
-        ({ figure }) =>
-          `${figure("lookUpsFailed")} of DNS lookups failed, and only an operator could repair the record.`,
-      ),
+      about("as in 2025", "DNS lookups failed until an operator repaired the record."),
       about(
         ["compare-and-set", "clean-up keeps what is referenced"],
         "Either compare-and-set or a cleanup that keeps the active plan prevented the outage.",

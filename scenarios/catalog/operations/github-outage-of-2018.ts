@@ -62,10 +62,6 @@ export default scenario({
         crossCountryCase,
         "The failover lost the writes that the East Coast accepted during the network partition (GitHub reported 954 on one cluster).",
       ),
-      about(
-        "never promoted across the country",
-        ({ loss }) => `The case without a failover ended with ${loss()}.`,
-      ),
     ],
     cause: [
       about(

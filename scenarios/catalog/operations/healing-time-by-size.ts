@@ -115,17 +115,7 @@ export default scenario({
       ),
       about("1 TB", ({ figure }) => `a 1 TB partition took ${figure("fullyReplicatedAfter")}`),
     ],
-    result: [
-      about(
-        ["100 MB", "10 GB"],
-        (small, large) =>
-          `The copy time grew with size, but fault tolerance returned after ${small.figure("slackRestoredAfter")} for 100 MB and ${large.figure("slackRestoredAfter")} for 10 GB.`,
-      ),
-      about(
-        "10 GB, no log replicas",
-        ({ figure }) => `Without log replicas, 10 GB took ${figure("slackRestoredAfter")}.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "10 GB",

@@ -98,11 +98,6 @@ export default scenario({
         (warm, cold) =>
           `lookups per request were ${warm.figure("lookUpsEach")} with warm caches and ${cold.figure("lookUpsEach")} with cold caches`,
       ),
-      about(
-        ["warm, refreshed on a miss", "cold, refreshed on a miss"],
-        (warm, cold) =>
-          `with lookups only on a cache miss, they went from ${warm.figure("lookUpsEach")} to ${cold.figure("lookUpsEach")}`,
-      ),
     ],
     result: [
       about(["warm", "cold"], "Losing the caches did not change the load on the metadata service."),

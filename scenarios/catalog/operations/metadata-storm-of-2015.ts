@@ -53,15 +53,7 @@ export default scenario({
       ),
     ],
     result: [
-      about(
-        "as in 2015",
-        ({ figure }) =>
-          `A two-second network partition started an overload that outlasted it, and ${figure("requestsServed")} of requests succeeded.`,
-      ),
-      about(
-        "constant work",
-        ({ figure }) => `With a constant-work design, ${figure("requestsServed")} succeeded.`,
-      ),
+      about("as in 2015", "A two-second network partition started an overload that outlasted it."),
     ],
     cause: [
       about(

@@ -57,16 +57,15 @@ export default scenario({
       ),
       about("a majority acknowledges", ({ loss }) => `${loss()} with w:majority`),
     ],
-    result: [
-      about(
-        ["two members acknowledge", "a majority acknowledges"],
-        "Only w:majority kept every acknowledged write. Two of five members were not enough.",
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "two members acknowledge",
         "The old primary and one secondary are on the minority side, and roll back the writes that the majority never received.",
+      ),
+      about(
+        ["two members acknowledge", "a majority acknowledges"],
+        "Two of five members are not a majority.",
       ),
     ],
   },

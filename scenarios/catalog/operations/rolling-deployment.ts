@@ -30,16 +30,7 @@ export default scenario({
       about("handing over", ({ outage }) => `${outage()} when leaders hand over`),
       about("killed", ({ outage }) => `${outage()} when leaders are killed`),
     ],
-    result: [
-      about(
-        "handing over",
-        ({ figure }) => `With handover, writes paused for at most ${figure("longestOutage")}.`,
-      ),
-      about(
-        "killed",
-        ({ failover }) => `Without it, the longest outage consisted of ${failover()}.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "handing over",

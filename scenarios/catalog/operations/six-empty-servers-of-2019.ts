@@ -86,13 +86,8 @@ export default scenario({
     outcome: [
       about(
         emptyServersCase,
-        ({ figure }) =>
-          `${figure("staleReads")} of quorum reads missed their row after six empty servers joined`,
-      ),
-      about(
-        "data copied first",
-        ({ figure }) =>
-          `${figure("staleReads")} missed it when the servers copied their data first`,
+        ({ figure, loss }) =>
+          `${figure("staleReads")} of quorum reads missed their row after six empty servers joined, with ${loss()}`,
       ),
     ],
     result: [

@@ -49,7 +49,7 @@ export default scenario({
       about(
         "dynamodb",
         ({ figure, finding }) =>
-          `with splitting, ${finding("partitions-within-size", "every partition stayed within its size limit")}, and the slowest write took ${figure("writeLatencyMax")} (median ${figure("writeLatencyP50")})`,
+          `${finding("partitions-within-size", "every partition stayed within its size limit")}, and the slowest write took ${figure("writeLatencyMax")} (median ${figure("writeLatencyP50")})`,
       ),
     ],
     result: [

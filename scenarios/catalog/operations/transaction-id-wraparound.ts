@@ -30,25 +30,16 @@ export default scenario({
     "What happens when PostgreSQL approaches transaction ID wraparound before VACUUM finishes?",
   answer: {
     outcome: [
-      about(
-        "VACUUM takes 7 s",
-        ({ figure, outage }) =>
-          `${outage()} and ${figure("writesServed")} of writes served when VACUUM takes 7 s`,
-      ),
+      about("VACUUM takes 7 s", ({ outage }) => `${outage()} when VACUUM takes 7 s`),
       about("VACUUM takes 1 s", ({ outage }) => `${outage()} when VACUUM takes 1 s`),
     ],
-    result: [
-      about(
-        "VACUUM takes 7 s",
-        ({ counted }) =>
-          `PostgreSQL rejected ${counted("refusedOutOfTransactionNumbers", "write")} while it waited for the slow VACUUM. The ID space is scaled down, so seconds stand for days.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "VACUUM takes 7 s",
         "If transaction IDs wrapped around, old rows would become invisible, so PostgreSQL rejects writes until VACUUM has frozen those rows.",
       ),
+      about("VACUUM takes 7 s", "The ID space is scaled down, so seconds stand for days."),
     ],
   },
   source,

@@ -57,18 +57,7 @@ export default scenario({
       ),
       about("killed", ({ figure }) => `it took ${figure("writeLatencyMax")} when they were killed`),
     ],
-    result: [
-      about(
-        "handing over",
-        ({ figure }) =>
-          `With handover, p99 write latency was ${figure("writeLatencyP99")} and ${figure("requestsServed")} of requests succeeded.`,
-      ),
-      about(
-        "killed",
-        ({ figure }) =>
-          `Without it, p99 was ${figure("writeLatencyP99")} and ${figure("requestsServed")} succeeded.`,
-      ),
-    ],
+    result: [],
     cause: [
       about("handing over", "A leader that hands over gives up its lease first."),
       about(

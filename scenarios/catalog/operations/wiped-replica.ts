@@ -27,11 +27,6 @@ export default scenario({
         ({ finding }) =>
           `${finding("promises-are-kept", "the replica kept its election promises")} after recovering from its peers`,
       ),
-      about(
-        "taking part at once",
-        ({ finding }) =>
-          `without recovery, ${finding("promises-are-kept", "the replica kept its election promises")}`,
-      ),
     ],
     result: [
       about(

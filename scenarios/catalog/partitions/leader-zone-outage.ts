@@ -26,7 +26,7 @@ export default scenario({
   comparedQuestion:
     "How long do writes stop when a zone fails (the leader's, if there is one), and are any lost?",
   answer: {
-    result: [about("A replica in another zone took over.")],
+    result: [about(({ loss }) => `A replica in another zone took over, with ${loss()}.`)],
     cause: [about("A write is acknowledged only after two zones have it.")],
   },
   lead: { picture: "animation", metrics: [] },

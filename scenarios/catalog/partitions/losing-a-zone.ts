@@ -23,10 +23,6 @@ export default scenario({
   answer: {
     outcome: [
       about("a replica in each zone", ({ outage }) => `${outage()} with a replica in each zone`),
-      about(
-        "all replicas in one zone",
-        ({ outage }) => `${outage()} with all replicas in one zone`,
-      ),
     ],
     result: [
       about(
@@ -34,13 +30,7 @@ export default scenario({
         "With a replica in each zone, no zone outage stopped writes for longer than a failover.",
       ),
     ],
-    cause: [
-      about("a replica in each zone", "Whichever zone fails, two of three replicas remain."),
-      about(
-        "a replica in each zone",
-        ({ failover }) => `The longest outage consisted of ${failover()}.`,
-      ),
-    ],
+    cause: [about("a replica in each zone", "Whichever zone fails, two of three replicas remain.")],
   },
   lead: {
     picture: "availability",

@@ -51,8 +51,7 @@ export default scenario({
       ),
       about(
         ["halved and put aside", "put aside by the batch"],
-        (bisected, whole) =>
-          `A retry limit let the consumer continue. It set ${whole.counted("streamDiscarded", "change")} aside in whole batches, or ${bisected.figure("streamDiscarded")} with bisection.`,
+        "With a retry limit, the consumer set the failing changes aside and continued.",
       ),
     ],
     cause: [

@@ -58,7 +58,7 @@ export default scenario({
       about(
         "applied first",
         ({ counted }) =>
-          `${counted("streamReplayed", "change")} counted twice when the consumer applies first and checkpoints later`,
+          `${counted("streamReplayed", "change")} counted twice when checkpointing afterward`,
       ),
     ],
     result: [

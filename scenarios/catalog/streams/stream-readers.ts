@@ -64,20 +64,18 @@ export default scenario({
         (none, three) =>
           `median write latency was ${none.figure("writeLatencyP50")} without a stream and ${three.figure("writeLatencyP50")} with three readers`,
       ),
-    ],
-    result: [
-      about(["no stream", "three readers"], "Stream consumers did not slow down writes."),
       about(
-        ["two readers", "three readers"],
-        (_, three) =>
-          `Two readers were never throttled, but a third caused ${three.counted("streamReadsRefused", "throttled read")}.`,
+        "three readers",
+        ({ counted }) => `${counted("streamReadsRefused", "stream read")} throttled`,
       ),
     ],
+    result: [],
     cause: [
       about(
         "three readers",
         "Consumers read a copy of the log, and each shard serves at most two readers at a time.",
       ),
+      about(["two readers", "three readers"], "Two readers were never throttled."),
     ],
   },
   lead: {

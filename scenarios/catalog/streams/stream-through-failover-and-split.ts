@@ -71,8 +71,7 @@ export default scenario({
       ),
       about(
         "children beside their parents",
-        ({ counted }) =>
-          `A lagging consumer that read child shards in parallel with their parent applied ${counted("streamMisordered", "change")} out of order.`,
+        "A lagging consumer that read child shards in parallel with their parent applied changes out of order.",
       ),
     ],
     cause: [

@@ -155,8 +155,7 @@ export default scenario({
       ),
       about(
         "four times the limits, no admission control",
-        ({ figure }) =>
-          `Without admission control, p99 write latency reached ${figure("steady.writeLatencyP99")} at four times the limits.`,
+        "Without admission control, latency rose sharply.",
       ),
     ],
     cause: [

@@ -36,21 +36,14 @@ export default scenario({
       about(
         "it takes a success for all of it",
         ({ figure }) =>
-          `${figure("writesServed")} of items were written when the application ignored UnprocessedItems`,
+          `${figure("writesServed")} of items were written if UnprocessedItems was ignored`,
       ),
       about(
         "the application asks for the rest again",
-        ({ figure }) =>
-          `${figure("writesServed")} of items were written when the application retried UnprocessedItems`,
+        ({ figure }) => `${figure("writesServed")} if UnprocessedItems was retried`,
       ),
     ],
-    result: [
-      about(
-        "the application asks for the rest again",
-        ({ figure, counted }) =>
-          `The application must retry UnprocessedItems: ${figure("batchesInPart")} successful responses left ${counted("unprocessedItems", "item")} to retry.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "the application asks for the rest again",

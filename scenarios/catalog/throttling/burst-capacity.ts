@@ -104,13 +104,7 @@ export default scenario({
         ({ figure }) => `it began after ${figure("firstThrottledAfter")} with no burst capacity`,
       ),
     ],
-    result: [
-      about(
-        "300 s are kept",
-        ({ figure }) =>
-          `The table served four times its provisioned throughput for ${figure("firstThrottledAfter")}.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "300 s are kept",

@@ -148,12 +148,12 @@ export default scenario({
       about(
         "many keys",
         ({ figure }) =>
-          `with many keys, ${figure("before.writeUnitsPerSecond")} WCU were admitted before a split and ${figure("after.writeUnitsPerSecond")} after`,
+          `a split took admitted writes from ${figure("before.writeUnitsPerSecond")} to ${figure("after.writeUnitsPerSecond")} WCU with many keys`,
       ),
       about(
         "one hot item",
         ({ figure }) =>
-          `with one hot key among others, ${figure("before.writeUnitsPerSecond")} before and ${figure("after.writeUnitsPerSecond")} after`,
+          `from ${figure("before.writeUnitsPerSecond")} to ${figure("after.writeUnitsPerSecond")} with one hot key`,
       ),
     ],
     result: [

@@ -25,14 +25,9 @@ export default scenario({
     outcome: [
       about(
         "flow control",
-        ({ counted, figure }) =>
-          `${counted("acknowledged", "write")} acknowledged with flow control (p99 ${figure("writeLatencyP99")})`,
+        ({ figure }) => `the p99 write latency was ${figure("writeLatencyP99")} with flow control`,
       ),
-      about(
-        "no flow control",
-        ({ counted, figure }) =>
-          `${counted("acknowledged", "write")} acknowledged with no flow control (p99 ${figure("writeLatencyP99")})`,
-      ),
+      about("no flow control", ({ figure }) => `${figure("writeLatencyP99")} without flow control`),
     ],
     result: [
       about(

@@ -100,21 +100,12 @@ export default scenario({
         (beside, alone) =>
           `the other tenant's p99 write latency was ${beside.figure("neighbour.writeLatencyP99")} with a noisy neighbor and ${alone.figure("neighbour.writeLatencyP99")} without one`,
       ),
-      about(
-        "beside a hot tenant",
-        ({ figure, value }) =>
-          `${figure("throttledShare")} of all requests were throttled, ${value("neighbour.throttled") === 0 ? "none" : figure("neighbour.throttled")} of them that tenant's`,
-      ),
     ],
     result: [
-      about(
-        ["beside a hot tenant", "alone"],
-        "No. Only the noisy neighbor was throttled, and the other tenant was about as fast as it was alone.",
-      ),
+      about(["beside a hot tenant", "alone"], "Only the noisy neighbor was throttled."),
       about(
         "beside a hot tenant, no limit of a partition",
-        ({ figure }) =>
-          `Without partition limits, its p99 write latency rose to ${figure("neighbour.writeLatencyP99")}.`,
+        "Without partition limits, it slowed the other tenant down.",
       ),
     ],
     cause: [

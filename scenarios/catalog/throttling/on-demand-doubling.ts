@@ -80,13 +80,7 @@ export default scenario({
           `the table admitted ${(value("beyond.admittedPerSecond") / peak).toFixed(1)} times its previous peak until it scaled up, and then served ${figure("later.served")} of writes`,
       ),
     ],
-    result: [
-      about(
-        "growth after 25 s",
-        ({ figure }) =>
-          `At four times its previous peak, the table at first served ${figure("beyond.served")} of writes.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "growth after 25 s",

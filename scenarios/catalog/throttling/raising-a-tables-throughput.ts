@@ -110,7 +110,7 @@ export default scenario({
       about(
         "global admission control",
         ({ figure }) =>
-          `${figure("raised.served")} of writes were served after the increase with global admission control`,
+          `after the increase, ${figure("raised.served")} of writes were served with global admission control`,
       ),
       about(
         "static division",

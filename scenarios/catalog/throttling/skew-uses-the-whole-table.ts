@@ -98,13 +98,7 @@ export default scenario({
         ({ figure }) => `${figure("requestsServed")} with capacity divided evenly`,
       ),
     ],
-    result: [
-      about(
-        "global admission control",
-        ({ figure }) =>
-          `Yes, with global admission control: the table admitted ${figure("writesAdmitted")} writes per second on 800 WCU.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "global admission control",

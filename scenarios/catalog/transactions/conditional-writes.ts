@@ -39,12 +39,7 @@ export default scenario({
       ),
     ],
     result: [
-      about(
-        "put if it is as it was read",
-        ({ counted }) =>
-          `Yes. Conditional puts lost ${counted("lostIncrements", "increment")}, and ${counted("conditionsFailed", "put")} failed the condition instead.`,
-      ),
-      about("put whatever came between", "Unconditional puts lost increments."),
+      about("put if it is as it was read", "Conditional puts failed instead of losing increments."),
     ],
     cause: [
       about(

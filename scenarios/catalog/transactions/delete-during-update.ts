@@ -40,11 +40,11 @@ export default scenario({
       about(
         ["PostgreSQL, read committed", "PostgreSQL, repeatable read"],
         (committed, repeatable) =>
-          `the DELETE removes only rows whose age is 4 when it locks them: PostgreSQL deleted ${committed.counted("rowsDeletedByJobs", "row")} at READ COMMITTED and ${repeatable.counted("rowsDeletedByJobs", "row")} at REPEATABLE READ`,
+          `DELETE removes rows whose age is 4 when locked: in PostgreSQL, ${committed.counted("rowsDeletedByJobs", "row")} at READ COMMITTED and ${repeatable.figure("rowsDeletedByJobs")} at REPEATABLE READ`,
       ),
       about(
         "MySQL, repeatable read",
-        ({ counted }) => `MySQL deleted ${counted("rowsDeletedByJobs", "row")} at REPEATABLE READ`,
+        ({ figure }) => `in MySQL at that level, ${figure("rowsDeletedByJobs")}`,
       ),
     ],
     result: [

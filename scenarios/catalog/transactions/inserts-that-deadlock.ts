@@ -36,30 +36,20 @@ export default scenario({
       about(
         "MySQL, repeatable read",
         ({ counted }) =>
-          `MySQL had ${counted("deadlocks", "deadlock")} at REPEATABLE READ, which locks the gaps between rows`,
+          `${counted("deadlocks", "deadlock")} at REPEATABLE READ, which locks the gaps between rows`,
       ),
       about(
         "MySQL, read committed",
-        ({ counted }) => `${counted("deadlocks", "deadlock")} at READ COMMITTED, which does not`,
+        ({ counted }) => `${counted("deadlocks", "deadlock")} at READ COMMITTED`,
       ),
     ],
-    result: [
-      about(
-        "MySQL, repeatable read",
-        ({ counted }) =>
-          `Gap locks blocked the inserts, and MySQL aborted ${counted("deadlocks", "transaction")} at REPEATABLE READ.`,
-      ),
-      about(
-        "PostgreSQL, repeatable read",
-        ({ counted }) =>
-          `PostgreSQL, which locks only existing rows, had ${counted("deadlocks", "deadlock")}.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "MySQL, repeatable read",
         "SELECT ... FOR UPDATE of a missing row locks the gap around it. Two transactions can lock the same gap, and each insert then waits for the other.",
       ),
+      about("PostgreSQL, repeatable read", "PostgreSQL locks only existing rows."),
     ],
   },
   source,

@@ -58,8 +58,7 @@ export default scenario({
     result: [
       about(
         ["QUORUM", "lightweight transactions"],
-        (plain, paxos) =>
-          `Lightweight transactions prevented lost updates, but median write latency rose from ${plain.figure("writeLatencyP50")} to ${paxos.figure("writeLatencyP50")}.`,
+        "Lightweight transactions prevented lost updates, but made writes slower.",
       ),
     ],
     cause: [

@@ -85,23 +85,13 @@ export default scenario({
           `MySQL committed ${long.figure("transactionsPerSecond")} transactions per second with 1 s of think time (median lock wait ${long.figure("lockWaitP50")}), and ${short.figure("transactionsPerSecond")} with 1 ms`,
       ),
     ],
-    result: [
-      about(
-        "1 s before each step",
-        ({ counted }) =>
-          `With 1 s of think time before each step, transactions had ${counted("lockWaits", "lock wait")} and ${counted("deadlocks", "deadlock")}.`,
-      ),
-      about(
-        "all at once, after thinking",
-        ({ figure }) =>
-          `DynamoDB, which takes a transaction as one request, committed ${figure("transactionsPerSecond")} per second.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "1 s before each step",
         "A MySQL transaction holds its locks during think time, which blocks other transactions on the same rows.",
       ),
+      about("all at once, after thinking", "DynamoDB takes a transaction as one request."),
     ],
   },
   source,

@@ -103,11 +103,7 @@ export default scenario({
       ),
     ],
     result: [
-      about(
-        "by a transaction",
-        ({ figure }) =>
-          `Yes, in a transaction with an idempotency token: no transfer was applied twice despite ${figure("retries")} retries.`,
-      ),
+      about("by a transaction", "A transaction with an idempotency token was safe to retry."),
       about("by conditions", "Conditional writes also applied each transfer once."),
     ],
     cause: [

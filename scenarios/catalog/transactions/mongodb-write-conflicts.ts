@@ -44,16 +44,8 @@ export default scenario({
         ({ counted }) =>
           `in MongoDB, ${counted("refusedWriteConflict", "attempt")} failed with a write conflict instead of waiting`,
       ),
-      about(
-        "the second waits for a lock",
-        ({ counted }) =>
-          `MySQL had ${counted("lockWaits", "lock wait")} and ${counted("deadlocks", "deadlock")}`,
-      ),
     ],
-    result: [
-      about("the second fails", "In MongoDB, the second transaction fails."),
-      about("the second waits for a lock", "In MySQL, it waits for a lock."),
-    ],
+    result: [],
     cause: [
       about(
         "the second fails",

@@ -73,8 +73,7 @@ export default scenario({
     result: [
       about(
         "SERIAL",
-        ({ figure }) =>
-          `Yes, with commitlog_sync batch. SERIAL reads were consistent with all ${figure("acknowledged")} acknowledged writes, but a write that times out can still take effect.`,
+        "With commitlog_sync batch, SERIAL reads saw every acknowledged write, but a write that times out can still take effect.",
       ),
     ],
     cause: [

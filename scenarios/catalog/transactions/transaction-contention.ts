@@ -130,25 +130,10 @@ export default scenario({
       ),
       about(
         "writes alone, slow (A)",
-        ({ figure }) => `${figure("cancelledShare")} were canceled at 50 per second`,
+        ({ figure }) => `${figure("cancelledShare")} at 50 per second`,
       ),
     ],
-    result: [
-      about(
-        "writes alone (A)",
-        ({ figure }) =>
-          `At 200 requests per second, ${figure("cancelledShare")} were canceled when all were write transactions.`,
-      ),
-      about(
-        "half reads (B)",
-        ({ figure }) => `With half read transactions, ${figure("cancelledShare")} were canceled.`,
-      ),
-      about(
-        "single requests too (C)",
-        ({ figure }) =>
-          `With single-item requests mixed in, ${figure("cancelledShare")} were canceled.`,
-      ),
-    ],
+    result: [],
     cause: [
       about(
         "writes alone (A)",

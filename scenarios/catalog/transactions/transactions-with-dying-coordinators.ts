@@ -81,13 +81,7 @@ export default scenario({
           `${finding("transactions-are-atomic", "no transaction was partially applied")} while coordinators crashed`,
       ),
     ],
-    result: [
-      about(
-        "coordinators die",
-        ({ counted }) =>
-          `No. All ${counted("transactWritesDone", "acknowledged write transaction")} were atomic, and no item stayed locked.`,
-      ),
-    ],
+    result: [about("coordinators die", "Every transaction was atomic, and no item stayed locked.")],
     cause: [
       about(
         "coordinators die",

@@ -50,8 +50,7 @@ export default scenario({
     result: [
       about(
         ["PostgreSQL, serializable", "MySQL, serializable"],
-        (postgres, mysql) =>
-          `SERIALIZABLE prevented write skew. PostgreSQL aborted ${postgres.counted("serializationFailures", "transaction")} and MySQL aborted ${mysql.figure("deadlocks")}.`,
+        "Only SERIALIZABLE prevented write skew.",
       ),
     ],
     cause: [

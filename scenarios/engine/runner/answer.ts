@@ -222,8 +222,10 @@ function createCaseFigures(answeredCase: AnsweredCase) {
     },
     loss() {
       const { writes } = getCaseFacts(result);
+      // The topic stays open, so that the outcome adds any increments that were applied twice.
+      if (writes.losses.length === 0) return describeSurvivors(writes);
       const damage = [...writes.losses.map(describeLoss), describeRepeats(writes) ?? []].flat();
-      return requireValue(joinWithAnd(damage) || describeSurvivors(writes), "", "loss");
+      return requireValue(joinWithAnd(damage), "", "loss");
     },
     finding(name, ifHeld) {
       const violation = listViolations(result).find(({ check }) => check.name === name);

@@ -30,6 +30,8 @@ export interface Film {
   readonly copies: readonly ReplicaValueChange[];
   /** The changes to each leader's lease expiration, in time order. */
   readonly leases: readonly LeaseChange[];
+  /** The changes to each replica's log, in time order. Absent if the system has no log. */
+  readonly logs?: readonly LogChange[];
   /** The network partitions. */
   readonly cuts: readonly PartitionInterval[];
 }
@@ -57,6 +59,8 @@ export interface FilmStep {
   readonly from: number;
   readonly until: number;
   readonly messages: readonly DrawnMessage[];
+  /** A caption for each message and each change to a log, in time order. */
+  readonly events?: readonly { readonly at: number; readonly text: string }[];
   /** The first attempts and retries that the step shows. */
   readonly requests: readonly number[];
   /** Set if the step shows the violation. */
@@ -69,6 +73,22 @@ export interface ReplicaValueChange {
   readonly at: number;
   readonly role: string;
   readonly text: string;
+}
+
+/** The newest entry that a replica has, that is on its disk, and that it knows to be committed. */
+export interface LogPositions {
+  readonly last: number;
+  readonly durable: number;
+  readonly committed: number;
+  /** The replica's latest promise or vote, such as "promised 2.c". */
+  readonly vote: string;
+}
+
+export interface LogChange extends LogPositions {
+  readonly at: number;
+  readonly role: string;
+  /** The ballots, terms or timelines of the last few entries, oldest first. 0 is unknown. */
+  readonly epochs: readonly number[];
 }
 
 export interface LeaseChange {

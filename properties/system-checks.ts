@@ -14,6 +14,7 @@ import type { Stored, System } from "../sim/kernel/system.ts";
 import type { LocalTime, SimTime } from "../sim/kernel/time.ts";
 import type { Placement } from "../sim/kernel/topology.ts";
 import type { Value } from "../sim/parts/condition.ts";
+import type { AnimationChecks } from "./animation-checks.ts";
 import type { Usage } from "./bills.ts";
 import type { VersionRecorder } from "./examples/key-history.ts";
 import type { SystemFacts } from "./facts/case-facts.ts";
@@ -39,10 +40,10 @@ export interface SystemUnderTest extends System {
   readonly driver?: Driver;
 }
 
-export interface SystemChecks extends ReadChecks {
+export interface SystemChecks extends AnimationChecks, ReadChecks {
   /**
    * The role's current status on the timeline, or undefined if the role has no row. If omitted, the
-   * timeline has no rows. Members of replication groups get rows only when there are few of them.
+   * timeline has no rows.
    */
   status?(role: AnyRole, state: unknown): RoleStatus | undefined;
   /**
@@ -117,8 +118,6 @@ export interface SystemChecks extends ReadChecks {
    * Returns undefined if the role does not store the item. Omitted if the system cannot report it.
    */
   copyAt?(world: World, role: Address, item: ItemKey): string | undefined;
-  /** A position that changes whenever a result of `copyAt` does. It speeds up recording. */
-  appliedPosition?(replica: RoleView<unknown, unknown>): number | undefined;
   /**
    * Returns a function that names the partition or shard of an item at the end of a run, as
    * `member.group` or `RoleStatus.group` does. A leaderless system names the item's set of replicas.

@@ -1,12 +1,18 @@
 // Types for protocols and checks
 
 export type {
+  AnimationChecks,
+  LogView,
+  PropagatedUpdate,
+} from "../../properties/animation-checks.ts";
+export type {
   FaultTargetChecks,
   MachineGroup,
   PartitionQuery,
   PartitionTracker,
   ReplicaMachines,
 } from "../../properties/fault-target-checks.ts";
+export type { LogChange, LogPositions } from "../../properties/film.ts";
 export type { SettingValues, SkipCause, SkippedCheck } from "../../properties/guarantee.ts";
 export type { OutageScope } from "../../properties/histories/outage-at-most.ts";
 export type {

@@ -162,6 +162,13 @@ export const cassandraChecks: SystemChecks = {
   },
   status,
   copyAt,
+  explainMessage: ({ kind }, to) =>
+    ({
+      write: `sends the write to ${to}`,
+      written: `acknowledges the write to ${to}`,
+      read: `asks ${to} for its version of the item`,
+      found: `reports its version of the item to ${to}`,
+    })[kind],
   messageGroup,
   highlights,
 };

@@ -101,6 +101,13 @@ export const dynamoChecks: SystemChecks = {
   },
   status,
   copyAt,
+  explainMessage: ({ kind }, to) =>
+    ({
+      store: `sends the write to ${to}`,
+      stored: `acknowledges the write to ${to}`,
+      read: `asks ${to} for its version of the item`,
+      found: `reports its version of the item to ${to}`,
+    })[kind],
   messageGroup,
   highlights,
 };

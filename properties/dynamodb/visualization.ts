@@ -6,13 +6,20 @@ import type { Address, AnyMessage, AnyRole } from "../../sim/kernel/role.ts";
 import { subscribe } from "../../sim/kernel/subscription.ts";
 import type { Placement } from "../../sim/kernel/topology.ts";
 import { formatBallot } from "../../sim/parts/ballot.ts";
+import type { LeaderHealth, Prepare } from "../../sim/parts/consensus/messages.ts";
 import { readKeySalt } from "../../sim/parts/key-hash.ts";
 import { lookUp } from "../../sim/parts/ordered-map.ts";
 import { itemKey } from "../../sim/parts/primary-key.ts";
-import type { InternalRequest } from "../../sim/systems/dynamodb/messages/internal-requests.ts";
+import { recordAt } from "../../sim/parts/replicated-log.ts";
+import type {
+  IndexWrite,
+  InternalRequest,
+  Replicate,
+} from "../../sim/systems/dynamodb/messages/internal-requests.ts";
 import type { Forward } from "../../sim/systems/dynamodb/messages/routing.ts";
 import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../sim/systems/dynamodb/replication-group/state.ts";
+import type { LogView, PropagatedUpdate } from "../animation-checks.ts";
 import { messageGroups } from "../message-groups.ts";
 import type { World } from "../property.ts";
 import type { Highlight, RoleStatus } from "../system-checks.ts";
@@ -83,10 +90,46 @@ export function stores({ role, setup }: Placement): string | undefined {
  * The key of an index entry ends with the key of its item.
  */
 export function carriedBy(message: AnyMessage, item: ItemKey): number | undefined {
-  const carried = message.kind === "forward" ? (message as Forward).request : message;
+  const carried = unwrap(message);
   if (carried.kind !== "index-write" && carried.kind !== "replicate") return undefined;
   const { key, request } = carried as InternalRequest;
   return key.endsWith(itemKey(item.key, item.sort, readKeySalt(key))) ? request : undefined;
+}
+
+const unwrap = (message: AnyMessage): AnyMessage =>
+  message.kind === "forward" ? (message as Forward).request : message;
+
+export function readUpdate(message: AnyMessage): PropagatedUpdate {
+  const update = unwrap(message) as IndexWrite | Replicate;
+  const { table, value } = update;
+  return update.kind === "index-write"
+    ? { id: String(update.source), table, value, version: update.source }
+    : { id: `${update.version.region} ${update.version.stamp}`, table, value };
+}
+
+export function readLog(role: AnyRole, state: unknown): LogView | undefined {
+  if (role !== replica) return undefined;
+  const { log, durable, committed, promised } = state as ReplicaState;
+  const vote = promised > 0 ? `promised ${status(role, state)!.epoch!.text}` : "";
+  return { last: log.last, durable, committed, vote, getEpoch: (at) => recordAt(log, at)?.ballot };
+}
+
+export function explainMessage(message: AnyMessage, to: string): string | undefined {
+  const { ballot } = message as Prepare;
+  if (message.kind === "prepare") return `asks ${to} to promise ballot ${formatBallot(ballot)}`;
+  if (message.kind === "promised")
+    return `promises ${to} to reject ballots below ${formatBallot(ballot)}, and reports its log and the leases that it granted`;
+  return {
+    forward: `forwards the request to ${to}`,
+    append: `replicates its new log entries to ${to}`,
+    "append-ack": `acknowledges to ${to} that the entries are on its disk`,
+    "commit-notice": `sends its commit point to ${to}`,
+    "ask-leader-health": `asks ${to} whether it can reach the leader`,
+    "leader-health": `tells ${to} that it ${(message as LeaderHealth).healthy ? "can" : "cannot"} reach the leader`,
+    "not-leader": `tells ${to} that it cannot serve as leader`,
+    "index-write": `sends the GSI update to ${to}`,
+    replicate: `sends the item and its timestamp to ${to}`,
+  }[message.kind];
 }
 
 export const messageGroup = messageGroups({

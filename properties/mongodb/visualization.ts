@@ -1,12 +1,14 @@
 /** How reports draw MongoDB: each member's status and term. */
 
 import { type ItemKey, itemName } from "../../sim/client/item-key.ts";
-import type { Address, AnyRole } from "../../sim/kernel/role.ts";
+import type { Address, AnyMessage, AnyRole } from "../../sim/kernel/role.ts";
 import { subscribe } from "../../sim/kernel/subscription.ts";
 import { recordAt } from "../../sim/parts/replicated-log.ts";
 import { member } from "../../sim/systems/mongodb/member.ts";
+import type { Vote } from "../../sim/systems/mongodb/messages.ts";
 import { getOpTimeLsn } from "../../sim/systems/mongodb/optime.ts";
 import type { MemberState } from "../../sim/systems/mongodb/state.ts";
+import type { LogView } from "../animation-checks.ts";
 import { messageGroups } from "../message-groups.ts";
 import type { World } from "../property.ts";
 import type { Highlight, RoleStatus } from "../system-checks.ts";
@@ -79,6 +81,29 @@ export function copyAt(world: World, at: Address, item: ItemKey): string | undef
   const state = world.at(at, member)?.state;
   if (state === undefined || state.spec.isArbiter) return undefined;
   return String(state.documents.get(itemName(item))?.at(-1)?.value ?? "nothing");
+}
+
+export function readLog(role: AnyRole, state: unknown): LogView | undefined {
+  if (role !== member) return undefined;
+  const { log, journal, committed, term, vote } = state as MemberState;
+  return {
+    last: log.last,
+    durable: getOpTimeLsn(journal.has),
+    committed: Math.min(log.last, getOpTimeLsn(committed)),
+    vote: `${vote.term === term ? "voted in " : ""}term ${term}`,
+    getEpoch: (at) => recordAt(log, at)?.term,
+  };
+}
+
+export function explainMessage(message: AnyMessage, to: string): string | undefined {
+  const { isDryRun, isGranted, term } = message as Vote;
+  const round = isDryRun ? "in a dry run" : `in term ${term}`;
+  return {
+    batch: `sends its commit point and any new oplog entries to ${to}`,
+    position: `reports replication progress to ${to}`,
+    "request-vote": `asks ${to} for its vote ${round}`,
+    vote: `votes ${isGranted ? "for" : "against"} ${to} ${round}`,
+  }[message.kind];
 }
 
 export const messageGroup = messageGroups({

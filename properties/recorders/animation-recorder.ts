@@ -1,30 +1,44 @@
 /**
- * Collects the data for an animation whose scope is known: its messages, the copies of one item, and
- * leases.
+ * Collects the data for an animation whose scope is known: its messages, the copies of one item,
+ * logs and leases.
  */
 
 import type { ItemKey } from "../../sim/client/item-key.ts";
 import type { MessageRecord, Observer, Step, World } from "../../sim/kernel/observer.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import type { Placement } from "../../sim/kernel/topology.ts";
+import type { PropagatedUpdate } from "../animation-checks.ts";
+import type { LogChange } from "../film.ts";
 import type { DrawnMessage, LeaseChange, ReplicaValueChange } from "../result.ts";
 import { getSystemChecks, type SystemChecks } from "../system-checks.ts";
+import type { Span } from "./event-log.ts";
 import { createMessageFormatter } from "./message-display.ts";
 
 export interface AnimationRecorder {
   readonly observer: Observer;
   readonly copies: readonly ReplicaValueChange[];
   readonly leases: readonly LeaseChange[];
+  readonly logs?: readonly LogChange[];
   /** Keyed by message ID. */
-  readonly messages: ReadonlyMap<string, DrawnMessage>;
-  /** The messages that propagated the first write after `after` to an index or another Region. */
-  readonly carried: readonly DrawnMessage[];
+  readonly messages: ReadonlyMap<string, RecordedMessage>;
+  /** The messages that propagated the item to an index or another Region since `after`. */
+  readonly carried: readonly RecordedMessage[];
+}
+
+export interface RecordedMessage extends DrawnMessage {
+  /** The system's own description of the message. */
+  readonly action?: string | undefined;
+  readonly update?: PropagatedUpdate & { readonly attempt: number };
 }
 
 export interface AnimationScope {
   readonly from: number;
   readonly until: number;
   readonly item?: ItemKey;
+  /** The same item in other Regions. */
+  readonly remoteItems?: readonly ItemKey[];
+  /** The spans in which every change to a log is needed. Defaults to the whole scope. */
+  readonly shown?: readonly Span[];
   /** The IDs of the messages to record. */
   readonly messages: ReadonlySet<string>;
   /** The time of a write whose propagation should be followed. If omitted, none is followed. */
@@ -72,6 +86,35 @@ export function createLeaseRecorder() {
   return { leases, add };
 }
 
+/** The number of entries that are shown at the end of each log. */
+const tailLength = 4;
+
+/** A change is replaced by the role's next one unless some part of `shown` lies between them. */
+export function createLogRecorder({ readLog }: SystemChecks, shown?: readonly Span[]) {
+  const logs: LogChange[] = [];
+  const latest = new Map<string, LogChange>();
+  const read = (at: number, { address: role, role: type }: Placement, state: unknown): void => {
+    const log = state === undefined ? undefined : readLog?.(type, state);
+    if (log === undefined) return;
+    const { last, durable, committed, vote } = log;
+    const old = latest.get(role);
+    const isSame = old?.last === last && old.durable === durable && old.committed === committed;
+    if (isSame && old.vote === vote) return;
+    const epochs: number[] = [];
+    for (let position = Math.max(1, last - tailLength + 1); position <= last; position++)
+      epochs.push(log.getEpoch(position) ?? 0);
+    const change = { at, role, last, durable, committed, vote, epochs };
+    if (old && shown?.every(({ from, until }) => at < from || old.at > until))
+      return void Object.assign(old, change);
+    latest.set(role, change);
+    logs.push(change);
+  };
+  return { logs, read };
+}
+
+/** Bounds the memory that following a hot key takes. */
+const maxCarried = 20_000;
+
 export function recordAnimation(
   scope: AnimationScope,
   system: System,
@@ -79,22 +122,27 @@ export function recordAnimation(
 ): AnimationRecorder {
   const { from, until, item, after = Number.POSITIVE_INFINITY } = scope;
   const checks = getSystemChecks(system);
-  const { messageGroup, carriedBy } = checks;
-  const formatMessage = createMessageFormatter(placements, messageGroup);
-  const { copies, leases, onStep } = sampleReplicas(scope, checks, placements);
-  const messages = new Map<string, DrawnMessage>();
-  const carried: DrawnMessage[] = [];
-  let trackedRequest: number | undefined;
+  const { messageGroup, carriedBy, explainMessage, readUpdate } = checks;
+  const format = createMessageFormatter(placements, messageGroup);
+  const machines = new Map(placements.map(({ address, machine }) => [address, machine]));
+  const formatMessage = (record: MessageRecord): RecordedMessage => ({
+    action: explainMessage?.(record.message, machines.get(record.to) ?? record.to),
+    ...format(record),
+  });
+  const { copies, leases, logs, onStep } = sampleReplicas(scope, checks, placements);
+  const messages = new Map<string, RecordedMessage>();
+  const carried: RecordedMessage[] = [];
   const trackPropagation = (record: MessageRecord): void => {
     if (item === undefined || record.sentAt < after) return;
-    // `carriedBy` returns the write request whose change to the item this message propagates.
-    const request = carriedBy?.(record.message, item);
-    trackedRequest ??= request;
-    if (request !== undefined && request === trackedRequest) carried.push(formatMessage(record));
+    const attempt = carriedBy?.(record.message, item);
+    if (attempt === undefined || carried.length >= maxCarried) return;
+    const update = { attempt, id: String(attempt), ...readUpdate?.(record.message) };
+    carried.push({ update, ...formatMessage(record) });
   };
   return {
     copies,
     leases,
+    logs,
     messages,
     carried,
     observer: {
@@ -120,7 +168,7 @@ export function recordAnimation(
 
 /** Samples all replicas in the scope's first step, and afterward only the one that took a step. */
 function sampleReplicas(
-  { from, until, item }: AnimationScope,
+  { from, until, item, remoteItems = [], shown }: AnimationScope,
   checks: SystemChecks,
   placements: readonly Placement[],
 ) {
@@ -128,11 +176,14 @@ function sampleReplicas(
   const copies: ReplicaValueChange[] = [];
   const lastCopies = new Map<string, string>();
   const { leases, add: addLease } = createLeaseRecorder();
+  const { logs, read: readLog } = createLogRecorder(checks, shown);
   let hasStarted = false;
   const sample = (world: World, placement: Placement): void => {
     const role = placement.address;
     addLease(world.now, role, readLeaseEnd(checks, world, placement));
-    const text = item && checks.copyAt?.(world, role, item);
+    readLog(world.now, placement, world.at(role)?.state);
+    let text = item && checks.copyAt?.(world, role, item);
+    for (const remote of remoteItems) text ??= checks.copyAt?.(world, role, remote);
     if (text === undefined || text === lastCopies.get(role)) return;
     lastCopies.set(role, text);
     copies.push({ at: world.now, role, text });
@@ -144,5 +195,5 @@ function sampleReplicas(
     const actor = placementsByAddress.get(step.who.address);
     if (actor !== undefined) sample(world, actor);
   };
-  return { copies, leases, onStep };
+  return { copies, leases, logs, onStep };
 }

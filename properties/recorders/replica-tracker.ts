@@ -1,5 +1,5 @@
 /**
- * Follows the replicas' leases and their values of every requested item, so that the item of an
+ * Follows the replicas' logs, leases and values of every requested item, so that the item of an
  * animation can be chosen after the run. A holder is a role that can store items. Times are in µs.
  * Reading every item after every step would cost more than a second run, so an item is read when it
  * is requested. From a write until its replicas agree, it is "followed": read after each step. A
@@ -12,9 +12,10 @@ import type { Observer, World } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import type { Placement } from "../../sim/kernel/topology.ts";
+import type { LogChange } from "../film.ts";
 import type { LeaseChange, ReplicaValueChange } from "../result.ts";
 import { getSystemChecks, type SystemChecks } from "../system-checks.ts";
-import { createLeaseRecorder, readLeaseEnd } from "./animation-recorder.ts";
+import { createLeaseRecorder, createLogRecorder, readLeaseEnd } from "./animation-recorder.ts";
 import type { Span } from "./event-log.ts";
 
 export interface ReplicaTracker {
@@ -26,6 +27,9 @@ export interface ReplicaTracker {
   /** Returns undefined unless the item's values are known throughout each of `shown`. */
   listCopies(item: ItemKey, span: Span, shown: readonly Span[]): ReplicaValueChange[] | undefined;
   listLeases(span: Span): LeaseChange[];
+  readonly logs: readonly LogChange[];
+  /** Adds a replica that was created during the run. */
+  addReplica(placement: Placement): void;
 }
 
 interface Sample<Value> {
@@ -69,7 +73,14 @@ export function trackReplicas(
   const { holders } = items;
   const leases = trackLeases(world, checks);
   let [leaseReads, nextLeaseScan] = [0, 0];
+  const { logs, read: readLog } = createLogRecorder(checks);
+  for (const [holder, state] of holders) readLog(world.now, holder, state);
   return {
+    logs,
+    addReplica(placement) {
+      placementsByAddress.set(placement.address, placement);
+      holders.set(placement, undefined);
+    },
     countReads: () => items.reads + leaseReads,
     observer: {
       onStep(step) {
@@ -83,6 +94,7 @@ export function trackReplicas(
         if (placement === undefined || roleStep === undefined) return;
         holders.set(placement, roleStep.who.state);
         leases.read(placement, false);
+        readLog(world.now, placement, roleStep.who.state);
         if (roleStep.event === undefined) items.onStart(placement);
         items.readFollowed(placement, checks.appliedPosition?.(roleStep.who));
       },

@@ -50,7 +50,7 @@ duration: 7s`);
   const { postures, film } = runScenario(scenario, options).recording.cases[0]!;
   const crashed = postures.find(({ as, until }) => as === "leader" && until === 2_000_000)!;
   const members = postures.filter(({ group }) => group === crashed.group);
-  t.is(new Set(members.map(({ role }) => role)).size, 3);
+  t.is(new Set(members.map(({ role }) => role)).size, 4, "three replicas and a replacement");
   t.true(members.some(({ as, role }) => as === "leader" && role !== crashed.role));
   for (const { group } of postures)
     t.true(postures.some((other) => other.group === group && other.as === "down"));

@@ -41,11 +41,7 @@ export function recordStatuses(
   const roles = [...new Set(deployment.placements.map(({ role }) => role))].filter(
     (role) => selection.watches?.includes(role) ?? true,
   );
-  // Copy only the addresses, so that the placements' initial disk contents are not retained.
-  const hosts = deployment.placements.map((each) => ({
-    role: each.address,
-    machine: each.machine,
-  }));
+  const hosts = new Map<string, string>();
   const finished: StatusInterval[] = [];
   const current = new Map<string, CurrentStatus>();
   const marks: { name: string; at: number; role: string }[] = [];
@@ -61,7 +57,7 @@ export function recordStatuses(
   const leases = watchLeases(system, current, setStatus);
   const withoutStatus = [{ onStep: leases.update }];
   const setMachineStatus = (name: string, statusName: "down" | "paused", from: number): void => {
-    for (const { role, machine } of hosts) {
+    for (const [role, machine] of hosts) {
       const before = current.get(role);
       if (machine === name && before !== undefined)
         setStatus({ ...withoutLegend(before), as: statusName, look: statusName, from });
@@ -73,6 +69,7 @@ export function recordStatuses(
       onStep: listenPerInstance((firstStep) => {
         const role = roles.find((each) => firstStep.by(each) !== undefined);
         if (role === undefined) return withoutStatus;
+        hosts.set(firstStep.who.address, firstStep.who.machine);
         const subscription = findSubscription(selection.subscriptions, firstStep);
         let status: Status | undefined;
         const refresh = ({ who: actor }: Step): void => {

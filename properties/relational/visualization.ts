@@ -1,9 +1,12 @@
 /** How reports draw the relational database: each server's status and timeline. */
 
 import { type ItemKey, itemName } from "../../sim/client/item-key.ts";
-import type { Address, AnyRole } from "../../sim/kernel/role.ts";
+import type { Address, AnyMessage, AnyRole } from "../../sim/kernel/role.ts";
+import { getTimelineAt } from "../../sim/systems/relational/log.ts";
+import type { Vote } from "../../sim/systems/relational/messages.ts";
 import { server } from "../../sim/systems/relational/server.ts";
 import type { ServerState } from "../../sim/systems/relational/state.ts";
+import type { LogView } from "../animation-checks.ts";
 import { messageGroups } from "../message-groups.ts";
 import type { World } from "../property.ts";
 import type { Highlight, RoleStatus } from "../system-checks.ts";
@@ -55,6 +58,29 @@ export function copyAt(world: World, at: Address, item: ItemKey): string | undef
   if (state === undefined || state.isWitness) return undefined;
   return String(state.database.rows.get(itemName(item))?.value ?? "nothing");
 }
+
+/** A primary's commit point precedes its oldest waiting commit. A standby's is what it has replayed. */
+export function readLog(role: AnyRole, state: unknown): LogView | undefined {
+  if (role !== server || (state as ServerState).isWitness) return undefined;
+  const { wal, disk, applied, timeline, leading: primary } = state as ServerState;
+  const { last } = wal.log;
+  const waiting = primary?.isOpen ? (primary.committing[0]?.lsn ?? last + 1) : primary?.begins;
+  return {
+    last,
+    durable: disk.flushed,
+    committed: waiting === undefined ? applied : waiting - 1,
+    vote: `timeline ${timeline}`,
+    getEpoch: (at) => getTimelineAt(wal, at),
+  };
+}
+
+export const explainMessage = (message: AnyMessage, to: string): string | undefined =>
+  ({
+    stream: `streams its log to ${to}`,
+    received: `reports to ${to} how much of the log it has`,
+    "request-vote": `asks ${to} to support its promotion`,
+    vote: `${(message as Vote).isGranted ? "supports" : "opposes"} the promotion of ${to}`,
+  })[message.kind];
 
 export const messageGroup = messageGroups({
   request: "ask cancel",

@@ -6,7 +6,7 @@
  * element.
  */
 
-import { findEnclosing, selectAll } from "./dom.ts";
+import { findEnclosing, readFragment, selectAll } from "./dom.ts";
 
 const findControl = (section: HTMLElement, name: string): HTMLInputElement =>
   section.querySelector(`.film-${name}`)!;
@@ -24,6 +24,16 @@ function createPlayback(section: HTMLElement) {
   const steps = listSteps(section);
   // `data-clock` holds pairs of a playback time and the simulated time that is shown from then on.
   const clockEntries = section.dataset.clock!.split(" ").map((pair) => pair.split(":").map(Number));
+  const getTime = (event: HTMLElement): number => Number(event.dataset.at);
+  // The Step buttons stop at the start of each step, and at each of its events.
+  const stops = steps.flatMap((step, index) => {
+    const events = selectAll("[data-at]", step).map(getTime);
+    return events.length === 0 ? ends[index]! : [starts[index]! + 0.02, ...events];
+  });
+  const setText = (name: string, text: string): void => {
+    const element = findControl(section, name);
+    if (element.textContent !== text) element.textContent = text;
+  };
   let seconds = 0;
   /** The animation opens on its key step, but plays from the start. */
   let isAtOpeningFrame = false;
@@ -41,9 +51,10 @@ function createPlayback(section: HTMLElement) {
     section.dataset.time = String(clockEntries.findLast(([second]) => second! <= seconds)![1]);
     findControl(section, "seek").value = String(seconds);
     const current = steps[findStep()]!;
-    const text = current.querySelector("p")!.textContent;
-    const caption = findControl(section, "caption");
-    if (caption.textContent !== text) caption.textContent = text;
+    const event = selectAll("[data-at]", current).findLast((each) => getTime(each) <= seconds);
+    setText("caption", current.querySelector("p")!.textContent);
+    setText("event", event?.textContent.trim() ?? "");
+    setText("clock", `simulated time ${(Number(section.dataset.time) / 1e6).toFixed(6)} s`);
     for (const step of steps) {
       const link = step.querySelector("a")!;
       if (step === current) link.setAttribute("aria-current", "step");
@@ -76,30 +87,43 @@ function createPlayback(section: HTMLElement) {
     pause();
     seek(ends[Math.min(Math.max(index, 0), steps.length - 1)]!);
   }
+  function seekToEvent(offset: number): void {
+    pause();
+    seek(stops[stops.findLastIndex((stop) => stop <= seconds) + offset] ?? seconds);
+  }
   function showOpeningFrame(): void {
     seekToStep(Number(section.dataset.key));
     isAtOpeningFrame = true;
   }
-  return { seek, pause, toggle, findStep, seekToStep, showOpeningFrame };
+  return { seek, pause, toggle, findStep, seekToStep, seekToEvent, showOpeningFrame };
 }
 
 /** Connects the buttons, the keyboard and the URL to an animation. */
 function createPlayer(section: HTMLElement): void {
   section.classList.add("film-plays");
-  const { seek, pause, toggle, findStep, seekToStep, showOpeningFrame } = createPlayback(section);
-  // Only a page's own animation has an ID, and only that one uses the URL.
-  const usesUrl = section.id === "film" && !section.closest("[data-keeps-url]");
+  const { seek, pause, toggle, findStep, seekToStep, seekToEvent, showOpeningFrame } =
+    createPlayback(section);
+  const usesUrl = section.id.startsWith("film") && !section.closest("[data-keeps-url]");
 
-  function showStep(index: number): void {
-    seekToStep(index);
-    if (usesUrl) history.replaceState(null, "", `#film=${findStep() + 1}`);
+  /** The other parts of the fragment belong to the page's charts. */
+  function updateUrl(): void {
+    const others = location.hash
+      .slice(1)
+      .split("&")
+      .filter((part) => /^(?!film)\w+=/.test(part));
+    if (usesUrl)
+      history.replaceState(null, "", `#${[...others, `film=${findStep() + 1}`].join("&")}`);
   }
-  const showPrevious = (): void => showStep(findStep() - 1);
-  const showNext = (): void => showStep(findStep() + 1);
+  const move = (seekTo: (target: number) => void, target: number) => (): void => {
+    seekTo(target);
+    updateUrl();
+  };
+  const [showPrevious, showNext] = [move(seekToEvent, -1), move(seekToEvent, 1)];
   function followLink(): boolean {
-    const match = usesUrl && /^#film(?:=|%3D)(\d+)$/i.exec(location.hash);
+    const match = usesUrl && /(?:^|&)film=(\d+)/.exec(readFragment());
     if (!match) return false;
-    showStep(Number(match[1]) - 1);
+    seekToStep(Number(match[1]) - 1);
+    if (section.closest("[hidden]")) return true;
     for (let at = section.closest("details"); at; at = at.parentElement!.closest("details"))
       at.open = true;
     section.scrollIntoView();
@@ -117,13 +141,14 @@ function createPlayer(section: HTMLElement): void {
   for (const [index, step] of listSteps(section).entries()) {
     step.querySelector("a")!.addEventListener("click", (event) => {
       event.preventDefault();
-      showStep(index);
+      move(seekToStep, index)();
     });
   }
   section.addEventListener("keydown", (event) => {
     const action = { " ": toggle, ArrowLeft: showPrevious, ArrowRight: showNext }[event.key];
-    if (!action || findEnclosing(event, "select, input, button") || event.altKey || event.metaKey)
-      return;
+    // The space bar still presses the focused control.
+    const isNative = event.key === " " && findEnclosing(event, "select, button, summary");
+    if (!action || isNative || event.defaultPrevented || event.altKey || event.metaKey) return;
     event.preventDefault();
     action();
   });

@@ -76,6 +76,7 @@ function nameReplica(
   const isAlone = animation.roles.filter(isReplica).length === 1;
   const noun = isAlone ? "node" : "replica";
   if (status === undefined) {
+    if (statuses.some(({ group }) => group)) return { title: noun, note: "not added yet" };
     const hasLease = getRemainingLease(animation, role, step.from) > 0;
     return { title: hasLease ? "leader" : noun, note: "" };
   }
@@ -94,11 +95,9 @@ function nameReplica(
   if (transitionName !== undefined) return transitionName;
   const isReplaced =
     lastStable?.look === "serving" && hasSuccessor(lastStable, { animation, step });
-  // With several replication groups, a higher ballot may belong to another group.
-  const hasOneGroup = animation.roles.every((each) => each.role === each.machine);
   const title = lastStable?.as ?? noun;
   return {
-    title: isReplaced && (note !== "" || hasOneGroup) ? `old ${title}` : title,
+    title: isReplaced ? `old ${title}` : title,
     note: note === "lease over" ? "lease expired" : note,
   };
 }
@@ -125,6 +124,7 @@ const hasSuccessor = (leader: StatusInterval, { animation, step }: AnimationStep
   animation.statuses.some(
     (other) =>
       (other.look === "serving" || isLeaderElect(other)) &&
+      other.group === leader.group &&
       other.ballot > leader.ballot &&
       other.from > leader.from &&
       other.from <= step.until,

@@ -22,6 +22,10 @@ export interface FilmLayout {
 export interface ZoneColumn {
   readonly zone: string;
   readonly left: number;
+  readonly top: number;
+  /** The room above the replicas for their logs. */
+  readonly inset: number;
+  readonly height: number;
   readonly width: number;
   readonly roles: readonly string[];
 }
@@ -37,16 +41,22 @@ export interface RolePosition {
 }
 
 export const stageWidth = 1120;
-export const zoneHeight = 296;
+/** The width of the layout for phones, in which zones wrap onto further rows. */
+const narrowWidth = 356;
+const logHeight = 44;
+export const logWidth = 104;
 export const replicaRadius = 29;
 const rowCenters = { keeper: 100, between: 216, client: 274 } as const;
 const parts = ["keeper", "between", "client"] as const;
-const [zoneGap, roleGap] = [12, 8];
+const [zoneGap, roleGap] = [6, 4];
 
 export function layOutAnimation(animation: Film): FilmLayout {
   const full = layOut(animation, false);
   return full.width <= stageWidth ? full : layOut(animation, true);
 }
+
+export const layOutForPhone = (animation: Film): FilmLayout =>
+  layOut(animation, false, narrowWidth);
 
 type SizedRole = Omit<RolePosition, "x" | "y">;
 
@@ -54,56 +64,96 @@ const measureRow = (row: readonly SizedRole[]): number =>
   row.reduce((total, { width }) => total + width + roleGap, 0);
 
 /** A compact layout leaves machine names to the tooltips. */
-function layOut(animation: Film, isCompact: boolean): FilmLayout {
-  const sizedRoles = animation.roles.map((role) => measureRole(role, animation, isCompact));
+function layOut(animation: Film, isCompact: boolean, width = stageWidth): FilmLayout {
+  const sizedRoles = animation.roles.map((role) => {
+    const isNameOnly = width === narrowWidth && role.part === "between";
+    return measureRole(isNameOnly ? { ...role, label: "" } : role, animation, isCompact);
+  });
   const rolesByStep = listActiveRoles(animation).map((active) =>
     sizedRoles.filter(({ role }) => isReplica(role) || active.has(role.role)),
   );
-  const zones = layOutZones(animation, rolesByStep);
+  const zones = layOutZones(animation, rolesByStep, width);
   const steps = rolesByStep.map((roles) => {
     const positions = zones.flatMap((column) =>
-      splitIntoRows(roles, column.zone).flatMap((row) => spreadRow(row, column)),
+      splitIntoRows(roles, column.zone, width).flatMap((row) => spreadRow(row, column)),
     );
     return new Map(positions.map((position) => [position.role.role, position]));
   });
-  const right = findMax(zones.map(({ left, width }) => left + width));
-  return { width: Math.max(Math.round(right), stageWidth), height: zoneHeight + 20, zones, steps };
+  const right = findMax(zones.map((zone) => zone.left + zone.width));
+  const bottom = findMax(zones.map(({ top, height }) => top + height));
+  return { width: Math.max(Math.round(right), width), height: bottom, zones, steps };
 }
 
-const splitIntoRows = (roles: readonly SizedRole[], zone: string): readonly SizedRole[][] =>
-  parts.map((part) => roles.filter(({ role }) => role.zone === zone && role.part === part));
+interface Row {
+  readonly roles: readonly SizedRole[];
+  readonly y: number;
+}
+
+/** On a phone, each client and intermediary has a row of its own. */
+function splitIntoRows(all: readonly SizedRole[], zone: string, width: number): readonly Row[] {
+  const rows = parts.map((part) => ({
+    roles: all.filter(({ role }) => role.zone === zone && role.part === part),
+    y: rowCenters[part],
+  }));
+  if (width !== narrowWidth) return rows;
+  const boxes = rows.slice(1).flatMap(({ roles }) => roles);
+  return [rows[0]!, ...boxes.map((box, index) => ({ roles: [box], y: 200 + index * 46 }))];
+}
 
 /** Each zone is wide enough for its name and for its widest row in any step. */
 function layOutZones(
-  { roles }: Film,
+  { roles, logs }: Film,
   rolesByStep: readonly (readonly SizedRole[])[],
+  total: number,
 ): readonly ZoneColumn[] {
   const names = [...new Set(roles.map(({ zone }) => zone))].sort((one, other) =>
     one < other ? -1 : 1,
   );
+  const listRows = (zone: string) =>
+    rolesByStep.flatMap((each) => splitIntoRows(each, zone, total));
   const minWidths = names.map((zone) =>
     Math.max(
       measureText(`zone ${zone}`, { size: 13, style: "bold" }) + 16,
-      ...rolesByStep.flatMap((stepRoles) => splitIntoRows(stepRoles, zone).map(measureRow)),
+      ...listRows(zone).map((row) => measureRow(row.roles)),
     ),
   );
-  const widths = fillColumns(minWidths, stageWidth - zoneGap * (names.length - 1));
-  let right = -zoneGap;
-  return names.map((zone, index) => {
-    const [left, width] = [right + zoneGap, widths[index]!];
-    right = left + width;
-    const members = roles.filter((each) => each.zone === zone).map(({ role }) => role);
-    return { zone, left, width, roles: members };
+  const rows: number[][] = [[]];
+  for (const width of minWidths) {
+    const used = rows.at(-1)!.reduce((sum, each) => sum + each + zoneGap, 0);
+    if (total === narrowWidth && used > 0 && used + width > total) rows.push([]);
+    rows.at(-1)!.push(width);
+  }
+  const inset = logs ? logHeight : 0;
+  let bottom = -zoneGap;
+  return rows.flatMap((row) => {
+    const centers = names
+      .slice(0, row.length)
+      .flatMap(listRows)
+      .map(({ y }) => y);
+    const [top, height] = [bottom + zoneGap, inset + Math.max(156, ...centers) + 22];
+    bottom = top + height;
+    let right = -zoneGap;
+    return fillColumns(row, total - zoneGap * (row.length - 1)).map((width) => {
+      const [zone, left] = [names.shift()!, right + zoneGap];
+      right = left + width;
+      const members = roles.filter((each) => each.zone === zone).map(({ role }) => role);
+      return { zone, left, width, top, inset, height, roles: members };
+    });
   });
 }
 
 /** Gives each role of a row an equal part of the column's spare width. */
-function spreadRow(row: readonly SizedRole[], { left, width }: ZoneColumn): RolePosition[] {
+function spreadRow(
+  { roles: row, y }: Row,
+  { left, width, top, inset }: ZoneColumn,
+): RolePosition[] {
   const spare = (width - measureRow(row)) / row.length;
   return row.map((each, index) => ({
     ...each,
-    x: left + measureRow(row.slice(0, index)) + spare * (index + 0.5) + (each.width + roleGap) / 2,
-    y: rowCenters[each.role.part],
+    x: Math.round(
+      left + measureRow(row.slice(0, index)) + spare * (index + 0.5) + (each.width + roleGap) / 2,
+    ),
+    y: top + inset + y,
   }));
 }
 
@@ -137,26 +187,26 @@ function measureRole(role: FilmRole, animation: Film, isCompact: boolean): Sized
     const widths = lines.map((line, index) =>
       measureText(line, index === 0 ? labelFont : { size: 12 }),
     );
-    return { role, lines, width: Math.max(...widths) + 16 };
+    return { role, lines, width: Math.max(...widths) + 10 };
   }
   const lines = isCompact ? [] : [role.label === undefined ? role.machine : role.role];
   const periods = animation.steps.flatMap((step) => listRolePeriods(role, animation, step));
   const hasLease = animation.leases.some((lease) => lease.role === role.role);
   const width = Math.max(
-    replicaRadius * 2 + 14,
+    animation.logs ? logWidth : replicaRadius * 2 + 14,
     ...lines.map((line) => measureText(line, { size: 12 })),
     ...periods.flatMap(({ title, note }) => [
       measureText(title, { size: 13, style: "bold" }),
       measureText(note, { size: 12 }),
     ]),
-    hasLease ? measureText("lease: 000 ms left", { size: 12 }) : 0,
+    hasLease ? measureText("lease: 000 ms", { size: 12 }) : 0,
   );
   return { role, lines, width };
 }
 
 function listBoxLines({ role, part, label }: FilmRole, isCompact: boolean): readonly string[] {
   if (part === "client") return [isCompact ? "client" : role];
-  if (label === undefined) return [role];
+  if (!label) return [role];
   return isCompact ? label.replace(" ", "\n").split("\n") : [label, role];
 }
 

@@ -6,7 +6,7 @@ import { measureText } from "../drawing/text-fit.ts";
 import { type Markup, markup } from "../escape.ts";
 import type { Point } from "./animation-sheet.ts";
 import { getRemainingLease, isReplica, listRolePeriods } from "./film-labels.ts";
-import { getHalfHeight, type RolePosition, replicaRadius, zoneHeight } from "./film-layout.ts";
+import { type FilmLayout, getHalfHeight, type RolePosition, replicaRadius } from "./film-layout.ts";
 import { baselines } from "./film-roles.ts";
 
 export interface MessageArrow {
@@ -30,7 +30,7 @@ export function drawMessageArrows(
   animation: Film,
   step: FilmStep,
   positions: Positions,
-  width: number,
+  { width, height }: FilmLayout,
 ): readonly MessageArrow[] {
   const space = createLabelSpace();
   const obstacles = [...positions.values()].flatMap((position) =>
@@ -47,7 +47,7 @@ export function drawMessageArrows(
       .flatMap((shift) =>
         labelFractions.map((fraction) => placeLabel(curve, fraction, halfWidth, shift)),
       )
-      .filter((box) => box.left > 0 && box.right < width && box.bottom < zoneHeight)
+      .filter((box) => box.left > 0 && box.right < width && box.bottom < height)
       .filter((box) => !obstacles.some((other) => intersects(box, other)));
     const chosen = labeled.has(key) ? undefined : space.claim(boxes);
     const box = chosen === undefined ? undefined : boxes[chosen];
@@ -76,7 +76,7 @@ function listRoleBoxes(position: RolePosition, animation: Film, step: FilmStep):
     Number(hasNote) + Number(getRemainingLease(animation, role.role, step.from) > 0);
   const ringRadius = replicaRadius + 8;
   return [
-    createBox(width / 2, -y, baselines.machine + 4),
+    createBox(width / 2, animation.logs ? -144 : -100, baselines.machine + 4),
     createBox(ringRadius, -ringRadius, ringRadius),
     ...(linesBelow === 0
       ? []

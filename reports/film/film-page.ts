@@ -5,11 +5,11 @@ import { renderPlainPage } from "../html-page.ts";
 import { type AnimationInput, renderAnimationSection } from "./film-section.ts";
 
 /**
- * Fills the window. The animation has an aspect ratio of 1120:316, and the rest of the page is
- * about 270 px high.
+ * Fills the window. The animation has an aspect ratio of 1120:340, and the rest of the page is
+ * about 330 px high.
  */
 const style = `
-main{max-width:max(720px,min(100vw,(100vh - 270px)*3.544));padding:16px 24px}h1{font-size:20px}
+main{max-width:max(720px,min(100vw,(100vh - 330px)*3.294));padding:16px 24px}h1{font-size:20px}
 .film{margin-top:12px}.film h2{font-size:15px;font-weight:400}main .film-caption{font-size:22px}footer{margin-top:32px}
 `;
 

@@ -2,7 +2,7 @@ import test from "ava";
 import type { Film } from "../../properties/result.ts";
 import leaderCrash from "../../scenarios/catalog/failover/leader-crash.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
-import { openBrowser, openPage } from "../browser.test-helper.ts";
+import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { markup } from "../escape.ts";
 import { renderPlainPage } from "../html-page.ts";
 import { findLabelProblems } from "../label-check.test-helper.ts";
@@ -25,6 +25,12 @@ test("an animation plays, pauses, steps by keys and buttons, and stores its step
   t.is(hash(), "#film=4");
   await page.locator(".film-back").click();
   t.is(hash(), "#film=3");
+  await page.locator(".film-strip a").first().click();
+  const events = crash.steps[0]!.events!.map((event) => event.text);
+  for (const [index, control] of ["play", "on", "seek", "speed"].entries()) {
+    await page.locator(`.film-${control}`).press("ArrowLeft");
+    t.is(await page.locator(".film-event").textContent(), events.at(-2 - index)!, control);
+  }
 
   const at = async () => Number(await page.locator(".film-seek").inputValue());
   const before = await at();
@@ -50,7 +56,7 @@ test("animations that are hidden or inserted later play on their own, and leave 
   const readTitles = (id: string) =>
     page.locator(`#${id} .film-stage .film-name:visible`).allTextContents();
   await page.locator("#two .film-strip a").first().click();
-  await page.locator("#three .film-on").click();
+  await page.locator("#three .film-strip a").last().click();
   t.deepEqual(await readTitles("one"), ["old leader", "follower", "new leader"]);
   t.deepEqual(await readTitles("two"), ["leader", "follower", "follower"]);
   t.deepEqual(await readTitles("three"), ["old leader", "follower", "leader"]);
@@ -61,6 +67,12 @@ test("animations that are hidden or inserted later play on their own, and leave 
     await page.locator('#one .film-node[data-machine="storage-b"]').getAttribute("data-zone"),
     "b",
   );
+  await page.setViewportSize({ width: 390, height: 800 });
+  t.deepEqual(await readTitles("one"), ["old leader", "follower", "new leader"]);
+  const stage = (await page.locator("#one .film-narrow").boundingBox())!;
+  t.true(stage.x + stage.width <= 390 && stage.height < 400);
+  t.deepEqual(await findLabelProblems(page, "#one"), []);
+  t.deepEqual(await findAccessibilityViolations(page), []);
   await page.locator("#one .film-play").click();
   t.true((await readTime("one")) < crash.steps[1]!.from, "it plays from the start");
   t.deepEqual(errors, []);
@@ -83,7 +95,7 @@ function widen(count: number, zones: number): Film {
   return { ...crash, roles: [...crash.roles, ...added], copies: [...copies, ...crash.copies] };
 }
 
-test("every step is readable and fits into 580 px, with 3 to 64 nodes [needs chromium]", async (t) => {
+test("every step is readable and fits into 640 px, with 3 to 64 nodes [needs chromium]", async (t) => {
   const browser = await openBrowser(t);
   for (const film of [crash, widen(4, 2), widen(6, 6), widen(61, 6)]) {
     const html = renderPlainPage(
@@ -94,7 +106,7 @@ test("every step is readable and fits into 580 px, with 3 to 64 nodes [needs chr
     for (const link of await page.locator(".film-strip a").all()) {
       await link.dispatchEvent("click");
       t.deepEqual(await findLabelProblems(page), [], `${film.roles.length} roles`);
-      t.true((await page.locator("#film").boundingBox())!.height <= 580);
+      t.true((await page.locator("#film").boundingBox())!.height <= 640);
     }
   }
 });

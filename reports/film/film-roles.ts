@@ -1,12 +1,11 @@
 /** Draws a role in an animation (a `Film`), with its status, its copy of the item and its lease. */
 
+import type { Film, LogChange } from "../../properties/film.ts";
 import { lengthText } from "../../properties/number-text.ts";
-import type { Film } from "../../properties/result.ts";
-import { getBallotClass } from "../drawing/status-strip.ts";
 import { measureText } from "../drawing/text-fit.ts";
 import { type Markup, markup } from "../escape.ts";
 import type { RolePeriod } from "./film-labels.ts";
-import { getHalfHeight, type RolePosition, replicaRadius } from "./film-layout.ts";
+import { getHalfHeight, logWidth, type RolePosition, replicaRadius } from "./film-layout.ts";
 
 /** The baselines of a replica's labels, relative to its center. */
 export const baselines = { title: -56, machine: -41, lease: 51, note: 51, noteBelowLease: 66 };
@@ -42,6 +41,34 @@ export function drawReplica(
   return markup`<g class="${getBallotClass(ballot, ballots)} is-${look}"><circle class="film-core" cx="${x}" cy="${y}" r="${replicaRadius}"/>${content}${drawLabel("film-name", machine === undefined ? baselines.machine : baselines.title, title)}${drawLabel("film-status", baselines.machine, machine)}${drawLabel("film-status film-note", hasLease ? baselines.noteBelowLease : baselines.note, note)}</g>`;
 }
 
+export const listBallots = ({ statuses, logs = [] }: Film): readonly number[] =>
+  [...new Set([...statuses.map(({ ballot }) => ballot), ...logs.flatMap(({ epochs }) => epochs)])]
+    .filter((ballot) => ballot > 0)
+    .sort((one, other) => one - other);
+
+/** The theme has six ballot colors. */
+const getBallotClass = (ballot: number, ballots: readonly number[]): string =>
+  ballot > 0 ? `ballot b${ballots.indexOf(ballot) % 6}` : "ballot";
+
+/** Draws the end of a log above its replica. An entry shows the last two digits of its position. */
+export function drawLog(
+  { x, y }: RolePosition,
+  { last, durable, committed, epochs, vote }: LogChange,
+  ballots: readonly number[],
+): Markup {
+  const [first, size] = [last - epochs.length + 1, logWidth / 4];
+  const entries = epochs.map((epoch, index) => {
+    const position = first + index;
+    const style = `${position <= committed ? " done" : ""}${position > durable ? " ram" : ""}`;
+    return markup`<path class="${getBallotClass(epoch, ballots)}${style}" d="M${index * size + 1} 0h24v20h-24z"/><text x="${(index + 0.5) * size}" y="14">${String(position).slice(-2)}</text>`;
+  });
+  const marker =
+    last > 0 &&
+    committed >= first - 1 &&
+    markup`<path class="film-commit" d="M${(Math.min(committed, last) - first + 1) * size} -1l-4 -6h8z"/>`;
+  return markup`<g class="film-log" transform="translate(${x - logWidth / 2} ${y - 110})">${entries}${marker}<text class="film-status" x="${logWidth / 2}" y="35">${vote}</text></g>`;
+}
+
 /** Returns the longest lease in the animation, which is drawn as a full ring. */
 export const getLongestLease = ({ leases }: Film): number =>
   Math.max(1, ...leases.map(({ at, until }) => until - at));
@@ -55,4 +82,4 @@ export const drawLeaseRing = (
   remaining: number,
   attributes: Markup,
 ): Markup =>
-  markup`<path${attributes} d="M${x} ${y - ringRadius}a${ringRadius} ${ringRadius} 0 1 1 -0.1 0"/><text class="film-status film-lease-text" x="${x}" y="${y + baselines.lease}">lease: ${lengthText(remaining)} left</text>`;
+  markup`<path${attributes} d="M${x} ${y - ringRadius}a${ringRadius} ${ringRadius} 0 1 1 -0.1 0"/><text class="film-status film-lease-text" x="${x}" y="${y + baselines.lease}">lease: ${lengthText(remaining)}</text>`;

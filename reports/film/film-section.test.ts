@@ -105,9 +105,9 @@ test("steps are sequential, and the animation preserves the order of events in t
   t.true(length > 15 && length < 40, `${length} s`);
 });
 
-test("the page has an image, a link and a sentence for each step, within 70 KB", (t) => {
+test("the page has an image, a link and a sentence for each step, within 130 KB", (t) => {
   const markup = sectionOf(crash);
-  t.true(markup.length < 70_000, `${markup.length}`);
+  t.true(markup.length < 130_000, `${markup.length}`);
   for (const [index, { text }] of crash.steps.entries()) {
     t.true(markup.includes(`<li id="film=${index + 1}">`));
     t.true(markup.includes(`<p>${escapeMarkup(text)}</p>`), text);

@@ -1,12 +1,18 @@
 import { getCaseLabel, type Lead } from "../../properties/lead.ts";
 import { instantText } from "../../properties/number-text.ts";
-import type { CaseRecording, Film } from "../../properties/result.ts";
+import type { CaseRecording, Film, FilmStep } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { playerScript } from "../page-scripts.generated.ts";
 import { stageWidth } from "./film-layout.ts";
 import { drawOperationOrder } from "./film-operations.ts";
-import { drawAnimationStage, drawAnimationStill, drawNodeTargets } from "./film-stage.ts";
+import {
+  drawAnimationStage,
+  drawAnimationStill,
+  drawNodeTargets,
+  drawPhoneStage,
+  listLegendLines,
+} from "./film-stage.ts";
 import { filmPageStyle, filmPictureStyle } from "./film-style.ts";
 import { findKeyStep } from "./film-times.ts";
 
@@ -60,7 +66,7 @@ export const renderAnimationSection = (input: AnimationInput): Markup =>
 `;
 
 export interface AnimationOptions {
-  /** A CSS identifier that is unique on the page. Only the animation "film" uses the URL. */
+  /** A CSS identifier that is unique on the page. Only IDs that start with "film" use the URL. */
   readonly id: string;
   /** Replaces the animation's own title. */
   readonly title?: string;
@@ -76,11 +82,15 @@ export function renderAnimation(
   const requestIds = new Set(animation.steps.flatMap(({ requests }) => requests));
   const violating = new Set(animation.steps.flatMap((step) => (step.isWrong ? step.requests : [])));
   const visibleOperations = operations.filter(({ request }) => requestIds.has(request));
-  const { body, times, layout, sheet } = drawAnimationStage(
-    animation,
-    id === "film" ? "f" : `${id}-`,
-  );
-  // `browser/player.ts` reads these two lists.
+  const drawing = drawAnimationStage(animation, id === "film" ? "f" : `${id}-`);
+  const { body, times, layout, sheet } = drawing;
+  const phoneStage = drawPhoneStage(drawing);
+  const listEvents = ({ events = [] }: FilmStep, index: number) =>
+    events.map(
+      ({ at, text }) =>
+        markup`<span data-at="${(times.steps[index]!.toPlaybackTime(at) + 0.02).toFixed(2)}">${text} </span>`,
+    );
+  // `browser/player.ts` reads the events and these two lists.
   const stepTimes = times.steps.map(({ from, frame }) => `${from.toFixed(2)} ${frame.toFixed(2)}`);
   const clock = times.steps.flatMap(({ from, instants }) =>
     instants.map(
@@ -89,7 +99,7 @@ export function renderAnimation(
   );
   const steps = animation.steps.map(
     (step, index) =>
-      markup`<li id="${id}=${String(index + 1)}"${step.isWrong && markup` class="is-wrong"`}><h3><a href="#${id}=${String(index + 1)}"><span>${String(index + 1)}. ${step.name}</span> <time>${instantText(step.from)}</time></a></h3>${drawAnimationStill(animation, index, layout)}<p>${step.text}</p></li>
+      markup`<li id="${id}=${String(index + 1)}"${step.isWrong && markup` class="is-wrong"`}><h3><a href="#${id}=${String(index + 1)}"><span>${String(index + 1)}. ${step.name}</span> <time>${instantText(step.from)}</time></a></h3>${drawAnimationStill(animation, index, layout)}<p>${step.text}</p><div class="film-events">${listEvents(step, index)}</div></li>
 `,
   );
   // A violation is often a matter of which request ended before another began.
@@ -97,10 +107,11 @@ export function renderAnimation(
   return markup`<section class="film" id="${id}" data-clock="${clock.join(" ")}" data-steps="${stepTimes.join(" ")}" data-key="${String(findKeyStep(animation))}" data-length="${times.length.toFixed(2)}">
 <h2>${title}${caseName !== undefined && markup` <span class="soft">· ${caseName}</span>`}</h2>
 <style>${trusted(filmPictureStyle + filmPageStyle)}${sheet.style()}</style>
-<div class="film-player"><div class="film-scroll"><svg class="film-stage" style="min-width:${layout.width > stageWidth ? layout.width : 860}px" viewBox="0 0 ${layout.width} ${layout.height}" role="img" aria-label="${title}" tabindex="0">${body}${drawNodeTargets(layout)}</svg></div><p class="film-hint">Scroll sideways to see the other zones.</p>
-<p class="film-caption" aria-live="polite"></p></div>
-<ol class="film-strip">${steps}</ol>
+<div class="film-player"><div class="film-stage" role="img" aria-label="${title}" tabindex="0"><svg class="film-wide"${layout.width > stageWidth && markup` style="min-width:${layout.width}px"`} viewBox="0 0 ${layout.width} ${layout.height}">${body}${drawNodeTargets(layout)}</svg>${phoneStage}</div></div>
+<p class="film-key"><span>${listLegendLines(animation)}</span><span class="film-clock"></span></p>
+<div class="film-player film-captions" aria-live="polite"><p class="film-caption"></p><p class="film-event"></p></div>
 <div class="film-player"><div class="film-controls"><button type="button" class="film-play" title="Space">▶ Play</button><button type="button" class="film-back" title="Left arrow">◀ Step</button><button type="button" class="film-on" title="Right arrow">Step ▶</button><input class="film-seek" type="range" min="0" max="${times.length.toFixed(2)}" step="0.01" value="0" aria-label="Position in the animation"><label>speed <select class="film-speed"><option value="0.5">½×</option><option value="1" selected>1×</option><option value="2">2×</option><option value="4">4×</option></select></label></div></div>
+<ol class="film-strip">${steps}</ol>
 ${below}${operationOrder && markup`<details class="film-requests"><summary>These requests in order</summary>${operationOrder}</details>`}
 <i class="film-end"></i></section>`;
 }

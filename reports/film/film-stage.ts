@@ -1,7 +1,6 @@
 /** Draws an animation (a `Film`) as one animated SVG image, and each of its steps as a still image. */
 import { instantText } from "../../properties/number-text.ts";
 import type { Film, FilmStep } from "../../properties/result.ts";
-import { listBallots } from "../drawing/status-strip.ts";
 import { measureText } from "../drawing/text-fit.ts";
 import { type Markup, markup } from "../escape.ts";
 import { type AnimationSheet, createAnimationSheet } from "./animation-sheet.ts";
@@ -9,17 +8,19 @@ import { getRemainingLease, isReplica, listRolePeriods } from "./film-labels.ts"
 import {
   type FilmLayout,
   layOutAnimation,
+  layOutForPhone,
   type RolePosition,
   replicaRadius,
-  zoneHeight,
 } from "./film-layout.ts";
 import { drawMessageArrows } from "./film-messages.ts";
 import {
   drawBox,
   drawLeaseRing,
+  drawLog,
   drawReplica,
   getLongestLease,
   leaseRingLength,
+  listBallots,
 } from "./film-roles.ts";
 import type { FilmTimes, StepTimes } from "./film-times.ts";
 import { computeAnimationTimes, findKeyStep, isWait } from "./film-times.ts";
@@ -44,10 +45,63 @@ export function drawAnimationStage(
   const layout = layOutAnimation(animation);
   const stillTime = times.steps[findKeyStep(animation)]!.frame;
   const sheet = createAnimationSheet(classPrefix, times.length, stillTime);
-  const drawing = { animation, times, layout, sheet, ballots: listBallots(animation.statuses) };
-  const body = markup`${drawZones(layout)}${drawNetworkPartitions(drawing)}${drawLegend(animation, layout)}${animation.steps.map((step, index) => drawStep(step, index, drawing))}`;
-  return { ...drawing, body };
+  const drawing = { animation, times, layout, sheet, ballots: listBallots(animation) };
+  return { ...drawing, body: drawSteps(drawing) };
 }
+
+const drawSteps = (drawing: DrawingContext): Markup =>
+  markup`${drawZones(drawing.layout)}${drawNetworkPartitions(drawing)}${drawing.animation.steps.map((step, index) => drawStep(step, index, drawing))}${drawReplicas(drawing)}`;
+
+/** Draws the same animation for a narrow screen, and adds its rules to the same style sheet. */
+export function drawPhoneStage(drawing: DrawingContext): Markup {
+  const layout = layOutForPhone(drawing.animation);
+  return markup`<svg class="film-narrow" viewBox="0 0 ${layout.width} ${layout.height}">${drawSteps({ ...drawing, layout })}</svg>`;
+}
+
+/** Draws each state of a replica and its log once, for as long as it lasts. */
+function drawReplicas({ animation, layout, sheet, times, ballots }: DrawingContext): Markup[] {
+  const drawStates = (list: (step: FilmStep) => readonly (readonly [number, Markup])[]) =>
+    animation.steps
+      .flatMap((step, index) => {
+        const { from, toPlaybackTime } = times.steps[index]!;
+        return list(step).map(([at, shape]) => ({
+          shape,
+          from: at <= step.from ? from : toPlaybackTime(at),
+        }));
+      })
+      .filter(({ shape }, index, all) => shape.markup !== all[index - 1]?.shape.markup)
+      .map(
+        ({ shape, from }, index, all) =>
+          markup`<g class="${sheet.createVisibilityClass(from, all[index + 1]?.from ?? times.length)}">${shape}</g>`,
+      );
+  return [...layout.steps[0]!.values()]
+    .filter(({ role }) => isReplica(role))
+    .flatMap((position) => {
+      const { role } = position;
+      const circles = drawStates((step) => {
+        const hasLease = getRemainingLease(animation, role.role, step.from) > 0;
+        return listRolePeriods(role, animation, step).map((period) => [
+          period.from,
+          drawReplica(position, period, { ballots, hasLease }),
+        ]);
+      });
+      const logs = drawStates((step) =>
+        listLogs(animation, role.role, step).map((log) => [
+          log.at,
+          drawLog(position, log, ballots),
+        ]),
+      );
+      return [...circles, ...logs];
+    });
+}
+
+/** Lists a replica's log at the start of the step, and after each change during it. */
+const listLogs = ({ logs = [] }: Film, role: string, { from, until }: FilmStep) =>
+  logs
+    .filter((log) => log.role === role && log.at <= until)
+    .filter(
+      ({ at }, index, all) => (all[index + 1]?.at ?? Number.POSITIVE_INFINITY) > Math.max(at, from),
+    );
 
 /** Draws an invisible shape over each replica, which a page can make clickable. */
 export const drawNodeTargets = ({ steps: [positions] }: FilmLayout): readonly Markup[] =>
@@ -58,15 +112,21 @@ export const drawNodeTargets = ({ steps: [positions] }: FilmLayout): readonly Ma
   );
 
 const drawZones = ({ zones }: FilmLayout): Markup =>
-  markup`${zones.map(({ zone, left, width }) => markup`<rect class="film-zone" data-zone="${zone}" x="${left}" y="0" width="${width}" height="${zoneHeight}" rx="8"/><text class="film-zone-name" x="${left + 10}" y="20">zone ${zone}</text>`)}`;
+  markup`${zones.map(({ zone, left, width, top, height }) => markup`<rect class="film-zone" data-zone="${zone}" x="${left}" y="${top}" width="${width}" height="${height}" rx="8"/><text class="film-zone-name" x="${left + 10}" y="${top + 20}">zone ${zone}</text>`)}`;
 
-function drawLegend({ item, copies, leases }: Film, { height }: FilmLayout): Markup {
+export function listLegendLines({ item, copies, leases, logs, statuses }: Film): readonly string[] {
   const name = item !== undefined && measureText(item, { size: 12 }) < 200 ? item : "the item";
-  const sentences = [
-    item !== undefined && copies.length > 0 && `Each circle shows that node's value of ${name}. `,
-    leases.length > 0 && "An amber ring is the time left on a leader's lease.",
+  const epoch = statuses.find((status) => status.epoch)?.epoch ?? "leader";
+  const values =
+    item !== undefined && copies.length > 0
+      ? `Each circle shows that node's value of ${name}. `
+      : "";
+  return [
+    `${values}${leases.length > 0 ? "An amber ring is the time left on a leader's lease. " : ""}`,
+    logs
+      ? `Boxes are the newest log entries (last two digits), colored by ${epoch}: dashed until on disk, and filled up to the commit point ▾.`
+      : "",
   ];
-  return markup`<text class="film-legend" x="0" y="${height - 4}">${sentences}</text>`;
 }
 
 function drawNetworkPartitions({
@@ -76,7 +136,7 @@ function drawNetworkPartitions({
   times,
 }: DrawingContext): readonly Markup[] {
   return animation.cuts.flatMap((partition) => {
-    const lines = findPartitionLinePositions(layout, partition.groups);
+    const lines = drawPartition(layout, partition.groups);
     return animation.steps.flatMap((step, index) => {
       const { from, until, toPlaybackTime } = times.steps[index]!;
       if (partition.from > step.until || partition.until <= step.from) return [];
@@ -84,44 +144,40 @@ function drawNetworkPartitions({
         partition.from <= step.from ? from : toPlaybackTime(partition.from),
         until,
       );
-      return lines.map((x) => markup`<g class="${visibilityClass}">${drawPartitionLine(x)}</g>`);
+      return markup`<g class="${visibilityClass}">${lines}</g>`;
     });
   });
 }
 
-const drawPartitionLine = (x: number): Markup =>
-  markup`<path class="film-cut" d="M${x} 0V${zoneHeight}"/>`;
-
-/** Returns the x coordinates between adjacent zones that a network partition separates. */
-function findPartitionLinePositions(
-  { zones }: FilmLayout,
+/** Draws a line between the zones that a network partition separates, or frames isolated replicas. */
+function drawPartition(
+  { zones, steps }: FilmLayout,
   groups: readonly (readonly string[])[],
-): readonly number[] {
-  const findSide = (roles: readonly string[]): number =>
-    groups.findIndex((group) => roles.every((role) => group.includes(role)));
-  return zones.slice(1).flatMap((zone, index) => {
-    const before = zones[index]!;
-    const [one, other] = [findSide(before.roles), findSide(zone.roles)];
-    const isPartitioned = one !== -1 && other !== -1 && one !== other;
-    return isPartitioned ? [(before.left + before.width + zone.left) / 2] : [];
+): readonly Markup[] {
+  const sides = zones.map(({ roles }) =>
+    groups.findIndex((group) => roles.every((role) => group.includes(role))),
+  );
+  const lines = zones.flatMap(({ left, top, height, width }, index) => {
+    const [one = -1, other] = [sides[index - 1], sides[index]];
+    if (one === -1 || other === -1 || one === other) return [];
+    return markup`<path class="film-cut" d="M${left === 0 ? markup`0 ${top - 3}h${width}` : markup`${left - 3} ${top}v${height}`}"/>`;
   });
+  const [minority = []] = groups.toSorted((one, other) => one.length - other.length);
+  if (lines.length > 0) return lines;
+  return [...steps[0]!.values()]
+    .filter(({ role }) => isReplica(role) && minority.includes(role.role))
+    .map(
+      ({ x, y, width }) =>
+        markup`<rect class="film-cut" x="${x - width / 2 - 1}" y="${y - 71}" width="${width + 2}" height="144" rx="8"/>`,
+    );
 }
 
 function drawStep(step: FilmStep, index: number, drawing: DrawingContext): Markup {
-  const { animation, layout, sheet, ballots } = drawing;
+  const { animation, layout, sheet } = drawing;
   const [times, positions] = [drawing.times.steps[index]!, layout.steps[index]!];
   const replicas = [...positions.values()].filter(({ role }) => isReplica(role));
   const boxes = [...positions.values()].filter(({ role }) => !isReplica(role)).map(drawBox);
-  const circles = replicas.flatMap((position) => {
-    const hasLease = getRemainingLease(animation, position.role.role, step.from) > 0;
-    return listRolePeriods(position.role, animation, step).map((period, periodIndex, periods) => {
-      const from = periodIndex === 0 ? times.from : times.toPlaybackTime(period.from);
-      const until =
-        periodIndex === periods.length - 1 ? times.until : times.toPlaybackTime(period.until);
-      return markup`<g class="${sheet.createVisibilityClass(from, until)}">${drawReplica(position, period, { ballots, hasLease })}</g>`;
-    });
-  });
-  const arrows = drawMessageArrows(animation, step, positions, layout.width).map((arrow) => {
+  const arrows = drawMessageArrows(animation, step, positions, layout).map((arrow) => {
     const { sentAt, arrivedAt, group = "" } = arrow.message;
     const [from, until] = [times.toPlaybackTime(sentAt), times.toPlaybackTime(arrivedAt)];
     const visibilityClass = sheet.createVisibilityClass(from, times.until);
@@ -132,7 +188,7 @@ function drawStep(step: FilmStep, index: number, drawing: DrawingContext): Marku
     };
   });
   const leases = replicas.map((position) => drawLease(position, step, times, drawing));
-  return markup`${arrows.map(({ back }) => back)}<g class="${sheet.createVisibilityClass(times.from, times.until)}">${boxes}</g>${leases}${circles}${arrows.map(({ front }) => front)}${drawClock(times, drawing)}
+  return markup`${arrows.map(({ back }) => back)}<g class="${sheet.createVisibilityClass(times.from, times.until)}">${boxes}</g>${leases}${arrows.map(({ front }) => front)}
 `;
 }
 
@@ -163,37 +219,38 @@ function drawLease(
   return markup`<g class="${visibilityClass}">${ring}</g>`;
 }
 
-/** Shows the simulated time at each event. */
-function drawClock(
+/** Shows the simulated time at each event. On a page, the player does this. */
+export function drawClock(
   { instants, from, until }: StepTimes,
-  { sheet, layout }: DrawingContext,
+  { sheet, layout }: Pick<DrawingContext, "sheet" | "layout">,
 ): readonly Markup[] {
   return instants.map(([at, playbackTime], index) => {
     const visibilityClass = sheet.createVisibilityClass(
       index === 0 ? from : playbackTime,
       instants[index + 1]?.[1] ?? until,
     );
-    return markup`<text class="film-clock ${visibilityClass}" x="${layout.width}" y="${layout.height - 4}">simulated time ${instantText(at, 6)}</text>`;
+    return markup`<text class="film-clock ${visibilityClass}" x="${layout.width}" y="${layout.height + 16}">simulated time ${instantText(at, 6)}</text>`;
   });
 }
 
 /** Draws one step with all of its events at once. */
 export function drawAnimationStill(animation: Film, index: number, layout: FilmLayout): Markup {
   const [step, positions] = [animation.steps[index]!, layout.steps[index]!];
-  const ballots = listBallots(animation.statuses);
+  const ballots = listBallots(animation);
   const roles = [...positions.values()].map((position) => {
     if (!isReplica(position.role)) return drawBox(position);
     const lease = getRemainingLease(animation, position.role.role, step.from);
     const ring = markup` class="film-lease" stroke-dasharray="${(lease / getLongestLease(animation)) * leaseRingLength} ${leaseRingLength}"`;
     const period = listRolePeriods(position.role, animation, step).at(isWait(step) ? 0 : -1)!;
-    return markup`${lease > 0 && drawLeaseRing(position, lease, ring)}${drawReplica(position, period, { ballots, hasLease: lease > 0 })}`;
+    const log = listLogs(animation, position.role.role, step).at(isWait(step) ? 0 : -1);
+    return markup`${log && drawLog(position, log, ballots)}${lease > 0 && drawLeaseRing(position, lease, ring)}${drawReplica(position, period, { ballots, hasLease: lease > 0 })}`;
   });
   const partitionLines = animation.cuts
     .filter(({ from, until }) => from <= step.until && until > step.from)
-    .flatMap(({ groups }) => findPartitionLinePositions(layout, groups).map(drawPartitionLine));
-  const arrows = isWait(step) ? [] : drawMessageArrows(animation, step, positions, layout.width);
+    .flatMap(({ groups }) => drawPartition(layout, groups));
+  const arrows = isWait(step) ? [] : drawMessageArrows(animation, step, positions, layout);
   const lines = arrows.map(
     ({ message, line }) => markup`<g class="film-arrow ${message.group ?? ""}">${line}</g>`,
   );
-  return markup`<svg viewBox="0 0 ${layout.width} ${zoneHeight}" role="img" aria-label="${step.text}">${drawZones(layout)}${partitionLines}${lines}${roles}${arrows.map(({ label }) => label)}</svg>`;
+  return markup`<svg viewBox="0 0 ${layout.width} ${layout.height}" role="img" aria-label="${step.text}">${drawZones(layout)}${partitionLines}${lines}${roles}${arrows.map(({ label }) => label)}</svg>`;
 }

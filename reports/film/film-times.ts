@@ -80,13 +80,14 @@ const toPlaybackSeconds = (micros: number): number =>
 
 function listEventTimes(
   { statuses, copies }: Film,
-  { from, until, messages }: FilmStep,
+  { from, until, messages, events = [] }: FilmStep,
 ): readonly number[] {
   const all = [
     from,
     until,
     ...messages.flatMap(({ sentAt, arrivedAt }) => [sentAt, arrivedAt]),
     ...statuses.map((status) => status.from),
+    ...events.map(({ at }) => at),
     ...copies.map(({ at }) => at),
   ];
   return [...new Set(all)]

@@ -8,7 +8,7 @@ import type { Film } from "../../properties/result.ts";
 import { measureText } from "../drawing/text-fit.ts";
 import { type Markup, markup, trusted } from "../escape.ts";
 import type { AnimationSheet } from "../film/animation-sheet.ts";
-import { drawAnimationStage } from "../film/film-stage.ts";
+import { drawAnimationStage, drawClock, listLegendLines } from "../film/film-stage.ts";
 import { filmPictureStyle } from "../film/film-style.ts";
 import type { FilmTimes } from "../film/film-times.ts";
 import { theme } from "../style/theme.ts";
@@ -25,14 +25,19 @@ const [margin, top] = [20, 52];
 
 export function renderAnimationFile(animation: Film): string {
   const { body, times, layout, sheet } = drawAnimationStage(animation, "f");
-  const below = top + layout.height;
+  const below = top + layout.height + 36;
+  const clock = times.steps.map((step) => drawClock(step, { sheet, layout }));
+  const legend = listLegendLines(animation).map(
+    (line, row) =>
+      markup`<text class="film-legend" y="${layout.height + 16 * (row + 1)}">${line}</text>`,
+  );
   const captions = drawCaptions(animation, times, sheet, below + 30);
   const steps = drawStepRow(animation, times, sheet, { y: below + 72, width: layout.width });
   const [width, height] = [layout.width + 2 * margin, below + 136];
   return markup`<svg xmlns="http://www.w3.org/2000/svg" viewBox="${-margin} 0 ${width} ${height}" role="img"><title>${animation.title}</title><desc>${animation.steps.map(({ text }) => `${text} `)}</desc>
 <style>${trusted(theme + style + filmPictureStyle)}${sheet.style()}</style>
 <rect x="${-margin}" width="${width}" height="${height}" fill="var(--paper)"/><text class="title" x="0" y="34">${animation.title}</text>
-<g transform="translate(0 ${top})">${body}</g>
+<g transform="translate(0 ${top})">${body}${legend}${clock}</g>
 ${captions}${steps}</svg>
 `.markup;
 }

@@ -19,7 +19,7 @@ import type { Assembled } from "./assemble.ts";
 import { collectClientImpact } from "./client-impact.ts";
 import { planCloseUps } from "./close-ups.ts";
 import { recordExamples } from "./examples.ts";
-import { planAnimation } from "./film/animation-plan.ts";
+import { planCaseAnimations } from "./film/case-animations.ts";
 import { withConsumers } from "./film/stream-consumers.ts";
 import { type FirstPass, recordFirstPass } from "./first-pass.ts";
 import { tagMessages } from "./message-tags.ts";
@@ -33,6 +33,8 @@ export interface FinishedCase
   readonly history: History;
   readonly simulation: Simulation;
   readonly ending: Ending;
+  /** The only incident to animate. */
+  readonly incident?: string | undefined;
   readonly sides: readonly NetworkSide[];
   readonly staleAges: Parameters<typeof summarizeLags>[1];
 }
@@ -71,13 +73,20 @@ export function startRecording(
     const statusHistory = statuses.statuses(simulation.now);
     const lags = recorders.flatMap((recorder) => recorder.lags?.() ?? []);
     const propagatesWrites = lags.some(({ kind }) => kind === "index" || kind === "region");
-    const { windows, animation } = drawPictures(assembled, finished, {
+    const { windows, animations } = drawPictures(assembled, finished, {
       seed,
       firstPass,
       marks: statuses.marks,
-      statuses: statusHistory,
+      statuses: statuses.statuses(simulation.now, "all"),
+      postures: statusHistory,
       propagatesWrites,
     });
+    // Faults may leave the chosen interval without any activity.
+    const films = animations.flatMap(({ id, film }) =>
+      film?.roles.length
+        ? { id, film: withConsumers(film, systemCharts.consumers, assembled) }
+        : [],
+    );
     const turningPoints = findTurningPoints(statuses.marks, checks.headline?.marks);
     const rolledBack = recorders.flatMap((recorder) => recorder.rolledBackWrites?.() ?? []);
     const recording: CaseRecording = {
@@ -85,11 +94,8 @@ export function startRecording(
       operations,
       postures: statusHistory,
       windows,
-      // Faults may leave the chosen interval without any activity.
-      ...(animation !== undefined &&
-        animation.roles.length > 0 && {
-          film: withConsumers(animation, systemCharts.consumers, assembled),
-        }),
+      ...(films[0] && { film: films[0].film }),
+      films: Object.fromEntries(films.flatMap(({ id, film }) => (id ? [[id, film]] : []))),
       loadEnds: phases.loadEnds,
       ...(turningPoints.length === 0 ? {} : { turningPoints }),
       ...(indexes === undefined ? {} : { indexes }),
@@ -111,20 +117,26 @@ interface PictureInputs {
   readonly firstPass: FirstPass;
   readonly marks: Parameters<typeof planCloseUps>[2]["marks"];
   readonly statuses: CaseRecording["postures"];
+  readonly postures: CaseRecording["postures"];
   readonly propagatesWrites: boolean;
 }
 
 /**
- * Draws the close-ups (message diagrams of short intervals) and the animation. It repeats the run
- * only for those whose events the first run did not record.
+ * Draws the close-ups (message diagrams of short intervals) and the animations. It repeats the run
+ * only for those whose events the first run did not record, and never for a secondary animation.
  */
 function drawPictures(
   assembled: Assembled,
-  { result: { properties }, history, simulation, ending }: FinishedCase,
-  { seed, firstPass, marks, statuses, propagatesWrites }: PictureInputs,
+  { result, relatedWrites, incident, history, simulation, ending }: FinishedCase,
+  { seed, firstPass, marks, statuses, postures, propagatesWrites }: PictureInputs,
 ) {
   const workloadOperations = listWorkloadOperations(history.operations);
-  const closeUps = planCloseUps(assembled, properties, { marks, statuses }, workloadOperations);
+  const closeUps = planCloseUps(
+    assembled,
+    result.properties,
+    { marks, statuses: postures },
+    workloadOperations,
+  );
   const run = {
     trace: simulation.trace!,
     statuses,
@@ -132,18 +144,28 @@ function drawPictures(
     system: assembled.system,
     propagatesWrites,
   };
-  const plan = planAnimation(run, properties, assembled);
+  const deployed = { ...assembled, placements: firstPass.placements };
+  const plans = planCaseAnimations(run, { result, relatedWrites }, deployed, incident);
+  const [plan] = plans;
   const arrivedBy = Math.max(plan?.until ?? 0, ...closeUps.map(({ until }) => until));
   const windows = closeUps.map((closeUp) => closeUp.drawFrom?.(firstPass.log, arrivedBy));
-  const animation = plan?.drawFrom?.(firstPass);
+  const drawn = plans.map((each) => each.drawFrom?.(firstPass));
   const missing = [
     ...closeUps.filter((_, index) => windows[index] === undefined),
-    ...(plan !== undefined && animation === undefined ? [plan] : []),
+    ...(plan !== undefined && drawn[0] === undefined ? [plan] : []),
   ];
-  if (missing.length > 0) rerunWithObservers(assembled, seed, missing, ending);
+  const end = Math.max(...missing.map(({ until }) => until));
+  const repeated = new Set([
+    ...missing,
+    ...plans.filter(({ until }, index) => !drawn[index] && until <= end),
+  ]);
+  if (repeated.size > 0) rerunWithObservers(assembled, seed, [...repeated], ending);
   return {
     windows: closeUps.map(({ recorder }, index) => windows[index] ?? recorder.window()),
-    animation: animation ?? plan?.film(),
+    animations: plans.map((each, index) => ({
+      id: each.id,
+      film: repeated.has(each) ? each.film() : drawn[index],
+    })),
   };
 }
 

@@ -8,7 +8,7 @@ import { planRun } from "../run.ts";
 import type { Scenario } from "../scenario.ts";
 import { finishCase } from "./case-steps.ts";
 import { planCloseUps } from "./close-ups.ts";
-import { planAnimation } from "./film/animation-plan.ts";
+import { planCaseAnimations } from "./film/case-animations.ts";
 import { withConsumers } from "./film/stream-consumers.ts";
 import { rerunWithObservers } from "./rerun.ts";
 
@@ -41,8 +41,8 @@ export function recordBothWays(scenario: Scenario, seed: number, index = 0) {
     { ...statuses, statuses: postures },
     load,
   );
-  const run = { trace: trace!, statuses: postures, load, system };
-  const animation = planAnimation(run, result.properties, assembled);
+  const run = { trace: trace!, statuses: statuses.statuses(ending.end, "all"), load, system };
+  const [animation] = planCaseAnimations(run, recording, assembled);
   rerunWithObservers(assembled, seed, [...closeUps, ...(animation ? [animation] : [])], ending);
   const film = animation && withConsumers(animation.film(), consumers, assembled);
   const windows = closeUps.map(({ recorder }) => recorder.window());
@@ -59,5 +59,10 @@ function normalize(film: Film | undefined) {
         return { ...sample, at: Math.max(sample.at, step?.from ?? 0) };
       })
       .sort((one, other) => one.role.localeCompare(other.role));
-  return { ...film, copies: toShown(film.copies), leases: toShown(film.leases) };
+  return {
+    ...film,
+    copies: toShown(film.copies),
+    leases: toShown(film.leases),
+    logs: toShown(film.logs ?? []),
+  };
 }

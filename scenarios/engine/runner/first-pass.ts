@@ -27,12 +27,16 @@ import type { StatusInterval } from "../../../properties/result.ts";
 import { getSystemChecks } from "../../../properties/system-checks.ts";
 import type { Completed, Invoked } from "../../../sim/client/facts.ts";
 import type { MessageRecord, Observer, World } from "../../../sim/kernel/observer.ts";
+import { listenPerInstance } from "../../../sim/kernel/subscription.ts";
+import type { Placement } from "../../../sim/kernel/topology.ts";
 import type { Assembled } from "./assemble.ts";
 import { aroundFailure, aroundHighlight, aroundRequest, findOrdinaryTime } from "./close-ups.ts";
 
 export interface FirstPass {
   readonly observers: readonly Observer[];
   readonly log: EventLog;
+  /** Includes the replicas that were created during the run. */
+  readonly placements: readonly Placement[];
   onStatus(status: Omit<StatusInterval, "until">): void;
   /** Must be called at the end of the run, while the roles still have their states. */
   stop(): void;
@@ -51,12 +55,13 @@ interface Scene {
   maxReads: number;
 }
 
-/** One scene begins with the run, and one before the first fault. These limits bound their cost. */
+/** One scene begins with the run, and one before each early fault. These limits bound their cost. */
 const sceneLimits = { events: 50_000, reads: 300_000 };
 /** The scene of a fault must last through the longest wait for a lease, while clients retry. */
 const maxFaultSceneEvents = 90_000;
 /** A tracker reads every role for each request, so a larger deployment gets no scene. */
 const maxTrackedRoles = 500;
+const maxFaultScenes = 3;
 const timeBeforeFault = 500_000;
 /** Events recorded after writes resume. The first write may go to an unaffected partition. */
 const eventsAfterResuming = 1_500;
@@ -67,14 +72,15 @@ export function recordFirstPass(
   assembled: Assembled,
   monitor: Pick<InvariantMonitor, "broken">,
 ): FirstPass {
-  const { system, placements, faults } = assembled;
+  const { system, faults } = assembled;
+  const placements = [...assembled.placements];
   const log = createEventLog(placements, getSystemChecks(system).member, beforeTrim);
   const firstFaultAt = faults[0]?.from ?? forever;
   let lastTrimAt = 0;
   let hasKeptFailure = false;
   // Buffering costs about 1% of a run, so it is done only in runs with faults.
   if (faults.length > 0) log.buffer({ from: firstFaultAt - timeBeforeFault, until: forever });
-  const scenes = recordScenes(assembled, log, firstFaultAt);
+  const scenes = recordScenes({ system, faults, placements }, log);
 
   function beforeTrim(now: number): void {
     if (!hasKeptFailure && monitor.broken) {
@@ -86,8 +92,13 @@ export function recordFirstPass(
 
   return {
     log,
+    placements,
     observers: [
       log.observer,
+      watchNewReplicas(assembled, (placement) => {
+        placements.push(placement);
+        scenes.recorded.at(-1)?.tracker.addReplica(placement);
+      }),
       scenes.observer,
       keepTypicalRequest(assembled, log),
       keepHighlights(assembled, log),
@@ -98,16 +109,41 @@ export function recordFirstPass(
       // The buffer still holds the end of the run, where an assertion may have stopped it.
       log.keep(lastTrimAt - lookback, forever);
     },
-    readAnimation: (scope, shown) => readAnimation(assembled, log, scenes.recorded, scope, shown),
+    readAnimation: (scope, shown) =>
+      readAnimation({ system, placements }, log, scenes.recorded, scope, shown),
   };
 }
 
-function recordScenes({ system, placements }: Assembled, log: EventLog, firstFaultAt: number) {
+function watchNewReplicas(
+  { system, placements }: Assembled,
+  add: (replica: Placement) => void,
+): Observer {
+  const role = getSystemChecks(system).member?.role;
+  if (role === undefined) return {};
+  const known = new Set(placements.map(({ address }) => address));
+  const onStep = listenPerInstance(({ who: { address, machine, state } }) => {
+    if (!known.has(address)) add({ address, machine, role, setup: (state as Placement).setup });
+    known.add(address);
+    return [];
+  });
+  return { watches: [role], onStep };
+}
+
+type Deployed = Pick<Assembled, "system" | "placements">;
+
+function recordScenes(
+  { system, placements, faults }: Deployed & Pick<Assembled, "faults">,
+  log: EventLog,
+) {
+  const starts = [...new Set(faults.map(({ from }) => from - timeBeforeFault))]
+    .sort((one, other) => one - other)
+    .slice(0, maxFaultScenes);
   const scenes: Scene[] = [];
   let scene: Scene | undefined;
   const isTracked = placements.length <= maxTrackedRoles;
   let nextSceneAt = isTracked ? 0 : forever;
-  let maxBallot = 0;
+  const leaders = new Map<string | undefined, Pick<StatusInterval, "role" | "ballot">>();
+  const interruptedGroups = new Set<string | undefined>();
   /** The IDs of the writes sent since a new leader began to serve. Undefined before a failover. */
   let writesAfterFailover: Set<number> | undefined;
   // Keep the log from time 0, because roles report marks before their first step.
@@ -115,14 +151,15 @@ function recordScenes({ system, placements }: Assembled, log: EventLog, firstFau
 
   function startScene(world: World): void {
     const { now } = world;
-    nextSceneAt = now < firstFaultAt - timeBeforeFault ? firstFaultAt - timeBeforeFault : forever;
+    nextSceneAt = starts.find((start) => start > now) ?? forever;
+    writesAfterFailover = undefined;
     if (scene === undefined) {
       const span = scenes.length === 0 ? opening : log.keep(now + 1, forever);
       const tracker = trackReplicas(world, system, placements);
       scene = { span, tracker, maxEvents: 0, maxReads: 0 };
       scenes.push(scene);
     }
-    const showsFault = now >= firstFaultAt - timeBeforeFault;
+    const showsFault = now >= (starts[0] ?? forever);
     scene.maxEvents = log.countEvents() + (showsFault ? maxFaultSceneEvents : sceneLimits.events);
     scene.maxReads = scene.tracker.countReads() + sceneLimits.reads;
   }
@@ -157,34 +194,45 @@ function recordScenes({ system, placements }: Assembled, log: EventLog, firstFau
     onMachine: (machine, change, now) => scene?.tracker.observer.onMachine(machine, change, now),
   };
 
-  const onStatus: FirstPass["onStatus"] = ({ look, ballot, from }) => {
-    if (look !== "serving" || ballot <= maxBallot) return;
-    maxBallot = ballot;
-    if (from > firstFaultAt) writesAfterFailover ??= new Set();
+  const onStatus: FirstPass["onStatus"] = (status) => {
+    const { role, group, look, ballot } = status;
+    const former = leaders.get(group);
+    if (look !== "serving" && former?.role === role) interruptedGroups.add(group);
+    if (look !== "serving" || ballot <= (former?.ballot ?? 0)) return;
+    leaders.set(group, status);
+    if (former === undefined || scene === undefined) return;
+    // An index recovers later than the clients' writes, so its scene runs to the limit.
+    const replica = placements.find(({ address }) => address === role);
+    if (replica && (getSystemChecks(system).stores?.(replica) ?? "table") !== "table") return;
+    interruptedGroups.delete(group);
+    if (interruptedGroups.size === 0) writesAfterFailover ??= new Set();
   };
   return { recorded: scenes, observer, onStatus, endScene };
 }
 
 function readAnimation(
-  { system, placements }: Assembled,
+  { system, placements }: Deployed,
   log: EventLog,
   scenes: readonly Scene[],
   scope: AnimationScope,
   shown: readonly Span[],
 ) {
-  const { from, until, item } = scope;
+  const { from, until, item, remoteItems = [] } = scope;
   // A lost message is kept with the span in which it was sent, however late it is dropped.
   const end = scope.after === undefined ? Math.max(...shown.map((span) => span.until)) : until;
   const { tracker } =
     scenes.find(({ span }) => span.from <= Math.max(0, from) && end <= span.until) ?? {};
-  const copies = item === undefined ? [] : tracker?.listCopies(item, scope, shown);
-  if (tracker === undefined || copies === undefined) return undefined;
+  const values = (item ? [item, ...remoteItems] : []).map((each) =>
+    tracker?.listCopies(each, scope, shown),
+  );
+  if (tracker === undefined || values.includes(undefined)) return undefined;
+  const copies = values.flatMap((each) => each!).sort((one, other) => one.at - other.at);
   const { observer, messages, carried } = recordAnimation(scope, system, placements);
   const isNeeded = ({ now, fate }: MessageRecord): boolean =>
     fate === "dropped" || now >= (scope.after ?? forever) || isInAnySpan(now, shown);
   for (const record of log.listMessages(scope, until).filter(isNeeded)) observer.onMessage!(record);
   if (messages.size < scope.messages.size) return undefined;
-  return { messages, carried, copies, leases: tracker.listLeases(scope) };
+  return { messages, carried, copies, logs: tracker.logs, leases: tracker.listLeases(scope) };
 }
 
 /**

@@ -36,6 +36,7 @@ export interface CaseOptions {
   readonly coverage: boolean;
   /** Records billable usage. */
   readonly usage: boolean;
+  readonly incident?: string | undefined;
   readonly hashStates?: boolean;
   readonly endsAsPlanned?: boolean | undefined;
   readonly maxEvents: number | undefined;
@@ -163,8 +164,12 @@ export function* startCase(
   const reached = coverage?.features() ?? [];
   const finished = { result, history: checkInputs.history, simulation, ending, sides };
   const recording =
-    report?.finish({ ...finished, ...listRequests(), staleAges: staleness.ages }) ??
-    createMinimalRecording(result, assembled);
+    report?.finish({
+      ...finished,
+      ...listRequests(),
+      incident: options.incident,
+      staleAges: staleness.ages,
+    }) ?? createMinimalRecording(result, assembled);
   const { trace } = simulation;
   return {
     recording: { ...recording, ...names, ...(usage && { usage }) },

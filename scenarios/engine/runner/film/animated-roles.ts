@@ -11,7 +11,6 @@ import type {
   ReplicaValueChange,
 } from "../../../../properties/result.ts";
 import { getSystemChecks } from "../../../../properties/system-checks.ts";
-import type { Placement } from "../../../../sim/kernel/topology.ts";
 import type { Assembled } from "../assemble.ts";
 
 /** If more roles than this have a status, those without a replica of the item are omitted. */
@@ -36,7 +35,14 @@ export function selectAnimatedRoles(
   const messageRoles = steps.flatMap(({ messages }) =>
     messages.flatMap(({ from, to }) => [from, to]),
   );
-  const rolesWithStatus = new Set(statuses.map(({ role }) => role));
+  // A replica that joins a group later, or that it lost earlier, appears only if it has messages.
+  const start = steps[0]!.from;
+  const present = statuses.filter(
+    ({ group, from, until, look }) =>
+      group === undefined || (from <= start && until >= start && look !== "down"),
+  );
+  const rolesWithStatus = new Set(present.map(({ role }) => role));
+  const members = new Set(present.flatMap(({ role, group }) => (group ? role : [])));
   const candidates = listReplicaRoles(copies, rolesWithStatus);
   const rolesWithItem = new Set(
     copies.flatMap(({ role, text }) => (text === "nothing" ? [] : [role])),
@@ -48,21 +54,13 @@ export function selectAnimatedRoles(
       : new Set(
           [...candidates].filter((role) => rolesWithItem.has(role) || messageRoles.includes(role)),
         );
-  const participants = new Set([...replicas, ...messageRoles]);
+  const participants = new Set([...(members.size > 0 ? members : replicas), ...messageRoles]);
   const zones = new Map(deployment.machines.map(({ name, zone }) => [name, zone]));
   const clients = new Set(
     clientGroups.flatMap((group) => group.clients.map(({ address }) => address as string)),
   );
   const { stores } = getSystemChecks(system);
-  // Replicas of other partitions would look like empty replicas of the item.
-  const isUnrelated = (placement: Placement): boolean =>
-    copies.length > 0 &&
-    stores?.(placement) !== undefined &&
-    !copies.some(({ role }) => role === placement.address) &&
-    !messageRoles.includes(placement.address);
-  const visibleRoles = placements.filter(
-    (each) => participants.has(each.address) && !isUnrelated(each),
-  );
+  const visibleRoles = placements.filter(({ address }) => participants.has(address));
   const hasTableAndIndex =
     new Set(visibleRoles.flatMap((placement) => stores?.(placement) ?? [])).size > 1;
   return visibleRoles.map((placement): FilmRole => {
@@ -107,7 +105,10 @@ export function mergeHosts(
         .map((message, at) => ({ ...message, distance: Math.abs(at - index) }))
         .sort((one, other) => one.distance - other.distance)
         .flatMap(({ from, to }) => (from === role ? [to] : to === role ? [from] : []));
-      return peersByDistance.find((peer) => hosted.includes(peer)) ?? hosted[0]!;
+      // An update that never arrives was meant for the index, whose replicas are placed last.
+      const fallback = hosted.at(step.requests.length > 0 ? 0 : -1)!;
+      const nearby = messages[index]!.fate === "dropped" ? [] : peersByDistance;
+      return nearby.find((peer) => hosted.includes(peer)) ?? fallback;
     };
     return {
       ...step,

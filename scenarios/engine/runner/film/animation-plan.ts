@@ -7,7 +7,6 @@
  * "client", "keeper" (a replica) or "between" (an intermediary).
  */
 
-import { lengthText } from "../../../../properties/number-text.ts";
 import {
   type AnimationRecorder,
   getMessageId,
@@ -29,7 +28,10 @@ import { describeFaultBands } from "../fault-bands.ts";
 import type { FirstPass } from "../first-pass.ts";
 import { mergeHosts, selectAnimatedRoles } from "./animated-roles.ts";
 import { planFailoverStoryline } from "./failover-storyline.ts";
+import { type AnimationSubject, planIncidentStoryline } from "./incident-storyline.ts";
+import { applyTime, buildPropagationSteps } from "./propagation-steps.ts";
 import { planRoutineStoryline } from "./routine-storyline.ts";
+import { addEvents, thinLogs } from "./step-events.ts";
 import type { DescribedFault, ObservedRun, PlannedStep, Storyline } from "./storyline.ts";
 import { planViolationStoryline } from "./violation-storyline.ts";
 
@@ -48,14 +50,12 @@ export interface AnimationPlan {
  */
 const leadTime = 100_000;
 
-/** Maximum index lag that the animation waits for, in µs. */
-const maxPropagationWait = 1_000_000;
-
-/** Returns undefined if the run has nothing to animate. */
+/** Returns undefined if the subject, or without one the whole run, has nothing to animate. */
 export function planAnimation(
   observed: Omit<ObservedRun, "faults" | "getMachine">,
   properties: readonly PropertyResult[],
   assembled: Assembled,
+  subject?: AnimationSubject,
 ): AnimationPlan | undefined {
   const machines = new Map<string, string>(
     assembled.placements.map(({ address, machine }) => [address, machine]),
@@ -63,27 +63,27 @@ export function planAnimation(
   const getMachine = (role: string): string => machines.get(role) ?? role;
   const run = { ...observed, faults: listDescribedFaults(assembled), getMachine };
   const violationAt = properties.find(({ verdict, at }) => verdict === "broken" && at)?.at;
-  const storyline =
-    planViolationStoryline(run, properties) ??
-    planFailoverStoryline(run, violationAt) ??
-    planRoutineStoryline(run);
-  if (storyline === undefined) return undefined;
-  const { steps, item } = storyline;
+  const storyline = subject
+    ? planIncidentStoryline(run, properties, subject)
+    : (planViolationStoryline(run, properties) ??
+      planFailoverStoryline(run, violationAt) ??
+      planRoutineStoryline(run));
+  if (storyline === undefined || storyline.steps.length === 0) return undefined;
+  const { steps, item, propagation } = storyline;
   const from = Math.min(...steps.map((step) => step.from)) - leadTime;
-  const writeSentAt =
-    storyline.about === "requests" && run.propagatesWrites !== false
-      ? findFirstRequest(steps).from
-      : undefined;
   const ends = steps.flatMap((step) => [step.until, ...step.messages.map(({ time }) => time)]);
   const last = Math.max(...ends) + maxReplicaDelay;
-  const until = writeSentAt === undefined ? last : Math.max(last, writeSentAt + maxPropagationWait);
+  const until = Math.max(last, (propagation?.until ?? 0) + (propagation?.isKey ? applyTime : 0));
+  const shown = steps.map((step) => ({ from: step.from, until: step.until + maxReplicaDelay }));
+  const writes = propagation?.writes ?? [];
   const messages = new Set(steps.flatMap((step) => step.messages.map(getMessageKey)));
   const scope = {
     from,
     until,
     messages,
     ...(item && { item }),
-    ...(writeSentAt !== undefined && { after: writeSentAt }),
+    remoteItems: writes.flatMap((write) => (write.item?.table === item?.table ? [] : write.item!)),
+    ...(propagation ? { after: Math.min(...writes.map(({ invoked }) => invoked)) } : { shown }),
   };
   const recorder = recordAnimation(scope, assembled.system, assembled.placements);
   return {
@@ -91,61 +91,89 @@ export function planAnimation(
     until,
     film: () => buildAnimation(storyline, recorder, run, assembled),
     drawFrom(firstPass) {
-      const shown = steps.map((step) => ({ from: step.from, until: step.until + maxReplicaDelay }));
-      const details = firstPass.readAnimation(scope, shown);
+      // The winner of a conflict is read from the replicas, whenever the updates arrive.
+      const details = firstPass.readAnimation(scope, writes.length > 1 ? [scope] : shown);
       return details && buildAnimation(storyline, details, run, assembled);
     },
   };
 }
 
-const findFirstRequest = (steps: readonly PlannedStep[]): PlannedStep =>
-  steps.find(({ requests }) => requests.length > 0) ?? steps[0]!;
-
 const getMessageKey = ({ event, time, peer = "", role = "", label, cause }: TraceRecord): string =>
   getMessageId(event, time, peer, role, label, cause);
 
 function buildAnimation(
-  { about, title, steps: unsorted, item }: Storyline,
-  { copies, leases, messages, carried }: Omit<AnimationRecorder, "observer">,
-  { statuses }: ObservedRun,
+  storyline: Storyline,
+  details: Omit<AnimationRecorder, "observer">,
+  run: ObservedRun,
   assembled: Assembled,
 ): Film {
-  const steps = unsorted.toSorted((one, other) => one.from - other.from);
-  const planned = steps.map(
-    ({ messages: plannedMessages, ...step }: PlannedStep, index): FilmStep => ({
-      ...step,
-      until: extendToReplicaUpdates(step.until, steps[index + 1]?.from, copies),
-      messages: plannedMessages
-        .flatMap((each) => messages.get(getMessageKey(each)) ?? [])
-        // A connection reports a drop long after it happens, so end the message with its step.
-        .map((each) =>
-          each.fate === "dropped" && each.arrivedAt > step.until
-            ? { ...each, arrivedAt: step.until }
-            : each,
-        ),
-    }),
-  );
-  const propagation = buildPropagationStep(findFirstRequest(steps).from, carried, assembled);
-  const allSteps = [...planned, ...propagation].sort((one, other) => one.from - other.from);
+  const { about, title, item } = storyline;
+  const { copies, leases, logs = [] } = details;
+  const { allSteps, groups } = buildSteps(storyline, details, run, assembled);
+  const [first, last] = [allSteps[0]!.from, Math.max(...allSteps.map(({ until }) => until))];
+  const statuses = run.statuses.filter(({ group }) => group === undefined || groups.has(group));
   const participants = selectAnimatedRoles(allSteps, { copies, statuses }, assembled);
-  const { steps: mergedSteps, roles } = mergeHosts(numberRepeatedNames(allSteps), participants);
+  const { steps, roles } = mergeHosts(numberRepeatedNames(allSteps), participants);
   const names = new Set(roles.map(({ role }) => role));
-  const [first, last] = [mergedSteps[0]!.from, mergedSteps.at(-1)!.until];
-  return {
+  const isDrawn = ({ role }: { readonly role: string }): boolean => names.has(role);
+  const drawnLogs = logs.filter(isDrawn).sort((one, other) => one.at - other.at);
+  const film = {
     about,
     title,
-    steps: mergedSteps,
+    steps,
     roles,
     ...(item && { item: item.key }),
-    statuses: keepStatuses(
-      statuses.filter(({ role }) => names.has(role)),
-      first,
-      last,
-    ),
-    copies: keepSamplesInSteps(copies, mergedSteps),
-    leases: keepSamplesInSteps(leases, mergedSteps),
+    statuses: keepStatuses(run.statuses.filter(isDrawn), first, last),
+    copies: keepSamplesInSteps(copies.filter(isDrawn), steps),
+    leases: keepSamplesInSteps(leases.filter(isDrawn), steps),
+    ...(drawnLogs.length > 0 && { logs: thinLogs(keepSamplesInSteps(drawnLogs, steps), steps) }),
     cuts: listPartitions(roles, assembled),
   };
+  return { ...film, steps: steps.map((step) => addEvents(step, film)) };
+}
+
+/** Returns the steps with their recorded messages, and the replication groups that take part. */
+function buildSteps(
+  { steps: unsorted, propagation }: Storyline,
+  details: Omit<AnimationRecorder, "observer">,
+  run: ObservedRun,
+  { placements, system }: Assembled,
+) {
+  const getStore = (role: string): string | undefined => {
+    const placement = placements.find(({ address }) => address === role);
+    return placement && (getSystemChecks(system).stores ?? (() => "table"))(placement);
+  };
+  const arrivals = propagation ? buildPropagationSteps(propagation, details, run, getStore) : [];
+  const planned = unsorted
+    .toSorted((one, other) => one.from - other.from)
+    .map((step, index, all) => ({
+      ...step,
+      until: extendToReplicaUpdates(step.until, all[index + 1]?.from, details.copies),
+      messages: step.messages.flatMap((each) => details.messages.get(getMessageKey(each)) ?? []),
+    }));
+  const steps: (FilmStep & Pick<PlannedStep, "group">)[] = [...planned, ...arrivals];
+  // Only the elections on the path of a propagated write concern it.
+  const essential = steps.filter(({ group }) => !(propagation && group));
+  const roles = new Set([
+    ...essential.flatMap(({ messages }) => messages.flatMap(({ from, to }) => [from, to])),
+    ...details.copies.flatMap(({ role, text }) => (text === "nothing" ? [] : role)),
+  ]);
+  const members = run.statuses.filter(({ role }) => roles.has(role));
+  const groups = new Set([...members, ...essential].map(({ group }) => group));
+  const keyStep = arrivals.findLast(({ isKey }) => isKey) ?? steps.find(({ isKey }) => isKey);
+  const allSteps = steps
+    .filter(({ group }) => groups.has(group))
+    .map((step): FilmStep => {
+      const { group: _, isKey: __, ...rest } = step;
+      // A connection reports a drop long after it happens, so end the message with its step.
+      const messages = step.messages.map((each) =>
+        each.fate === "dropped" && each.arrivedAt > step.until
+          ? { ...each, arrivedAt: step.until }
+          : each,
+      );
+      return { ...rest, messages, ...(step === keyStep && { isKey: true }) };
+    });
+  return { allSteps: allSteps.sort((one, other) => one.from - other.from), groups };
 }
 
 /** Keeps the statuses shown, plus each role's last stable one, which labels a role that is down. */
@@ -167,22 +195,6 @@ function numberRepeatedNames(steps: readonly FilmStep[]): readonly FilmStep[] {
     if (sameName.length === 1) return step;
     return { ...step, name: `${ordinal} ${step.name}` };
   });
-}
-
-/** Builds the step that shows how a write propagates after it is acknowledged. */
-function buildPropagationStep(
-  sentAt: number,
-  messages: AnimationRecorder["carried"],
-  { placements, system }: Assembled,
-): readonly FilmStep[] {
-  const last = messages.at(-1);
-  if (last === undefined) return [];
-  const target = placements.find(({ address }) => address === last.to);
-  const stores = (target && getSystemChecks(system).stores?.(target)) ?? "table";
-  const destination = stores === "table" ? "another Region" : `the ${stores}`;
-  const name = `write reaches ${destination}`;
-  const text = `The write propagates to ${destination}. ${target?.machine ?? last.to} receives it ${lengthText(last.arrivedAt - sentAt)} after the client sent it.`;
-  return [{ name, text, from: messages[0]!.sentAt, until: last.arrivedAt, messages, requests: [] }];
 }
 
 /** Lists the run's faults with their descriptions, in order of start time. */

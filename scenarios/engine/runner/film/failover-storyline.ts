@@ -28,11 +28,24 @@ export function planFailoverStoryline(run: ObservedRun, violationAt = 0): Storyl
     run,
     (successors) => successors.findLast(({ from }) => from <= violationAt) ?? successors[0],
   );
-  if (leaderChange === undefined) return undefined;
+  return leaderChange && planLeaderChange(run, leaderChange);
+}
+
+/** @param affected the requests that the failover is known to have delayed */
+export function planLeaderChange(
+  wholeRun: ObservedRun,
+  leaderChange: LeaderChange,
+  affected = wholeRun.load,
+): Storyline {
+  const statuses = wholeRun.statuses.filter(({ group }) => group === leaderChange.successor.group);
+  const run = { ...wholeRun, statuses };
   const resumedWrite = findFirstWriteAfter(run, leaderChange.successor);
   const lastWrite = findLastWriteBefore(run, leaderChange, resumedWrite?.operation);
-  const item = getOperationItem((resumedWrite ?? lastWrite)?.operation);
-  const outage = [...buildFaultSteps(run, leaderChange), ...buildElectionSteps(run, leaderChange)];
+  const item = getOperationItem((lastWrite ?? resumedWrite)?.operation);
+  const outage = [
+    ...buildFaultSteps({ ...run, load: affected }, leaderChange),
+    ...buildElectionSteps(run, leaderChange),
+  ];
   // The key step is the new leader's last state if that lasts over a tenth of the outage. Otherwise
   // it is the fault, because detecting it took most of the time.
   const [first, last] = [outage[0], outage.at(-1)];
@@ -110,7 +123,13 @@ function findFirstWriteAfter(
   // Writes that waited for the new leader finish first, but their paths start long before, so
   // prefer newer ones.
   const startedAfter = later.filter(({ invoked }) => invoked >= from);
-  return findWriteThrough(run, role, startedAfter) ?? findWriteThrough(run, role, later);
+  // In a large table, few writes go to this partition, but most retries do.
+  const retries = later.filter(({ attempt }) => attempt > 0);
+  return (
+    findWriteThrough(run, role, startedAfter) ??
+    findWriteThrough(run, role, retries) ??
+    findWriteThrough(run, role, later)
+  );
 }
 
 /**
@@ -122,8 +141,12 @@ function findLastWriteBefore(
   resumedWrite: Operation | undefined,
 ): TracedWrite | undefined {
   if (former === undefined || fault === undefined) return undefined;
+  // The first pass records only a short time before a later fault.
+  const start = fault.from === run.faults[0]!.from ? 0 : fault.from - 350_000;
   const earlier = run.load
-    .filter((each) => isAcknowledgedWrite(each) && each.completed! < fault.from)
+    .filter(
+      (each) => isAcknowledgedWrite(each) && each.invoked >= start && each.completed! < fault.from,
+    )
     .reverse();
   const sameItem = earlier.filter(targetsItem(getOperationItem(resumedWrite)));
   return (

@@ -34,10 +34,11 @@ export function findLeaderChange(
   { statuses, faults, getMachine }: ObservedRun,
   choose = (successors: readonly StatusInterval[]): StatusInterval | undefined => successors[0],
 ): LeaderChange | undefined {
-  const leaderStatuses = statuses.filter(({ look, ballot }) => look === "serving" && ballot > 0);
+  const allLeaders = statuses.filter(({ look, ballot }) => look === "serving" && ballot > 0);
   const firstFaultAt = faults[0]?.from ?? Number.POSITIVE_INFINITY;
-  const successor = choose(listNewLeaders(leaderStatuses, firstFaultAt));
+  const successor = choose(listNewLeaders(allLeaders, firstFaultAt));
   if (successor === undefined) return undefined;
+  const leaderStatuses = allLeaders.filter(({ group }) => group === successor.group);
   const candidateStatuses = listElectionStatuses(statuses, successor);
   const electionStart = candidateStatuses[0]?.from ?? successor.from;
   const earlier = faults.filter(({ from }) => from <= electionStart);
@@ -51,23 +52,33 @@ export function findLeaderChange(
     likelyCauses.findLast(({ about: target }) => target === getMachine(previous!.role)) ??
     likelyCauses.at(-1) ??
     earlier.at(-1);
-  // With several replication groups, other leaders serve throughout, so pick the one that stopped.
-  const before = leaderStatuses.filter(({ from }) => from < (fault?.from ?? electionStart));
-  const ended = before.filter(
-    ({ until }) => until <= successor.from && until >= (fault?.from ?? 0),
-  );
-  const former = ended.at(-1) ?? (before.length === 1 ? before[0] : undefined);
+  const former = leaderStatuses.findLast(({ from }) => from < (fault?.from ?? electionStart));
   return { former, fault, standing: candidateStatuses.slice(-maxElectionSteps), successor };
 }
 
 function listNewLeaders(leaderStatuses: readonly StatusInterval[], firstFaultAt: number) {
   const successors: StatusInterval[] = [];
-  let maxBallot = 0;
+  const maxBallots = new Map<string | undefined, number>();
   for (const status of leaderStatuses.toSorted((one, other) => one.from - other.from)) {
+    // A group's first leader, such as that of a new partition, succeeds no other.
+    const maxBallot = maxBallots.get(status.group) ?? (status.group ? status.ballot : 0);
     if (status.from > firstFaultAt && status.ballot > maxBallot) successors.push(status);
-    maxBallot = Math.max(maxBallot, status.ballot);
+    maxBallots.set(status.group, Math.max(maxBallot, status.ballot));
   }
   return successors;
+}
+
+/** Hides the replication groups that the steps' messages do not reach, unless they reach none. */
+export function narrowToGroups(run: ObservedRun, steps: readonly PlannedStep[]): ObservedRun {
+  const roles = new Set(
+    steps.flatMap(({ messages }) => messages.flatMap(({ role, peer }) => [role, peer])),
+  );
+  const groups = new Set(
+    run.statuses.filter(({ role }) => roles.has(role)).map(({ group }) => group),
+  );
+  return groups.size === 0
+    ? run
+    : { ...run, statuses: run.statuses.filter(({ group }) => groups.has(group)) };
 }
 
 /** Lists the states that the new leader went through just before it began to serve. */
@@ -99,6 +110,7 @@ export function buildElectionSteps(
     return {
       name: nameElectionStep(status, successor),
       text: isSlow ? `${text} This takes ${lengthText(next.from - status.from)}.` : text,
+      group: status.group,
       from: status.from,
       until: next.from,
       messages: findMessagesLeadingTo(next, status.from, run),

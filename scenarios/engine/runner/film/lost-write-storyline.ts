@@ -2,7 +2,7 @@
 
 import type { Operation } from "../../../../sim/client/history.ts";
 import { createFaultStep, listActiveFaults } from "./fault-step.ts";
-import { buildElectionSteps, findLeaderChange } from "./leader-change.ts";
+import { buildElectionSteps, findLeaderChange, narrowToGroups } from "./leader-change.ts";
 import { buildRequestStep, formatValue } from "./request-step.ts";
 import {
   getOperationItem,
@@ -20,7 +20,7 @@ export function planLostWriteSteps(
   if (request === undefined) return undefined;
   // An old leader may still acknowledge writes after its successor has started to serve.
   const change = findLeaderChange(
-    run,
+    narrowToGroups(run, [request]),
     (successors) => successors.find(({ from }) => from > write.invoked) ?? successors.at(-1),
   );
   const faults = new Set([

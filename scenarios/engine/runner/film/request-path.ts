@@ -46,9 +46,14 @@ export function traceRequestPath(
   const path = findCausalPath(response, slice);
   const { messageGroup } = getSystemChecks(system);
   const kinds = new Set(path.map(({ label }) => label));
+  // One event can release several waiting requests, which then take the same route.
+  const isOtherRequest = (label: string, role?: string): boolean =>
+    getMessageGroup(label, messageGroup) === "request" &&
+    path.some((each) => each.label === label && each.role === role);
   const related = findCausedMessages(path, slice, maxSideHops).filter(
     ({ label, role }) =>
       role !== process &&
+      !isOtherRequest(label, role) &&
       (kinds.has(label) || getMessageGroup(label, messageGroup) === "replication"),
   );
   const criticalPath = new Set(path);

@@ -106,3 +106,8 @@ function describeOutcome(operation: Operation): string {
   const values = siblings.map((value) => `“${formatValue(value)}”`).join(" and ");
   return `, and gets ${countOf(siblings.length, "conflicting version")}${siblings.length === 2 ? `: ${values}` : ""}.`;
 }
+
+export const describeMissedWrite = (read: Operation, missed: Operation | undefined): string =>
+  missed?.completed === undefined || missed.completed > read.invoked
+    ? ""
+    : ` The read misses ${formatValue((missed.kind === "put" ? missed.argument : undefined) ?? "a write")}, which was acknowledged ${lengthText(read.invoked - missed.completed)} before the read started.`;

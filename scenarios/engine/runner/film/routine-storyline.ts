@@ -1,11 +1,8 @@
-/**
- * Plans the animation of a run with no violation or failover. It shows a stale read, a rejected
- * request, or an ordinary write and read.
- */
+/** Plans the animation of a few requests. Without an incident, they are a write and a read. */
 
-import { isStrong, isWrite, type Operation } from "../../../../sim/client/history.ts";
+import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import { createFaultStep, listActiveFaults } from "./fault-step.ts";
-import { buildRequestStep, describeOperationKind, formatError } from "./request-step.ts";
+import { buildRequestStep, describeOperationKind } from "./request-step.ts";
 import {
   type DescribedFault,
   getOperationItem,
@@ -19,21 +16,29 @@ type StorySelection = Pick<Storyline, "about" | "title"> & {
   readonly operations: readonly Operation[];
   /** The operation that the animation is about. */
   readonly subject: Operation;
+  /** Changes the name of its step, or adds to the caption. */
+  readonly caption?: Parameters<typeof buildRequestStep>[2];
 };
 
 /** Limits the search for a follow-up read, because the run may have to be repeated up to it. */
 const maxRequestsBetween = 20_000;
 
+/** Maximum index lag that a routine animation waits for, in µs. */
+const maxPropagationWait = 1_000_000;
+
 export function planRoutineStoryline(run: ObservedRun): Storyline | undefined {
-  const requests = run.load;
-  const chosen =
-    findStaleRead(requests) ?? findRejection(requests) ?? findWriteAndRead(requests, run.faults[0]);
-  if (chosen === undefined) return undefined;
-  const { operations, subject, ...rest } = chosen;
-  const keyStep = {
-    isKey: true,
-    ...(rest.about === "old value" && { name: "stale read" }),
-  } as const;
+  const chosen = findWriteAndRead(run.load, run.faults[0]);
+  const storyline = chosen && planRequests(run, chosen);
+  if (!chosen || !storyline || run.propagatesWrites === false) return storyline;
+  const until = chosen.subject.invoked + maxPropagationWait;
+  return { ...storyline, propagation: { writes: [chosen.subject], until } };
+}
+
+export function planRequests(
+  run: ObservedRun,
+  { operations, subject, caption, ...rest }: StorySelection,
+): Storyline | undefined {
+  const keyStep = { isKey: true, ...caption } as const;
   const requestSteps = operations.flatMap(
     (operation) => buildRequestStep(operation, run, operation === subject ? keyStep : {}) ?? [],
   );
@@ -42,44 +47,6 @@ export function planRoutineStoryline(run: ObservedRun): Storyline | undefined {
   const steps: readonly PlannedStep[] = [...faults, ...requestSteps];
   const item = [subject, ...operations].flatMap((each) => getOperationItem(each) ?? [])[0];
   return { ...rest, ...(item && { item }), steps };
-}
-
-/**
- * Finds a weakly consistent read that misses an acknowledged write, and the next read that sees the
- * write.
- */
-function findStaleRead(requests: readonly Operation[]): StorySelection | undefined {
-  const lastWriteByKey = new Map<string, Operation>();
-  const byCompletion = requests
-    .filter(({ completed, outcome }) => completed !== undefined && outcome === "ok")
-    .sort((one, other) => one.completed! - other.completed!);
-  let completedCount = 0;
-  for (const read of requests) {
-    while ((byCompletion[completedCount]?.completed ?? Number.POSITIVE_INFINITY) < read.invoked) {
-      const write = byCompletion[completedCount++]!;
-      if (isWrite(write) && write.version !== undefined) lastWriteByKey.set(write.key, write);
-    }
-    const write = lastWriteByKey.get(read.key);
-    if (write === undefined || read.kind !== "get" || read.outcome !== "ok" || isStrong(read))
-      continue;
-    if (read.version === undefined || read.version >= write.version!) continue;
-    const freshRead = requests.find(
-      (each, index) =>
-        index < completedCount + maxRequestsBetween &&
-        each.kind === "get" &&
-        each.invoked > read.invoked &&
-        (each.version ?? 0) >= write.version! &&
-        targetsItem(getOperationItem(read))(each),
-    );
-    const operations = [write, read, ...(freshRead === undefined ? [] : [freshRead])];
-    return {
-      about: "old value",
-      title: "How a read missed an acknowledged write",
-      operations,
-      subject: read,
-    };
-  }
-  return undefined;
 }
 
 /**
@@ -120,43 +87,10 @@ function findMissedPut(read: Operation, writes: readonly Operation[]): Operation
   );
 }
 
-/** Finds a rejected request, together with an earlier successful one. */
-function findRejection(requests: readonly Operation[]): StorySelection | undefined {
-  const servedClients = new Set<string>();
-  let rejectedIndex = -1;
-  // Prefer a client that has already had a successful request.
-  for (const [at, { outcome, completed, process }] of requests.entries()) {
-    if (outcome === "ok") servedClients.add(process);
-    if (outcome !== "fail" || completed === undefined) continue;
-    if (rejectedIndex === -1 || servedClients.has(process)) rejectedIndex = at;
-    if (servedClients.has(process)) break;
-  }
-  const rejected = requests[rejectedIndex];
-  if (rejected === undefined) return undefined;
-  const earlier = requests
-    .slice(0, rejectedIndex)
-    .filter(({ outcome, kind }) => outcome === "ok" && kind === rejected.kind);
-  // A request for another item may go to another partition, whose replicas explain nothing.
-  const sameItem = earlier.filter(targetsItem(getOperationItem(rejected)));
-  const isSameClient = ({ process }: Operation): boolean => process === rejected.process;
-  const precedingSuccess =
-    sameItem.findLast(isSameClient) ?? sameItem.at(-1) ?? earlier.findLast(isSameClient);
-  const operations = [...(precedingSuccess === undefined ? [] : [precedingSuccess]), rejected];
-  return {
-    about: "refusal",
-    title: `Why ${describeOperationKind(rejected)} is rejected: ${formatError(rejected)}`,
-    operations,
-    subject: rejected,
-  };
-}
-
 /** A long run animates early requests, because its start is recorded in detail. */
 const maxSkippedRequests = 2_000;
 
-/**
- * Finds a write and the next read of the same item. It prefers a write that times out during the
- * first fault, and then any write after that fault.
- */
+/** Finds a write and the next read of the same item, preferably during the first fault. */
 function findWriteAndRead(
   requests: readonly Operation[],
   fault: DescribedFault | undefined,
@@ -166,17 +100,6 @@ function findWriteAndRead(
     fault !== undefined &&
     invoked >= fault.from &&
     invoked < fault.until;
-  // The outcome "info" means that the client got no response.
-  const timedOut = requests.find(
-    (each, index) => isDuringFault(each, index) && isWrite(each) && each.outcome === "info",
-  );
-  if (timedOut !== undefined)
-    return {
-      about: "refusal",
-      title: "Why a write times out",
-      operations: [timedOut],
-      subject: timedOut,
-    };
   const done = requests.filter(({ outcome, attempt }) => outcome === "ok" && attempt === 0);
   const firstAffected = done.findIndex(isDuringFault);
   const skipped =

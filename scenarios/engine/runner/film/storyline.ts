@@ -30,6 +30,16 @@ export interface Storyline extends Pick<Film, "about"> {
   readonly title: string;
   readonly steps: readonly PlannedStep[];
   readonly item?: ItemKey;
+  readonly propagation?: Propagation;
+}
+
+/** The writes to follow to an index or another Region. Two writes are a conflict. */
+export interface Propagation {
+  readonly writes: readonly Operation[];
+  readonly until: number;
+  /** The name of the index or Region, if only one is of interest. */
+  readonly destination?: string | undefined;
+  readonly isKey?: true;
 }
 
 export interface PlannedStep {
@@ -37,6 +47,8 @@ export interface PlannedStep {
   readonly text: string;
   readonly from: number;
   readonly until: number;
+  /** The replication group whose election the step shows. */
+  readonly group?: string | undefined;
   /** Trace records of the messages to show. */
   readonly messages: readonly TraceRecord[];
   readonly requests: readonly number[];

@@ -3,13 +3,12 @@
  * that preceded them.
  */
 
-import { lengthText } from "../../../../properties/number-text.ts";
 import type { PropertyResult } from "../../../../properties/result.ts";
 import type { Operation } from "../../../../sim/client/history.ts";
 import { createFaultStep } from "./fault-step.ts";
-import { buildElectionSteps, findLeaderChange } from "./leader-change.ts";
+import { buildElectionSteps, findLeaderChange, narrowToGroups } from "./leader-change.ts";
 import { planLostWriteSteps } from "./lost-write-storyline.ts";
-import { buildRequestStep, formatValue } from "./request-step.ts";
+import { buildRequestStep, describeMissedWrite } from "./request-step.ts";
 import { findMissedWrite } from "./routine-storyline.ts";
 import {
   getOperationItem,
@@ -72,27 +71,30 @@ export function planViolationStoryline(
         operation,
         run,
         operation === last
-          ? { isWrong: true, isKey: true, text: describeMissedWrite(operation, run) || rule }
+          ? {
+              isWrong: true,
+              isKey: true,
+              text:
+                describeMissedWrite(
+                  operation,
+                  operation.kind === "get" ? findMissedWrite(operation, run.load) : undefined,
+                ) || rule,
+            }
           : {},
       ) ?? [],
   );
   if (last === undefined || steps.length === 0) return undefined;
   const item =
     getOperationItem(last) ?? visibleOperations.flatMap((each) => getOperationItem(each) ?? [])[0];
-  const context = buildContextSteps(run, last).slice(steps.length - limits.steps);
+  const context = buildContextSteps(narrowToGroups(run, steps), last).slice(
+    steps.length - limits.steps,
+  );
   return {
     about: subject,
     title,
     ...(item && { item }),
     steps: [...context, ...steps].sort((one, other) => one.from - other.from),
   };
-}
-
-function describeMissedWrite(read: Operation, { load }: ObservedRun): string {
-  const missed = read.kind === "get" ? findMissedWrite(read, load) : undefined;
-  return missed === undefined
-    ? ""
-    : ` The read misses ${formatValue(missed.argument ?? "a write")}, which was acknowledged ${lengthText(read.invoked - missed.completed!)} before the read started.`;
 }
 
 /** If the check names only reads, shows the first read and the write that it missed. */
@@ -108,7 +110,7 @@ function withMissedWrite(
 }
 
 /** Builds steps for the faults that were active and for any change of leader. */
-function buildContextSteps(run: ObservedRun, last: Operation): readonly PlannedStep[] {
+export function buildContextSteps(run: ObservedRun, last: Operation): readonly PlannedStep[] {
   const cutoff = last.completed ?? last.invoked;
   const past = {
     ...run,

@@ -1,0 +1,109 @@
+import { readFileSync } from "node:fs";
+import test from "ava";
+import type { Film } from "../../../../properties/result.ts";
+import { parseScenario } from "../../../inputs/scenario-file/scenario-file.ts";
+import { runScenario } from "../../run.ts";
+
+async function record(file: string, seed: number, settings = {}) {
+  const options = { seed, settings, mode: "fast", record: true } as const;
+  return runScenario(await parseScenario(file), options).recording.cases[0]!;
+}
+
+const recordExample = (name: string) =>
+  record(
+    readFileSync(new URL(`../../../../docs/example/${name}.yaml`, import.meta.url), "utf8"),
+    7,
+  );
+
+const listCaptions = ({ steps }: Film): string =>
+  steps.flatMap(({ events }) => events!.map(({ text }) => text)).join(" ");
+
+for (const system of ["dynamodb", "mongodb", "postgresql"]) {
+  test(`${system} commits a write after two replicas have flushed it, and then responds`, async (t) => {
+    const { film } = await record(
+      `systems: [${system}]\nworkload: { rate: 5/s, writes: 100% }\nduration: 1s`,
+      1,
+    );
+    const [{ from, messages }] = film!.steps as [Film["steps"][0]];
+    const logs = film!.logs!.filter(({ at }) => at > from);
+    const { role: leader, last: entry, durable } = logs[0]!;
+    t.is(durable, entry - 1);
+    const commit = logs.find(({ role, committed }) => role === leader && committed === entry)!;
+    const flushed = logs.filter((log) => log.at <= commit.at && log.durable === entry);
+    t.true(new Set(flushed.map(({ role }) => role)).size >= 2);
+    t.true(commit.at <= messages.findLast(({ kind }) => kind === "done")!.sentAt);
+    t.regex(
+      listCaptions(film!),
+      new RegExp(`request.*appends entry ${entry}.*flushes.*commit point to ${entry}.*response`),
+    );
+  });
+}
+
+test("a leaderless system shows acknowledgments, but no log", async (t) => {
+  const { film } = await record(
+    "systems: [cassandra]\nworkload: { rate: 5/s, writes: 100% }\nduration: 1s",
+    1,
+  );
+  t.is(film!.logs, undefined);
+  t.regex(listCaptions(film!), /sends the write.*acknowledges the write.*response/);
+});
+
+test("each of two outages has the animation of its own failover [long]", async (t) => {
+  const { films } = await recordExample("leader-election");
+  for (const [id, crash, ballot] of [
+    ["outage-1", 10e6, 2],
+    ["outage-2", 40e6, 3],
+  ] as const) {
+    const film = films![id]!;
+    t.is(film.steps.find(({ name }) => name === "leader crashes")!.from, crash);
+    t.is(film.roles.filter(({ part }) => part === "keeper").length, 3);
+    t.regex(
+      listCaptions(film),
+      new RegExp(`promise ballot ${ballot}.*promises.*expires.*starts to serve`),
+    );
+  }
+});
+
+test("a delayed GSI update is followed past the isolated node [long]", async (t) => {
+  const { steps, roles, cuts } = (await recordExample("gsi-lag")).film!;
+  const replicas = roles.filter(({ stores }) => stores === "GSI").map(({ role }) => role);
+  const [isolated] = cuts[0]!.groups.find((group) => group.length === 1)!;
+  t.is(replicas.length, 3);
+  t.true(replicas.includes(isolated!));
+  t.is(steps.find(({ name }) => name === "update is blocked")!.messages.at(-1)!.to, isolated!);
+  t.like(steps.at(-1), { name: "write reaches the GSI", isKey: true });
+  t.true(replicas.includes(steps.at(-1)!.messages.at(-1)!.to));
+  t.false(steps.some(({ text }) => text.includes("Region")));
+});
+
+test("a conflict shows the writes of both Regions, and the value that wins [long]", async (t) => {
+  const { film, operations } = await recordExample("isolated-region");
+  const ids = film!.steps.flatMap(({ requests }) => requests);
+  const [lost, kept] = operations.filter(({ request }) => ids.includes(request));
+  t.is(lost!.item!.key, kept!.item!.key);
+  t.not(lost!.item!.table, kept!.item!.table);
+  const { text, from } = film!.steps.find(({ isKey }) => isKey)!;
+  const [, winner, loser] = /value, (\d+),.* It replaces (\d+),/.exec(text)!;
+  const wrote = (value = "") =>
+    operations.findLast(
+      ({ item, result, invoked }) =>
+        invoked < from && item?.key === lost!.item!.key && result === Number(value),
+    )!;
+  t.true(from > 30e6 && wrote(winner).invoked > wrote(loser).invoked);
+  t.not(wrote(winner).item!.table, wrote(loser).item!.table);
+});
+
+test("a leader that ignores its lease responds after the lease has ended [long]", async (t) => {
+  const file = `systems: [dynamodb]
+workload: { rate: 100/s, writes: 50%, reads: strong, keys: 10 }
+faults: [{ at: 1s, isolate: leader-zone, for: 3s }]
+duration: 6s`;
+  const expiry = (await record(file, 1)).postures.find(({ as }) => as === "lease over")!;
+  const { film, postures } = await record(file, 1, { bug: "read-without-lease" });
+  t.is(postures.find(({ as }) => as === "lease over")!.from, expiry.from);
+  const lease = film!.leases.findLast(({ role }) => role === expiry.role)!;
+  t.true(Math.abs(lease.until - expiry.from) < 1_000);
+  const { text, messages } = film!.steps.find(({ isWrong }) => isWrong)!;
+  t.true(messages.find(({ from }) => from === expiry.role)!.sentAt > expiry.from);
+  t.regex(text, /responds although its lease ended/);
+});

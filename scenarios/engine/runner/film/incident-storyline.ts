@@ -1,0 +1,172 @@
+/** Plans the animation of an incident, which follows its first example. Times are in µs. */
+
+import type { Incident } from "../../../../properties/facts/incident.ts";
+import type { CaseRecording, PropertyResult } from "../../../../properties/result.ts";
+import { isWrite, type Operation } from "../../../../sim/client/history.ts";
+import { planFailoverStoryline, planLeaderChange } from "./failover-storyline.ts";
+import { createFaultStep } from "./fault-step.ts";
+import { buildElectionSteps, findLeaderChange, narrowToGroups } from "./leader-change.ts";
+import { planLostWriteSteps } from "./lost-write-storyline.ts";
+import { describeMissedWrite, describeOperationKind, formatError } from "./request-step.ts";
+import { findMissedWrite, planRequests } from "./routine-storyline.ts";
+import { getOperationItem, type ObservedRun, type Storyline, targetsItem } from "./storyline.ts";
+import { buildContextSteps, planViolationStoryline } from "./violation-storyline.ts";
+
+export interface AnimationSubject {
+  readonly incident: Incident;
+  readonly relatedWrites?: CaseRecording["relatedWrites"];
+}
+
+export function planIncidentStoryline(
+  run: ObservedRun,
+  properties: readonly PropertyResult[],
+  { incident, relatedWrites }: AnimationSubject,
+): Storyline | undefined {
+  const { kind, scope, from, until } = incident;
+  const find = (id: number | undefined) => run.load.find(({ request }) => request === id);
+  const examples = incident.examples.flatMap((id) => find(id) ?? []);
+  const [example] = examples;
+  const checks = properties.filter(({ name }) => name === scope.check);
+  // A failover does not end the outage of the minority side.
+  if (kind === "outage" && scope.side === undefined) {
+    const change = findLeaderChange(run, (all) =>
+      all.findLast((each) => each.from > from && each.from <= until),
+    );
+    if (change !== undefined) return planLeaderChange(run, change, examples);
+  }
+  if (kind === "violation")
+    return planViolationStoryline(run, checks) ?? planFailoverStoryline(run, checks[0]?.at ?? from);
+  if (example === undefined) return planViolationStoryline(run, checks);
+  if (kind === "lag") return planLag(run, example, incident);
+  const isUnexpected = checks.some(({ expected }) => expected === "holds");
+  if (kind === "stale-reads") {
+    const missed =
+      find(relatedWrites?.missed[example.request]) ?? findMissedWrite(example, run.load);
+    return planStaleRead(run, example, missed, isUnexpected);
+  }
+  if (kind !== "loss") return planFailure(run, example);
+  const loss = planLoss(run, example, find(relatedWrites?.replacedBy[example.request]), incident);
+  return loss && isUnexpected ? { ...loss, about: "violation" } : loss;
+}
+
+function planStaleRead(
+  run: ObservedRun,
+  read: Operation,
+  missed: Operation | undefined,
+  isWrong: boolean,
+) {
+  const storyline = planRequests(run, {
+    about: isWrong ? "violation" : "old value",
+    title: "How a read missed an acknowledged write",
+    operations: missed ? [missed, read] : [read],
+    subject: read,
+    caption: {
+      name: "stale read",
+      text: describeMissedWrite(read, missed),
+      ...(isWrong && { isWrong }),
+    },
+  });
+  if (storyline === undefined || !isWrong) return storyline;
+  const requests = storyline.steps.filter((step) => step.requests.length > 0);
+  return {
+    ...storyline,
+    steps: [...buildContextSteps(narrowToGroups(run, requests), read), ...requests],
+  };
+}
+
+/** Shows the request after an earlier one for the same item that succeeded. */
+function planFailure(run: ObservedRun, subject: Operation): Storyline | undefined {
+  const isSameItem = targetsItem(getOperationItem(subject));
+  const success = run.load.findLast(
+    (each) =>
+      each.completed! < subject.invoked &&
+      each.outcome === "ok" &&
+      each.kind === subject.kind &&
+      isSameItem(each),
+  );
+  const result = {
+    ok: "is delayed",
+    info: "times out",
+    fail: `is rejected: ${formatError(subject)}`,
+  };
+  const title = `Why ${describeOperationKind(subject)} ${result[subject.outcome]}`;
+  return planRequests(run, {
+    about: "refusal",
+    title,
+    operations: success ? [success, subject] : [subject],
+    subject,
+  });
+}
+
+/** Without a fault, an update is awaited for this long. */
+const usualRegionLag = 3_000_000;
+
+function planLoss(
+  run: ObservedRun,
+  lost: Operation,
+  replacement: Operation | undefined,
+  { scope }: Incident,
+): Storyline | undefined {
+  const about = "expected violation";
+  const isRemote = (each: Operation): boolean =>
+    each.item?.key === lost.item?.key &&
+    each.item?.sort === lost.item?.sort &&
+    each.item?.table !== lost.item?.table;
+  const rival =
+    replacement ??
+    run.load.find(
+      (each) =>
+        each.invoked > lost.invoked && each.outcome === "ok" && isWrite(each) && isRemote(each),
+    );
+  if (rival === undefined || scope.loss === "rolled-back" || scope.loss === "missing") {
+    const steps = planLostWriteSteps(lost, run);
+    return steps && { about, title: "How an acknowledged write was lost", ...steps };
+  }
+  const writes = [lost, rival];
+  const selection = { about, operations: writes, subject: rival } as const;
+  if (!isRemote(rival)) {
+    const caption = {
+      text: " It replaces the other write, which is lost.",
+      isWrong: true,
+    } as const;
+    return planRequests(run, { ...selection, title: "How one write overwrote another", caption });
+  }
+  const storyline = planRequests(run, {
+    ...selection,
+    title: "How writes in two Regions conflicted",
+  });
+  const sentAt = Math.max(lost.invoked, rival.invoked);
+  const faults = run.faults.filter(({ from }) => from < sentAt + usualRegionLag);
+  const until = Math.max(sentAt, ...faults.map((fault) => fault.until)) + usualRegionLag;
+  return storyline && { ...storyline, propagation: { writes, until, isKey: true } };
+}
+
+/** The destination's group is known only after recording, so this many elections are planned. */
+const maxElections = 8;
+
+function planLag(run: ObservedRun, write: Operation, { scope: { lag } }: Incident) {
+  const target = { index: "the GSI", region: "another Region", stream: "the stream's consumer" };
+  const title = `How a write was delayed on its way to ${target[lag!.kind]}`;
+  const storyline = planRequests(run, {
+    about: "old value",
+    title,
+    operations: [write],
+    subject: write,
+  });
+  if (storyline === undefined) return undefined;
+  const until = (write.completed ?? write.invoked) + lag!.max;
+  const isMeanwhile = ({ from }: { from: number }) => from > write.invoked && from < until;
+  const faults = run.faults
+    .filter(isMeanwhile)
+    .slice(0, 2)
+    .map((each) => createFaultStep(each, run));
+  const elections = Array.from({ length: maxElections }, (_, index) =>
+    findLeaderChange(run, (all) => all.filter(isMeanwhile)[index]),
+  ).flatMap((change) => (change ? buildElectionSteps(run, change) : []));
+  const propagation = { writes: [write], until, destination: lag!.name, isKey: true } as const;
+  return {
+    ...storyline,
+    steps: [...storyline.steps, ...faults, ...elections],
+    ...(lag!.kind !== "stream" && { propagation }),
+  };
+}

@@ -1,0 +1,108 @@
+/** Builds the steps in which acknowledged writes travel to an index or another Region. */
+
+import { lengthText } from "../../../../properties/number-text.ts";
+import type {
+  AnimationRecorder,
+  RecordedMessage,
+} from "../../../../properties/recorders/animation-recorder.ts";
+import type { FilmStep } from "../../../../properties/result.ts";
+import { isWrite, type Operation } from "../../../../sim/client/history.ts";
+import { formatValue } from "./request-step.ts";
+import { type ObservedRun, type Propagation, targetsItem } from "./storyline.ts";
+
+/** The destination's replicas are shown for this long after an update arrives, in µs. */
+export const applyTime = 5_000;
+
+const maxCommitTime = 100_000;
+
+/** @param getStore returns "table" or the kind of index for a replica, and otherwise undefined */
+export function buildPropagationSteps(
+  { writes, destination = "", isKey }: Propagation,
+  { carried, copies }: Pick<AnimationRecorder, "carried" | "copies">,
+  run: ObservedRun,
+  getStore: (role: string) => string | undefined,
+): readonly FilmStep[] {
+  const arrivals = writes.flatMap((write): FilmStep[] => {
+    const rival = writes.find((other) => other !== write);
+    const outgoing = carried.filter(({ sentAt, update }) => {
+      const { table = destination } = update!;
+      const isWanted = rival ? table === rival.item?.table : table.includes(destination);
+      return isWanted && sentAt > write.invoked && table !== write.item?.table;
+    });
+    const all = selectUpdate(outgoing, write, run);
+    const last = all.findLast(({ to, fate }) => fate !== "dropped" && getStore(to) !== undefined);
+    const show = ({ update }: RecordedMessage, after: number) => {
+      const messages = all.filter((each) => each.update!.attempt === update!.attempt);
+      const ends = messages.map((each) => (each.fate === "dropped" ? each.sentAt : each.arrivedAt));
+      return {
+        from: messages[0]!.sentAt,
+        until: Math.max(...ends) + after,
+        messages,
+        requests: [],
+      };
+    };
+    const steps: FilmStep[] = [];
+    const lost = all
+      .filter(({ fate }) => fate === "dropped")
+      .sort((one, other) => one.sentAt - other.sentAt);
+    if (lost[0] !== undefined && rival === undefined) {
+      const text = `The update cannot reach ${run.getMachine(lost[0].to)}, so it must be sent again.`;
+      steps.push({ name: "update is blocked", text, ...show(lost[0], 500) });
+    }
+    if (last === undefined) return steps;
+    const shown = { ...show(last, applyTime), ...(isKey && { isKey }) };
+    const receiver = run.getMachine(last.to);
+    const delay = lengthText(last.arrivedAt - write.invoked);
+    if (rival === undefined) {
+      const target = getStore(last.to) === "table" ? "another Region" : `the ${getStore(last.to)}`;
+      const text = `The write propagates to ${target}. ${receiver} receives it ${delay} after the client sent it.`;
+      return [...steps, { name: `write reaches ${target}`, text, ...shown }];
+    }
+    const value = String(last.update!.value ?? "nothing");
+    const held = copies.filter(
+      ({ role, at }) => role === last.to && at <= last.arrivedAt + maxCommitTime,
+    );
+    const before = held.findLast(({ at }) => at <= last.arrivedAt)?.text;
+    const isApplied = held.some(({ at, text }) => at > last.arrivedAt && text === value);
+    const [name, result] =
+      before === value
+        ? [
+            "equal values meet",
+            "It already has this value from its own Region. Only the later write counts, because changes are not merged",
+          ]
+        : isApplied
+          ? [
+              "later write wins",
+              `It replaces ${formatValue(before)}, because the later timestamp wins`,
+            ]
+          : ["earlier write loses", `It keeps ${formatValue(before)}, which has a later timestamp`];
+    const text = `${receiver} receives the other Region's latest value, ${formatValue(value)}, ${delay} after ${write.process} wrote. ${result}.`;
+    return [{ name, text, ...shown, ...(isApplied && before !== value && { isWrong: true }) }];
+  });
+  // An update that is sent after one Region has lost is no longer part of the conflict.
+  arrivals.sort((one, other) => one.from - other.from);
+  const decision = arrivals.find(({ isWrong }) => isWrong);
+  return arrivals.filter(({ from }) => decision === undefined || from <= decision.until);
+}
+
+/** Returns the messages of the write's update, or of a later update into which it was merged. */
+function selectUpdate(
+  messages: readonly RecordedMessage[],
+  write: Operation,
+  { load }: ObservedRun,
+) {
+  const isSameItem = targetsItem(write.item);
+  const later = load.filter(
+    (each) => each.invoked >= write.invoked && isWrite(each) && isSameItem(each),
+  );
+  const first = messages
+    .toSorted((one, other) => one.sentAt - other.sentAt)
+    .find(({ update, sentAt }) => {
+      const { table, version, value } = update!;
+      if (version !== undefined) return version === write.version;
+      const wrote = (each: Operation) =>
+        (each.kind === "put" ? each.argument : each.result) === value;
+      return table === undefined || later.some((each) => each.invoked < sentAt && wrote(each));
+    });
+  return messages.filter(({ update }) => update!.id === first?.update?.id);
+}

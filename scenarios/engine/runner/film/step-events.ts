@@ -1,0 +1,100 @@
+/** Writes a caption for each message and each change to a log in an animation. */
+
+import type { Film, FilmStep, LogChange } from "../../../../properties/film.ts";
+import { lengthText } from "../../../../properties/number-text.ts";
+import type { RecordedMessage } from "../../../../properties/recorders/animation-recorder.ts";
+
+export function addEvents(step: FilmStep, { roles, logs = [], leases, statuses }: Film): FilmStep {
+  const find = (address: string) => roles.find(({ role }) => role === address);
+  const isClient = (role: string): boolean => find(role)?.part === "client";
+  const name = (role: string): string => (isClient(role) ? role : (find(role)?.machine ?? role));
+  const describe = ({ from, to, kind, fate, action }: RecordedMessage): string => {
+    if (fate === "dropped") return `The message from ${name(from)} does not reach ${name(to)}.`;
+    if (isClient(from)) return `${from} sends its request to ${name(to)}.`;
+    const object = nouns.get(kind) ?? (isClient(to) ? "the response" : `“${kind}”`);
+    return `${name(from)} ${(!isClient(to) && action) || `sends ${object} to ${name(to)}`}.`;
+  };
+  const captions = new Map<number, string>();
+  const add = (at: number, text: string): void => {
+    if (text !== "" && at > step.from && at <= step.until)
+      captions.set(at, `${captions.get(at) ?? ""} ${text}`.trim());
+  };
+  for (const message of step.messages) add(message.arrivedAt, describe(message));
+  const latest = new Map<string, LogChange>();
+  for (const log of logs) {
+    const old = latest.get(log.role);
+    latest.set(log.role, log);
+    const changes = old ? listLogChanges(old, log) : [];
+    if (changes.length > 0)
+      add(log.at, `${name(log.role)} ${changes.join(", ").replace(/, (?!.*,)/, " and ")}.`);
+  }
+  const findLeaseEnd = (role: string, time: number) =>
+    leases.findLast((lease) => lease.role === role && lease.at <= time)?.until;
+  for (const { role } of roles) {
+    const end = findLeaseEnd(role, step.until);
+    const isLost = statuses.some(
+      (each) =>
+        each.role === role &&
+        each.look !== "serving" &&
+        each.from <= end! + 1_000 &&
+        each.until > end!,
+    );
+    if (isLost) add(end!, `The lease of ${name(role)} expires.`);
+  }
+  for (const { role, from, look, as } of statuses)
+    if (look === "serving" && as !== look) add(from, `${name(role)} starts to serve as ${as}.`);
+  const lateResponses = step.messages.flatMap(({ kind, from, sentAt }) => {
+    const status = statuses.findLast((each) => each.role === from && each.from <= sentAt);
+    return step.isWrong && kind === "done" && status?.look === "underlined"
+      ? ` ${name(from)} responds although its lease ended ${lengthText(sentAt - status.from)} earlier.`
+      : [];
+  });
+  return {
+    ...step,
+    text: step.text + (lateResponses[0] ?? ""),
+    messages: step.messages.map(({ action: _, update: __, ...drawn }: RecordedMessage) => drawn),
+    events: [...captions]
+      .map(([at, text]) => ({ at, text }))
+      .sort((one, other) => one.at - other.at),
+  };
+}
+
+const nouns = new Map([
+  ...["get", "put", "update", "delete", "ask"].map((kind) => [kind, "the request"] as const),
+  ["answer", "the response"],
+  ["done", "the response"],
+  ["rejected", "the rejection"],
+  ["failed", "the error"],
+]);
+
+function listLogChanges(old: LogChange, { last, durable, committed }: LogChange): string[] {
+  const name = (after: number, until: number): string =>
+    until === after + 1 ? `entry ${until}` : `entries ${after + 1} to ${until}`;
+  return [
+    last < old.last && `discards ${name(last, old.last)}`,
+    last > old.last && `appends ${name(old.last, last)} to its log`,
+    durable > old.durable && `flushes ${name(old.durable, durable)} to disk`,
+    committed > old.committed && `moves its commit point to ${committed}`,
+  ].filter((text) => text !== false);
+}
+
+/** In a step with more changes to logs, other requests would drown out the one that is shown. */
+const maxLogChanges = 14;
+
+/** In a busy step, keeps each log only as it was at the role's messages and at the step's end. */
+export function thinLogs(logs: readonly LogChange[], steps: readonly FilmStep[]): LogChange[] {
+  const kept = new Set<LogChange | undefined>();
+  const keep = (role: string, time: number) =>
+    kept.add(logs.findLast((log) => log.role === role && log.at <= time));
+  for (const { from, until, messages } of steps) {
+    const during = logs.filter(({ at }) => at > from && at <= until);
+    if (during.length <= maxLogChanges) for (const log of during) kept.add(log);
+    for (const role of new Set(logs.map((log) => log.role)))
+      for (const at of [from, until]) keep(role, at);
+    for (const message of messages) {
+      keep(message.from, message.sentAt);
+      keep(message.to, message.arrivedAt);
+    }
+  }
+  return logs.filter((log) => kept.has(log));
+}

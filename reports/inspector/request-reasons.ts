@@ -77,14 +77,14 @@ function explainLimit({ cause }: Incident, { facts }: CaseResult): string[] {
   ].filter((sentence) => sentence !== false);
 }
 
-function explainStaleRead(read: Operation): string {
+function explainStaleRead(read: Operation, incidents: readonly Incident[]): string {
   const stale = "This read was stale: it missed a write that was acknowledged before it began.";
-  if (isStrong(read))
-    return `${stale} Its consistency level, ${read.consistency}, does not allow this.`;
+  const mechanism = incidents.find(({ kind }) => kind === "stale-reads")?.cause.mechanism;
+if (isStrong(read)) return mechanism === undefined ? `${stale} A read at the level “${read.consistency}” is meant to return the latest write.` : `${stale} The level “${read.consistency}” did not prevent this: ${mechanism}.`;
   if (read.range?.index !== undefined)
     return `${stale} An eventually consistent read of the index ${read.range.index} allows this, because a write does not wait for every replica of an index.`;
   return isWeak(read)
-    ? `${stale} Its consistency level, ${read.consistency}, does not by itself guarantee the latest write, which some replicas receive after the acknowledgment.`
+    ? `${stale} In this configuration, the level “${read.consistency}” does not guarantee the latest write, which some replicas receive after the acknowledgment.`
     : stale;
 }
 
@@ -122,7 +122,7 @@ export function listReasons(
     ...incidents.flatMap(({ scope: { loss } }) =>
       loss ? `This write was acknowledged and then lost: ${lossReasons[loss]}.` : [],
     ),
-    ...(isStale ? [explainStaleRead(last)] : []),
+    ...(isStale ? [explainStaleRead(last, incidents)] : []),
     ...explainFailure(attempts),
     ...incidents.flatMap((incident) => explainLimit(incident, result)),
   ];

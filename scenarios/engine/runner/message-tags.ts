@@ -12,7 +12,8 @@ import type { Assembled } from "./assemble.ts";
 interface TaggedMessage {
   /** An ID, or a forwarded request. */
   readonly request?: number | { readonly request?: number };
-  readonly transaction?: unknown;
+  readonly response?: { readonly request?: number };
+readonly transaction?: unknown;
 }
 
 export type MessageTags = ReturnType<typeof tagMessages>;
@@ -34,7 +35,7 @@ export function tagMessages() {
       else if (fact.kind === "retry-denied") retriesDenied.push(lastCompleted);
     },
     onMessage({ message, event, from }) {
-      const { request, transaction } = message as TaggedMessage;
+      const { response, request = response, transaction } = message as TaggedMessage;
       const carried = typeof request === "object" ? request?.request : request;
       let id = typeof carried === "number" ? carried : -1;
       if (typeof transaction === "number" && from.startsWith("client"))

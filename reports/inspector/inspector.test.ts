@@ -1,0 +1,138 @@
+import test from "ava";
+import type { RunRecording } from "../../properties/result.ts";
+import backPressure from "../../scenarios/catalog/indexes/index-back-pressure.ts";
+import { selectRequests } from "../../properties/outcome/request-selection.ts";
+import { runScenario } from "../../scenarios/engine/run.ts";
+import { traceScenario } from "../../scenarios/engine/runner/trace-printer.ts";
+import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
+import { createCaseView } from "../case-view.ts";
+import { renderReport } from "../page.ts";
+import { requestFlags } from "../viewer/request-table.ts";
+import { splitLatency } from "./path-text.ts";
+import { renderRequestCard } from "./request-card.ts";
+import { buildRequestDetails } from "./request-data.ts";
+import { readRequest } from "./request-details.ts";
+
+const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
+
+async function record(system: string, reads: string, rest: string) {
+  const scenario = await parseScenario(`systems: [${system}]
+workload: { rate: 40/s, writes: 50%, reads: ${reads}, keys: 12 }
+${rest}`);
+  return { scenario, run: runScenario(scenario, options).recording };
+}
+
+const isolate = (zone: string) => `faults: [{ at: 1s, isolate: ${zone}, for: 3s }]\nduration: 6s`;
+
+function inspect({ cases: [recording] }: RunRecording, caseCount = 1) {
+  const view = createCaseView(recording!, 1, [], caseCount);
+  const data = { number: 1, table: view.requests, details: buildRequestDetails(view, caseCount, "trace") };
+  const requests = data.table.id.map((_, row) => readRequest(data, row));
+  const explain = (id: number) => renderRequestCard(data, id).markup.replace(/<[^>]+>/g, "");
+  const select = (flag: keyof typeof requestFlags) => requests.filter(({ flags }) => flags & requestFlags[flag]);
+  return { ...recording!, requests, explain, select };
+}
+
+for (const system of ["dynamodb", "dynamo", "cassandra:QUORUM", "mongodb", "postgres"]) {
+  test(`[long] ${system}: every request has a path whose times match the history and the trace`, async (t) => {
+    const { scenario, run } = await record(system, "strong", isolate("a"));
+    const { requests, operations, result, select } = inspect(run);
+    const events = new Set<string>();
+    traceScenario(scenario, options, (line) => events.add(line.replace(/^ *(\S+) +(\S+) .* from /, "$1 $2 ")));
+    const { total, served } = result.facts!.requests;
+    t.deepEqual([requests.length, select("failed").length], [total, total - served]);
+    for (const request of requests) {
+      const own = operations.filter((each) => (each.retryOf ?? each.request) === request.id);
+      const { invoked, completed = invoked, outcome } = own.at(-1)!;
+      t.is(splitLatency(request).reduce((sum, { length }) => sum + length, 0), completed - own[0]!.invoked);
+      const { steps, criticalPath } = request.attempts.at(-1)!;
+      if (outcome === "ok") t.true(criticalPath.some(({ to }) => to.includes("storage")), `r${request.id}`);
+      for (const { kind, from, to, end, label, fault } of steps) {
+        if (kind === "message" && !label.startsWith("connection-")) t.true(events.has(`${(end / 1_000).toFixed(3)} ${to} ${from}`));
+        if (fault !== undefined) t.not(/-a\b/.test(from), /-a\b/.test(to));
+      }
+    }
+  });
+}
+
+test("[long] each stale read of a deposed leader names the replica and the missed write", async (t) => {
+  const { run } = await record("dynamodb", "strong", `${isolate("leader-zone")}\nsettings: { bug: read-without-lease }`);
+  const { select, explain, operations, postures, result } = inspect(run);
+  const leader = postures.find(({ look, from }) => look === "serving" && from < 1e6)!.role;
+  t.true(select("stale").length > 1);
+  t.is(select("stale").length, result.measures.staleReads!.value);
+  for (const { id, attempts } of select("stale")) {
+    t.regex(explain(id), new RegExp(`is meant to return the latest write.*The data came from ${leader} `));
+    const missed = Number(/missed the write r(\d+)/.exec(explain(id))![1]);
+    const [read, write] = [attempts.at(-1)!.id, missed].map((each) => operations.find(({ request }) => request === each));
+    t.true(write!.key === read!.key && write!.completed! < read!.invoked && write!.version! > read!.version!);
+  }
+});
+
+test("[long] a rolled-back write names the primary that acknowledged it", async (t) => {
+  const { run } = await record('"mongodb:w1"', "strong", "faults: [{ at: 1s, isolate: leader-zone, for: 14s }]\nduration: 17s");
+  const { select, explain, result } = inspect(run);
+  t.is(select("lost").length, result.facts!.writes.losses[0]!.count);
+  t.regex(explain(select("lost")[0]!.id), /rolled back.*acknowledged by storage-.-1 \(primary\)/);
+});
+
+test("[long] a throttled request names its limit, even on a page that has only examples", (t) => {
+  const { answer: _, lead: __, cases, ...rest } = backPressure;
+  const run = runScenario({ ...rest, cases: cases.slice(0, 1) }, options).recording;
+  const { requests, explain, result, operations } = inspect(run, 400);
+  const { examples } = result.facts!.incidents!.find(({ kind }) => kind === "throttling")!;
+  t.is(requests.length, 50);
+  t.regex(explain(examples[0]!), /provisioned capacity of GSI by-customer: 60 WCU.*reports “throttled-by-index”/s);
+  const omitted = operations.find(({ request }) => !requests.some(({ id }) => id === request))!.request;
+  t.regex(explain(omitted), new RegExp(`has no request.*trace --request r${omitted} `));
+  const kept = selectRequests(run.cases[0]!, 1).flat();
+  t.true(examples.every((id) => kept.some(({ request }) => request === id)));
+});
+
+test("[long] [needs chromium] a request can be filtered, found, selected and followed", async (t) => {
+  const { run } = await record("dynamodb", "strong", isolate("leader-zone"));
+  const { select, result, paths, operations } = inspect(run);
+  const key = "</script><img src=x onerror=alert(1)>";
+  const renamed = operations.map((each, index) => (index === 0 ? { ...each, key } : each));
+  const html = renderReport({ ...run, cases: [{ ...run.cases[0]!, operations: renamed }] });
+  const { page, errors } = await openPage(t, await openBrowser(t), html, { hash: "#case-1-operations" });
+  const [card, search] = [page.locator(".request-card"), page.getByLabel("Find requests")];
+  const failed = select("failed");
+  const { total, served } = result.facts!.requests;
+  const readCount = async () => Number(/of (\d+)/.exec(await page.innerText(".inspector output"))?.[1]);
+
+  await search.fill("failed");
+  t.is(await readCount(), total - served);
+  await search.fill("key-1");
+  t.is(await readCount(), renamed.filter((each) => each.key === "items/key-1" && each.phase === "load" && each.attempt === 0).length);
+  await search.fill("onerror");
+  await page.click(".request-list td code");
+  t.true((await card.innerText()).includes(key));
+  t.is(await page.locator(".inspector img").count(), 0);
+
+  await search.fill("");
+  await page.getByRole("radio", { name: `failed ${total - served}` }).check();
+  await page.locator(".request-list a").last().press("ArrowDown");
+  await page.keyboard.press("Enter");
+  t.true(page.url().endsWith(`op=${failed[10]!.id}`));
+  for (const query of [`${failed[1]!.id}`, `r${failed[0]!.attempts.at(-1)!.id}`]) {
+    await search.fill(query);
+    await search.press("Enter");
+    t.true((await card.innerText()).includes(`${query})`));
+  }
+  t.regex(await card.innerText(), /This request failed after.*dropped because zone . was partitioned/s);
+  await card.getByRole("button").click();
+  await page.waitForSelector(`#case-1-messages .hop[data-op="${failed[0]!.id}"]`, { state: "attached" });
+  t.deepEqual(await findAccessibilityViolations(page), []);
+  await page.setViewportSize({ width: 390, height: 800 });
+  await page.waitForFunction("document.documentElement.scrollWidth <= 390");
+
+  const { event } = run.cases[0]!.windows[0]!.messages.find((each) => each.event !== undefined)!;
+  t.true(paths!.messages.some(([hop]) => paths!.hops[hop]!.group === "membership"));
+  for (const [hash, text] of [[`ev=${event}`, "and handled"], ["op=999999", "--request r999999"]]) {
+    await page.evaluate(`location.hash = "${hash}"`);
+    await card.getByText(text!).waitFor();
+  }
+  t.deepEqual(errors, []);
+});

@@ -10,7 +10,7 @@ import { findMax } from "./collections.ts";
 import { listBallots } from "./drawing/status-strip.ts";
 import { chooseHighlight, type Highlight, listViolations, type Violation } from "./highlight.ts";
 import { buildRequestRows } from "./inspector/request-rows.ts";
-import { type OperationsWindow, selectOperationsWindow } from "./operations-window.ts";
+
 import {
   filterWorkloadOperations,
   groupByClass,
@@ -56,8 +56,7 @@ export interface CaseView {
   readonly ballots: readonly number[];
   /** The interval shown as a close-up, if any. */
   readonly highlight: Highlight | undefined;
-  /** The operations that are drawn individually. */
-  readonly window: OperationsWindow | undefined;
+
   readonly views: readonly TimeView[];
   /** The fraction of sampled detail that is drawn: 1, or less when many cases share a page. */
   readonly detail: number;
@@ -100,7 +99,7 @@ export function createCaseView(
     violations: listViolations(result.properties),
     ballots: listBallots(statuses),
     highlight,
-    window: selectOperationsWindow(recording, highlight, detail),
+
     views:
       highlight === undefined || detail < minDetailForCloseUps
         ? [whole]

@@ -15,7 +15,3 @@ export const timeId = (caseNumber: number, micros: number): string =>
 /** The ID of an operation, given its request number. */
 export const operationId = (caseNumber: number, request: number): string =>
   `${casePrefix(caseNumber)}op=${request}`;
-
-/** The ID of a handled event. */
-export const eventId = (caseNumber: number, event: number): string =>
-  `${casePrefix(caseNumber)}ev=${event}`;

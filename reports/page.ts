@@ -79,7 +79,7 @@ function renderDetails(
     renderDefaults(result.cases),
     renderRawResults({ ...result, outcome: describeOutcome(result) }),
   ];
-  return markup`<section id="details">${renderCaseSwitcher(labels, selectLeadCases(result)[0])}${isSingle && summary}${cases.map((view) => renderCaseSection(view, result))}
+  return markup`<section id="details">${renderCaseSwitcher(labels, selectLeadCases(result)[0])}${isSingle && summary}${cases.map((view) => renderCaseSection(view, result, inputs))}
 ${cases.length > 1 ? markup`<div class="run-panels"><p class="eyebrow">For all cases</p>${runPanels}</div>` : runPanels}</section>
 `;
 }

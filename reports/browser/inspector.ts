@@ -120,6 +120,7 @@ function mountCase(inspector: HTMLElement): void {
   }
   function showSelection(): void {
     if (!inspector.isConnected) return;
+    if (!inspector.isConnected) return;
     const { case: selectedCase = 1, op, ev } = getView();
     card.hidden = selectedCase !== number || (op ?? ev) === undefined;
     markSelection();
@@ -191,6 +192,7 @@ function zoomTo(number: number, [start = 0, end = 0]: readonly number[]): void {
 }
 
 export function mountInspector(): void {
+  cases.clear();
   // The playground mounts each new run.
   cases.clear();
   setMessageDrawer((frame, number) => drawMessageRow(readCase(number), frame));

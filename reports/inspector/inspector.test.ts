@@ -1,7 +1,7 @@
 import test from "ava";
+import { selectRequests } from "../../properties/outcome/request-selection.ts";
 import type { RunRecording } from "../../properties/result.ts";
 import backPressure from "../../scenarios/catalog/indexes/index-back-pressure.ts";
-import { selectRequests } from "../../properties/outcome/request-selection.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { traceScenario } from "../../scenarios/engine/runner/trace-printer.ts";
 import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
@@ -27,10 +27,15 @@ const isolate = (zone: string) => `faults: [{ at: 1s, isolate: ${zone}, for: 3s 
 
 function inspect({ cases: [recording] }: RunRecording, caseCount = 1) {
   const view = createCaseView(recording!, 1, [], caseCount);
-  const data = { number: 1, table: view.requests, details: buildRequestDetails(view, caseCount, "trace") };
+  const data = {
+    number: 1,
+    table: view.requests,
+    details: buildRequestDetails(view, caseCount, "trace"),
+  };
   const requests = data.table.id.map((_, row) => readRequest(data, row));
   const explain = (id: number) => renderRequestCard(data, id).markup.replace(/<[^>]+>/g, "");
-  const select = (flag: keyof typeof requestFlags) => requests.filter(({ flags }) => flags & requestFlags[flag]);
+  const select = (flag: keyof typeof requestFlags) =>
+    requests.filter(({ flags }) => flags & requestFlags[flag]);
   return { ...recording!, requests, explain, select };
 }
 
@@ -39,17 +44,27 @@ for (const system of ["dynamodb", "dynamo", "cassandra:QUORUM", "mongodb", "post
     const { scenario, run } = await record(system, "strong", isolate("a"));
     const { requests, operations, result, select } = inspect(run);
     const events = new Set<string>();
-    traceScenario(scenario, options, (line) => events.add(line.replace(/^ *(\S+) +(\S+) .* from /, "$1 $2 ")));
+    traceScenario(scenario, options, (line) =>
+      events.add(line.replace(/^ *(\S+) +(\S+) .* from /, "$1 $2 ")),
+    );
     const { total, served } = result.facts!.requests;
     t.deepEqual([requests.length, select("failed").length], [total, total - served]);
     for (const request of requests) {
       const own = operations.filter((each) => (each.retryOf ?? each.request) === request.id);
       const { invoked, completed = invoked, outcome } = own.at(-1)!;
-      t.is(splitLatency(request).reduce((sum, { length }) => sum + length, 0), completed - own[0]!.invoked);
+      t.is(
+        splitLatency(request).reduce((sum, { length }) => sum + length, 0),
+        completed - own[0]!.invoked,
+      );
       const { steps, criticalPath } = request.attempts.at(-1)!;
-      if (outcome === "ok") t.true(criticalPath.some(({ to }) => to.includes("storage")), `r${request.id}`);
+      if (outcome === "ok")
+        t.true(
+          criticalPath.some(({ to }) => to.includes("storage")),
+          `r${request.id}`,
+        );
       for (const { kind, from, to, end, label, fault } of steps) {
-        if (kind === "message" && !label.startsWith("connection-")) t.true(events.has(`${(end / 1_000).toFixed(3)} ${to} ${from}`));
+        if (kind === "message" && !label.startsWith("connection-"))
+          t.true(events.has(`${(end / 1_000).toFixed(3)} ${to} ${from}`));
         if (fault !== undefined) t.not(/-a\b/.test(from), /-a\b/.test(to));
       }
     }
@@ -57,21 +72,38 @@ for (const system of ["dynamodb", "dynamo", "cassandra:QUORUM", "mongodb", "post
 }
 
 test("[long] each stale read of a deposed leader names the replica and the missed write", async (t) => {
-  const { run } = await record("dynamodb", "strong", `${isolate("leader-zone")}\nsettings: { bug: read-without-lease }`);
+  const { run } = await record(
+    "dynamodb",
+    "strong",
+    `${isolate("leader-zone")}\nsettings: { bug: read-without-lease }`,
+  );
   const { select, explain, operations, postures, result } = inspect(run);
   const leader = postures.find(({ look, from }) => look === "serving" && from < 1e6)!.role;
   t.true(select("stale").length > 1);
   t.is(select("stale").length, result.measures.staleReads!.value);
   for (const { id, attempts } of select("stale")) {
-    t.regex(explain(id), new RegExp(`is meant to return the latest write.*The data came from ${leader} `));
+    t.regex(
+      explain(id),
+      new RegExp(`is meant to return the latest write.*The data came from ${leader} `),
+    );
     const missed = Number(/missed the write r(\d+)/.exec(explain(id))![1]);
-    const [read, write] = [attempts.at(-1)!.id, missed].map((each) => operations.find(({ request }) => request === each));
-    t.true(write!.key === read!.key && write!.completed! < read!.invoked && write!.version! > read!.version!);
+    const [read, write] = [attempts.at(-1)!.id, missed].map((each) =>
+      operations.find(({ request }) => request === each),
+    );
+    t.true(
+      write!.key === read!.key &&
+        write!.completed! < read!.invoked &&
+        write!.version! > read!.version!,
+    );
   }
 });
 
 test("[long] a rolled-back write names the primary that acknowledged it", async (t) => {
-  const { run } = await record('"mongodb:w1"', "strong", "faults: [{ at: 1s, isolate: leader-zone, for: 14s }]\nduration: 17s");
+  const { run } = await record(
+    '"mongodb:w:1"',
+    "strong",
+    "faults: [{ at: 1s, isolate: leader-zone, for: 14s }]\nduration: 17s",
+  );
   const { select, explain, result } = inspect(run);
   t.is(select("lost").length, result.facts!.writes.losses[0]!.count);
   t.regex(explain(select("lost")[0]!.id), /rolled back.*acknowledged by storage-.-1 \(primary\)/);
@@ -83,8 +115,13 @@ test("[long] a throttled request names its limit, even on a page that has only e
   const { requests, explain, result, operations } = inspect(run, 400);
   const { examples } = result.facts!.incidents!.find(({ kind }) => kind === "throttling")!;
   t.is(requests.length, 50);
-  t.regex(explain(examples[0]!), /provisioned capacity of GSI by-customer: 60 WCU.*reports “throttled-by-index”/s);
-  const omitted = operations.find(({ request }) => !requests.some(({ id }) => id === request))!.request;
+  t.regex(
+    explain(examples[0]!),
+    /provisioned capacity of GSI by-customer: 60 WCU.*reports “throttled-by-index”/s,
+  );
+  const omitted = operations.find(
+    ({ request }) => !requests.some(({ id }) => id === request),
+  )!.request;
   t.regex(explain(omitted), new RegExp(`has no request.*trace --request r${omitted} `));
   const kept = selectRequests(run.cases[0]!, 1).flat();
   t.true(examples.every((id) => kept.some(({ request }) => request === id)));
@@ -96,16 +133,24 @@ test("[long] [needs chromium] a request can be filtered, found, selected and fol
   const key = "</script><img src=x onerror=alert(1)>";
   const renamed = operations.map((each, index) => (index === 0 ? { ...each, key } : each));
   const html = renderReport({ ...run, cases: [{ ...run.cases[0]!, operations: renamed }] });
-  const { page, errors } = await openPage(t, await openBrowser(t), html, { hash: "#case-1-operations" });
+  const { page, errors } = await openPage(t, await openBrowser(t), html, {
+    hash: "#case-1-operations",
+  });
   const [card, search] = [page.locator(".request-card"), page.getByLabel("Find requests")];
   const failed = select("failed");
   const { total, served } = result.facts!.requests;
-  const readCount = async () => Number(/of (\d+)/.exec(await page.innerText(".inspector output"))?.[1]);
+  const readCount = async () =>
+    Number(/of (\d+)/.exec(await page.innerText(".inspector output"))?.[1]);
 
   await search.fill("failed");
   t.is(await readCount(), total - served);
   await search.fill("key-1");
-  t.is(await readCount(), renamed.filter((each) => each.key === "items/key-1" && each.phase === "load" && each.attempt === 0).length);
+  t.is(
+    await readCount(),
+    renamed.filter(
+      (each) => each.key === "items/key-1" && each.phase === "load" && each.attempt === 0,
+    ).length,
+  );
   await search.fill("onerror");
   await page.click(".request-list td code");
   t.true((await card.innerText()).includes(key));
@@ -121,16 +166,24 @@ test("[long] [needs chromium] a request can be filtered, found, selected and fol
     await search.press("Enter");
     t.true((await card.innerText()).includes(`${query})`));
   }
-  t.regex(await card.innerText(), /This request failed after.*dropped because zone . was partitioned/s);
+  t.regex(
+    await card.innerText(),
+    /This request failed after.*dropped because zone . was partitioned/s,
+  );
   await card.getByRole("button").click();
-  await page.waitForSelector(`#case-1-messages .hop[data-op="${failed[0]!.id}"]`, { state: "attached" });
+  await page.waitForSelector(`#case-1-messages .hop[data-op="${failed[0]!.id}"]`, {
+    state: "attached",
+  });
   t.deepEqual(await findAccessibilityViolations(page), []);
   await page.setViewportSize({ width: 390, height: 800 });
   await page.waitForFunction("document.documentElement.scrollWidth <= 390");
 
   const { event } = run.cases[0]!.windows[0]!.messages.find((each) => each.event !== undefined)!;
   t.true(paths!.messages.some(([hop]) => paths!.hops[hop]!.group === "membership"));
-  for (const [hash, text] of [[`ev=${event}`, "and handled"], ["op=999999", "--request r999999"]]) {
+  for (const [hash, text] of [
+    [`ev=${event}`, "and handled"],
+    ["op=999999", "--request r999999"],
+  ]) {
     await page.evaluate(`location.hash = "${hash}"`);
     await card.getByText(text!).waitFor();
   }

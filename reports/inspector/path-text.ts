@@ -51,15 +51,18 @@ export function describeBlocked(
 }
 
 /** Finds the last role that the critical path reached, and those that sent the same response before it. */
-function findResponses({ statuses }: RequestDetails, { attempts, client }: InspectedRequest): readonly PathStep[] {
+function findResponses(
+  { statuses }: RequestDetails,
+  { attempts, client }: InspectedRequest,
+): readonly PathStep[] {
   const { steps, criticalPath } = attempts.at(-1)!;
   const roles = [...new Set([client, ...criticalPath.map(({ to }) => to)])];
   const last = criticalPath.findLast(
     (step) => step.kind === "message" && step.from === roles.at(-1),
   );
   // A role that waited may have received the data from a role outside the path.
-if (last?.parent?.kind === "wait" && !statuses.some(({ role }) => role === last.from)) return [];
-return steps.filter(
+  if (last?.parent?.kind === "wait" && !statuses.some(({ role }) => role === last.from)) return [];
+  return steps.filter(
     ({ kind, to, label, end }) =>
       kind === "message" && to === last?.to && label === last.label && end <= last.end,
   );
@@ -97,9 +100,15 @@ export function describeResponse(data: CaseRequests, request: InspectedRequest):
   const isStale = (request.flags & requestFlags.stale) !== 0;
   const responses = isStale ? findResponses(details, request) : [];
   const names = new Set(responses.map(({ from, start }) => nameRole(details, from, start)));
-  const acknowledgment = request.attempts.at(-1)!.criticalPath.findLast(({ from }) => details.statuses.some(({ role }) => role === from));
-const source = isStale ? names.size > 0 && `The data came from ${[...names].join(" and ")} at ${instantText(responses.at(-1)!.start, 6)}.` : acknowledgment && `It was acknowledged by ${nameRole(details, acknowledgment.from, acknowledgment.start)}.`;
-const id = request.id + details.related[request.row]!;
+  const acknowledgment = request.attempts
+    .at(-1)!
+    .criticalPath.findLast(({ from }) => details.statuses.some(({ role }) => role === from));
+  const source = isStale
+    ? names.size > 0 &&
+      `The data came from ${[...names].join(" and ")} at ${instantText(responses.at(-1)!.start, 6)}.`
+    : acknowledgment &&
+      `It was acknowledged by ${nameRole(details, acknowledgment.from, acknowledgment.start)}.`;
+  const id = request.id + details.related[request.row]!;
   if (id === request.id) return [source];
   const link = markup`${isStale ? "It missed the write" : "It was replaced by"} ${linkRequest(data.number, id)}`;
   const write = findRequest(data, id);
@@ -116,7 +125,7 @@ const id = request.id + details.related[request.row]!;
     source,
     markup`${link}, <code>${write.summary}</code> from ${write.client}, ${timing}.`,
     (write.flags & requestFlags.lost) !== 0 && "That write was itself lost.",
-late &&
+    late &&
       `That write's “${late.label}” message reached ${late.to} only at ${instantText(late.end, 6)}.`,
     ...describeBlocked(details, toReplicas, "That write's messages"),
   ];

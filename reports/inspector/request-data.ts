@@ -47,7 +47,11 @@ function matchIncidents({ result, incidentRequests }: CaseRecording, rows: reado
   return { byRow, incidents };
 }
 
-export function buildRequestDetails(view: CaseView, caseCount: number): RequestDetails {
+export function buildRequestDetails(
+  view: CaseView,
+  caseCount: number,
+  trace: string,
+): RequestDetails {
   const { recording, requests: table, selectedRequests } = view;
   const { result, paths, relatedWrites, postures } = recording;
   const byId = new Map<number, Operation[]>(
@@ -119,6 +123,6 @@ export function buildRequestDetails(view: CaseView, caseCount: number): RequestD
       postures.length > pageLimits.statuses / caseCount
         ? []
         : postures.map(({ role, from, until, as }) => ({ role, from, until, as })),
-    traceCommand: `npx quorate trace report.html${view.number === 1 ? "" : ` --case '${result.name.replaceAll("'", "'\\''")}'`}`,
+    traceCommand: `${trace}${view.number === 1 ? "" : ` --case '${result.name.replaceAll("'", "'\\''")}'`}`,
   };
 }

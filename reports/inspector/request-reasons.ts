@@ -80,7 +80,10 @@ function explainLimit({ cause }: Incident, { facts }: CaseResult): string[] {
 function explainStaleRead(read: Operation, incidents: readonly Incident[]): string {
   const stale = "This read was stale: it missed a write that was acknowledged before it began.";
   const mechanism = incidents.find(({ kind }) => kind === "stale-reads")?.cause.mechanism;
-if (isStrong(read)) return mechanism === undefined ? `${stale} A read at the level “${read.consistency}” is meant to return the latest write.` : `${stale} The level “${read.consistency}” did not prevent this: ${mechanism}.`;
+  if (isStrong(read))
+    return mechanism === undefined
+      ? `${stale} A read at the level “${read.consistency}” is meant to return the latest write.`
+      : `${stale} The level “${read.consistency}” did not prevent this: ${mechanism}.`;
   if (read.range?.index !== undefined)
     return `${stale} An eventually consistent read of the index ${read.range.index} allows this, because a write does not wait for every replica of an index.`;
   return isWeak(read)

@@ -5,10 +5,11 @@ import { countOf, countText, instantText } from "../../properties/number-text.ts
 import { formatRequest } from "../../properties/operation-text.ts";
 import { describeIncident } from "../../properties/outcome/incidents.ts";
 import { qualifyReason } from "../../properties/outcome/loss.ts";
-import type { PropertyResult, RunResult } from "../../properties/result.ts";
+import type { PropertyResult, RunRecording, RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderCollapsedPanel, renderDisclosure } from "../panels/collapsed-panel.ts";
+import { formatReportCommand } from "../panels/inputs-panel.ts";
 import { renderHtmlTable } from "../panels/table.ts";
 import { buildFaultBands, renderChart } from "../viewer/figure.ts";
 import { renderData } from "../viewer/page-data.ts";
@@ -69,9 +70,16 @@ function renderWitnesses(
   return markup`<p class="finding"><b>${getCheckLabel(check)}</b>: ${qualifyReason(check, recording.result)}${order.length > 0 && ` The longest valid order has only r${order.join(", then r")}.`}</p><div class="wide witness">${table}</div>`;
 }
 
-export function renderRequestsPanel(view: CaseView, run: RunResult): Markup {
+export function renderRequestsPanel(
+  view: CaseView,
+  run: RunResult,
+  inputs?: RunRecording["inputs"],
+): Markup {
   const { number, recording, requests } = view;
-  const details = buildRequestDetails(view, run.cases.length);
+  const trace = inputs?.runFile
+    ? formatReportCommand("trace", inputs)
+    : run.replay.replace(" run ", " trace ");
+  const details = buildRequestDetails(view, run.cases.length, trace);
   const violated = recording.result.properties.find(
     ({ verdict, operations }) => verdict === "broken" && operations.length > 0,
   );

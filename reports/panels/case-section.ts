@@ -3,7 +3,7 @@ import { getCaseLabel } from "../../properties/lead.ts";
 import { countOf } from "../../properties/number-text.ts";
 import { qualifyReason } from "../../properties/outcome/loss.ts";
 import { allowsCheckMark, describeCaseOutcome } from "../../properties/outcome/outcome.ts";
-import type { CaseResult, RunResult } from "../../properties/result.ts";
+import type { CaseResult, RunRecording, RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderRequestsPanel } from "../inspector/requests-panel.ts";
@@ -20,11 +20,15 @@ import { renderTimelinePanel } from "./timeline-panel.ts";
 import { renderOutcomeBadge } from "./verdict-badge.ts";
 
 /** Renders the collapsed panels of one case. */
-export function renderCaseSection(view: CaseView, run: RunResult): Markup {
+export function renderCaseSection(
+  view: CaseView,
+  run: RunResult,
+  inputs: RunRecording["inputs"],
+): Markup {
   const { result } = view.recording;
   const panels = [
     renderTimelinePanel(view),
-    renderRequestsPanel(view, run),
+    renderRequestsPanel(view, run, inputs),
     renderChecksPanel(view),
     renderNumbersPanel(view, run),
     renderLatencyPanel(view),
@@ -53,8 +57,7 @@ function renderWarnings({ warnings = [] }: CaseResult): Markup {
   return markup`${all.slice(0, maxWarnings)}${others.length > 0 && markup`<details><summary>${countOf(others.length, "more warning")}</summary>${others}</details>`}`;
 }
 
-function renderChecksPanel({ recording: { result }, number, window }: CaseView): Markup {
-  const drawnRequests = new Set(window?.operations.map(({ request }) => request as number));
+function renderChecksPanel({ recording: { result }, number }: CaseView): Markup {
   return renderCollapsedPanel(
     `case-${number}-checks`,
     "Checks",
@@ -64,7 +67,7 @@ function renderChecksPanel({ recording: { result }, number, window }: CaseView):
         result.properties.map((each) => ({ ...each, reason: qualifyReason(each, result) })),
         {
           caseNumber: number,
-          drawnRequests,
+
           canMark: allowsCheckMark(result),
         },
       ),

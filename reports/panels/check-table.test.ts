@@ -6,7 +6,7 @@ const broken = { verdict: "broken", at: 12_480_000 } as const;
 
 /** Returns the text of each table row. */
 const rowsOf = (properties: Parameters<typeof renderCheckTable>[0]): string[] =>
-  renderCheckTable(properties, { caseNumber: 1, drawnRequests: new Set() })
+  renderCheckTable(properties, { caseNumber: 1 })
     .markup.split("<tr class=")
     .slice(1)
     .map((row) => row.replace(/<[^>]*>/g, " ").replace(/\s+/g, " "));
@@ -53,13 +53,13 @@ test("a check that was expected to fail but passed is not shown as a success", (
   t.regex(row!, /\? did not fail/);
 });
 
-test("the time of the first violation and the drawn operations are links", (t) => {
+test("the time of the first violation and its requests are links", (t) => {
   const found = createSampleCheck("p", "history", "", { ...broken, operations: [381, 382] });
-  const { markup } = renderCheckTable([found], { caseNumber: 2, drawnRequests: new Set([381]) });
+  const { markup } = renderCheckTable([found], { caseNumber: 2 });
   t.true(markup.includes('href="#case=2&amp;t=12.480"'));
   t.true(markup.includes('href="#case=2&amp;op=381"'));
-  t.false(markup.includes("op=382"));
-  t.true(markup.includes("op 382"));
+  t.true(markup.includes("op=382"));
+  t.true(markup.includes(">r382<"));
 });
 
 test("a check of the whole run has no violation time", (t) => {

@@ -2,7 +2,8 @@ import { countText, instantText } from "../../properties/number-text.ts";
 import { type CheckStatus, describeCheckStatus } from "../../properties/outcome/expectations.ts";
 import type { PropertyResult } from "../../properties/result.ts";
 import { type Markup, markup } from "../escape.ts";
-import { operationId, timeId } from "../links.ts";
+import { linkRequest } from "../inspector/path-text.ts";
+import { timeId } from "../links.ts";
 import { getVerdictGlyph } from "./verdict-badge.ts";
 
 const kindLabels: Readonly<Record<PropertyResult["kind"], string>> = {
@@ -13,12 +14,9 @@ const kindLabels: Readonly<Record<PropertyResult["kind"], string>> = {
   sometimes: "must be reached",
 };
 
-/**
- * The case that the table belongs to, and the operations that are drawn in it and can be linked.
- */
 export interface CheckTableContext {
   readonly caseNumber: number;
-  readonly drawnRequests: ReadonlySet<number>;
+
   /** False if the case lost data or was throttled. Defaults to true. */
   readonly canMark?: boolean;
 }
@@ -74,16 +72,12 @@ const maxLinkedOperations = 6;
 
 function renderWitnessLinks(
   { operations }: PropertyResult,
-  { caseNumber, drawnRequests }: CheckTableContext,
+  { caseNumber }: CheckTableContext,
 ): Markup | undefined {
   if (operations.length === 0) return undefined;
   const links = operations
     .slice(0, maxLinkedOperations)
-    .map((request) =>
-      drawnRequests.has(request)
-        ? markup` <a href="#${operationId(caseNumber, request)}">op ${String(request)}</a>`
-        : ` op ${request}`,
-    );
+    .map((request) => markup` ${linkRequest(caseNumber, request)}`);
   const more = operations.length - links.length;
   return markup`<span class="under">shown by${links}${more > 0 && ` and ${countText(more)} more`}</span>`;
 }

@@ -13,7 +13,7 @@ interface TaggedMessage {
   /** An ID, or a forwarded request. */
   readonly request?: number | { readonly request?: number };
   readonly response?: { readonly request?: number };
-readonly transaction?: unknown;
+  readonly transaction?: unknown;
 }
 
 export type MessageTags = ReturnType<typeof tagMessages>;

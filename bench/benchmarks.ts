@@ -12,6 +12,7 @@ import { backlog, logConsumers } from "./log-consumers.ts";
 import { longLog } from "./long-log.ts";
 import { memory } from "./memory.ts";
 import { plan } from "./plan.ts";
+import { report } from "./report.ts";
 import { ring } from "./ring.ts";
 import { scale, terabyte } from "./scale.ts";
 import { sdk } from "./sdk.ts";
@@ -28,6 +29,7 @@ export const benchmarks: readonly Benchmark[] = [
   searches,
   study,
   plan,
+  report,
   serve,
   holdModel,
   bare,

@@ -34,7 +34,9 @@ export const report: Benchmark = {
   about: "opening and zooming a report in Chromium",
   slow: true,
   async run(effort) {
-    const { findChromium } = await import(new URL("../../scripts/requirements.js", pathToFileURL(program)).href);
+    const { findChromium } = await import(
+      new URL("../../scripts/requirements.js", pathToFileURL(program)).href
+    );
     const executablePath = findChromium();
     if (executablePath === undefined) throw new Error("Chromium is not installed");
     const { chromium } = await import("playwright-core");
@@ -43,7 +45,11 @@ export const report: Benchmark = {
     const { repetitions } = effort;
     const runs = [
       ["network-partition", "network-partition", 2],
-      ["a million requests", `my-table --rate ${scaled(5_000, effort)}/s --writes 0.3 --length 200s`, 10],
+      [
+        "a million requests",
+        `my-table --rate ${scaled(5_000, effort)}/s --writes 0.3 --length 200s`,
+        10,
+      ],
     ] as const;
     const results: BenchmarkResult[] = [];
     try {
@@ -53,7 +59,13 @@ export const report: Benchmark = {
         const rounds = [];
         while (rounds.length < repetitions) rounds.push(await measurePage(browser, file));
         const add = (metric: string, value: number, unit: string, atMost: number) =>
-          results.push({ name: `report of ${name}: ${metric}`, value, unit, goal: { of: "value", atMost }, repetitions });
+          results.push({
+            name: `report of ${name}: ${metric}`,
+            value,
+            unit,
+            goal: { of: "value", atMost },
+            repetitions,
+          });
         add("size", statSync(file).size / 1e6, "MB", maxMegabytes);
         add("opening", median(rounds.map(({ open }) => open)), "ms", 1_000);
         add("slowest of ten zoom steps", median(rounds.map(({ zoom }) => zoom)), "ms", 100);

@@ -92,6 +92,8 @@ export interface RequestRow extends RowBase {
   readonly kind: "outcomes" | "latency";
   readonly access?: "read" | "write";
   readonly max?: number;
+  /** An index into `requestClasses`. */
+  readonly requestClass?: number;
   /** By default, all clients. */
   readonly clients?: readonly string[];
 }

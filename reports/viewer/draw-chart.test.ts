@@ -7,7 +7,13 @@ import { listTimeTicks } from "./ticks.ts";
 
 const span = { from: 0, until: 1_000_000 };
 const fault = { from: 333_000, until: 600_000, label: "outage", tone: "kill" };
-const createChart = (row: Row): Chart => ({ id: "chart", title: "Chart", span, rows: [row], bands: [fault] });
+const createChart = (row: Row): Chart => ({
+  id: "chart",
+  title: "Chart",
+  span,
+  rows: [row],
+  bands: [fault],
+});
 
 /** One read per millisecond. During the fault, reads take 100 times longer, and the last 100 fail. */
 const start = Array.from({ length: 1_000 }, (_, index) => index * 1_000);
@@ -27,7 +33,12 @@ function listData(row: Row, name: string, view: Span = span) {
   const chart = createChart(row);
   return listChartData(chart, layOutChart(chart, { width: 1_120, span: view, requests }))
     .filter((line) => line[1] === name)
-    .map(([, , from, until, value, , op]) => ({ from: Number(from), until: Number(until), value: Number(value), op }));
+    .map(([, , from, until, value, , op]) => ({
+      from: Number(from),
+      until: Number(until),
+      value: Number(value),
+      op,
+    }));
 }
 
 test("bins count each request of a row once, at any zoom", (t) => {
@@ -51,7 +62,10 @@ test("latency rises exactly at the fault, and has a gap where no request was ser
 
 test("a short view has a bar for each request in progress", (t) => {
   const bars = listData({ kind: "outcomes", label: "" }, "served", { from: 10_200, until: 13_000 });
-  t.deepEqual(bars.map(({ op }) => op), [10, 11, 12]);
+  t.deepEqual(
+    bars.map(({ op }) => op),
+    [10, 11, 12],
+  );
 });
 
 /** The plot is 100 pixels square, from x = 58 and y = 10, and its scale ends at 100. */
@@ -71,13 +85,19 @@ test("steps have no slopes, and areas with different times are stacked", (t) => 
 
 test("a dense series keeps a spike that is narrower than a pixel", (t) => {
   const times = Array.from({ length: 10_000 }, (_, index) => index * 100);
-  const [path] = listPaths("step", { times, values: times.map((_, index) => (index === 4_321 ? 100 : index % 2)) });
+  const [path] = listPaths("step", {
+    times,
+    values: times.map((_, index) => (index === 4_321 ? 100 : index % 2)),
+  });
   t.regex(path!, /V10h/);
   t.true(path!.length < 3_000);
 });
 
 test("ticks are round, from microseconds to days", (t) => {
-  const list = (from: number, until: number) => listTimeTicks({ from, until }, 286).map(({ label }) => label).join();
+  const list = (from: number, until: number) =>
+    listTimeTicks({ from, until }, 286)
+      .map(({ label }) => label)
+      .join();
   t.is(list(12_480_003, 12_480_013), "12.480005 s,12.480010 s");
   t.is(list(0, 6e6), "0 s,1 s,2 s,3 s,4 s,5 s,6 s");
   t.is(list(0, 3.6e9), "0 min,15 min,30 min,45 min,60 min");

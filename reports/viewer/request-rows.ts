@@ -30,7 +30,7 @@ const describeOutcome = (index: number, { slowLatency }: RequestTable): string =
 
 /** Returns the indexes of the row's requests that start in the span. */
 function selectRequests(
-  { access, clients }: RequestRow,
+  { access, requestClass, clients }: RequestRow,
   table: RequestTable,
   span: Span,
 ): number[] {
@@ -38,6 +38,7 @@ function selectRequests(
   const selected: number[] = [];
   const last = findIndexAt(table.start, span.until - 0.5);
   for (let index = findIndexAt(table.start, span.from - 0.5) + 1; index <= last; index++) {
+    if (requestClass !== undefined && table.requestClass[index] !== requestClass) continue;
     const kind = table.flags[index]! & requestFlags.write ? "write" : "read";
     if (isIncluded[table.client[index]!] && (access ?? kind) === kind) selected.push(index);
   }

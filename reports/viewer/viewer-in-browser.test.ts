@@ -23,14 +23,25 @@ duration: 6s
 `);
 let recording: RunRecording | undefined;
 const getRecording = (): RunRecording =>
-  (recording ??= runScenario(scenario, { seed: 1, changes: {}, mode: "fast", record: true }).recording);
+  (recording ??= runScenario(scenario, {
+    seed: 1,
+    changes: {},
+    mode: "fast",
+    record: true,
+  }).recording);
 const listFirstWrites = () =>
-  getRecording().cases[0]!.operations.filter(({ phase, kind, retryOf }) => phase === "load" && kind !== "get" && retryOf === undefined);
+  getRecording().cases[0]!.operations.filter(
+    ({ phase, kind, retryOf }) => phase === "load" && kind !== "get" && retryOf === undefined,
+  );
 
 let browser: Promise<Browser> | undefined;
 test.after.always(async () => (await browser)?.close());
 
-async function open(t: ExecutionContext, options: Parameters<typeof openPage>[3], text = renderReport(getRecording())) {
+async function open(
+  t: ExecutionContext,
+  options: Parameters<typeof openPage>[3],
+  text = renderReport(getRecording()),
+) {
   browser ??= openBrowser({ teardown() {} });
   const opened = await openPage(t, await browser, text, options);
   t.teardown(() => opened.page.context().close());
@@ -42,11 +53,18 @@ const renderChartAlone = (...args: Parameters<typeof renderChart>): string =>
 
 /** Returns the drawn time range in seconds, rounded to a tenth. */
 const readSpan = (figure: Locator): Promise<number[]> =>
-  figure.locator("svg.chart:visible").evaluate(({ dataset }) => [dataset.from, dataset.until].map((time) => Math.round(Number(time) / 1e5) / 10));
+  figure
+    .locator("svg.chart:visible")
+    .evaluate(({ dataset }) =>
+      [dataset.from, dataset.until].map((time) => Math.round(Number(time) / 1e5) / 10),
+    );
 
 /** Returns a function from a share of the time axis to a position in the window. */
 async function locateAxis(figure: Locator) {
-  const { x, y, width } = (await figure.locator(".grid").first().evaluate((line) => line.getBoundingClientRect().toJSON()));
+  const { x, y, width } = await figure
+    .locator(".grid")
+    .first()
+    .evaluate((line) => line.getBoundingClientRect().toJSON());
   return (share: number): [number, number] => [x + width * share, y - 5];
 }
 
@@ -60,56 +78,76 @@ const downloadCsv = async (page: Page, root: Locator | Page): Promise<Record<str
   parse(await download(page, root, "CSV"), { columns: true, bom: true });
 
 const countRequests = (bins: readonly Record<string, string>[]): number =>
-  Math.round(bins.reduce((sum, bin) => sum + Number(bin.value) * (Number(bin.until_s) - Number(bin.from_s)), 0));
+  Math.round(
+    bins.reduce(
+      (sum, bin) => sum + Number(bin.value) * (Number(bin.until_s) - Number(bin.from_s)),
+      0,
+    ),
+  );
 
-test.serial("a drag redraws every chart, and the URL restores the view [needs chromium]", async (t) => {
-  const { page, figure, errors } = await open(t, { hash: "#case-1-latency" });
-  t.deepEqual(await readSpan(figure), [0, 6], "the axis ends with the workload");
-  const at = await locateAxis(figure);
-  await page.mouse.move(...at(0.7 / 6));
-  await page.mouse.down();
-  await page.mouse.move(...at(3.1 / 6), { steps: 3 });
-  await page.mouse.up();
-  t.deepEqual(await readSpan(figure), [0.7, 3.1]);
-  const lead = page.locator("#lead .viewer").first();
-  t.deepEqual(await readSpan(lead), [0, 6], "a chart waits until it is visible");
-  await lead.scrollIntoViewIfNeeded();
-  await lead.locator("svg:not([data-from='0'])").waitFor();
-  t.deepEqual(await readSpan(lead), [0.7, 3.1]);
+test.serial(
+  "a drag redraws every chart, and the URL restores the view [needs chromium]",
+  async (t) => {
+    const { page, figure, errors } = await open(t, { hash: "#case-1-latency" });
+    t.deepEqual(await readSpan(figure), [0, 6], "the axis ends with the workload");
+    const at = await locateAxis(figure);
+    await page.mouse.move(...at(0.7 / 6));
+    await page.mouse.down();
+    await page.mouse.move(...at(3.1 / 6), { steps: 3 });
+    await page.mouse.up();
+    t.deepEqual(await readSpan(figure), [0.7, 3.1]);
+    const lead = page.locator("#lead .viewer").first();
+    t.deepEqual(await readSpan(lead), [0, 6], "a chart waits until it is visible");
+    await lead.scrollIntoViewIfNeeded();
+    await lead.locator("svg:not([data-from='0'])").waitFor();
+    t.deepEqual(await readSpan(lead), [0.7, 3.1]);
 
-  await page.reload();
-  t.deepEqual(await readSpan(figure), [0.7, 3.1]);
-  const lines = await downloadCsv(page, figure);
-  const before = lines.filter(({ name, from_s }) => name === "median" && Number(from_s) < 1);
-  t.true(before.length > 0 && before.every(({ value }) => Number(value) < 5_000));
-  const link = new URLSearchParams(new URL(page.url()).hash.slice(1));
-  const writes = listFirstWrites().filter(({ invoked }) => invoked / 1e6 >= Number(link.get("from")) && invoked / 1e6 < Number(link.get("until")));
-  t.is(countRequests(lines.filter(({ row }) => row === "Rate of writes")), writes.length);
-  await figure.getByRole("button", { name: "Reset zoom" }).click();
-  t.deepEqual([await readSpan(figure), errors], [[0, 6], []]);
-});
+    await page.reload();
+    t.deepEqual(await readSpan(figure), [0.7, 3.1]);
+    const lines = await downloadCsv(page, figure);
+    const before = lines.filter(({ name, from_s }) => name === "median" && Number(from_s) < 1);
+    t.true(before.length > 0 && before.every(({ value }) => Number(value) < 5_000));
+    const link = new URLSearchParams(new URL(page.url()).hash.slice(1));
+    const writes = listFirstWrites().filter(
+      ({ invoked }) =>
+        invoked / 1e6 >= Number(link.get("from")) && invoked / 1e6 < Number(link.get("until")),
+    );
+    t.is(countRequests(lines.filter(({ row }) => row === "Rate of writes")), writes.length);
+    await figure.getByRole("button", { name: "Reset zoom" }).click();
+    t.deepEqual([await readSpan(figure), errors], [[0, 6], []]);
+  },
+);
 
-test.serial("the keyboard zooms and pans, and Enter or a click selects a request [needs chromium]", async (t) => {
-  const { page, figure, errors } = await open(t, { hash: "#case-1-latency" });
-  const canvas = figure.locator(".canvas");
-  const steps = { "-": [0, 12], "+": [3, 9], "Shift+ArrowLeft": [1.5, 7.5], Escape: [0, 6], ArrowRight: [0, 6] };
-  for (const [key, span] of Object.entries(steps)) {
-    await canvas.press(key);
-    t.deepEqual(await readSpan(figure), span, key);
-  }
-  t.regex(await page.locator("#tip").innerText(), /^0\.060 s\n.*median \d/s);
-  t.is(await page.locator("#lead .time-cursor").count(), 1);
+test.serial(
+  "the keyboard zooms and pans, and Enter or a click selects a request [needs chromium]",
+  async (t) => {
+    const { page, figure, errors } = await open(t, { hash: "#case-1-latency" });
+    const canvas = figure.locator(".canvas");
+    const steps = {
+      "-": [0, 12],
+      "+": [3, 9],
+      "Shift+ArrowLeft": [1.5, 7.5],
+      Escape: [0, 6],
+      ArrowRight: [0, 6],
+    };
+    for (const [key, span] of Object.entries(steps)) {
+      await canvas.press(key);
+      t.deepEqual(await readSpan(figure), span, key);
+    }
+    t.regex(await page.locator("#tip").innerText(), /^0\.060 s\n.*median \d/s);
+    t.is(await page.locator("#lead .time-cursor").count(), 1);
 
-  const [first, second] = listFirstWrites().slice(5);
-  const url = `${page.url().split("#")[0]}#panel=latency&from=0&until=0.4`;
-  await page.goto(`${url}&t=${first!.invoked / 1e6}`);
-  await canvas.press("Enter");
-  t.regex(page.url(), new RegExp(`op=${first!.request}$`));
-  await page.goto(url);
-  await figure.locator(`rect[data-op="${second!.request}"]`).click();
-  t.regex(page.url(), new RegExp(`op=${second!.request}$`));
-  t.deepEqual(errors, []);
-});
+    const [first, second] = listFirstWrites().slice(5);
+    const url = `${page.url().split("#")[0]}#panel=latency&from=0&until=0.4`;
+    await page.goto(`${url}&t=${first!.invoked / 1e6}`);
+    await canvas.press("Enter");
+    t.regex(page.url(), new RegExp(`op=${first!.request}$`));
+    await page.goto(url);
+    await figure.locator(`rect[data-op="${second!.request}"]`).click();
+    t.regex(page.url(), new RegExp(`op=${second!.request}$`));
+    t.deepEqual(errors, []);
+  },
+);
 
 const phone = { viewport: { width: 390, height: 844 }, colorScheme: "dark" } as const;
 
@@ -131,15 +169,18 @@ test.serial("two fingers zoom, and one finger pans [needs chromium]", async (t) 
   t.deepEqual(await findLabelProblems(page, "#case-1-latency .canvas"), []);
 });
 
-test.serial("a phone shows the whole lead chart, with or without scripts [needs chromium]", async (t) => {
-  for (const javaScriptEnabled of [true, false]) {
-    const { page } = await open(t, { ...phone, javaScriptEnabled });
-    const lead = page.locator("#lead .viewer").first();
-    t.deepEqual(await readSpan(lead), [0, 6]);
-    t.like(await lead.locator("svg:visible").boundingBox(), { x: 16, width: 358 });
-    t.deepEqual(await findLabelProblems(page, "#lead .canvas"), []);
-  }
-});
+test.serial(
+  "a phone shows the whole lead chart, with or without scripts [needs chromium]",
+  async (t) => {
+    for (const javaScriptEnabled of [true, false]) {
+      const { page } = await open(t, { ...phone, javaScriptEnabled });
+      const lead = page.locator("#lead .viewer").first();
+      t.deepEqual(await readSpan(lead), [0, 6]);
+      t.like(await lead.locator("svg:visible").boundingBox(), { x: 16, width: 358 });
+      t.deepEqual(await findLabelProblems(page, "#lead .canvas"), []);
+    }
+  },
+);
 
 test.serial("a page without every request still counts them all [needs chromium]", async (t) => {
   const view = createCaseView(getRecording().cases[0]!, 1);
@@ -165,7 +206,11 @@ test.serial("exports stand alone, and hostile names stay text [needs chromium]",
       { kind: "lane", label, intervals: [interval] },
     ],
   };
-  const { page, errors, requests } = await open(t, {}, renderChartAlone(chart, undefined, { isStatic: true }));
+  const { page, errors, requests } = await open(
+    t,
+    {},
+    renderChartAlone(chart, undefined, { isStatic: true }),
+  );
   t.deepEqual(await findLabelProblems(page, ".canvas"), []);
   t.deepEqual(await findAccessibilityViolations(page), []);
   const [line] = await downloadCsv(page, page);

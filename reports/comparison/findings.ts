@@ -3,6 +3,7 @@
 import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
 import { countOf, lengthText } from "../../properties/number-text.ts";
 import type { Measure } from "../../properties/property.ts";
+import { minOutage } from "../../sim/client/outage.ts";
 import { groupBy } from "../collections.ts";
 import { findCheckLabel, getCheckResult, listCheckNames } from "./check-names.ts";
 import { formatSystemMetric } from "./metric-text.ts";
@@ -95,7 +96,7 @@ function describeAvailability(system: ComparedSystem): string {
   const { figures: metrics, atLeast = [] } = system;
   const { availabilityDuringFaults: share, longestOutage: outage } = metrics;
   if (share === undefined) return `served ${formatPart(system, "availability")} requests`;
-  if (outage === undefined)
+  if (outage === undefined || outage.value * 1_000 < minOutage)
     return `served ${formatPart(system, "availabilityDuringFaults")} requests during the faults`;
   if (atLeast.includes("longestOutage"))
     return `had a write outage of at least ${lengthText(outage.value * 1_000)}`;

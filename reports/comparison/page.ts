@@ -94,7 +94,7 @@ const renderFindings = (comparison: Comparison): Markup =>
 
 function renderAvailabilityPanel(comparison: Comparison): Markup {
   const chart = buildAvailabilityChart(comparison);
-  const caption = `Each column shows the requests sent in ${lengthText(comparison.window)}, including their retries. A gap means that none was sent.`;
+  const caption = `Each column shows the requests sent in ${lengthText(comparison.window)}, including their retries, which may succeed after a fault has ended. A gap means that none was sent.`;
   return renderPanel("course-panel", "Side by side", chart.title, [
     renderChart(chart, undefined, { isStatic: true, caption }),
   ]);

@@ -4,6 +4,7 @@ import type { Incident } from "../../properties/facts/incident.ts";
 import { getCaseLabel } from "../../properties/lead.ts";
 import { countOf, instantText } from "../../properties/number-text.ts";
 import { describeIncident } from "../../properties/outcome/incidents.ts";
+import { describeOutcome } from "../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
@@ -24,12 +25,13 @@ export function renderIncidentList(
   omitted: number,
 ): Markup | undefined {
   if (entries.length === 0) return undefined;
-  const rows = entries.map((entry) => renderEntry(run, entry));
+  const { cause } = describeOutcome(run);
+  const rows = entries.map((entry) => renderEntry(run, entry, cause));
   const others = rows.length > visibleRows + 1 ? rows.splice(visibleRows) : [];
   return markup`<h2 class="eyebrow">${countOf(entries.length + omitted, "incident")}</h2><ul class="incident-list">${rows}</ul>${others.length > 0 && markup`<details><summary>${countOf(others.length + omitted, "more incident")}</summary><ul class="incident-list">${others}</ul>${omitted > 0 && markup`<p>The <a href="#raw">raw results</a> list ${countOf(omitted, "further incident")}.</p>`}</details>`}`;
 }
 
-function renderEntry(run: RunResult, { view, incident, parts, isSelected }: IncidentEntry): Markup {
+function renderEntry(run: RunResult, { view, incident, parts, isSelected }: IncidentEntry, headlineCause?: string): Markup {
   const {
     id,
     from,
@@ -38,7 +40,9 @@ function renderEntry(run: RunResult, { view, incident, parts, isSelected }: Inci
     examples: [example],
   } = incident;
   const { result } = view.recording;
-  const { label, cause } = describeIncident(incident, result);
+  const { mechanism, ...otherCauses } = incident.cause;
+  const unstated = mechanism === headlineCause ? { ...incident, cause: otherCauses } : incident;
+  const { label, cause = incident.duringFaults === 0 && "outside the faults" } = describeIncident(unstated, result);
   const link = `case=${view.number}&incident=${id}`;
   const margin = Math.max(1_000_000, Math.round((until - from) / 2));
   const [start, end] = [Math.max(0, from - margin), Math.min(view.span.until, until + margin)];

@@ -146,9 +146,10 @@ function createPartRenderer(input: LeadInput, emphasized: readonly CaseView[]) {
   const stills = new Map<string, Part | undefined>();
   const animations = new Map<Film, Part>();
 
-  function drawAnimation(view: CaseView, incident?: Incident): Part | undefined {
+  function drawAnimation(view: CaseView, isOpening: boolean, incident?: Incident): Part | undefined {
     const { film, films, operations, result: caseResult } = view.recording;
-    const animation = incident === undefined ? film : films?.[incident.id];
+    const isRequested = isOpening && result.lead?.picture === "animation";
+    const animation = incident ? (films?.[incident.id] ?? (isRequested ? film : undefined)) : film;
     if (animation && !animations.has(animation) && animations.size < maxAnimations) {
       const name = cases.length > 1 && { caseName: getCaseLabel(result, caseResult) };
       const content = renderAnimation({ animation, operations, ...name }, { id: "film" });
@@ -158,7 +159,7 @@ function createPartRenderer(input: LeadInput, emphasized: readonly CaseView[]) {
   }
 
   function draw(picture: Picture, view: CaseView, isStatic: boolean, incident?: Incident) {
-    if (picture === "animation") return drawAnimation(view, incident);
+    if (picture === "animation") return drawAnimation(view, isStatic, incident);
     const { resource, lag } = incident?.scope ?? {};
     const key = JSON.stringify([picture, view.number, resource, lag?.kind, lag?.name]);
     if (!stills.has(key)) {

@@ -18,10 +18,11 @@ const picturesByKind: Readonly<Record<IncidentKind, readonly Picture[]>> = {
 };
 
 export function listIncidentPictures(
-  { kind, scope, cause }: Incident,
+  { kind, scope, cause, isUnidentified }: Incident,
   { examples, result }: CaseRecording,
 ): readonly Picture[] {
   const applies: Partial<Record<Picture, boolean>> = {
+    loss: !isUnidentified,
     transactions: examples?.transactions[0]?.isAnomaly === true,
     versions: examples?.versions?.isAnomaly === true,
     partition: result.faults[cause.fault ?? -1]?.family === "cut",

@@ -24,13 +24,13 @@ const statusTones: Readonly<Record<StatusInterval["look"], Tone>> = {
 
 function toInterval(status: StatusInterval): Interval {
   const { role, from, until, as: name, meaning = name, look, epoch, label: ballot } = status;
-  const label = epoch === undefined || ballot === "" ? name : `${name}, ${epoch} ${ballot}`;
+  const label = !epoch || status.ballot === 0 || look === "down" ? name : `${name}, ${epoch} ${ballot}`;
   return {
     from,
     until,
     label,
     tone: statusTones[look],
-    legend: meaning,
+    legend: look === "serving" && epoch ? name : meaning,
     detail: `${role}: ${label}`,
   };
 }
@@ -46,15 +46,7 @@ export function buildTimeline(view: CaseView): Chart {
       }),
     );
   const rows = [...buildOutcomeRows(view, 50), ...buildConsumerRows(view), ...lanes];
-  const chart = buildCaseChart(view, "timeline", "Faults, nodes and requests over time", rows);
-  const violations = view.violations.map(({ at, label, reason, isExpected }) => ({
-    at,
-    label: `violated${isExpected ? " as expected" : ""}: ${label}`,
-    detail: reason,
-    tone: "failed",
-  }));
-  const until = Math.max(view.span.until, ...violations.map(({ at }) => at));
-  return { ...chart, span: { from: 0, until }, markers: [...violations, ...chart.markers!] };
+  return buildCaseChart(view, "timeline", "Faults, nodes and requests over time", rows);
 }
 
 export const renderTimelinePanel = (view: CaseView): Markup =>

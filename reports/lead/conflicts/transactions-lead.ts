@@ -52,7 +52,7 @@ export function renderTransactionExample(example: TransactionExample): Markup {
       markup`<tr><td>${Number.isFinite(at) && `+${((at - start) / 1_000).toFixed(1)}\u00a0ms`}</td>${transactions.map((_, index) => (index === column ? markup`<td class="${style}">${content}</td>` : markup`<td></td>`))}</tr>`,
   );
   const [name, explanation] = explainExample(example);
-  return markup`<div class="conflict ${isAnomaly ? "anomaly" : "handled"}"><div class="wide" tabindex="0" role="group" aria-label="Statements in time order"><table class="statements" style="min-width:${80 + 135 * transactions.length}px"><thead><tr><th scope="col">${instantText(start)}</th>${heads}</tr></thead><tbody>${body}</tbody></table></div>${renderDependencies(example)}<p class="conclusion"><b>${name}.</b> ${explanation}</p></div>`;
+  return markup`<div class="conflict ${isAnomaly ? "anomaly" : "handled"}"><div class="wide" tabindex="0" role="group" aria-label="Statements in time order"><table class="statements" style="min-width:${80 + 90 * transactions.length}px"><thead><tr><th scope="col">${instantText(start)}</th>${heads}</tr></thead><tbody>${body}</tbody></table></div>${renderDependencies(example)}<p class="conclusion"><b>${name}.</b> ${explanation}</p></div>`;
 }
 
 interface Row {

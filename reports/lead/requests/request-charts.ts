@@ -11,7 +11,7 @@ import {
 import type { NetworkSide } from "../../../properties/result.ts";
 import type { CaseView } from "../../case-view.ts";
 import { groupBy, sum } from "../../collections.ts";
-import type { Chart, Interval, RequestRow, Row, SeriesRow } from "../../viewer/chart.ts";
+import type { Chart, Interval, RequestRow, Row } from "../../viewer/chart.ts";
 import { buildFaultBands, renderChart } from "../../viewer/figure.ts";
 import { requestFlags } from "../../viewer/request-table.ts";
 import { buildLagRows } from "../lag-rows.ts";
@@ -25,7 +25,7 @@ type Access = (typeof accesses)[number];
 /** More markers than this would cover the rows. */
 const maxMarkers = 12;
 
-/** Puts rows on the case's time axis, with its faults and turning points. */
+/** Puts rows on the case's time axis, with its faults, violations and turning points. */
 export function buildCaseChart(
   view: CaseView,
   id: string,
@@ -33,18 +33,19 @@ export function buildCaseChart(
   rows: readonly Row[],
 ): Chart {
   const points = listTurningPoints(view.recording).map(({ at, text }) => ({ at, label: text }));
-  const markers = points.length > maxMarkers ? [] : points;
+  const violations = view.violations.filter((each) => !each.isOutageControl).map(({ at, label, reason }) => ({ at, label: `violated: ${label}`, detail: reason, tone: "failed" }));
+  const markers = [...violations, ...(points.length > maxMarkers ? [] : points)];
   return { id, title, rows, markers, span: view.span, bands: buildFaultBands(view) };
 }
 
 type Outage = Pick<Incident, "scope" | "outage">;
 
 function buildOutageBrackets(
-  { recording }: CaseView,
+  view: CaseView,
   access: Access,
   side?: NetworkSide,
 ): Interval[] {
-  const { incidents, outage: longest, localOutage } = getCaseFacts(recording.result);
+  const { incidents, outage: longest, localOutage } = getCaseFacts(view.recording.result);
   // A recording from an earlier version has only its longest outage.
   const outages: readonly Outage[] =
     incidents?.filter(({ outage }) => !outage?.series) ??
@@ -52,6 +53,7 @@ function buildOutageBrackets(
   return outages.flatMap(({ scope, outage }) => {
     if (!outage || (scope.access ?? "write") !== access) return [];
     if (side && !affectsSide({ scope, outage }, side)) return [];
+    if (side && outage.isOneSide && getSideFacts(view, side)?.outage === undefined) return [];
     const words = [
       `no ${access}s`,
       scope.places && localOutage && `from ${describePlaces(localOutage.places)}`,
@@ -89,7 +91,7 @@ export function buildOutcomeRows(view: CaseView, height: number, side?: NetworkS
     if (own.length === 0) return [];
     const count = (mask: number) => own.reduce((total, each) => total + (each & mask ? 1 : 0), 0);
     const partitioned =
-      side && view.recording.result.facts?.sides?.[listSides(view).indexOf(side)]?.[`${access}s`];
+      side && getSideFacts(view, side)?.[`${access}s`];
     const served = partitioned?.sent
       ? `${shareText(partitioned.served / partitioned.sent)} served while partitioned`
       : `${shareText(1 - count(failed | throttled) / own.length)} of ${countText(own.length)} served`;
@@ -109,18 +111,26 @@ export function buildOutcomeRows(view: CaseView, height: number, side?: NetworkS
 const listSides = ({ recording }: CaseView): readonly NetworkSide[] =>
   recording.impact?.sides.filter(({ clients }) => clients.length > 0) ?? [];
 
+const getSideFacts = (view: CaseView, side: NetworkSide) => view.recording.result.facts?.sides?.[listSides(view).indexOf(side)];
+
 const maxSides = 3;
 const maxLossPoints = 1_000;
 
-/** Returns the running total of each kind of loss whose writes are known. */
-function buildLossRows({ recording, span }: CaseView): SeriesRow[] {
+/** Returns the running total of each kind of loss. */
+function buildLossRows({ recording, span }: CaseView): Row[] {
   const { result, operations, incidentRequests } = recording;
   const losses = result.facts?.incidents?.filter(
-    (each) => each.kind === "loss" && !each.isUnidentified,
+    (each) => each.kind === "loss",
   );
-  return [...groupBy(losses ?? [], ({ scope }) => scope.loss!)].flatMap(([kind, incidents]) => {
+  return [...groupBy(losses ?? [], ({ scope }) => scope.loss!)].map(([kind, incidents]): Row => {
     const ids = incidents.flatMap(({ id }) => incidentRequests?.[id] ?? []);
-    if (ids.length === 0) return [];
+    const { from, until, isUnidentified, isLowerBound } = incidents[0]!;
+    const count = sum(incidents.map((each) => each.count));
+    const label = describeLoss({ kind, count, ...(isLowerBound && { isLowerBound }) });
+    if (isUnidentified || ids.length === 0) {
+      const intervals = [{ from, until, label: "at unknown times", tone: "failed-soft" }];
+      return { kind: "lane", label, note: "the history does not show which ones", intervals };
+    }
     const acknowledged = new Map(ids.map((id) => [id, 0]));
     for (const { request, invoked, completed = invoked } of operations)
       if (acknowledged.has(request)) acknowledged.set(request, completed);
@@ -134,7 +144,7 @@ function buildLossRows({ recording, span }: CaseView): SeriesRow[] {
     const values = [0, ...points.map(({ total }) => total), null];
     return {
       kind: "series",
-      label: describeLoss({ kind, count: ids.length }),
+      label,
       unit: "running total",
       height: 80,
       ...(result.faults.length > 0 && {
@@ -205,6 +215,6 @@ export const renderLossLead = createRenderer(
     if (losses.length === 0) return [];
     const lags = view.recording.lags?.filter(({ kind }) => kind === "region") ?? [];
     const lagRows = buildLagRows({ ...view, recording: { ...view.recording, lags } });
-    return [...losses, ...lagRows, ...buildOutcomeRows(view, 50).slice(0, 1)];
+    return [...losses, ...lagRows.map((row) => ({ ...row, height: 44 })), ...buildOutcomeRows(view, 50).slice(0, 1)];
   },
 );

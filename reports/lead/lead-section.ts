@@ -160,8 +160,8 @@ function createPartRenderer(input: LeadInput, emphasized: readonly CaseView[]) {
 
   function draw(picture: Picture, view: CaseView, isStatic: boolean, incident?: Incident) {
     if (picture === "animation") return drawAnimation(view, isStatic, incident);
-    const { resource, lag } = incident?.scope ?? {};
-    const key = JSON.stringify([picture, view.number, resource, lag?.kind, lag?.name]);
+    const { resource, access, lag } = incident?.scope ?? {};
+    const key = JSON.stringify([picture, view.number, resource, resource && access, lag?.kind, lag?.name]);
     if (!stills.has(key)) {
       // The metrics picture always has every case, and emphasizes the lead cases.
       const leadCases = picture === "metrics" ? emphasized : isStatic ? input.leadCases : [view];

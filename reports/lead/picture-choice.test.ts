@@ -5,7 +5,6 @@ import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { createCaseView } from "../case-view.ts";
 import { renderLeadSection } from "./lead-section.ts";
-import { rankPictures } from "./picture-choice.ts";
 
 async function run(file: string): Promise<RunRecording> {
   const scenario = await parseScenario(file);
@@ -22,10 +21,10 @@ const workload = "workload: { rate: 20/s }\nduration: 8s\n";
 const crash = `systems: dynamodb\n${workload}faults: [{ at: 3s, crash: leader, for: 4s }]\n`;
 const partition = `${workload}faults: [{ at: 3s, isolate: leader-zone, for: 4s }]\n`;
 
-test("a failover opens with its animation and its outage [long]", async (t) => {
+test("a failover opens with its outage and its animation [long]", async (t) => {
   const { picture, content } = renderLead(await run(crash));
-  t.is(picture, "animation");
-  t.regex(content.markup, />no writes for \d\.\d+\ss</);
+  t.is(picture, "availability");
+  t.regex(content.markup, />no writes for \d\.\d+\ss<.*class="film"/s);
 });
 
 for (const [name, file, picture] of [
@@ -35,8 +34,8 @@ for (const [name, file, picture] of [
     "partition",
   ],
   ["a crash without a failover", crash.replace("dynamodb", "cassandra:QUORUM"), "availability"],
-  ["a file that names a picture", `${crash}picture: availability`, "availability"],
-  ["a file that names a picture without data", `${crash}picture: transactions`, "animation"],
+  ["a file that names a picture", `${crash}picture: animation`, "animation"],
+  ["a file that names a picture without data", `${crash}picture: transactions`, "availability"],
 ] as const) {
   test(`${name} opens with the picture "${picture}" [long]`, async (t) => {
     t.is(renderLead(await run(file)).picture, picture);
@@ -70,6 +69,6 @@ for (const [folder, name, picture, index = 0] of [
     const { lead: _, cases, ...rest } = module.default;
     const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
     const { recording } = runScenario({ ...rest, cases: [cases[index]!] }, options);
-    t.is(rankPictures(recording.result, recording.cases[0]!)[0], picture);
+    t.is(renderLead(recording).picture, picture);
   });
 }

@@ -1,24 +1,17 @@
-/** The availability, partition and lag pictures, on histories whose figures are worked out here. */
+/** The availability and partition pictures, on histories whose figures are worked out here. */
 
 import test from "ava";
-import { summarizeLags } from "../../properties/lag-distribution.ts";
 import type { CaseRecording, NetworkSide } from "../../properties/result.ts";
 import { readSample } from "../../properties/samples/read-sample.test-helper.ts";
 import type { Operation } from "../../sim/client/history.ts";
-import { CountedValues } from "../../sim/parts/counted-values.ts";
 import { createCaseView } from "../case-view.ts";
 import { emptyCase } from "../sample/case.ts";
 import { sampleNothing } from "../sample/recording.ts";
 import { renderLagLead } from "./lag-lead.ts";
 import type { LeadRenderer } from "./lead-picture.ts";
-import { renderAvailabilityLead } from "./requests/availability-lead.ts";
-import { groupFaults, listTurningPoints } from "./requests/events.ts";
-import { renderPartitionLead } from "./requests/partition-lead.ts";
-import {
-  chooseSlowLatency,
-  countOutcomes,
-  listClientRequests,
-} from "./requests/request-outcomes.ts";
+import { listTurningPoints } from "./requests/events.ts";
+import { buildOutcomeRows, renderAvailabilityLead, renderPartitionLead } from "./requests/request-charts.ts";
+import { chooseSlowLatency, listClientRequests } from "./requests/request-outcomes.ts";
 
 // Times are in ms. Client 1 is cut off from 1 s to 3 s.
 const { operations } = readSample(`# a network partition
@@ -88,21 +81,18 @@ function render(renderer: LeadRenderer, ...recordings: CaseRecording[]): string 
   return renderer({ result, cases, leadCases: cases })?.markup;
 }
 
-const listLabels = (picture = ""): readonly string[] =>
-  [...picture.matchAll(/<text class="label[^>]*>([^<]*)/g)].map(([, text]) =>
-    text!.replaceAll("\u00a0", " "),
-  );
+const listLabels = (source: CaseRecording, side?: NetworkSide): readonly string[] =>
+  buildOutcomeRows(createCaseView(source, 1), 50, side)
+    .flatMap(({ label, note, brackets }) => [label, note!, ...brackets!.map((each) => each.label)])
+    .map((text) => text.replaceAll("\u00a0", " "));
 
 test("a request counts once, when it was first sent, with the outcome of its last attempt", (t) => {
   const [first, , timedOut, write] = operations as readonly Operation[];
   const retry = { ...write!, attempt: 1, retryOf: timedOut!.request };
   const throttled = { ...first!, outcome: "fail", error: "throttled" } as const;
   const requests = listClientRequests({ ...recording, operations: [throttled, timedOut!, retry] });
-  const none = { total: 1, served: 0, stale: 0, slow: 0, throttled: 0, failed: 0 };
-  t.deepEqual(countOutcomes(requests, { width: 1_000_000, slowLatency: 200_000 }, 2_300_000), [
-    { ...none, from: 0, until: 1_000_000, throttled: 1 },
-    { ...none, from: 1_000_000, until: 2_300_000, slow: 1 },
-  ]);
+  t.is(requests.length, 2);
+  t.like(requests[1], { invoked: 1_100_000, latency: 602_000, last: { outcome: "ok" } });
 });
 
 test("requests that waited for an outage are slow even if they are the majority", (t) => {
@@ -114,68 +104,35 @@ test("requests that waited for an outage are slow even if they are the majority"
 });
 
 test("the availability picture labels the fault and its effects", (t) => {
-  t.deepEqual(
-    listLabels(render(renderAvailabilityLead, recording)),
-    [
-      "zone a was partitioned from zones b and c",
-      // From the write at 1,100 ms to the acknowledgment at 1,702 ms.
-      "no write succeeded for 602 ms",
-      "new leader",
-      "87.5 % of 8 requests served (80 % of writes)",
-      "1 acknowledged write later lost",
-      "1 stale read (50 % of eventual reads)",
-    ].concat("Write latency, median to slowest", "● slowest: 600 ms"),
-  );
-});
-
-test("a side's totals cover only what was served before the partition healed", (t) => {
-  t.deepEqual(listLabels(render(renderPartitionLead, recording)).slice(3, 10), [
-    "Minority side: zone a (1 of 3 nodes, had the leader)",
-    // One write timed out, and the other waited for the partition to heal.
-    "0 % served",
-    "100 % served",
-    "1 stale",
-    "Majority side: zones b, c (2 of 3 nodes)",
-    // The write at 2,999 ms merely straddles the end.
-    "100 % served",
-    "100 % served",
+  t.deepEqual(listLabels(recording), [
+    "Writes", "80 % of 5 served",
+    // From the write at 1,100 ms to the acknowledgment at 1,702 ms.
+    "no writes for 602 ms",
+    "Reads", "100 % of 3 served, 1 stale in the run",
   ]);
+  const picture = render(renderAvailabilityLead, recording)!;
+  for (const label of ["zone a was partitioned from zones b and c", "new leader"]) t.true(picture.includes(`>${label}<`), label);
 });
 
-test("a side without clients is named but has no strips", (t) => {
-  const [minority, majority] = recording.impact!.sides;
-  const impact = { ...recording.impact!, sides: [minority!, { ...majority!, clients: [] }] };
-  const labels = listLabels(render(renderPartitionLead, { ...recording, impact }));
-  t.true(labels.includes("Majority side: zones b, c (2 of 3 nodes, no clients)"));
-  t.is(labels.filter((text) => /^\d+ % served$/.test(text)).length, 2);
+test("each outage has a bracket on its own side, and an unidentified loss has no time", (t) => {
+  const common = { ...during, cause: {}, count: 2, examples: [] };
+  const incidents = [
+    { ...common, id: "outage-1", kind: "outage", scope: { side: "minority" }, outage: { ...during, isUnfinished: true } },
+    { ...common, id: "outage-2", kind: "outage", scope: {}, outage: { from: 1e6, until: 2e6 } },
+    { ...common, id: "loss-1", kind: "loss", scope: { loss: "missing" }, isUnidentified: true },
+  ] as const;
+  const source = { ...recording, result: { ...recording.result, facts: { ...recording.result.facts!, incidents } } };
+  const [minority, majority] = recording.impact!.sides.map((side) => listLabels(source, side).slice(0, -2));
+  t.deepEqual(minority, ["Minority side (zone a; had the leader): writes", "66.7 % of 3 served", "no writes for at least 2 s"]);
+  t.deepEqual(majority, ["Majority side (zones b, c): writes", "100 % of 2 served", "no writes for 1 s"]);
+  t.regex(render(renderPartitionLead, source)!, />at unknown times</);
 });
 
-test("without sides the partition picture shows availability, and without data nothing", (t) => {
+test("a picture without its data is not drawn", (t) => {
   const { impact: _, ...withoutSides } = recording;
-  t.is(render(renderPartitionLead, withoutSides), render(renderAvailabilityLead, withoutSides));
+  t.is(render(renderPartitionLead, withoutSides), undefined);
   for (const renderer of [renderAvailabilityLead, renderPartitionLead, renderLagLead])
     t.is(render(renderer, { ...recording, operations: [] }), undefined);
-});
-
-test("faults are grouped by kind", (t) => {
-  const faults = [
-    ["crash", "storage-a"],
-    ["pause", "storage-b"],
-    ["pause", "storage-c"],
-    ["clog", "a - b"],
-    ["wipe", "storage-c"],
-  ].map(([name, about]) => ({
-    name: name!,
-    about: about!,
-    summary: `${about} crashed`,
-    pluralLabel: `${name}s`,
-    ...during,
-  }));
-  const groups = groupFaults({ ...recording, result: { ...recording.result, faults } }, 3);
-  t.deepEqual(
-    groups.map(({ wordings }) => wordings[0]),
-    ["storage-a crashed", "2 pauses: storage-b, storage-c", "2 other faults"],
-  );
 });
 
 test("the first leader of a group and a renewed lease are not turning points", (t) => {
@@ -186,24 +143,6 @@ test("the first leader of a group and a renewed lease are not turning points", (
     lead("p1@c", 10, 20, 2),
   ];
   t.deepEqual(listTurningPoints({ ...recording, postures }), [{ at: 10, text: "new leader" }]);
-});
-
-test("the lag picture gives exact quantiles, and both cases share its axis", (t) => {
-  const withLags = (step: number): CaseRecording => {
-    const lags = new CountedValues();
-    for (let rank = 1; rank <= 1_000; rank += 1) lags.add(rank * step);
-    return { ...recording, lags: summarizeLags({ kind: "index" }, lags) };
-  };
-  const picture = render(renderLagLead, withLags(1), withLags(100))!;
-  t.deepEqual(listLabels(picture), [
-    ...["GSI lag: table leader to GSI", "median 500 µs", "p99 990 µs", "max 1 ms"],
-    ...["GSI lag: table leader to GSI", "median 50 ms", "p99 99 ms", "max 100 ms"],
-  ]);
-  const [one, other] = picture
-    .split("<svg")
-    .slice(1)
-    .map((svg) => svg.match(/<text class="tick" x.*?<\/text>/g));
-  t.deepEqual(one, other);
 });
 
 test("names from a run stay text", (t) => {

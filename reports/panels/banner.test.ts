@@ -14,16 +14,16 @@ test("a case's name is text in the headline", (t) => {
   t.true(markup.includes("in the case “&lt;i&gt;x&lt;/i&gt;”"));
 });
 
-test("the headline names the faults that made requests fail [long]", (t) => {
+test("the incident names the fault that made requests fail [long]", (t) => {
   const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
   const report = renderReport(runScenario(leaderCrash, options).recording);
-  t.regex(report, /Faults in this run: the leader \(storage-a\) crashed\./);
-  t.notRegex(renderReport(sampleNothing()), /Faults in this run/);
+  t.regex(report, /aria-current="true".*?<\/a> <span class="soft">the leader \(storage-a\) crashed/);
+  t.notRegex(renderReport(sampleNothing()), /class="incident-list"/);
 });
 
 test("the headline of a long question leaves room for the picture [long] [needs chromium]", async (t) => {
   const fill = (length: number): string => "How many writes are lost? ".repeat(9).slice(0, length);
-  const text = { question: fill(150), sentence: fill(220), cause: fill(170) };
+  const text = { question: fill(150), explanation: fill(300) };
   const report = renderReport({ ...recording, result: { ...recording.result, ...text } });
   const { page } = await openPage(t, await openBrowser(t), report);
   const { y, height } = (await page.locator("main > header").boundingBox())!;

@@ -25,11 +25,11 @@ const crashOf = (machine: string, system: System): Scenario =>
     cases: [{ system, expect: [holds(acknowledgedWritesSurvive)] }],
   });
 
-/** The text that a reader sees or hears, excluding scripts, styles and the JSON results. */
+/** The text that a reader sees or hears, including chart labels but not scripts, styles and the JSON results. */
 function textOf(one: Scenario): string {
   const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
   return renderReport(runScenario(one, options).recording)
-    .replaceAll(/<(script|style)\b.*?<\/\1>/gs, " ")
+    .replaceAll(/<(script|style)\b(?![^>]*json" data-name="chart").*?<\/\1>/gs, " ")
     .replaceAll(/<[^>]*>/g, " ");
 }
 

@@ -97,7 +97,10 @@ function pageWithLongWords(): string {
   const sentence = "2,586 refused (24,270 TableReadKeyRangeThroughputExceededTableWriteKeyRange).";
   const [one] = cases;
   const own = { ...one!, result: { ...one!.result, sentence } };
-  return renderReport({ result: { ...result, sentence, cases: [own.result] }, cases: [own] });
+  return renderReport({
+    result: { ...result, explanation: sentence, cases: [own.result] },
+    cases: [own],
+  });
 }
 
 const pages: readonly (readonly [what: string, page: () => string])[] = [
@@ -195,20 +198,22 @@ test.serial("a link opens the case and the panel of its target [needs chromium]"
   t.deepEqual(errors, []);
 });
 
-test.serial("a collapsed animation starts at the linked step [needs chromium]", async (t) => {
-  const recording = getFailover();
-  const lead = { picture: "metrics", metrics: ["longestOutage"] } as const;
-  const text = renderReport({ ...recording, result: { ...recording.result, lead } });
-  const closed = await open(t, text);
-  t.is(await closed.page.locator(".film").count(), 0);
-  await goToFragment(closed.page, "film=3");
-  const linked = await open(t, text, { hash: "#film=3" });
-  for (const { page, errors } of [closed, linked]) {
-    t.is(await page.locator(".film [aria-current]").getAttribute("href"), "#film=3");
-    t.true(await isOnScreen(page, "film"));
-    t.deepEqual(errors, []);
-  }
-});
+test.serial(
+  "an animation below an overview starts at the linked step [needs chromium]",
+  async (t) => {
+    const recording = getFailover();
+    const lead = { picture: "metrics", metrics: ["longestOutage"] } as const;
+    const text = renderReport({ ...recording, result: { ...recording.result, lead } });
+    const closed = await open(t, text);
+    await goToFragment(closed.page, "film=3");
+    const linked = await open(t, text, { hash: "#film=3" });
+    for (const { page, errors } of [closed, linked]) {
+      t.is(await page.locator(".film [aria-current]").getAttribute("href"), "#film=3");
+      t.true(await isOnScreen(page, "film"));
+      t.deepEqual(errors, []);
+    }
+  },
+);
 
 for (const [what, render] of pages) {
   test.serial(
@@ -234,7 +239,7 @@ for (const [what, render] of pages) {
       const answer = await page.locator(".answer").boundingBox();
       t.true(answer !== null && answer.y + answer.height < 930, "the first screen has the answer");
       if (what === "long words") return;
-      const picture = await page.locator("#lead, #film, #course").first().boundingBox();
+      const picture = await page.locator("#lead, #film, #course-panel").first().boundingBox();
       t.true(picture !== null && picture.y < 930 - 60, "and a picture");
     },
   );

@@ -31,7 +31,8 @@ test("each side has its shares of served, stale and unserved requests", (t) => {
     loadEnds: 4_000_000,
   };
   const { rows, bands } = buildAvailabilityChart(comparison as unknown as Comparison);
-  const listShares = (row: number) => (rows[row] as SeriesRow).series.map(({ values }) => values.slice(0, 4).join());
+  const listShares = (row: number) =>
+    (rows[row] as SeriesRow).series.map(({ values }) => values.slice(0, 4).join());
   t.is(rows[1]!.label, "refuses, minority side");
   t.deepEqual(listShares(1), ["100,0,0,100", "0,0,0,0", "0,100,100,0"]);
   t.deepEqual(listShares(3), ["100,60,60,", "0,40,40,", "0,0,0,"]);

@@ -100,7 +100,7 @@ test("a violation of any check outweighs linearizability, and an assumption is m
       { linearizable: violated, control: { ...control, decides: ["linearizable"] } },
     ),
   );
-  t.is(rows[0]!.cells[0]!.text, "✖ Not linearizable*");
+  t.is(rows[0]!.cells[0]!.text, "▲ Not linearizable*");
   t.regex(notes.at(-1)!, /^\* Assumes skew=10ms/);
 });
 

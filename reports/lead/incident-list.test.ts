@@ -8,17 +8,24 @@ import { buildTimeline } from "../panels/timeline-panel.ts";
 import { renderLeadSection } from "./lead-section.ts";
 
 const run = async (file: string, changes = {}) =>
-  runScenario(await parseScenario(file), { seed: 1, changes, mode: "fast", record: true }).recording;
+  runScenario(await parseScenario(file), { seed: 1, changes, mode: "fast", record: true })
+    .recording;
 
 test("choosing an incident changes the picture, the animation and the URL [needs chromium]", async (t) => {
   const recording = await run(`systems: [dynamodb, { system: "cassandra:ALL", label: "<i>all</i>" }]
 workload: { rate: 20/s }
 faults: [{ at: 2s, crash: leader, for: 4s }, { at: 12s, crash: leader, for: 4s }]
 duration: 18s`);
-  const html = renderReport({ ...recording, result: { ...recording.result, lead: { cases: [0] } } });
+  const html = renderReport({
+    ...recording,
+    result: { ...recording.result, lead: { cases: [0] } },
+  });
   const browser = await openBrowser(t);
   const plain = (await openPage(t, browser, html, { javaScriptEnabled: false })).page;
-  t.is((await plain.locator("#lead svg.chart:visible").textContent())!.match(/no writes for/g)?.length, 2);
+  t.is(
+    (await plain.locator("#lead svg.chart:visible").textContent())!.match(/no writes for/g)?.length,
+    2,
+  );
   t.regex(await plain.locator("header").innerText(), /2 outages/);
 
   const { page, errors } = await openPage(t, browser, html);
@@ -26,7 +33,10 @@ duration: 18s`);
     Number(await page.locator(selector).getAttribute(`data-${name}`)) / 1e6;
   async function checkShown(number: number): Promise<void> {
     const crash = number === 1 ? 2 : 12;
-    t.is(await page.locator("li[aria-current=true]").getAttribute("id"), `case=1&incident=outage-${number}`);
+    t.is(
+      await page.locator("li[aria-current=true]").getAttribute("id"),
+      `case=1&incident=outage-${number}`,
+    );
     t.true(Math.abs((await getSeconds("#lead svg.chart", "from")) - crash) < 2);
     t.true(Math.abs((await getSeconds(".film-plays", "time")) - crash) < 3);
     const position = await page.locator(".film-seek").inputValue();
@@ -62,13 +72,17 @@ workload: { rate: 20/s, requests: add-one, keys: 2 }
 faults: [{ at: 3s, isolate: eu-west-1, for: 4s }]
 duration: 9s`);
   const { operations } = cases[0]!;
-  const acknowledged = operations.filter(({ phase, outcome }) => phase === "load" && outcome === "ok");
+  const acknowledged = operations.filter(
+    ({ phase, outcome }) => phase === "load" && outcome === "ok",
+  );
   const finalReads = operations.filter(({ kind }) => kind === "get");
   const counters = new Map(finalReads.map(({ key, result: value }) => [key, Number(value)]));
   const lost = [...counters.values()].reduce((rest, value) => rest - value, acknowledged.length);
   const { picture, excerpt } = renderLeadSection(result, [createCaseView(cases[0]!, 1)])!;
   t.is(picture, "loss");
-  const [, during, outside] = /(\d+) written during the fault, (\d+) at other/.exec(excerpt.markup)!.map(Number);
+  const [, during, outside] = /(\d+) written during the fault, (\d+) at other/
+    .exec(excerpt.markup)!
+    .map(Number);
   t.is(during! + outside!, lost);
   t.true(during! > 0 && outside! > 0);
   t.regex(excerpt.markup, /Replication to eu-west-1/);
@@ -80,8 +94,13 @@ table: { indexes: [{ name: by-state, partitionKey: state }] }
 workload: { rate: 30/s, writes: 100% }
 faults: [{ at: 2s, crash: leader, for: 4s }]
 duration: 7s`);
-  const intervals = buildTimeline(createCaseView(cases[0]!, 1)).rows.flatMap((row) => row.kind === "lane" ? row.intervals : []);
-  t.like(intervals.find(({ label }) => label === "down"), { from: 2e6, until: 6e6 });
+  const intervals = buildTimeline(createCaseView(cases[0]!, 1)).rows.flatMap((row) =>
+    row.kind === "lane" ? row.intervals : [],
+  );
+  t.like(
+    intervals.find(({ label }) => label === "down"),
+    { from: 2e6, until: 6e6 },
+  );
   t.true(intervals.some(({ legend, from }) => legend === "leader" && from > 2e6 && from < 6e6));
 });
 
@@ -91,7 +110,10 @@ faults: [{ at: 1s, isolate: leader-zone, for: 3s }]
 duration: 6s`;
 
 test("the closed page has one headline, and no summary of a single case [long]", async (t) => {
-  const closed = renderReport(await run(partition)).replaceAll(/<(noscript|script|style)\b.*?<\/\1>/gs, "");
+  const closed = renderReport(await run(partition)).replaceAll(
+    /<(noscript|script|style)\b.*?<\/\1>/gs,
+    "",
+  );
   t.is(/<header>.*?<\/header>/s.exec(closed)![0].match(/unavailable for/g)?.length, 1);
   t.notRegex(closed, /Answer|Summary table|longest write outage/);
   t.regex(closed, /Majority side.*?no writes for 1\.\d+\ss.*?Minority side.*?no writes for [23]/s);

@@ -31,7 +31,11 @@ export function renderIncidentList(
   return markup`<h2 class="eyebrow">${countOf(entries.length + omitted, "incident")}</h2><ul class="incident-list">${rows}</ul>${others.length > 0 && markup`<details><summary>${countOf(others.length + omitted, "more incident")}</summary><ul class="incident-list">${others}</ul>${omitted > 0 && markup`<p>The <a href="#raw">raw results</a> list ${countOf(omitted, "further incident")}.</p>`}</details>`}`;
 }
 
-function renderEntry(run: RunResult, { view, incident, parts, isSelected }: IncidentEntry, headlineCause?: string): Markup {
+function renderEntry(
+  run: RunResult,
+  { view, incident, parts, isSelected }: IncidentEntry,
+  headlineCause?: string,
+): Markup {
   const {
     id,
     from,
@@ -42,7 +46,10 @@ function renderEntry(run: RunResult, { view, incident, parts, isSelected }: Inci
   const { result } = view.recording;
   const { mechanism, ...otherCauses } = incident.cause;
   const unstated = mechanism === headlineCause ? { ...incident, cause: otherCauses } : incident;
-  const { label, cause = incident.duringFaults === 0 && "outside the faults" } = describeIncident(unstated, result);
+  const { label, cause = incident.duringFaults === 0 && "outside the faults" } = describeIncident(
+    unstated,
+    result,
+  );
   const link = `case=${view.number}&incident=${id}`;
   const margin = Math.max(1_000_000, Math.round((until - from) / 2));
   const [start, end] = [Math.max(0, from - margin), Math.min(view.span.until, until + margin)];

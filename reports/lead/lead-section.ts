@@ -146,7 +146,11 @@ function createPartRenderer(input: LeadInput, emphasized: readonly CaseView[]) {
   const stills = new Map<string, Part | undefined>();
   const animations = new Map<Film, Part>();
 
-  function drawAnimation(view: CaseView, isOpening: boolean, incident?: Incident): Part | undefined {
+  function drawAnimation(
+    view: CaseView,
+    isOpening: boolean,
+    incident?: Incident,
+  ): Part | undefined {
     const { film, films, operations, result: caseResult } = view.recording;
     const isRequested = isOpening && result.lead?.picture === "animation";
     const animation = incident ? (films?.[incident.id] ?? (isRequested ? film : undefined)) : film;
@@ -161,7 +165,14 @@ function createPartRenderer(input: LeadInput, emphasized: readonly CaseView[]) {
   function draw(picture: Picture, view: CaseView, isStatic: boolean, incident?: Incident) {
     if (picture === "animation") return drawAnimation(view, isStatic, incident);
     const { resource, access, lag } = incident?.scope ?? {};
-    const key = JSON.stringify([picture, view.number, resource, resource && access, lag?.kind, lag?.name]);
+    const key = JSON.stringify([
+      picture,
+      view.number,
+      resource,
+      resource && access,
+      lag?.kind,
+      lag?.name,
+    ]);
     if (!stills.has(key)) {
       // The metrics picture always has every case, and emphasizes the lead cases.
       const leadCases = picture === "metrics" ? emphasized : isStatic ? input.leadCases : [view];

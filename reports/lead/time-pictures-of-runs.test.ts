@@ -41,14 +41,19 @@ function draw(scenario: Scenario, picture: LeadPicture, index = 0) {
   const markup = renderLeadSection(result, views)!.excerpt.markup.split('class="narrow"')[0]!;
   return {
     // Only the picture's own labels, because the pane's heading repeats the headline.
-    text: [...markup.matchAll(/<(?:text|tspan)[^>]*>([^<]+)/g)].map(([, label]) => label).join("\n"),
+    text: [...markup.matchAll(/<(?:text|tspan)[^>]*>([^<]+)/g)]
+      .map(([, label]) => label)
+      .join("\n"),
     metric: (name: string): number => result.cases[index]!.measures[name]!.value,
     impact: cases[index]!.impact!,
   };
 }
 
 const countStale = (text: string): number =>
-  [...text.matchAll(/([\d,]+) stale in the run/g)].reduce((sum, [, count]) => sum + Number(count!.replaceAll(",", "")), 0);
+  [...text.matchAll(/([\d,]+) stale in the run/g)].reduce(
+    (sum, [, count]) => sum + Number(count!.replaceAll(",", "")),
+    0,
+  );
 
 test("rolled-back writes are marked inside the network partition [long]", (t) => {
   for (const [scenario, name] of [
@@ -81,11 +86,7 @@ test("stale strong reads and the outage agree with the checks and metrics [long]
   const { properties } = recordings.get(strongReads)!.cases[1]!.result;
   const { reason } = properties.find(({ name }) => name === "no-stale-reads")!;
   t.true(impact.staleReads.length > 0 && reason.startsWith(`${impact.staleReads.length} of `));
-  t.true(
-    text.includes(
-      `no writes for ${lengthText(metric("longestOutage") * 1_000)}`,
-    ),
-  );
+  t.true(text.includes(`no writes for ${lengthText(metric("longestOutage") * 1_000)}`));
 });
 
 test("the lag picture agrees with the lag metrics [long]", (t) => {

@@ -10,7 +10,11 @@ import { sampleNothing } from "../sample/recording.ts";
 import { renderLagLead } from "./lag-lead.ts";
 import type { LeadRenderer } from "./lead-picture.ts";
 import { listTurningPoints } from "./requests/events.ts";
-import { buildOutcomeRows, renderAvailabilityLead, renderPartitionLead } from "./requests/request-charts.ts";
+import {
+  buildOutcomeRows,
+  renderAvailabilityLead,
+  renderPartitionLead,
+} from "./requests/request-charts.ts";
 import { chooseSlowLatency, listClientRequests } from "./requests/request-outcomes.ts";
 
 // Times are in ms. Client 1 is cut off from 1 s to 3 s.
@@ -105,26 +109,48 @@ test("requests that waited for an outage are slow even if they are the majority"
 
 test("the availability picture labels the fault and its effects", (t) => {
   t.deepEqual(listLabels(recording), [
-    "Writes", "80 % of 5 served",
+    "Writes",
+    "80 % of 5 served",
     // From the write at 1,100 ms to the acknowledgment at 1,702 ms.
     "no writes for 602 ms",
-    "Reads", "100 % of 3 served, 1 stale in the run",
+    "Reads",
+    "100 % of 3 served, 1 stale in the run",
   ]);
   const picture = render(renderAvailabilityLead, recording)!;
-  for (const label of ["zone a was partitioned from zones b and c", "new leader"]) t.true(picture.includes(`>${label}<`), label);
+  for (const label of ["zone a was partitioned from zones b and c", "new leader"])
+    t.true(picture.includes(`>${label}<`), label);
 });
 
 test("each outage has a bracket on its own side, and an unidentified loss has no time", (t) => {
   const common = { ...during, cause: {}, count: 2, examples: [] };
   const incidents = [
-    { ...common, id: "outage-1", kind: "outage", scope: { side: "minority" }, outage: { ...during, isUnfinished: true } },
+    {
+      ...common,
+      id: "outage-1",
+      kind: "outage",
+      scope: { side: "minority" },
+      outage: { ...during, isUnfinished: true },
+    },
     { ...common, id: "outage-2", kind: "outage", scope: {}, outage: { from: 1e6, until: 2e6 } },
     { ...common, id: "loss-1", kind: "loss", scope: { loss: "missing" }, isUnidentified: true },
   ] as const;
-  const source = { ...recording, result: { ...recording.result, facts: { ...recording.result.facts!, incidents } } };
-  const [minority, majority] = recording.impact!.sides.map((side) => listLabels(source, side).slice(0, -2));
-  t.deepEqual(minority, ["Minority side (zone a; had the leader): writes", "66.7 % of 3 served", "no writes for at least 2 s"]);
-  t.deepEqual(majority, ["Majority side (zones b, c): writes", "100 % of 2 served", "no writes for 1 s"]);
+  const source = {
+    ...recording,
+    result: { ...recording.result, facts: { ...recording.result.facts!, incidents } },
+  };
+  const [minority, majority] = recording.impact!.sides.map((side) =>
+    listLabels(source, side).slice(0, -2),
+  );
+  t.deepEqual(minority, [
+    "Minority side (zone a; had the leader): writes",
+    "66.7 % of 3 served",
+    "no writes for at least 2 s",
+  ]);
+  t.deepEqual(majority, [
+    "Majority side (zones b, c): writes",
+    "100 % of 2 served",
+    "no writes for 1 s",
+  ]);
   t.regex(render(renderPartitionLead, source)!, />at unknown times</);
 });
 

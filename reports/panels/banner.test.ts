@@ -17,7 +17,10 @@ test("a case's name is text in the headline", (t) => {
 test("the incident names the fault that made requests fail [long]", (t) => {
   const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
   const report = renderReport(runScenario(leaderCrash, options).recording);
-  t.regex(report, /aria-current="true".*?<\/a> <span class="soft">the leader \(storage-a\) crashed/);
+  t.regex(
+    report,
+    /aria-current="true".*?<\/a> <span class="soft">the leader \(storage-a\) crashed/,
+  );
   t.notRegex(renderReport(sampleNothing()), /class="incident-list"/);
 });
 

@@ -53,7 +53,8 @@ export function renderOutcomeHeadline(
     markup`<p class="finding${label.length > 70 && " long"}">${finding}</p>`,
     verdict !== "holds" && markup`<p class="unexpected ${verdict}">${note}</p>`,
     explanation && markup`<p class="answer">${explanation}</p>`,
-    !capacity && markup`<p class="cause">${explainVerdict(result)}</p>`,
+    !capacity &&
+      markup`<p class="${explanation ? "cause" : "answer"}">${explainVerdict(result)}</p>`,
     result.capacity?.caseName !== undefined &&
       markup`<p class="cause">${capitalizeFirst(nameCapacityAnswer(result))}: ${result.capacity.sentence}</p>`,
   ];

@@ -24,7 +24,8 @@ const statusTones: Readonly<Record<StatusInterval["look"], Tone>> = {
 
 function toInterval(status: StatusInterval): Interval {
   const { role, from, until, as: name, meaning = name, look, epoch, label: ballot } = status;
-  const label = !epoch || status.ballot === 0 || look === "down" ? name : `${name}, ${epoch} ${ballot}`;
+  const label =
+    !epoch || status.ballot === 0 || look === "down" ? name : `${name}, ${epoch} ${ballot}`;
   return {
     from,
     until,

@@ -33,18 +33,21 @@ export function buildCaseChart(
   rows: readonly Row[],
 ): Chart {
   const points = listTurningPoints(view.recording).map(({ at, text }) => ({ at, label: text }));
-  const violations = view.violations.filter((each) => !each.isOutageControl).map(({ at, label, reason }) => ({ at, label: `violated: ${label}`, detail: reason, tone: "failed" }));
+  const violations = view.violations
+    .filter((each) => !each.isOutageControl)
+    .map(({ at, label, reason }) => ({
+      at,
+      label: `violated: ${label}`,
+      detail: reason,
+      tone: "failed",
+    }));
   const markers = [...violations, ...(points.length > maxMarkers ? [] : points)];
   return { id, title, rows, markers, span: view.span, bands: buildFaultBands(view) };
 }
 
 type Outage = Pick<Incident, "scope" | "outage">;
 
-function buildOutageBrackets(
-  view: CaseView,
-  access: Access,
-  side?: NetworkSide,
-): Interval[] {
+function buildOutageBrackets(view: CaseView, access: Access, side?: NetworkSide): Interval[] {
   const { incidents, outage: longest, localOutage } = getCaseFacts(view.recording.result);
   // A recording from an earlier version has only its longest outage.
   const outages: readonly Outage[] =
@@ -90,8 +93,7 @@ export function buildOutcomeRows(view: CaseView, height: number, side?: NetworkS
     );
     if (own.length === 0) return [];
     const count = (mask: number) => own.reduce((total, each) => total + (each & mask ? 1 : 0), 0);
-    const partitioned =
-      side && getSideFacts(view, side)?.[`${access}s`];
+    const partitioned = side && getSideFacts(view, side)?.[`${access}s`];
     const served = partitioned?.sent
       ? `${shareText(partitioned.served / partitioned.sent)} served while partitioned`
       : `${shareText(1 - count(failed | throttled) / own.length)} of ${countText(own.length)} served`;
@@ -111,7 +113,8 @@ export function buildOutcomeRows(view: CaseView, height: number, side?: NetworkS
 const listSides = ({ recording }: CaseView): readonly NetworkSide[] =>
   recording.impact?.sides.filter(({ clients }) => clients.length > 0) ?? [];
 
-const getSideFacts = (view: CaseView, side: NetworkSide) => view.recording.result.facts?.sides?.[listSides(view).indexOf(side)];
+const getSideFacts = (view: CaseView, side: NetworkSide) =>
+  view.recording.result.facts?.sides?.[listSides(view).indexOf(side)];
 
 const maxSides = 3;
 const maxLossPoints = 1_000;
@@ -119,9 +122,7 @@ const maxLossPoints = 1_000;
 /** Returns the running total of each kind of loss. */
 function buildLossRows({ recording, span }: CaseView): Row[] {
   const { result, operations, incidentRequests } = recording;
-  const losses = result.facts?.incidents?.filter(
-    (each) => each.kind === "loss",
-  );
+  const losses = result.facts?.incidents?.filter((each) => each.kind === "loss");
   return [...groupBy(losses ?? [], ({ scope }) => scope.loss!)].map(([kind, incidents]): Row => {
     const ids = incidents.flatMap(({ id }) => incidentRequests?.[id] ?? []);
     const { from, until, isUnidentified, isLowerBound } = incidents[0]!;
@@ -215,6 +216,10 @@ export const renderLossLead = createRenderer(
     if (losses.length === 0) return [];
     const lags = view.recording.lags?.filter(({ kind }) => kind === "region") ?? [];
     const lagRows = buildLagRows({ ...view, recording: { ...view.recording, lags } });
-    return [...losses, ...lagRows.map((row) => ({ ...row, height: 44 })), ...buildOutcomeRows(view, 50).slice(0, 1)];
+    return [
+      ...losses,
+      ...lagRows.map((row) => ({ ...row, height: 44 })),
+      ...buildOutcomeRows(view, 50).slice(0, 1),
+    ];
   },
 );

@@ -67,7 +67,7 @@ export const withFault = (draft: IncidentDraft, fault: number | undefined): Inci
 export function splitAtPauses(affected: readonly AffectedRequest[], max = maxPeriods) {
   const sorted = affected.toSorted((one, other) => one.from - other.from);
   const gaps = Float64Array.from(sorted, ({ from }, at) => from - (sorted[at - 1]?.from ?? from));
-  const ranked = gaps.toSorted();
+  const ranked = gaps.toSorted((one, other) => one - other);
   const longestKept = Math.max(
     minPause.time,
     minPause.medianGaps * ranked[(ranked.length - 1) >> 1]!,

@@ -33,9 +33,13 @@ function fits(incident: Incident, attempts: readonly Attempt[]): boolean {
   return (isUnserved(last) ? [last] : attempts).some((it) => {
     if (kind === "throttling") return isThrottled(it) && isWithin(it, incident);
     if (kind === "failures") return isUnserved(last) && !isThrottled(it) && isWithin(it, incident);
+    const margin = hasFailed(it) ? 250e3 : 0;
     const isSlow = isServed(it) && it.completed - it.invoked >= 250e3;
     return (
-      kind === "outage" && (isSlow || hasFailed(it)) && it.invoked <= until && it.completed > from
+      kind === "outage" &&
+      (isSlow || hasFailed(it)) &&
+      it.invoked <= until + margin &&
+      it.completed > from - margin
     );
   });
 }

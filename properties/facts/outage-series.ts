@@ -46,6 +46,7 @@ export function separateOutages(
 /** A database that serves a burst of writes and stalls again, without a new fault, has not recovered. */
 const isRelapse = (last: Outage, next: Outage, faults: readonly Period[] = []): boolean =>
   next.from - last.until < minExcess &&
+  faults.some(({ from }) => from < last.until) &&
   !faults.some(({ from }) => from >= last.until && from <= next.from + minOutage);
 
 /** Returns the first outage with the count and the total of all. */

@@ -2,7 +2,7 @@
 
 import type { History, Operation } from "../../sim/client/history.ts";
 import { isOnMinoritySide, minOutage } from "../../sim/client/outage.ts";
-import { classifyFailure, mayWrite } from "../../sim/client/request-classes.ts";
+import { classifyFailure, isServed, mayWrite } from "../../sim/client/request-classes.ts";
 import { appendTo } from "../group-by.ts";
 import type { CaseFacts } from "./case-facts.ts";
 import {
@@ -98,9 +98,11 @@ function findOutage(
   const { invoked, completed = Number.POSITIVE_INFINITY, process } = attempt;
   const place = scopes.clientPlaces?.get(process);
   const isIsolated = isOnMinoritySide(scopes, attempt);
+  // Writes only sample the ends of an outage, so a failure just outside them is part of it.
+  const margin = isServed(attempt) ? 0 : minOutage;
   return outages.find(
     ({ periods, scope: { side, places, access } }) =>
-      periods.some(({ from, until }) => invoked <= until && completed > from) &&
+      periods.some(({ from, until }) => invoked <= until + margin && completed > from - margin) &&
       (side === "minority") === isIsolated &&
       (access === "write" || !mayWrite(attempt)) &&
       (places?.some((name) => name === place?.zone || name === place?.region) ?? true),

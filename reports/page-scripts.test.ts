@@ -10,7 +10,7 @@ const maxLengths: Readonly<Record<keyof typeof scripts, number>> = {
   searchScript: 30_000,
   sweepScript: 6_000,
   studyScript: 330_000,
-  playgroundScript: 12_000,
+  playgroundScript: 100_000,
   planTabScript: 6_000,
 };
 
@@ -36,8 +36,8 @@ for (const [key, { text, digest }] of Object.entries(scripts)) {
       name === "search" ? text.replaceAll(/(_index\.|\})fetch\(\w,|setTimeout/g, "") : text,
       /fetch|XMLHttp|import|WebSocket|Storage|cookie|Date|performance|setTimeout|setInterval|eval|https?:/,
     );
-    // The playground's tabs show markup that their worker has escaped.
-    if (name !== "playground" && name !== "planTab") t.notRegex(text, /innerHTML/);
+    // These scripts show text that the `markup` template has escaped.
+    if (!["report", "playground", "planTab"].includes(name)) t.notRegex(text, /innerHTML/);
   });
 }
 

@@ -47,7 +47,7 @@ function draw(figure: Figure, width = figure.canvas.clientWidth): void {
   const drawMessages = (frame: RowFrame) => messageDrawer?.(frame, caseNumber);
   figure.layout = layOutChart(chart, { span, width, op, requests, drawMessages });
   // The `markup` template has escaped all text.
-  canvas.replaceChildren(document.createRange().createContextualFragment(figure.layout.svg.markup));
+  canvas.innerHTML = figure.layout.svg.markup;
 }
 
 function showCursor(time = getView().t): void {

@@ -3,11 +3,11 @@ export const viewerStyle = `
 svg.chart{--black:#000;min-width:0;font:12px system-ui,-apple-system,"Segoe UI",Roboto,Arial,sans-serif;font-variant-numeric:tabular-nums;fill:var(--soft)}
 .chart .halo{fill:var(--ink);stroke:var(--paper);stroke-width:3;stroke-linejoin:round;paint-order:stroke}.chart .name{font-weight:600}.chart .name,.chart .side{fill:var(--ink)}.chart .annotation{font-weight:600}
 .chart .grid{stroke:var(--hair);fill:none}.chart .rule{stroke:var(--faint);fill:none}
-.chart .annotation,.chart .inside,.chart .interval,.chart .shade,.as-area{fill:currentColor}.chart .inside,.hatch{pointer-events:none}
-.chart .shade{fill-opacity:.16;stroke:currentColor;stroke-opacity:.5}.hatch{fill:url(#diagonal) none;opacity:.3}.paper-ink{fill:var(--paper)}
+.chart .annotation,.chart .inside,.chart .interval,.chart .shade,.as-area{fill:currentColor}.chart .inside,.hatch,.as-step{pointer-events:none}
+.chart .shade{fill-opacity:.2}.hatch{fill:url(#diagonal) none;opacity:.3}.paper-ink{fill:var(--paper)}
 .as-step,.as-line,.as-limit,.as-points,.chart .span,.chart .moment{fill:none;stroke:currentColor;stroke-width:1.5;stroke-linejoin:round}
 .as-limit{stroke-dasharray:5 3}.chart .moment{stroke-dasharray:3 2}
-.as-points{stroke-width:5;stroke-linecap:round;opacity:.7}.as-points.is-failure{stroke-width:1.5}
+.as-points{stroke-width:5;stroke-linecap:round;opacity:.9}.as-points.is-failure{stroke-width:1.5}
 .chart .interval[data-selected]{stroke:var(--ink);stroke-width:2}.as-points[data-selected]{stroke:var(--ink);stroke-width:9;opacity:1}
 `;
 

@@ -92,6 +92,7 @@ function drawLane(
     const y = top + height - (track + 1) * pitch;
     // A later interval is painted over this one, so the label ends where that interval starts.
     const cover =
+      pitch >= 14 &&
       width > 24 &&
       boxes.find(
         (box, other) =>
@@ -102,10 +103,29 @@ function drawLane(
       );
     const room = (cover ? cover.left - left : width) - 6;
     const text = pitch >= 14 && measureText(interval.label, textFont) <= room && interval.label;
-    return markup`<rect class="interval" x="${left}" y="${y}" width="${width}" height="${isPacked ? pitch * 0.9 : pitch}"${describeShape(interval)}${op !== undefined && interval.op === op && markup` data-selected=""`}/>${text && markup`<text class="inside" x="${left + 4}" y="${y + pitch / 2 + 4}"${paint(isStrong(interval.tone) ? "paper" : interval.tone === "unknown" ? "black" : "ink")}>${text}</text>`}`;
+    return markup`<rect class="interval" x="${left}" y="${y}" width="${width > 8 ? width - 1 : width}" height="${isPacked ? pitch * 0.9 : pitch}"${describeShape(interval)}${op !== undefined && interval.op === op && markup` data-selected=""`}/>${text && markup`<text class="inside" x="${left + 4}" y="${y + pitch / 2 + 4}"${paint(isStrong(interval.tone) ? "paper" : interval.tone === "unknown" ? "black" : "ink")}>${text}</text>`}`;
   });
   return { body, height };
 }
+
+/** Brackets that overlap go on separate lines. */
+function splitIntoTiers(brackets: readonly Interval[]): Interval[][] {
+  const tiers: Interval[][] = [];
+  for (const bracket of brackets) {
+    const free = tiers.find((tier) => selectVisible(tier, bracket).length === 0);
+    if (free) free.push(bracket);
+    else tiers.push([bracket]);
+  }
+  return tiers;
+}
+
+const drawBrackets = (brackets: readonly Interval[], { x, top }: RowFrame): Drawing => ({
+  body: brackets.map(
+    (each) =>
+      markup`<path class="span" d="M${x(each.from)} ${top + 6}v-5H${x(each.until)}v5"${describeShape(each)}/>`,
+  ),
+  height: brackets.length > 0 ? 7 : 0,
+});
 
 function listLegendEntries(row: VisibleRow, { x }: RowFrame): readonly LegendEntry[] {
   if (row.kind === "messages") return [];
@@ -133,7 +153,8 @@ function clipRow(source: Row, chart: Chart, frame: RowFrame, requests?: RequestT
       ? source
       : resolveRequestRow(source, requests, { ...chart, span }, right - left);
   if (row.kind === "lane") return { ...row, intervals: selectVisible(row.intervals, span) };
-  const isUnitShown = row.unit === "µs" || `${row.label} ${row.note}`.includes(row.unit);
+  const isUnitShown =
+    ["µs", "/s"].includes(row.unit) || `${row.label} ${row.note}`.includes(row.unit);
   const note = [!isUnitShown && row.unit, row.note].filter(Boolean).join(" · ");
   return { ...row, note, series: row.series.map((series) => clipSeries(series, span)) };
 }
@@ -169,7 +190,7 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
     bands.length > maxBands
       ? [{ ...span, tone: "soft", label: "Zoom in to see the faults" }]
       : bands;
-  append((below) => drawAnnotations([...markers, ...bandLabels], below));
+  append((below) => drawAnnotations(bandLabels, below, "start"));
   const plotTop = top;
   const hasSideLabels = chart.rows.every(
     ({ kind, label }) => kind !== "lane" || measureText(label, textFont) <= left - 6,
@@ -183,14 +204,15 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
       measureText(row.label, textFont) <= left - 6;
     if (index > 0) top += chart.rows[index - 1]!.kind === "lane" ? 4 : 12;
     if (!isBeside) append((below) => drawHeading(row, below));
-    const brackets = selectVisible(row.brackets, span);
     const ownMarkers = selectVisible(row.markers?.map(toInterval), span);
-    append((below) => drawAnnotations([...brackets, ...ownMarkers], below));
-    for (const each of brackets)
-      parts.push(
-        markup`<path class="span" d="M${x(each.from)} ${top + 6}v-5H${x(each.until)}v5"${describeShape(each)}/>`,
+    const labeledMarkers = index === 0 ? [...markers, ...ownMarkers] : ownMarkers;
+    const [lowest = [], ...higher] = splitIntoTiers(selectVisible(row.brackets, span));
+    for (const tier of [...higher, lowest]) {
+      append((below) =>
+        drawAnnotations(tier === lowest ? [...tier, ...labeledMarkers] : tier, below),
       );
-    if (brackets.length > 0) top += 7;
+      append((below) => drawBrackets(tier, below));
+    }
     const rowTop = top;
     append((below) => {
       if (row.kind === "messages") return options.drawMessages?.(below);
@@ -200,7 +222,8 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
       parts.push(
         markup`<text class="side" x="0" y="${(rowTop + top) / 2 + 4}">${row.label}</text>`,
       );
-    for (const each of [...markers, ...ownMarkers])
+    // A line through every lane would cross out their labels.
+    for (const each of source.kind === "lane" ? labeledMarkers : [...markers, ...ownMarkers])
       parts.push(
         markup`<path class="moment" d="M${x(each.from)} ${rowTop}V${top}"${describeShape(each)}/>`,
       );

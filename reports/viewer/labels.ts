@@ -40,7 +40,6 @@ export function drawHeading({ label, note = "" }: Row, { top, width }: RowFrame)
 interface Annotation {
   readonly label: string;
   readonly tone?: Tone;
-  /** The label is centered between these times. */
   readonly from: number;
   readonly until: number;
 }
@@ -49,6 +48,7 @@ interface Annotation {
 export function drawAnnotations(
   annotations: readonly Annotation[],
   { x, top, width }: RowFrame,
+  anchor: "start" | "middle" = "middle",
 ): Drawing {
   const space = createLabelSpace();
   const seen = new Set<string>();
@@ -57,7 +57,8 @@ export function drawAnnotations(
     const lines = fitLines(label, width, labelFont);
     if (lines.length === 0) return [];
     const half = Math.max(...lines.map((line) => measureText(line, labelFont))) / 2;
-    const center = Math.max(half, Math.min((x(from) + x(until)) / 2, width - half));
+    const wanted = anchor === "start" ? x(from) + half : (x(from) + x(until)) / 2;
+    const center = Math.max(half, Math.min(wanted, width - half));
     const level = space.claim(
       Array.from({ length: seen.has(label) ? 1 : maxAnnotationLines }, (_, index) => ({
         left: center - half - 3,
@@ -70,12 +71,13 @@ export function drawAnnotations(
     seen.add(label);
     lineCount = Math.max(lineCount, level + lines.length);
     const color = isStrong(tone) ? tone : tone === "unknown" ? "unknown-ink" : "soft";
-    return lines.map((text, index) => ({ text, center, color, up: level + lines.length - index }));
+    const at = anchor === "start" ? center - half : center;
+    return lines.map((text, index) => ({ text, at, color, up: level + lines.length - index }));
   });
   return {
     body: placed.map(
-      ({ text, center, color, up }) =>
-        markup`<text class="annotation" x="${center}" y="${top + 11 + (lineCount - up) * lineHeight}" text-anchor="middle"${paint(color)}>${text}</text>`,
+      ({ text, at, color, up }) =>
+        markup`<text class="annotation" x="${at}" y="${top + 11 + (lineCount - up) * lineHeight}" text-anchor="${anchor}"${paint(color)}>${text}</text>`,
     ),
     height: lineCount * lineHeight,
   };

@@ -67,14 +67,14 @@ const getLatency = ({ start, end }: RequestTable, index: number): number =>
   end[index]! - start[index]!;
 
 /** Above this number, only the slowest request of each outcome in each bin is a point. */
-const maxPoints = 500;
+const maxShapes = 500;
 
 function buildLatencySeries(
   table: RequestTable,
   bins: readonly number[][],
   times: readonly number[],
 ): Series[] {
-  const isSampled = bins.reduce((count, bin) => count + bin.length, 0) > maxPoints;
+  const isSampled = bins.reduce((count, bin) => count + bin.length, 0) > maxShapes;
   const points = outcomes.map((): number[] => []);
   const served = bins.map((bin) => {
     const slowest: number[] = [];
@@ -129,12 +129,13 @@ export function binRequests(
     const [name, { tone }] = [describeOutcome(outcome, table), outcomes[outcome]!];
     return [{ name, tone, style: "area", times: edges, values: [...rates, null] }];
   });
-  return { ...row, kind: "series", unit: "per second", series };
+  return { ...row, kind: "series", unit: "/s", series };
 }
 
 /** Nearly empty bins show only noise. */
 const requestsPerBin = 12;
-const maxBars = 60;
+/** A view in which at most this many requests start shows each as a bar. */
+const maxStarts = 60;
 
 export function resolveRequestRow(
   row: RequestRow,
@@ -145,19 +146,23 @@ export function resolveRequestRow(
   if (table === undefined)
     return { ...row, kind: "lane", intervals: [], note: "The page has no request data." };
   const count = selectRequests(row, table, span).length;
-  if (row.kind === "latency" || count > maxBars) {
-    const binCount = Math.min(width / 5, Math.max(20, count / requestsPerBin));
+  const inProgress =
+    row.kind === "outcomes" &&
+    count <= maxStarts &&
+    selectRequests(row, table, { from: 0, until: span.until }).filter(
+      (index) => table.end[index]! >= span.from,
+    );
+  if (!inProgress || inProgress.length > maxShapes) {
+    const binCount = Math.min(width / 5, Math.max(30, count / requestsPerBin));
     return binRequests(row, table, listBinEdges(span, binCount, bands));
   }
-  const intervals = selectRequests(row, table, { from: 0, until: span.until })
-    .filter((index) => table.end[index]! >= span.from)
-    .map((index) => {
-      const [op, outcome] = [table.id[index]!, classify(table.flags[index]!)];
-      const [from, until] = [table.start[index]!, table.end[index]!];
-      const [legend, { tone }] = [describeOutcome(outcome, table), outcomes[outcome]!];
-      const detail = `Request ${op} of ${table.clients[table.client[index]!]}: ${legend}`;
-      return { from, until, op, tone, legend, detail, label: `#${op}` };
-    });
+  const intervals = inProgress.map((index) => {
+    const [op, outcome] = [table.id[index]!, classify(table.flags[index]!)];
+    const [from, until] = [table.start[index]!, table.end[index]!];
+    const [legend, { tone }] = [describeOutcome(outcome, table), outcomes[outcome]!];
+    const detail = `Request r${op} of ${table.clients[table.client[index]!]}: ${legend}`;
+    return { from, until, op, tone, legend, detail, label: `r${op}` };
+  });
   const note = ["one bar for each request", row.note].filter(Boolean).join(" · ");
   return { height: defaultRowHeight, ...row, kind: "lane", isPacked: true, note, intervals };
 }

@@ -95,6 +95,7 @@ function createValueScale(
 function formatTick(value: number, unit: string): string {
   if (value === 0) return "0";
   if (unit === "µs") return formatRoundDuration(value);
+  if (unit === "/s") return `${value >= 1e4 ? `${value / 1e3}k` : formatTick(value, "")}/s`;
   if (value >= 1e5 && value < 1e6) return `${value / 1e3}k`;
   if (value >= 1e6) return value >= 1e9 ? `${value / 1e9}B` : `${value / 1e6}M`;
   return value < 1_000 ? String(Number(value.toPrecision(3))) : plainText(value);
@@ -136,7 +137,7 @@ function drawPoints(series: Series, unit: string, { x, op }: RowFrame, y: Scale)
     drawPath(
       series,
       points[index]!,
-      markup` data-op="${id}" data-tip="Request ${id}: ${name}, ${formatValue(values[index]!, unit)}"${id === op && markup` data-selected=""`}`,
+      markup` data-op="${id}" data-tip="Request r${id}: ${name}, ${formatValue(values[index]!, unit)}"${id === op && markup` data-selected=""`}`,
     ),
   );
 }

@@ -53,7 +53,7 @@ export function listDecadeTicks(
 export function listTimeTicks(span: Span, width: number): { at: number; label: string }[] {
   const perPixel = (span.until - span.from) / width;
   let step = roundDuration(45 * perPixel);
-  while (step < (measureText(formatTick(span.until, step, span)) * 1.5 + 14) * perPixel)
+  while (step < (measureText(formatTick(span.until, step, span)) * 1.5 + 10) * perPixel)
     step = roundDuration(step + 1);
   return listMultiples(span, step).map((at) => ({ at, label: formatTick(at, step, span) }));
 }

@@ -134,7 +134,7 @@ test.serial(
       await canvas.press(key);
       t.deepEqual(await readSpan(figure), span, key);
     }
-    t.regex(await page.locator("#tip").innerText(), /^0\.060 s\n.*median \d/s);
+    t.regex((await page.textContent("#tip"))!, /^0\.060 s\n.*median \d/s);
     t.is(await page.locator("#lead .time-cursor").count(), 1);
 
     const [first, second] = listFirstWrites().slice(5);

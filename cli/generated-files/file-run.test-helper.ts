@@ -14,6 +14,7 @@ export interface FileRun extends CommandOutput {
   readonly seed: number;
   readonly result: RunResult;
   readonly cases: readonly CaseRun[];
+  readonly reportPath: string;
   /** Runs a command on this or a changed file, with the same seed and without a report. */
   rerun(command: string, file: FileData, ...flags: readonly string[]): Promise<CommandOutput>;
 }
@@ -49,6 +50,7 @@ export async function runFile(
     file,
     seed,
     result,
+    reportPath: join(folder, "report.html"),
     cases: result.cases.map((each, index) => ({
       ...each,
       file,

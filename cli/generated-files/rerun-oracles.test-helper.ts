@@ -1,7 +1,10 @@
 /** Oracles that run the file again with another command, a flag or one key less. */
 
+import { copyFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import type { RunResult } from "../../properties/result.ts";
 import type { StudyPoint } from "../../properties/study/study-types.ts";
+import { createPersistentTestCli } from "../commands.test-helper.ts";
 import {
   type FileData,
   getValue,
@@ -157,9 +160,21 @@ async function* checkStudy({ file, seed, cases, rerun }: FileRun): Complaints {
   }
 }
 
+async function* checkReportReplay({ reportPath }: FileRun): Complaints {
+  const { directory, type } = createPersistentTestCli();
+  try {
+    copyFileSync(reportPath, join(directory, "report.html"));
+    const { code, out, err } = await type("replay", "report.html");
+    if (code !== 0) yield `exit code ${code}: ${out}${err}`;
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
+}
+
 export const rerunOracles: Readonly<Record<string, (run: FileRun) => Complaints>> = {
   compare: checkComparison,
   expectation: checkExpectation,
   "key-effect": checkKeyEffect,
   study: checkStudy,
+  replay: checkReportReplay,
 };

@@ -3,12 +3,14 @@
 import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
 import { comparedMetrics, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { countOf, lengthText } from "../../properties/number-text.ts";
+import type { RecordedInputs } from "../../properties/run-inputs.ts";
 import { validateOptions } from "../../sim/parts/options.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { type PageOptions, renderChartPage } from "../html-page.ts";
 import { renderCaseSwitcher } from "../panels/case-switcher.ts";
 import { renderCollapsedPanel } from "../panels/collapsed-panel.ts";
 import { renderPanel } from "../panels/figure.ts";
+import { renderInputsPanel } from "../panels/inputs-panel.ts";
 import { renderRawResults } from "../panels/raw-results.ts";
 import { type HtmlColumn, renderHtmlTable } from "../panels/table.ts";
 import { renderVerdictBadge } from "../panels/verdict-badge.ts";
@@ -44,13 +46,13 @@ import { renderScorecard } from "./scorecard-table.ts";
 export function renderComparison(
   comparison: Comparison,
   replay: string,
-  options?: PageOptions,
+  options?: PageOptions & { readonly inputs?: RecordedInputs },
 ): string {
-  validateOptions("renderComparison", options ?? {}, { navigation: true });
+  validateOptions("renderComparison", options ?? {}, { navigation: true, inputs: true });
   return renderChartPage(
     `${comparison.scenario}, seed ${comparison.seed}: ${comparison.systems.map(({ name }) => name).join(", ")} compared`,
     markup`${renderBanner(comparison)}<article class="case" id="case-1">${renderAvailabilityPanel(comparison)}${renderReplay(comparison, replay)}
-<section id="details">${renderCaseSwitcher()}${renderFindings(comparison)}${renderMetrics(comparison)}${renderSetups(comparison)}${renderViolations(comparison)}${renderRawResults(comparison)}</section></article>${renderFooter(comparison)}`,
+<section id="details">${renderCaseSwitcher()}${renderFindings(comparison)}${renderMetrics(comparison)}${renderSetups(comparison)}${renderViolations(comparison)}${renderInputsPanel(options?.inputs)}${renderRawResults(comparison)}</section></article>${renderFooter(comparison)}`,
     options,
   ).markup;
 }

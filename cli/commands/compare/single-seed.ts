@@ -33,7 +33,11 @@ export async function compareOnce(io: Io, request: CompareRequest): Promise<Exit
   const comparison = await runColumns(io, request, planComparison);
   const json = comparisonToJson(comparison, replay);
   if (folder !== undefined) {
-    const page = { name: "report.html", contents: [renderComparison(comparison, replay)] };
+    const file = scenario.file?.content;
+    const page = {
+      name: "report.html",
+      contents: [renderComparison(comparison, replay, file && { inputs: { file } })],
+    };
     storeComparison(io, folder, request, replay, json, [page]);
   }
   const reportPath = folder === undefined ? undefined : displayPath(io, `${folder}/report.html`);

@@ -171,3 +171,17 @@ duration: 1s`,
   t.true(/<td>10 per second<\/td><td>100 % put<\/td><td>100\skeys, uniform/.test(page));
   t.is(/(\d+)\ssettings? changed/.exec(page)?.[1], "1");
 });
+
+test("trace follows a write into another Region [long]", async (t) => {
+  const { type } = createUser(t, {
+    "s.yaml": `systems: [dynamodb]
+table: { regions: [us-east-1, eu-west-1] }
+workload: { rate: 10/s, requests: put, keys: 100 }
+duration: 2s`,
+  });
+  const { out } = await type("trace s.yaml --seed 1 --until 2s");
+  const writes = [...out.matchAll(/: replicate (\S+) .*=(\d+)/g)];
+  t.not(writes.length, 0);
+  // A put writes its own request number.
+  for (const [, name, value] of writes) t.is(name!.split(".")[0], `r${value}`);
+});

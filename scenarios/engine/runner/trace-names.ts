@@ -11,7 +11,8 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const hashPattern = new RegExp(`[0-9a-f]{${hashDigits}}`);
 /** The IDs of clients' requests count from 1, and those of servers from 2^52. */
-const internalIdPattern = /\br\d{16}\b/g;
+const firstInternalId = 2 ** 52;
+const internalIdPattern = /\br-?\d{16,}\b/g;
 
 function* listObjects(value: unknown, depth = 4): Generator<Fields> {
   if (typeof value !== "object" || value === null || depth === 0) return;
@@ -39,7 +40,7 @@ function decodeKey(key: string): string {
  * on. The other requests of servers are named internal-1, internal-2 and so on.
  */
 export class TraceNames {
-  /** The request of each log record, by its replica and either its position or its version. */
+  /** The request of each log record, by its replica and position, and by its global version. */
   private readonly writers = new Map<string, string>();
   private readonly names = new Map<string, string>();
   private readonly counts = new Map<string, number>();
@@ -48,14 +49,15 @@ export class TraceNames {
   observe(address: string, effects: readonly object[]): void {
     for (const { record, message } of effects as readonly { record?: Fields; message?: Fields }[]) {
       for (const each of Array.isArray(record?.records) ? record.records : []) {
-        for (const origin of [each?.lsn, each?.extras?.global]) {
-          if (origin !== undefined && each.request > 0)
-            this.writers.set(`${address} ${JSON.stringify(origin)}`, `r${each.request}`);
-        }
+        if (!(each?.request > 0)) continue;
+        this.writers.set(`${address} ${each.lsn}`, `r${each.request}`);
+        if (each.extras?.global !== undefined && each.request < firstInternalId)
+          this.writers.set(JSON.stringify([each.extras.global, each.value]), `r${each.request}`);
       }
-      if (typeof message?.request !== "number" || message.request < 2 ** 52) continue;
-      const origin = JSON.stringify(message.source ?? message.version);
-      this.name(`r${message.request}`, this.writers.get(`${address} ${origin}`));
+      if (typeof message?.request !== "number" || message.request < firstInternalId) continue;
+      const { source, version, value } = message;
+      const origin = version ? JSON.stringify([version, value]) : `${address} ${source}`;
+      this.name(`r${message.request}`, this.writers.get(origin));
     }
   }
 

@@ -16,9 +16,9 @@ import { readRequest } from "./request-details.ts";
 
 const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
 
-async function record(system: string, reads: string, rest: string) {
+async function record(system: string, rest: string) {
   const scenario = await parseScenario(`systems: [${system}]
-workload: { rate: 40/s, writes: 50%, reads: ${reads}, keys: 12 }
+workload: { rate: 40/s, writes: 50%, reads: strong, keys: 12 }
 ${rest}`);
   return { scenario, run: runScenario(scenario, options).recording };
 }
@@ -39,15 +39,15 @@ function inspect({ cases: [recording] }: RunRecording, caseCount = 1) {
   return { ...recording!, requests, explain, select };
 }
 
-for (const system of ["dynamodb", "dynamo", "cassandra:QUORUM", "mongodb", "postgres"]) {
+for (const system of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres"]) {
   test(`[long] ${system}: every request has a path whose times match the history and the trace`, async (t) => {
-    const { scenario, run } = await record(system, "strong", isolate("a"));
+    const { scenario, run } = await record(system, isolate("a"));
     const { requests, operations, result, select } = inspect(run);
     const events = new Set<string>();
     traceScenario(scenario, options, (line) =>
       events.add(line.replace(/^ *(\S+) +(\S+) .* from /, "$1 $2 ")),
     );
-    const { total, served } = result.facts!.requests;
+    const { total, served } = result.facts!.requests!;
     t.deepEqual([requests.length, select("failed").length], [total, total - served]);
     for (const request of requests) {
       const own = operations.filter((each) => (each.retryOf ?? each.request) === request.id);
@@ -74,13 +74,21 @@ for (const system of ["dynamodb", "dynamo", "cassandra:QUORUM", "mongodb", "post
 test("[long] each stale read of a deposed leader names the replica and the missed write", async (t) => {
   const { run } = await record(
     "dynamodb",
-    "strong",
+
     `${isolate("leader-zone")}\nsettings: { bug: read-without-lease }`,
   );
   const { select, explain, operations, postures, result } = inspect(run);
   const leader = postures.find(({ look, from }) => look === "serving" && from < 1e6)!.role;
   t.true(select("stale").length > 1);
-  t.is(select("stale").length, result.measures.staleReads!.value);
+  t.is(
+    select("stale").length,
+    Math.round(
+      result.measures.staleReads!.value *
+        operations.filter(
+          ({ kind, phase, outcome }) => kind === "get" && phase === "load" && outcome === "ok",
+        ).length,
+    ),
+  );
   for (const { id, attempts } of select("stale")) {
     t.regex(
       explain(id),
@@ -101,7 +109,7 @@ test("[long] each stale read of a deposed leader names the replica and the misse
 test("[long] a rolled-back write names the primary that acknowledged it", async (t) => {
   const { run } = await record(
     '"mongodb:w:1"',
-    "strong",
+
     "faults: [{ at: 1s, isolate: leader-zone, for: 14s }]\nduration: 17s",
   );
   const { select, explain, result } = inspect(run);
@@ -128,7 +136,7 @@ test("[long] a throttled request names its limit, even on a page that has only e
 });
 
 test("[long] [needs chromium] a request can be filtered, found, selected and followed", async (t) => {
-  const { run } = await record("dynamodb", "strong", isolate("leader-zone"));
+  const { run } = await record("dynamodb", isolate("leader-zone"));
   const { select, result, paths, operations } = inspect(run);
   const key = "</script><img src=x onerror=alert(1)>";
   const renamed = operations.map((each, index) => (index === 0 ? { ...each, key } : each));
@@ -138,9 +146,9 @@ test("[long] [needs chromium] a request can be filtered, found, selected and fol
   });
   const [card, search] = [page.locator(".request-card"), page.getByLabel("Find requests")];
   const failed = select("failed");
-  const { total, served } = result.facts!.requests;
+  const { total, served } = result.facts!.requests!;
   const readCount = async () =>
-    Number(/of (\d+)/.exec(await page.innerText(".inspector output"))?.[1]);
+    Number(/of (\d+)/.exec((await page.textContent(".inspector output"))!)?.[1]);
 
   await search.fill("failed");
   t.is(await readCount(), total - served);
@@ -153,7 +161,7 @@ test("[long] [needs chromium] a request can be filtered, found, selected and fol
   );
   await search.fill("onerror");
   await page.click(".request-list td code");
-  t.true((await card.innerText()).includes(key));
+  t.true((await card.textContent())!.includes(key));
   t.is(await page.locator(".inspector img").count(), 0);
 
   await search.fill("");
@@ -164,10 +172,10 @@ test("[long] [needs chromium] a request can be filtered, found, selected and fol
   for (const query of [`${failed[1]!.id}`, `r${failed[0]!.attempts.at(-1)!.id}`]) {
     await search.fill(query);
     await search.press("Enter");
-    t.true((await card.innerText()).includes(`${query})`));
+    t.true((await card.textContent())!.includes(`${query})`));
   }
   t.regex(
-    await card.innerText(),
+    (await card.textContent())!,
     /This request failed after.*dropped because zone . was partitioned/s,
   );
   await card.getByRole("button").click();

@@ -56,9 +56,11 @@ function selectMessages(data: CaseRequests, { span, op }: RowFrame) {
 export function drawMessageRow(data: CaseRequests, frame: RowFrame): Drawing {
   const { span, left, right, top, x } = frame;
   const { messages, isComplete, selectedId } = selectMessages(data, frame);
-  const roles = [...new Set(messages.flatMap(({ from, to }) => [from, to]))]
-    .slice(0, limits.roles)
-    .sort();
+  const roles = [...new Set(messages.flatMap(({ from, to }) => [from, to]))].slice(0, limits.roles);
+  // Roles of one type stay together, in the order in which a request reaches them.
+  const types = roles.map((role) => role.split("-")[0]);
+  const rank = (role: string): number => types.indexOf(role.split("-")[0]);
+  roles.sort((one, other) => rank(one) - rank(other) || (one < other ? -1 : 1));
   const drawn = messages.filter(({ from, to }) => roles.includes(from) && roles.includes(to));
   const y = (role: string): number => top + 16 + (roles.indexOf(role) + 1) * laneHeight;
   const labelEnds = new Map<number, number>();
@@ -91,7 +93,7 @@ export function drawMessageRow(data: CaseRequests, frame: RowFrame): Drawing {
     });
   const lanes = roles.map(
     (role) =>
-      markup`<path d="M${left} ${y(role)}H${right}" stroke="var(--hair)"/><text x="0" y="${y(role) - 3}">${role}</text>`,
+      markup`<path d="M0 ${y(role)}H${right}" stroke="var(--hair)"/><text x="0" y="${y(role) - 3}">${role}</text>`,
   );
   const count = countOf(drawn.length, "recorded message");
   const note =

@@ -72,6 +72,9 @@ function renderReasons(data: CaseRequests, request: InspectedRequest): MarkupPar
   return markup`<div class="request-why">${paragraphs.map(renderParagraph)}</div>`;
 }
 
+/** In a longer path, such as a router's search for the leader, repeated steps share a row. */
+const maxSeparateSteps = 40;
+
 function renderAttempt(
   details: RequestDetails,
   attempt: InspectedAttempt,
@@ -80,21 +83,28 @@ function renderAttempt(
 ): Markup {
   const { id, start, end, backoff, result, steps, criticalPath } = attempt;
   const toPercent = (time: number) => Math.min(100, (100 * (time - start)) / (end - start || 1));
-  const renderStep = (step: PathStep): Markup => {
+  const renderStep = (repeats: readonly PathStep[]): Markup => {
+    const step = repeats[0]!;
+    const length = repeats.reduce((sum, each) => sum + each.end - each.start, 0);
     const tone = step.fault === undefined ? stepTones[step.kind] : "failed";
     const bar =
       step.start > end
         ? "after the attempt"
-        : markup`<i style="margin-left:${toPercent(step.start)}%;width:${toPercent(step.end) - toPercent(step.start)}%;background:var(--${tone})"></i>`;
+        : markup`<div>${repeats.map((each) => markup`<i style="margin-left:${toPercent(each.start)}%;width:${toPercent(each.end) - toPercent(each.start)}%;background:var(--${tone})"></i>`)}</div>`;
     const marks = steps.filter(({ kind, parent }) => kind === "mark" && parent === step);
-    return markup`<tr class="${tone === "failed" ? "problem" : criticalPath.includes(step) ? "critical" : "soft"}"><td>${describeStep(details, step)}${marks.map((mark) => markup`<span class="under">${describeStep(details, mark)}</span>`)}</td><td class="number">+${lengthText(step.start - start)}</td><td class="number">${lengthText(step.end - step.start)}</td><td>${bar}</td></tr>`;
+    return markup`<tr class="${tone === "failed" ? "problem" : criticalPath.includes(step) ? "critical" : "soft"}"><td>${describeStep(details, step)}${repeats.length > 1 && ` (${repeats.length} times)`}${marks.map((mark) => markup`<span class="under">${describeStep(details, mark)}</span>`)}</td><td class="number">+${lengthText(step.start - start)}</td><td class="number">${lengthText(length)}</td><td>${bar}</td></tr>`;
   };
   const heading = `Attempt ${index + 1} (r${id}) at ${instantText(start, 6)}${backoff > 0 ? `, after a backoff of ${lengthText(backoff)}` : ""}: ${result}, ${lengthText(end - start)}`;
   if (steps.length === 0) return markup`<p class="small">${heading}</p>`;
   const rows = steps
     .filter(({ kind }) => kind !== "mark")
     .sort((one, other) => one.start - other.start);
-  return markup`<details${(index === 0 || index === count - 1) && markup` open`}><summary>${heading}</summary><table class="waterfall"><thead><tr><th>Step${criticalPath.length > 0 && " (bold steps led to the response)"}</th><th class="number">Start</th><th class="number">Duration</th><th>Timeline</th></tr></thead><tbody>${rows.map(renderStep)}</tbody></table></details>`;
+  const groups = new Map<string | PathStep, PathStep[]>();
+  for (const step of rows) {
+    const key = rows.length > maxSeparateSteps ? describeStep(details, step) : step;
+    groups.set(key, [...(groups.get(key) ?? []), step]);
+  }
+  return markup`<details${(index === 0 || index === count - 1) && markup` open`}><summary>${heading}</summary><table class="waterfall"><thead><tr><th>Step${criticalPath.length > 0 && " (bold steps led to the response)"}</th><th class="number">Start</th><th class="number">Duration</th><th>Timeline</th></tr></thead><tbody>${[...groups.values()].map(renderStep)}</tbody></table></details>`;
 }
 
 export function renderRequestCard(data: CaseRequests, id: number): Markup {

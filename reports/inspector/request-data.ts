@@ -66,6 +66,7 @@ export function buildRequestDetails(
   let stepsLeft = pageLimits.steps / caseCount;
   for (const attempts of selectedRequests) {
     if (stepsLeft <= 0 || !paths?.attempts[attempts[0]!.request]) break;
+    if (attempts.every(({ request }) => paths.attempts[request]!.hops.length === 0)) continue;
     traced.add(attempts);
     for (const { request } of attempts) stepsLeft -= paths.attempts[request]!.hops.length;
   }

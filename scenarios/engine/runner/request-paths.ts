@@ -17,8 +17,10 @@ import { createFaultFinder, type FaultFinder, type MessageTags } from "./message
 /** The number of attempts of a case whose paths are recorded. */
 const maxTracedAttempts = 6_000;
 /** Replication can cause messages without end, so events without an ID are followed only this far. */
-const untaggedLimits = { depth: 6, steps: 48 };
-const maxSteps = 160;
+const untaggedLimits = { depth: 6, messages: 32 };
+/** After this many steps in all, only the attempts with the highest priority start a path. */
+const maxSteps = 200_000;
+const priorityAttempts = 300;
 const maxMessages = { closeUp: 300, membership: 1_000 };
 /** A delivered message is checked for a fault only if it took this long, in µs. */
 const minFaultDelay = 20_000;
@@ -38,6 +40,8 @@ interface Path {
   readonly hops: number[];
   readonly lengths: number[];
   readonly events: PathEvent[];
+  readonly hasPriority: boolean;
+  untagged: number;
 }
 
 interface PathEvent {
@@ -58,6 +62,8 @@ const hopKinds: Readonly<Record<number, Hop["kind"]>> = {
   [traceCodes.fetched]: "disk",
   [traceCodes.mark]: "mark",
 };
+
+const numberedKinds = [...new Set(Object.values(hopKinds))];
 
 /** The trace stores the end of a connection like a message from the peer. */
 const isConnectionNotice = (label = ""): boolean => label.startsWith("connection-");
@@ -98,7 +104,7 @@ class PathExtractor {
   readonly messages: RequestPaths["messages"][number][] = [];
   private readonly inputs: PathInputs;
   private readonly groups: readonly (MessageGroup | undefined)[];
-  private readonly hopIndexes = new Map<string, number>();
+  private readonly hopIndexes = new Map<string | number, number>();
   private readonly pathEvents = new Map<number, PathEvent>();
   /** A ring buffer of the latest events, because a long trace is not in memory. */
   private readonly recent: { times: Float64Array; codes: Uint8Array; labels: Uint16Array };
@@ -118,10 +124,17 @@ class PathExtractor {
     const size = Math.min(maxRecentEvents, inputs.trace.length);
     const [codes, labels] = [new Uint8Array(size), new Uint16Array(size)];
     this.recent = { times: new Float64Array(size), codes, labels };
-    for (const attempt of inputs.attempts) {
+    for (const [rank, attempt] of inputs.attempts.entries()) {
       // The attempts of a batch share its path.
       const { request, batch = request } = attempt;
-      const path = this.paths.get(batch) ?? { attempt, hops: [], lengths: [], events: [] };
+      const path = this.paths.get(batch) ?? {
+        attempt,
+        hops: [],
+        lengths: [],
+        events: [],
+        hasPriority: rank < priorityAttempts,
+        untagged: 0,
+      };
       this.paths.set(batch, path).set(request, path);
     }
   }
@@ -153,7 +166,8 @@ class PathExtractor {
       );
     }
     if (path === undefined || start < path.attempt.invoked) return;
-    if (path.hops.length >= maxSteps && at !== path.attempt.completed) return;
+    if (path.hops.length === 0 && !path.hasPriority && this.pathEvents.size > maxSteps) return;
+    if (!isTagged && isMessage) path.untagged++;
     const parent = origin?.path === path ? origin.step : this.addWait(path, from, cause, start);
     const step = path.hops.length;
     path.hops.push(this.findHop(kind, from, role, label, step - parent, fault));
@@ -183,7 +197,7 @@ class PathExtractor {
     if (origin === undefined || this.groups[label] === "background") return undefined;
     const { path, depth, role, at } = origin;
     const { process, completed = at } = path.attempt;
-    const isNear = depth < untaggedLimits.depth && path.hops.length < untaggedLimits.steps;
+    const isNear = depth < untaggedLimits.depth && path.untagged < untaggedLimits.messages;
     const isRelated = this.inputs.trace.roles[role] !== process && (at <= completed || depth === 0);
     return isNear && isRelated ? path : undefined;
   }
@@ -223,10 +237,16 @@ class PathExtractor {
     back: number,
     fault: number,
   ): number {
-    const key = `${kind} ${from} ${to} ${label} ${back} ${fault}`;
+    const { roles, labels } = this.inputs.trace;
+    // Numeric keys are much faster, and cover nearly all steps.
+    const isCommon =
+      typeof label === "number" && fault < 0 && back < 64 && Math.max(from, to) < roles.length;
+    const key = isCommon
+      ? (((label * roles.length + from) * roles.length + to) * 64 + back) * 4 +
+        numberedKinds.indexOf(kind)
+      : `${kind} ${from} ${to} ${label} ${back} ${fault}`;
     const known = this.hopIndexes.get(key);
     if (known !== undefined) return known;
-    const { roles, labels } = this.inputs.trace;
     const group = from === to ? undefined : this.groups[label as number];
     this.hopIndexes.set(key, this.hops.length);
     const hop = { kind, from: roles[from] ?? "", to: roles[to] ?? "", back };

@@ -104,6 +104,13 @@ export function drawMessageRow(data: CaseRequests, frame: RowFrame): Drawing {
         : `${count}; zoom in to see more`;
   return {
     body: markup`<text x="${left}" y="${top + 14}">${note}</text>${lanes}${arrows}`,
+    intervals: drawn.map((each) => ({
+      ...each,
+      from: each.start,
+      until: each.end,
+      label: describeStep(data.details, each),
+      tone: "ink",
+    })),
     height: 32 + roles.length * laneHeight,
   };
 }

@@ -47,7 +47,11 @@ export function buildTimeline(view: CaseView): Chart {
       }),
     );
   const rows = [...buildOutcomeRows(view, 50), ...buildConsumerRows(view), ...lanes];
-  return buildCaseChart(view, "timeline", "Faults, nodes and requests over time", rows);
+  const messages = { kind: "messages", label: "Messages" } as const;
+  return buildCaseChart(view, "timeline", "Faults, nodes and requests over time", [
+    ...rows,
+    messages,
+  ]);
 }
 
 export const renderTimelinePanel = (view: CaseView): Markup =>

@@ -101,6 +101,8 @@ export interface RequestRow extends RowBase {
 /** One lane for each role, with the messages of the selected request or of a short view. */
 export interface MessageRow extends RowBase {
   readonly kind: "messages";
+  /** Set once the row is drawn. */
+  readonly intervals?: readonly Interval[];
 }
 
 /** The place of a row in its chart, in pixels. */
@@ -118,5 +120,7 @@ export interface RowFrame {
 
 export interface Drawing {
   readonly body: MarkupPart;
+  /** What a row of messages drew, for its CSV file. */
+  readonly intervals?: readonly Interval[];
   readonly height: number;
 }

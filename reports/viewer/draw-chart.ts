@@ -214,8 +214,10 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
       append((below) => drawBrackets(tier, below));
     }
     const rowTop = top;
+    const messages =
+      row.kind === "messages" ? options.drawMessages?.({ ...frame, top }) : undefined;
     append((below) => {
-      if (row.kind === "messages") return options.drawMessages?.(below);
+      if (row.kind === "messages") return messages;
       return row.kind === "lane" ? drawLane(row, below) : drawSeriesRow(row, below);
     });
     if (isBeside)
@@ -227,7 +229,8 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
       parts.push(
         markup`<path class="moment" d="M${x(each.from)} ${rowTop}V${top}"${describeShape(each)}/>`,
       );
-    return { row, top: rowTop, bottom: top };
+    const drawn = messages?.intervals ? { ...row, intervals: messages.intervals } : row;
+    return { row: drawn, top: rowTop, bottom: top };
   });
   // A tint over the whole view would add nothing to its label.
   const shaded = bands.filter(

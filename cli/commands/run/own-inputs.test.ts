@@ -61,7 +61,7 @@ duration: 1s`,
   );
   const lost = successes.filter(({ f }) => f === "put").length - successes.at(-1)!.value;
   t.true(out.includes(`outcome: ✖ ${lost} updates lost`), out);
-  t.true(out.includes(`requests: ${lost} updates lost`));
+  t.regex(out, /verdict: holds — .* The database allows this/);
   t.notRegex(out, /✔|None lost|As the scenario predicts/);
 });
 
@@ -77,7 +77,7 @@ duration: 20s`,
   const count = acknowledgedRolledBack.value;
   t.true(count > lost.value);
   t.regex(out, new RegExp(`outcome: ✖ ${count} writes lost \\(rolled back[^✖]*? \\(case: mongodb`));
-  t.true(out.includes(`requests: ${count} writes lost`));
+  t.regex(out, /verdict: holds — .* The database allows this/);
   t.regex(out, /missing at/);
   const mongodb = page.split('<article class="case"')[2]!.split("</article>")[0]!;
   t.true(mongodb.includes(">writes missing at the end</dt>"));

@@ -13,7 +13,6 @@ import { inspectorStyle } from "./style/inspector-style.ts";
 import { outcomeStyle } from "./style/outcome-style.ts";
 import { pageStyle } from "./style/page-style.ts";
 import { panelStyle } from "./style/panel-style.ts";
-import { plotStyle } from "./style/plot-style.ts";
 import { theme } from "./style/theme.ts";
 import { viewerPageStyle, viewerStyle } from "./style/viewer-style.ts";
 
@@ -34,7 +33,7 @@ const renderDocument = (
   content: Markup,
 ): Markup => markup`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width,initial-scale=1"><meta http-equiv="Content-Security-Policy" content="${policy} ${scripts}"><title>${title}</title>
-<style>${trusted(theme + pageStyle + panelStyle + outcomeStyle + chartStyle + conflictStyle + capacityStyle + plotStyle + viewerStyle + viewerPageStyle + inspectorStyle)}</style></head><body>
+<style>${trusted(theme + pageStyle + panelStyle + outcomeStyle + chartStyle + conflictStyle + capacityStyle + viewerStyle + viewerPageStyle + inspectorStyle)}</style></head><body>
 ${content}</body></html>
 `;
 

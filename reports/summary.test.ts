@@ -57,6 +57,5 @@ test("a run without requests has an empty summary", (t) => {
     classes: [],
     retries: 0,
     finalReads: 0,
-    outage: undefined,
   });
 });

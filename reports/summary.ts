@@ -9,7 +9,6 @@ import {
   stillWaiting,
 } from "../sim/client/request-classes.ts";
 import { computeCallerLatencies } from "../sim/client/request-latency.ts";
-import type { Span } from "./bins.ts";
 import { groupBy } from "./collections.ts";
 import { computeQuantiles, type Quantiles } from "./quantile.ts";
 import { computeWilsonInterval, type ProportionInterval } from "./wilson.ts";
@@ -34,17 +33,12 @@ export interface ClassSummary {
   readonly errors: readonly ErrorCount[];
 }
 
-/** An interval in which a client was waiting to write and no write was acknowledged. */
-export type WriteOutage = Span;
-
 export interface Summary {
   /** Includes only classes with at least one attempt. */
   readonly classes: readonly ClassSummary[];
   readonly retries: number;
   /** The number of strong reads after the workload ended. The statistics above exclude them. */
   readonly finalReads: number;
-  /** The longest write outage, if it is long enough to be significant. */
-  readonly outage: WriteOutage | undefined;
 }
 
 /**
@@ -55,7 +49,7 @@ export const filterWorkloadOperations = (operations: readonly Operation[]): read
   operations.filter(({ phase }) => phase === "load");
 
 /** Returns the classes that have operations, in the order of `requestClasses`. */
-export function groupByClass(
+function groupByClass(
   operations: readonly Operation[],
 ): readonly (readonly [RequestClass, readonly Operation[]])[] {
   const classes = new Map(requestClasses.map((each): [RequestClass, Operation[]] => [each, []]));
@@ -63,16 +57,12 @@ export function groupByClass(
   return [...classes].filter(([, members]) => members.length > 0);
 }
 
-export function summarizeOperations(
-  operations: readonly Operation[],
-  outage?: WriteOutage,
-): Summary {
+export function summarizeOperations(operations: readonly Operation[]): Summary {
   const workload = filterWorkloadOperations(operations);
   return {
     classes: groupByClass(workload).map(([name, members]) => summarizeClass(name, members)),
     retries: workload.filter(({ retryOf }) => retryOf !== undefined).length,
     finalReads: operations.length - workload.length,
-    outage,
   };
 }
 

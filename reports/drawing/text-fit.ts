@@ -48,7 +48,3 @@ export function wrapText(text: string, width: number, font: Font): readonly stri
   }
   return lines;
 }
-
-/** Returns the first wording of a label that fits in `width`, or else the last one. */
-export const chooseWording = (wordings: readonly string[], width: number): string =>
-  wordings.find((text) => measureText(text, labelFont) <= width) ?? wordings.at(-1) ?? "";

@@ -34,24 +34,16 @@ code,.mono{font-family:var(--mono);font-size:.9em}
 button,.button{font:600 13px var(--sans);color:var(--ink);background:var(--paper);border:1px solid var(--hair);border-radius:4px;padding:8px 14px;cursor:pointer;text-decoration:none}
 button:hover,.button:hover{border-color:var(--faint)}
 section{margin-top:56px}header+section{margin-top:20px}section>h2+.lede{margin:4px 0 20px}.note{margin-top:12px;max-width:72em}
-.bar{position:sticky;top:0;z-index:2;background:var(--paper);border-bottom:1px solid var(--hair);display:flex;flex-wrap:wrap;gap:4px 18px;align-items:center;padding:10px 0;font-size:13px;margin-top:20px}
-.bar .views{display:flex;margin-left:auto;border:1px solid var(--hair);border-radius:4px;overflow:hidden}
-.unzoom{padding:4px 12px}.case:has(.unzoom:not([hidden])) .views{display:none}
-.views label{padding:4px 12px;cursor:pointer;color:var(--soft)}.views input{position:absolute;opacity:0;pointer-events:none}
-.views label:has(:checked){background:var(--raised);color:var(--ink);font-weight:600}.views label:has(:focus-visible){outline:2px solid var(--ok)}
-.now{font-family:var(--mono);min-width:9em;color:var(--ink)}
-.case:has(.pick-close:checked) .whole{display:none}.case:has(.pick-whole:checked) .close{display:none}
-.headline{display:grid;grid-template-columns:repeat(auto-fit,minmax(150px,1fr));gap:16px 28px;margin:20px 0 0}
-.headline div{display:flex;flex-direction:column-reverse;justify-content:flex-end;gap:2px}.headline dt{font-size:13px;color:var(--soft);line-height:1.35}.headline dd{font-size:27px;line-height:1.25;font-weight:600;letter-spacing:-.012em;font-variant-numeric:tabular-nums}
 .find{margin-top:20px;font-size:13px;color:var(--soft)}.find input{font:13px var(--sans);width:20em;max-width:100%;padding:6px 10px;margin:0 8px;color:var(--ink);background:var(--paper);border:1px solid var(--faint);border-radius:4px}
 .lead h2{font-size:17px}.lead .key-list{margin:4px 0 0}.panes{display:flex;gap:12px 32px;margin-top:8px}.pane{flex:1 1 0;min-width:0}@media (min-width:901px){.panes:has(>:nth-child(3)){display:grid;grid-template-columns:1fr 1fr}}.pane svg:not(.key){min-width:0}@media (max-width:900px){.panes{flex-direction:column}.pane{flex:none}}
+.findings{margin:14px 0;font-size:14px}.findings p{margin:0}.findings dl{display:grid;grid-template-columns:max-content minmax(0,1fr);gap:2px 16px;margin:0}.findings dt{grid-column:1;color:var(--soft)}.findings dd{grid-column:2;margin:0;overflow-wrap:anywhere}
 .wide{overflow-x:auto}
 table{border-collapse:collapse;width:100%;font-size:13px;line-height:1.45;font-variant-numeric:tabular-nums}
 caption{text-align:left;color:var(--soft);padding-bottom:6px}
 th{font-weight:600;color:var(--soft);text-align:left;padding:6px 16px 6px 0;border-bottom:1px solid var(--hair);vertical-align:bottom;white-space:nowrap}
 td{padding:8px 16px 8px 0;border-bottom:1px solid var(--hair);vertical-align:top}
 td:last-child,th:last-child{padding-right:0}
-th.number,td.number,.bins th+th,.bins td+td{text-align:right;white-space:nowrap}.under{display:block;color:var(--soft);font-size:12px}
+th.number,td.number{text-align:right;white-space:nowrap}.under{display:block;color:var(--soft);font-size:12px}
 tr.default{color:var(--soft)}
 .checks td{min-width:76px}.checks td:nth-child(2){min-width:270px}.checks td:first-child{min-width:118px}.checks .reason{min-width:240px;overflow-wrap:anywhere}.checks tr.off{background:var(--tone-tint)}.checks tr>:first-child{padding-left:12px}.checks tr.off>:first-child{box-shadow:inset 4px 0 var(--tone)}
 .meant{display:inline-block;white-space:nowrap;font-size:12px;border:1px dashed var(--soft);border-radius:3px;padding:0 6px;color:var(--soft)}
@@ -63,12 +55,12 @@ figure{margin-top:20px}figcaption{font-size:13px;color:var(--soft);max-width:66e
 details:where(:not(.panel)){margin-top:10px;font-size:13px}summary{cursor:pointer;color:var(--soft)}summary:hover{color:var(--ink)}
 details:where(:not(.panel)) .wide{max-height:420px;overflow:auto;margin-top:8px}details:where(:not(.panel)) :is(td,th){padding-top:3px;padding-bottom:3px}
 .systems th{white-space:normal}.systems th .under{font-weight:400}.systems tr>:first-child{position:sticky;left:0;background:var(--paper);box-shadow:inset 0 -1px var(--hair);min-width:216px}.verdict p+p{margin-top:6px}
-#why svg{min-width:0}.witness td{white-space:nowrap}.witness td code{white-space:normal;overflow-wrap:anywhere}.witness td:first-child{width:34px}.finding{margin-bottom:8px}.letter{display:inline-block;width:20px;height:20px;border-radius:50%;background:var(--failed);color:var(--paper);text-align:center;font-weight:600;font-size:12px;line-height:20px}
+#why svg{min-width:0}.witness td{white-space:nowrap}.witness td code{white-space:normal;overflow-wrap:anywhere}.witness td:first-child{width:34px}.finding{margin-bottom:8px}
 .plan{overflow-wrap:break-word}.plan h3 span{font-weight:400}.plan ul.small{margin:0;padding-left:20px}.plan td code{overflow-wrap:anywhere}.plan .flag{white-space:nowrap}.plan .exceeded{display:block;color:var(--failed)}.plan .key-list{margin-bottom:0}.plan .verdict .badge{min-width:64px}
-svg.fluid{min-width:0;padding:0 22px 0 52px}svg.fluid svg{min-width:0;width:100%;overflow:visible}.line.limit{stroke:var(--unknown);stroke-width:1.5;stroke-dasharray:6 2}.fluid .p50{stroke-width:1.2}.plan th.number{white-space:normal}
+.plan th.number{white-space:normal}
 #tip{position:fixed;z-index:4;max-width:420px;pointer-events:none;background:var(--ink);color:var(--paper);font-size:12px;line-height:1.45;padding:6px 10px;border-radius:4px;white-space:pre-line;overflow-wrap:anywhere}
 footer{margin-top:72px;padding-top:16px;border-top:1px solid var(--hair);font-size:13px;color:var(--soft)}
 [hidden]{display:none!important}
-@media (max-width:900px){.plan .verdict .answer{font-size:17px}.systems tr>:first-child{min-width:132px}main{padding:24px 16px 64px}.verdict{flex-direction:column;gap:6px}.bar .views{margin-left:0}th{white-space:normal}th,td{padding-right:10px}.checks td:nth-child(2){min-width:170px}.checks td:first-child{min-width:96px}.checks .reason{min-width:150px}svg{font-size:12.5px}}
-@media print{.wide{overflow:visible!important;max-height:none!important}main{max-width:none;padding:0}.bar{position:static}nav,.views,button,.button,#tip,.cursor,.now{display:none!important}figure,tr{break-inside:avoid}svg{min-width:0}body{font-size:12px}*{print-color-adjust:exact;-webkit-print-color-adjust:exact}}
+@media (max-width:900px){.plan .verdict .answer{font-size:17px}.systems tr>:first-child{min-width:132px}main{padding:24px 16px 64px}.verdict{flex-direction:column;gap:6px}th{white-space:normal}th,td{padding-right:10px}.checks td:nth-child(2){min-width:170px}.checks td:first-child{min-width:96px}.checks .reason{min-width:150px}svg{font-size:12.5px}}
+@media print{.wide{overflow:visible!important;max-height:none!important}main{max-width:none;padding:0}nav,button,.button,#tip{display:none!important}figure,tr{break-inside:avoid}svg{min-width:0}body{font-size:12px}*{print-color-adjust:exact;-webkit-print-color-adjust:exact}}
 `;

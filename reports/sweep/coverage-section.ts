@@ -1,7 +1,6 @@
 import { scaleLinear } from "d3-scale";
 import { countOf, countText } from "../../properties/number-text.ts";
-import { drawGridLine } from "../drawing/axis.ts";
-import { plotLeft, plotRight, renderChartSvg } from "../drawing/frame.ts";
+import { chartWidth } from "../drawing/frame.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderHtmlTable } from "../panels/table.ts";
 import type { CoverageView } from "./sweep-view.ts";
@@ -60,11 +59,12 @@ export function drawCoverageGrowth(growth: readonly number[]): Markup {
     .ticks(4)
     .filter(Number.isInteger)
     .map((count) => drawGridLine(y(count), countText(count)));
-  return renderChartSvg({
-    id: "growth",
-    title: "Cumulative coverage by run",
-    description: `${countOf(total, "feature")} after ${countOf(growth.length, "run")}.`,
-    height: bottom + 22,
-    body: [grid, ticks, markup`<path class="line p50" d="M${plotLeft} ${bottom}${line}"/>`],
-  });
+  return markup`<svg id="growth" viewBox="0 0 ${chartWidth} ${bottom + 22}" role="group" aria-labelledby="growth-title" aria-describedby="growth-about">
+<title id="growth-title">Cumulative coverage by run</title><desc id="growth-about">${countOf(total, "feature")} after ${countOf(growth.length, "run")}.</desc>
+${grid}${ticks}<path class="line p50" d="M${plotLeft} ${bottom}${line}"/></svg>`;
 }
+
+const [plotLeft, plotRight] = [132, 1084];
+
+const drawGridLine = (y: number, label: string): Markup =>
+  markup`<path class="grid" d="M${plotLeft} ${y}H${plotRight}"/><text class="tick" x="${plotLeft - 8}" y="${y + 4}" text-anchor="end">${label}</text>`;

@@ -101,7 +101,7 @@ test("ticks are round, from microseconds to days", (t) => {
   t.is(list(12_480_003, 12_480_013), "12.480005 s,12.480010 s");
   t.is(list(0, 6e6), "0 s,1 s,2 s,3 s,4 s,5 s,6 s");
   t.is(list(0, 3.6e9), "0 min,15 min,30 min,45 min,60 min");
-  t.is(list(0, 30 * 8.64e10), "0 d,10 d,20 d,30 d");
+  t.is(list(0, 30 * 8.64e10), "0 d,5 d,10 d,15 d,20 d,25 d,30 d");
 });
 
 test("a view without requests has only finite coordinates", (t) => {

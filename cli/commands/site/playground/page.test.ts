@@ -200,7 +200,7 @@ settings: {bug: read-without-lease}
       t.true(out.includes(await getFingerprint()), out);
     };
     const first = await getFingerprint();
-    t.regex(await page.innerText("#lab-announcements"), /Deliberate bug: read-without-lease/);
+    t.regex((await page.textContent("#lab-announcements"))!, /Deliberate bug: read-without-lease/);
     await replayReport();
 
     const url = page.url();
@@ -214,7 +214,7 @@ settings: {bug: read-without-lease}
     await page.fill("#lab-text", `${smallFile}# ${"too long for a link ".repeat(900)}`);
     await page.click("#lab-run");
     const third = await getFingerprint();
-    t.is(await page.innerText("#lab-announcements"), "");
+    t.is((await page.textContent("#lab-announcements"))!, "");
     await click(3, "Partition zone a");
     for (const expected of [third, second, first]) {
       await page.evaluate("new Promise((done) => { onpopstate = () => done(); history.back(); })");

@@ -21,6 +21,7 @@ export function sampleCases(result: RunResult): CaseSample[] {
     const sample = sampleCase(
       failsCapacity && index === 0 ? { ...each, facts: { failsCapacity: "now", ...facts } } : each,
     );
+    const bug = isFile && each.settings.find(({ name }) => name === "bug")?.value;
     const cost = result.cases.length === 1 ? result.capacity?.monthlyCost : undefined;
     return {
       ...sample,
@@ -29,6 +30,7 @@ export function sampleCases(result: RunResult): CaseSample[] {
       }),
       ...(label !== each.name && { label }),
       ...(isControl && { isControl }),
+      ...(bug && { bug }),
       ...(!isFile && { keyMetrics: listScenarioMetrics(result) }),
     };
   });

@@ -107,8 +107,9 @@ export function summarizeOutcome(
   ];
   const name = formatPointName(point, all);
   const scope = name ? `. ${subjects.length > 1 ? "Worst case" : "Case"}: ${name}` : "";
+  const bug = point.bug ? `. Deliberate bug: ${point.bug}` : "";
   return {
-    outcome: { tone: main.tone, label: capitalize(clauses.join("; ")) + scope },
+    outcome: { tone: main.tone, label: capitalize(clauses.join("; ")) + scope + bug },
     leadMetrics,
     worst: { point: points.indexOf(point), seed: main.worstSeed },
   };

@@ -44,6 +44,8 @@ export interface CaseSample {
   readonly system?: string;
   /** The case lacks the mechanism under test, so it does not decide the outcome. */
   readonly isControl?: true;
+  /** The injected bug of a scenario file's system. */
+  readonly bug?: string;
   /** The metrics that the scenario names, or that a file's `expect` limits. */
   readonly keyMetrics?: readonly string[];
   readonly verdict: Verdict;
@@ -100,7 +102,7 @@ export interface MetricDistribution {
 /** The runs of one case with one combination of values. */
 export interface StudyPoint
   extends Variant,
-    Pick<CaseSample, "case" | "label" | "isControl" | "keyMetrics"> {
+    Pick<CaseSample, "case" | "label" | "isControl" | "bug" | "keyMetrics"> {
   readonly scenario: string;
   /** The index of the same case with the first values or, if nothing is varied, of the first case. */
   readonly reference?: number;

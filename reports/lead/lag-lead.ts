@@ -21,7 +21,7 @@ import { listTurningPoints } from "./requests/events.ts";
 
 const maxRows = 4;
 /** The height of a row, by the number of rows. */
-const rowHeights = [0, 260, 130, 76, 48];
+const rowHeights = [0, 260, 105, 60, 44];
 
 export function hasChangingLag({ result }: CaseRecording): boolean {
   const facts = getCaseFacts(result);

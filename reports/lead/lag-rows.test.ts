@@ -78,7 +78,7 @@ test("an unread record ages until it is read", (t) => {
     { at: 7e6, read: 9, waitingSince: undefined },
   ];
   const { series, note } = buildConsumerRows(
-    createView({ consumers: [{ role: "reader", steps }] }),
+    createView({ consumers: [{ role: "reader", machine: "m", down: [], steps }] }),
   )[0]!;
   t.deepEqual(
     [2e6, 4e6, 6e6, 8e6].map((time) => getValueAt(series[0]!, time)),

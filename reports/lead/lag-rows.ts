@@ -62,7 +62,7 @@ export function buildLagRows({ recording: { lags = [], result } }: CaseView): Se
 export function buildConsumerRows({
   recording: { consumers = [], result },
 }: CaseView): SeriesRow[] {
-  return consumers.map(({ role, steps }) => {
+  return consumers.map(({ role, steps, down }) => {
     // The oldest unread record ages until the next step, which may or may not consume it.
     const ages = steps.flatMap(({ at, waitingSince }, index) =>
       [at, steps[index + 1]?.at ?? result.virtualTime].map(
@@ -76,6 +76,12 @@ export function buildConsumerRows({
       note: `${countOf(steps.at(-1)?.read ?? 0, "record")} read, max age ${lengthText(findMax(ages.map(([, age]) => age)))}`,
       unit: "µs",
       height: 44,
+      brackets: down.map(({ from, until = result.virtualTime }) => ({
+        from,
+        until,
+        label: "down",
+        tone: "failed",
+      })),
       series: [{ name, tone: tones.stream, style: "line", ...thinSamples(ages) }],
     };
   });

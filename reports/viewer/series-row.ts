@@ -3,7 +3,7 @@
 import { lengthText, plainText } from "../../properties/number-text.ts";
 import { ln } from "../../sim/kernel/random/exact-math.ts";
 import { findMax, sum } from "../collections.ts";
-import { fitText } from "../drawing/text-fit.ts";
+import { fitText, measureText } from "../drawing/text-fit.ts";
 import { join, type Markup, markup } from "../escape.ts";
 import type { Drawing, RowFrame, Series, SeriesRow, Span } from "./chart.ts";
 import { drawPath, textFont, tracePoint } from "./labels.ts";
@@ -152,7 +152,8 @@ function drawLimit(limit: Series, { series, unit }: SeriesRow, frame: RowFrame, 
     return line;
   const text = `${y(last) < top ? "↑ " : ""}limit ${formatValue(last, unit)}`;
   const baseline = y(last) < top + 14 ? Math.max(top, y(last)) + 13 : y(last) - 4;
-  return markup`${line}<text class="halo" x="${right - 2}" y="${baseline}" text-anchor="end">${fitText(text, right - left, textFont)}</text>`;
+  const width = Math.min(measureText(text, textFont) + 4, right - left);
+  return markup`${line}<rect x="${right - width}" y="${baseline - 11}" width="${width}" height="14" style="fill:var(--paper)" opacity=".9"/><text class="halo" x="${right - 2}" y="${baseline}" text-anchor="end">${fitText(text, right - left, textFont)}</text>`;
 }
 
 export const defaultRowHeight = 84;

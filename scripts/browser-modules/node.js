@@ -3,6 +3,7 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { Buffer } from "buffer/index.js";
+import { Inflate } from "pako";
 
 export { Buffer };
 
@@ -33,7 +34,7 @@ export function createHash(algorithm) {
 const libraries = {
   chardet: () => require("chardet"),
   "iconv-lite": () => require("iconv-lite"),
-  pako: () => require("pako"),
+  pako: () => ({ Inflate }),
   yaml: () => require("yaml"),
 };
 

@@ -50,7 +50,6 @@ function buildSeries(
   recording: CaseRecording,
   demand: DemandSeries,
   hasBurst = false,
-  limitName = "limit",
 ): readonly Series[] {
   const { interval, includesRetries, resources } = recording.demand!;
   const { requested, consumed, throttled, limit } = demand;
@@ -69,7 +68,7 @@ function buildSeries(
     ...(showsBurst ? [{ ...seriesLooks.burst, ...place(excess) }] : []),
     { ...seriesLooks.throttled, ...place(unserved) },
     { ...seriesLooks.requested, name, ...place(requested) },
-    ...(limit ? [{ ...seriesLooks.limit, name: limitName, ...place(limit) }] : []),
+    ...(limit ? [{ ...seriesLooks.limit, ...place(limit) }] : []),
   ];
 }
 
@@ -88,7 +87,6 @@ function describePeak(demand: DemandSeries, resource: ResourceDemand): string {
 
 function buildTotalRow(resource: ResourceDemand, recording: CaseRecording): SeriesRow {
   const { total, mode, direction, hasBurst, throttling } = resource;
-  const limitName = mode === "provisioned" ? mode : "limit";
   const [busiest] = resource.busiest;
   const headroom =
     busiest && findThrottling(resource, "resource") && !findThrottling(resource, "partition")
@@ -96,12 +94,12 @@ function buildTotalRow(resource: ResourceDemand, recording: CaseRecording): Seri
       : "";
   return {
     kind: "series",
-    label: `${capitalizeFirst(nameResource(resource))}${mode === "on-demand" ? " (on-demand)" : ""}: ${direction}s, in ${getUnit(resource)}`,
+    label: `${capitalizeFirst(nameResource(resource))}${mode ? ` (${mode})` : ""}: ${direction}s, in ${getUnit(resource)}`,
     note:
       describeThrottling(resource, recording)?.concat(headroom) ??
       `Not throttled. Peak demand: ${describePeak(total, resource)}.`,
     unit: getUnit(resource),
-    series: buildSeries(recording, total, hasBurst, limitName),
+    series: buildSeries(recording, total, hasBurst),
     markers: throttling.slice(0, 1).map(({ from }) => ({
       at: from,
       label: `throttled from ${formatSeconds(from)}`,

@@ -38,7 +38,7 @@ test("names the table's limit, and counts the throttled writes of the history", 
   );
   const picture = render(run)!;
   t.true(picture.includes(`${throttled.length} writes throttled at the table's limit`));
-  t.regex(picture, />limit 10 WCU<.*>provisioned</s);
+  t.regex(picture, /\(provisioned\).*>limit 10 WCU</s);
   t.true(picture.includes("No partition hit its own limit"));
 });
 

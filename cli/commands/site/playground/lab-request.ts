@@ -204,5 +204,5 @@ function renderResult({ result, cases }: RunRecording, hasQuestion: boolean): Ma
     renderRequestsPanel(view, result),
     renderTimelinePanel(view),
   ]);
-  return markup`${hasQuestion && markup`<h2>${result.question}</h2>`}${renderOutcomeHeadline(result)}${lead?.content}${lead?.findings}<section>${inspectors}</section>`;
+  return markup`${hasQuestion && markup`<h2>${result.question}</h2>`}${renderOutcomeHeadline(result)}${lead?.content}${lead?.findings}<section id="details">${inspectors}</section>`;
 }

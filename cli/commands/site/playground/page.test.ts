@@ -225,9 +225,13 @@ settings: {bug: read-without-lease}
     await follow("#scenario=leader-crash&seed=7&lease=1s&cuts=b%404.8");
     await replayReport();
     writeFileSync(join(cli.directory, "bug.yaml"), file);
-    for (const flags of [[], ["--quiet"]]) {
-      const { out } = await cli.type("run", "bug.yaml", "--seed", "7", "--no-report", ...flags);
-      t.regex(out, /deliberate bug: read-without-lease/);
+    for (const flags of [
+      ["--seed", "7"],
+      ["--seed", "7", "--quiet"],
+      ["--seeds", "7..8", "--quiet", "--jobs", "1"],
+    ]) {
+      const { out } = await cli.type("run", "bug.yaml", "--no-report", ...flags);
+      t.regex(out, /deliberate bug: read-without-lease/i);
     }
     assertQuiet();
   },

@@ -23,3 +23,8 @@ test("many faults share one period, which still counts the requests during them"
     [{ count: 40, duringFaults: 10 }],
   );
 });
+
+test("only harm before the first fault shows that the fault is not its only cause", (t) => {
+  t.deepEqual(draft([2, 3], [2])[0]!.cause, { fault: 0 });
+  t.deepEqual(draft([1, 2], [2])[1]!.cause, { fault: 0, isAlsoOutsideFaults: true });
+});

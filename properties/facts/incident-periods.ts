@@ -94,9 +94,8 @@ export function draftPeriods(
   );
   if (groups.size > maxPeriods)
     return splitAtPauses(affected).map((each) => draftIncident(subject, each, faults));
-  const outside = [...groups.keys()].some((key) => key < 0) && {
-    isAlsoOutsideFaults: true as const,
-  };
+  // What happens after a fault may be its aftermath, so only the time before the first one counts.
+  const outside = groups.has(-1) && { isAlsoOutsideFaults: true as const };
   return [...groups].flatMap(([fault, members]) => {
     const cause = { ...subject.cause, ...(fault >= 0 && { fault, ...outside }) };
     return splitAtPauses(members, Math.floor(maxPeriods / groups.size)).map((each) =>

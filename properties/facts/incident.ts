@@ -57,7 +57,7 @@ export interface IncidentScope {
 export interface IncidentCause {
   /** The index in the case's `faults` of the fault that was active or had just ended. */
   readonly fault?: number;
-  /** The same also happened outside the faults, so `fault` is not its only cause. */
+  /** The same also happened before the first fault, so `fault` is not its only cause. */
   readonly isAlsoOutsideFaults?: true;
   /** The index of the limit in the facts' `throttling`. */
   readonly limit?: number;

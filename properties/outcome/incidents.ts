@@ -109,7 +109,7 @@ export function describeIncident(
   const isCausedByFault = incident.outage !== undefined || incident.scope.loss === "rolled-back";
   const during =
     band &&
-    `during the ${band.label ?? band.name}${isAlsoOutsideFaults ? ", but also at other times" : ""}`;
+    `during the ${band.label ?? band.name}${isAlsoOutsideFaults ? ", but also before any fault" : ""}`;
   const cause = [
     throttling ? summarizeThrottling(throttling) : mechanism,
     isCausedByFault ? band?.summary : during,
@@ -194,9 +194,12 @@ export function describeRecurrences(result: CaseResult): readonly string[] {
     }
     const during = incidents.reduce((sum, { duringFaults = 0 }) => sum + duringFaults, 0);
     const outside = incidents.reduce((sum, { count }) => sum + count, -during);
+    const isAftermath = incidents.every(({ from }) =>
+      result.faults.some((each) => each.from <= from),
+    );
     return incidents.length < 2 || during === 0 || outside === 0
       ? []
-      : `${subject}: ${countText(during)} during faults, ${countText(outside)} at other times`;
+      : `${subject}: ${countText(during)} during faults, ${countText(outside)} ${isAftermath ? "after them" : "at other times"}`;
   });
   return texts.slice(0, maxSubjects);
 }

@@ -14,8 +14,6 @@ export interface CaseView {
   /** The case number, starting at 1. */
   readonly number: number;
   readonly recording: CaseRecording;
-  /** The names of the headline metrics, which are shown first. */
-  readonly metricNames: readonly string[];
   /** The default time axis. It ends with the workload, unless an incident lasts longer. */
   readonly span: Span;
   readonly summary: Summary;
@@ -27,17 +25,11 @@ export interface CaseView {
   readonly violations: readonly Violation[];
 }
 
-export function createCaseView(
-  recording: CaseRecording,
-  number: number,
-  metricNames: readonly string[] = [],
-  caseCount = 1,
-): CaseView {
+export function createCaseView(recording: CaseRecording, number: number, caseCount = 1): CaseView {
   return {
     ...buildRequestRows(recording, caseCount),
     number,
     recording,
-    metricNames,
     span: chooseSpan(recording),
     summary: summarizeOperations(recording.operations),
     violations: listViolations(recording.result.properties),

@@ -33,12 +33,7 @@ export function renderReport(
   validateOptions("renderReport", options ?? {}, { navigation: true, reportOnly: true });
   const { result } = recording;
   const cases = recording.cases.map((one, index) =>
-    createCaseView(
-      applyCheckLabels(one, result.lead),
-      index + 1,
-      result.figures,
-      recording.cases.length,
-    ),
+    createCaseView(applyCheckLabels(one, result.lead), index + 1, recording.cases.length),
   );
   const lead = renderLeadSection(result, cases);
   const title = `${describeOutcome(result).label} – ${result.scenario}, seed ${result.seed}: ${result.tool} report`;

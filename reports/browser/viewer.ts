@@ -79,6 +79,7 @@ function drawVisible(): void {
 const observer = new IntersectionObserver(drawVisible, { rootMargin: `${nearby - 1}px` });
 onViewChange(drawVisible);
 addEventListener("resize", drawVisible);
+addEventListener("toggle", drawVisible, true);
 addEventListener("touchmove", () => showTooltip(""));
 
 /** Call this again after opening panels for printing. */

@@ -26,7 +26,7 @@ ${rest}`);
 const isolate = (zone: string) => `faults: [{ at: 1s, isolate: ${zone}, for: 3s }]\nduration: 6s`;
 
 function inspect({ cases: [recording] }: RunRecording, caseCount = 1) {
-  const view = createCaseView(recording!, 1, [], caseCount);
+  const view = createCaseView(recording!, 1, caseCount);
   const data = {
     number: 1,
     table: view.requests,

@@ -15,7 +15,7 @@ duration: 10s`;
 test("the lead picture draws every system of a file [long]", async (t) => {
   const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
   const { result, cases } = runScenario(await parseScenario(file), options).recording;
-  const views = cases.map((each, index) => createCaseView(each, index + 1, result.figures, 3));
+  const views = cases.map((each, index) => createCaseView(each, index + 1, 3));
   for (const picture of ["animation", "availability"] as const) {
     const lead = renderLeadSection({ ...result, lead: { ...result.lead, picture } }, views)!;
     t.is(lead.picture, picture);

@@ -43,9 +43,7 @@ export const createComparisonExcerpt = (
 function renderPicture(recording: RunRecording, name: string): Markup | undefined {
   const { cases } = recording;
   const result = applyTourLead(recording.result);
-  const views = cases.map((each, index) =>
-    createCaseView(each, index + 1, result.figures, cases.length),
-  );
+  const views = cases.map((each, index) => createCaseView(each, index + 1, cases.length));
   const lead = renderLeadSection(result, views);
   if (lead?.picture !== "animation")
     return lead && embedFragment(lead.excerpt, `${name}-`, toFileName(name));

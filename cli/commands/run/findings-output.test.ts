@@ -49,7 +49,7 @@ faults: [{at: 1s, isolate: index-leader, for: 3s}]
 duration: 5s`,
     true,
   );
-  const lead = renderLeadSection(result, [createCaseView(cases[0]!, 1, result.figures, 1)])!;
+  const lead = renderLeadSection(result, [createCaseView(cases[0]!, 1, 1)])!;
   t.is(lead.picture, "lag");
   t.regex(
     lead.content.markup,

@@ -194,9 +194,7 @@ async function loadFile({ state, edits }: LabRequest): Promise<LoadedScenario> {
 }
 
 function renderResult({ result, cases }: RunRecording, hasQuestion: boolean): Markup {
-  const views = cases.map((each, index) =>
-    createCaseView(each, index + 1, result.figures, cases.length),
-  );
+  const views = cases.map((each, index) => createCaseView(each, index + 1, cases.length));
   const lead = renderLeadSection(result, views);
   const inspectors = views.map((view) => [
     cases.length > 1 &&

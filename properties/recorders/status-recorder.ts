@@ -17,6 +17,8 @@ import { createStatusReader, type Status } from "./role-status.ts";
 
 export interface StatusRecorder {
   readonly observer: Observer;
+  /** Ends the statuses of removed roles. Call it at the end, while the others are still running. */
+  stop?(): void;
   /** By default, a system with many replication groups reports only the affected ones. */
   statuses(until: number, groups?: "affected" | "all"): readonly StatusInterval[];
   readonly marks: readonly { readonly name: string; readonly at: number; readonly role: string }[];
@@ -29,6 +31,8 @@ type CurrentStatus = Omit<StatusInterval, "until">;
 const frequentMarks = new Set(["write-acknowledged", "request-refused", "records-sent-again"]);
 /** The limit is per name, so that thousands of throttling marks cannot hide a split's mark. */
 const maxMarksPerName = 500;
+/** In a larger deployment, the leases of idle leaders are watched only from the first fault on. */
+const maxWatchedRoles = 500;
 
 export function recordStatuses(
   system: System,
@@ -41,7 +45,7 @@ export function recordStatuses(
   const roles = [...new Set(deployment.placements.map(({ role }) => role))].filter(
     (role) => selection.watches?.includes(role) ?? true,
   );
-  const hosts = new Map<string, string>();
+  const hosts = new Map<string, { readonly view: Step["who"]; lastStepAt: number }>();
   const finished: StatusInterval[] = [];
   const current = new Map<string, CurrentStatus>();
   const marks: { name: string; at: number; role: string }[] = [];
@@ -54,12 +58,17 @@ export function recordStatuses(
     current.set(next.role, next);
     onChange?.(next);
   };
-  const leases = watchLeases(system, current, setStatus);
+  const leases = watchLeases(
+    system,
+    current,
+    setStatus,
+    deployment.placements.length <= maxWatchedRoles,
+  );
   const withoutStatus = [{ onStep: leases.update }];
   const setMachineStatus = (name: string, statusName: "down" | "paused", from: number): void => {
-    for (const [role, machine] of hosts) {
+    for (const [role, { view }] of hosts) {
       const before = current.get(role);
-      if (machine === name && before !== undefined)
+      if (view.machine === name && before !== undefined)
         setStatus({ ...withoutLegend(before), as: statusName, look: statusName, from });
     }
   };
@@ -69,7 +78,8 @@ export function recordStatuses(
       onStep: listenPerInstance((firstStep) => {
         const role = roles.find((each) => firstStep.by(each) !== undefined);
         if (role === undefined) return withoutStatus;
-        hosts.set(firstStep.who.address, firstStep.who.machine);
+        const host = { view: firstStep.who, lastStepAt: 0 };
+        hosts.set(host.view.address, host);
         const subscription = findSubscription(selection.subscriptions, firstStep);
         let status: Status | undefined;
         const refresh = ({ who: actor }: Step): void => {
@@ -77,6 +87,7 @@ export function recordStatuses(
         };
         // A lease can change, and a pause can end, in any step.
         const record = (step: Step, world: World): void => {
+          host.lastStepAt = world.now;
           leases.update(step, world);
           if (status !== undefined) leases.record(status, step.who, world);
         };
@@ -94,6 +105,14 @@ export function recordStatuses(
         if (change === "crash") setMachineStatus(name, "down", now);
         else if (change === "pause") setMachineStatus(name, "paused", now);
       },
+    },
+    stop() {
+      for (const [role, open] of current) {
+        const { view, lastStepAt } = hosts.get(role)!;
+        if (view.up || open.look === "down") continue;
+        if (lastStepAt > open.from) finished.push({ until: lastStepAt, ...open });
+        current.delete(role);
+      }
     },
     statuses(until, groups) {
       const all = [...finished, ...[...current.values()].map((open) => ({ until, ...open }))];
@@ -145,7 +164,9 @@ function watchLeases(
   system: System,
   current: ReadonlyMap<string, CurrentStatus>,
   setStatus: (next: CurrentStatus) => void,
+  watchesFromStart: boolean,
 ) {
+  let isWatching = watchesFromStart;
   const { servesUntil } = getSystemChecks(system);
   // Leases are examined one machine at a time, because a table can have thousands of leaders.
   const machines = new Map<string, { readonly leaders: Map<string, Leader>; due: number }>();
@@ -161,7 +182,7 @@ function watchLeases(
   const scheduleExpiryCheck = ({ actor, until }: Leader, now: number): void => {
     if (until <= actor.clock) machinesWithoutLease.add(actor.machine);
     // A lease that no run can outlast needs no check.
-    else if (until < Number.MAX_SAFE_INTEGER) {
+    else if (isWatching && until < Number.MAX_SAFE_INTEGER) {
       const machine = machines.get(actor.machine)!;
       machine.due = Math.min(machine.due, actor.whenClockReads?.(until as LocalTime) ?? now);
       nextExpiry = Math.min(nextExpiry, machine.due);
@@ -215,6 +236,7 @@ function watchLeases(
       lastStepTime = now;
     },
     onFault(): void {
+      isWatching = true;
       nextExpiry = Number.NEGATIVE_INFINITY;
       for (const machine of machines.values()) machine.due = nextExpiry;
     },

@@ -96,7 +96,7 @@ function splitIntoRows(all: readonly SizedRole[], zone: string, width: number): 
     y: rowCenters[part],
   }));
   if (width !== narrowWidth) return rows;
-  const boxes = rows.slice(1).flatMap(({ roles }) => roles);
+  const boxes = rows.slice(1).flatMap(({ roles }) => roles.toReversed());
   return [rows[0]!, ...boxes.map((box, index) => ({ roles: [box], y: 200 + index * 46 }))];
 }
 

@@ -124,7 +124,7 @@ export function listLegendLines({ item, copies, leases, logs, statuses }: Film):
   return [
     `${values}${leases.length > 0 ? "An amber ring is the time left on a leader's lease. " : ""}`,
     logs
-      ? `Boxes are the newest log entries (last two digits), colored by ${epoch}: dashed until on disk, and filled up to the commit point ▾.`
+      ? `Boxes are the newest log entries, colored by ${epoch}: dashed until on disk, and filled up to the commit point ▾.`
       : "",
   ];
 }

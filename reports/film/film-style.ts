@@ -12,7 +12,7 @@ export const filmPictureStyle = `
 .film-zone{fill:var(--raised)}.film-zone-name{font-size:13px;font-weight:600;fill:var(--soft)}
 .film-legend{font-size:12px;fill:var(--soft)}.film-clock{font-size:12px;text-anchor:end;fill:var(--soft);font-variant-numeric:tabular-nums}
 .film-cut{stroke:var(--cut);stroke-width:5;stroke-dasharray:14 8;fill:none}rect.film-cut{stroke-width:2.5;stroke-dasharray:7 4}
-.film-log text{font-size:12px;text-anchor:middle;fill:var(--ink)}.film-log .ballot{fill:var(--paper);stroke:var(--ballot);stroke-width:1.5}.film-log .ram{stroke-dasharray:3 2}.film-log .done{fill:var(--ballot)}.film-log .done.ram{stroke:var(--ink)}.film-log .done+text{fill:var(--paper)}.film-commit{fill:var(--ink)}
+.film-log text{font-size:12px;text-anchor:middle;fill:var(--ink)}.film-log .ballot{fill:var(--paper);stroke:var(--ballot);stroke-width:1.5}.film-log path+text{letter-spacing:-.5px}.film-log .ram{stroke-dasharray:3 2}.film-log .done{fill:var(--ballot)}.film-log .done.ram{stroke:var(--ink)}.film-log .done+text{fill:var(--paper)}.film-commit{fill:var(--ink)}
 .film-name{font-size:13px;font-weight:600;text-anchor:middle;fill:var(--ink)}
 .film-status{font-size:12px;text-anchor:middle;fill:var(--soft)}.film-box-name{font-size:12px;font-weight:600;text-anchor:middle;fill:var(--ink)}
 .film-note{fill:var(--ink)}.is-down .film-note{fill:var(--failed)}.film-lease-text{fill:var(--unknown-ink)}

@@ -38,6 +38,8 @@ export interface RunOptions {
   readonly mode: "fast" | "check";
   /** Keeps the data that a report needs: operations, role timelines, event windows and traces. */
   readonly record: boolean;
+  /** With `record`, animates only the incident with this ID, such as "outage-2". */
+  readonly incident?: string | undefined;
   /** Replaces the scenario's workload. */
   readonly workload?: Workload;
   onProgress?(done: Progress): void;
@@ -59,6 +61,7 @@ const optionKeys: OptionKeys<RunOptions> = {
   settings: true,
   mode: true,
   record: true,
+  incident: true,
   workload: true,
   onProgress: true,
   scratch: true,
@@ -151,6 +154,7 @@ export function planRun(
         seed: options.seed,
         mode: options.mode,
         record: options.record,
+        incident: options.incident,
         coverage: options.coverage === true,
         usage: options.usage === true,
         hashStates: options.hashStates ?? options.record,

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
@@ -24,4 +24,27 @@ test("an unknown case is rejected, and no file is written", async (t) => {
   t.is(code, 254);
   t.is(err, 'quorate: unknown case "dynamo" in all-well: did you mean dynamodb?\n');
   t.deepEqual(readdirSync(directory), []);
+});
+
+test("--incident chooses the outage to animate, and rejects an unknown one [long]", async (t) => {
+  const { type, directory } = createTestCli(t);
+  const faults = "[{ at: 1s, crash: leader, for: 3s }, { at: 7s, crash: leader }]";
+  writeFileSync(
+    join(directory, "two.yaml"),
+    `systems: [dynamodb]\nworkload: { rate: 20/s }\nfaults: ${faults}\nduration: 11s`,
+  );
+  const film = (id: string) =>
+    type("film", "two.yaml", "--seed", "1", "--out", "a.html", "--incident", id);
+  for (const [id, time] of [
+    ["outage-1", "1.000"],
+    ["outage-2", "7.000"],
+  ] as const) {
+    t.is((await film(id)).code, 0);
+    t.true(
+      readFileSync(join(directory, "a.html"), "utf8").includes(`crashes</span> <time>${time}`),
+    );
+  }
+  const { code, err } = await film("outage2");
+  t.is(code, 254);
+  t.regex(err, /unknown incident "outage2" .* did you mean outage-2/);
 });

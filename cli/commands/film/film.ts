@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import { lengthText } from "../../../properties/number-text.ts";
 import { renderAnimationPage } from "../../../reports/film/film-page.ts";
 import { type AnimationInput, chooseBestAnimation } from "../../../reports/film/film-section.ts";
-import { type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
+import { type RunOptions, type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { findScenario } from "../../catalog/catalog.ts";
@@ -34,6 +34,7 @@ interface Flags extends LoadFlags, FaultFlags, SystemFlag {
   readonly seed?: string;
   readonly set?: readonly string[];
   readonly case?: string;
+  readonly incident?: string;
   readonly out?: string;
   readonly workload?: string;
 }
@@ -51,6 +52,7 @@ export const filmCommand: CommandFactory = (io, done) =>
         "the random seed: a number or a commit hash; default $QUORATE_SEED, else random",
       )
       .option("--case <name>", "the case to animate; default the most eventful one")
+      .option("--incident <id>", "the incident to animate, such as outage-2; default the main one")
       .option("--set <name=value>", "change a setting; may be repeated", collect)
       .option("--out <file>", "write the page to this file; default <scenario>-film.html")
       .option("--faults <which>", "none, random, random:3 or a file, as in the run to animate")
@@ -71,13 +73,13 @@ export const filmCommand: CommandFactory = (io, done) =>
       }),
     )
     .action(async (name: string, flags: Flags, command: Command) => {
-      const stored = readStoredArgument(io, command, ["case", "out", "workload"]);
+      const stored = readStoredArgument(io, command, ["case", "incident", "out", "workload"]);
       const { scenario, output } = await (stored
-        ? runStored(io, stored)
+        ? runStored(io, stored, flags)
         : runNamed(io, name, flags));
       // The name in a received run must not choose the directory.
       const stem = stored ? toFileNamePart(scenario.name) : scenario.name;
-      const chosen = selectAnimation(output, scenario, flags.case);
+      const chosen = selectAnimation(output, scenario, flags);
       const file = resolve(io.directory, flags.out ?? `${stem}-film.html`);
       replaceFile(file, [renderAnimationPage(output.recording, chosen)]);
       const { title, steps } = chosen.animation;
@@ -90,9 +92,9 @@ export const filmCommand: CommandFactory = (io, done) =>
       done(exitCode.holds);
     });
 
-async function runStored(io: Io, stored: StoredArgument) {
+async function runStored(io: Io, stored: StoredArgument, { incident }: Flags) {
   const request = await loadStoredRequest(io, stored);
-  return { scenario: request.scenario, output: repeatExactly(io, stored, request) };
+  return { scenario: request.scenario, output: repeatExactly(io, stored, request, incident) };
 }
 
 async function runNamed(io: Io, name: string, flags: Flags) {
@@ -105,13 +107,16 @@ async function runNamed(io: Io, name: string, flags: Flags) {
     report: false,
     color: false,
   });
-  return { scenario, output: run(io, scenario, { seed: parameters.seed, changes }) };
+  return {
+    scenario,
+    output: run(io, scenario, { seed: parameters.seed, changes, incident: flags.incident }),
+  };
 }
 
 function run(
   io: Io,
   scenario: Scenario,
-  options: { readonly seed: number; readonly changes: Readonly<Record<string, string>> },
+  options: Pick<RunOptions, "seed" | "changes" | "incident">,
 ): RunOutput {
   const progress = createProgress(io, true);
   try {
@@ -133,18 +138,28 @@ function run(
 function selectAnimation(
   { recording }: RunOutput,
   { name }: Scenario,
-  caseName: string | undefined,
+  { case: caseName, incident }: Flags,
 ): AnimationInput {
   const { cases } = recording;
   const names = cases.map(({ result }) => result.name);
   if (caseName !== undefined && !names.includes(caseName)) {
     throw new UsageError(`unknown case "${caseName}" in ${name}${didYouMean(caseName, names)}`);
   }
+  const chosen = cases.filter(({ result }) => [undefined, result.name].includes(caseName));
+  const ids = [
+    ...new Set(chosen.flatMap(({ result }) => result.facts?.incidents ?? []).map(({ id }) => id)),
+  ];
+  if (incident !== undefined && !ids.includes(incident)) {
+    const hint = ids.length > 0 ? didYouMean(incident, ids) : ": the run has no incidents";
+    throw new UsageError(`unknown incident "${incident}" in ${name}${hint}`);
+  }
   const animation = chooseBestAnimation(
-    cases.filter(({ result }) => [undefined, result.name].includes(caseName)),
+    chosen.filter(({ films }) => incident === undefined || films?.[incident]),
     recording.result.lead,
   );
   if (animation !== undefined) return animation;
+  if (incident !== undefined)
+    throw new UsageError(`${incident} has no request or failover to animate`);
   throw new UsageError(
     `${name} has nothing to animate: expected a scenario in which clients read or write items`,
   );

@@ -69,8 +69,13 @@ export async function loadStoredRequest(io: Io, stored: StoredArgument) {
 type StoredRequest = Awaited<ReturnType<typeof loadStoredRequest>>;
 
 /** @throws UsageError if the result is not the stored run */
-export function repeatExactly(io: Io, stored: StoredArgument, request: StoredRequest): RunOutput {
-  const rerun = runAgain(io, request, true);
+export function repeatExactly(
+  io: Io,
+  stored: StoredArgument,
+  request: StoredRequest,
+  incident?: string,
+): RunOutput {
+  const rerun = runAgain(io, request, true, incident);
   const { identical, sentence } = compareWithRecording(stored, rerun);
   if (identical) return rerun.output;
   throw new UsageError(`the stored run cannot be repeated. ${sentence.replace(/\.$/, "")}`);
@@ -80,6 +85,7 @@ export function runAgain(
   io: Io,
   { scenario, input, parameters: run }: StoredRequest,
   showProgress: boolean,
+  incident?: string,
 ): Rerun {
   const { options } = createRunOptions({ parameters: run, input }, run.seed, true);
   const progress = createProgress(io, showProgress);
@@ -87,6 +93,7 @@ export function runAgain(
     const output = runScenario(scenario, {
       ...options,
       ...getReleaseAdapter(run).runOptions,
+      incident,
       scratch: scratchFile(),
       onProgress: ({ caseName, virtualTime, until }) =>
         progress.show(() => `${caseName}: ${((100 * virtualTime) / until).toFixed(0)} %`),

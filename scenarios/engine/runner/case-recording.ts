@@ -109,7 +109,11 @@ export function startRecording(
     };
     return { ...recording, paths: extractRequestPaths(recording, assembled, simulation, tags) };
   }
-  return { observers, stop: firstPass.stop, finish };
+  function stop(): void {
+    firstPass.stop();
+    statuses.stop?.();
+  }
+  return { observers, stop, finish };
 }
 
 interface PictureInputs {

@@ -31,7 +31,7 @@ export function planFailoverStoryline(run: ObservedRun, violationAt = 0): Storyl
   return leaderChange && planLeaderChange(run, leaderChange);
 }
 
-/** @param affected the requests that the failover is known to have delayed */
+/** @param affected the candidates for the request that the fault interrupts, best first */
 export function planLeaderChange(
   wholeRun: ObservedRun,
   leaderChange: LeaderChange,

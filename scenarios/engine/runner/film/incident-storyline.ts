@@ -32,7 +32,7 @@ export function planIncidentStoryline(
     const change = findLeaderChange(run, (all) =>
       all.findLast((each) => each.from > from && each.from <= until),
     );
-    if (change !== undefined) return planLeaderChange(run, change, examples);
+    if (change !== undefined) return planLeaderChange(run, change, examples.concat(run.load));
   }
   if (kind === "violation")
     return planViolationStoryline(run, checks) ?? planFailoverStoryline(run, checks[0]?.at ?? from);

@@ -20,11 +20,15 @@ export function addEvents(step: FilmStep, { roles, logs = [], leases, statuses }
       captions.set(at, `${captions.get(at) ?? ""} ${text}`.trim());
   };
   for (const message of step.messages) add(message.arrivedAt, describe(message));
+  // The logs of a group that receives none of the messages change because of other requests.
+  const getGroup = (role: string) => statuses.find((each) => each.role === role)?.group;
+  const electing = statuses.filter(({ from }) => from === step.from).map(({ role }) => role);
+  const groups = new Set([...step.messages.map(({ to }) => to), ...electing].map(getGroup));
   const latest = new Map<string, LogChange>();
   for (const log of logs) {
     const old = latest.get(log.role);
     latest.set(log.role, log);
-    const changes = old ? listLogChanges(old, log) : [];
+    const changes = old && groups.has(getGroup(log.role)) ? listLogChanges(old, log) : [];
     if (changes.length > 0)
       add(log.at, `${name(log.role)} ${changes.join(", ").replace(/, (?!.*,)/, " and ")}.`);
   }

@@ -151,7 +151,8 @@ function draftViolations({ history, result }: IncidentInputs): readonly Incident
     .filter(({ check }) => !isCountedAsLoss(check.name, losses))
     .map(({ check: { name, operations, at, count = 0 } }) => {
       const subject = { kind: "violation", scope: { check: name }, cause: {} } as const;
-      const affected = locateRequests(history, operations);
+      // The request that ends last reveals the violation, so it is the first example.
+      const affected = locateRequests(history, operations).sort((a, b) => b.until - a.until);
       const times = at === undefined ? affected : [...affected, { from: at, until: at }];
       if (times.length === 0) return draftUnidentified(subject, count, [], history);
       const draft = draftIncident(subject, affected, faults, spanPeriods(times));

@@ -106,7 +106,7 @@ export function renderRequestsPanel(
     rows,
   };
   const caption =
-    "A dot marks an arrival, and a cross marks a dropped message. Requests are blue, replication is green, and elections are purple. Most background messages, such as heartbeats, are omitted.";
+    "A dot marks an arrival, and a cross marks a dropped message. Requests are blue, replication is green, and membership is purple. Most background messages, such as heartbeats, are omitted.";
   const messages = renderCollapsedPanel(
     `case-${number}-messages`,
     "Messages",

@@ -26,7 +26,7 @@ duration: 18s`);
     (await plain.locator("#lead svg.chart:visible").textContent())!.match(/no writes for/g)?.length,
     2,
   );
-  t.regex(await plain.locator("header").innerText(), /2 outages/);
+  t.regex((await plain.locator("header").textContent())!, /2 outages/);
 
   const { page, errors } = await openPage(t, browser, html);
   const getSeconds = async (selector: string, name: string) =>
@@ -55,7 +55,7 @@ duration: 18s`);
   const other = page.locator('li[data-case="2"]').first();
   await other.locator("p a").click();
   t.is(await page.locator("#lead .viewer").getAttribute("data-case"), "2");
-  t.regex(await page.locator("#lead .pane-heading").innerText(), /<i>all<\/i>/);
+  t.regex((await page.locator("#lead .pane-heading").textContent())!, /<i>all<\/i>/);
   await other.locator("[data-example]").click();
   t.regex(page.url(), /case=2&incident=.*&op=\d+/);
   t.true(await page.locator("#case-2 .panel[open]").first().isVisible());
@@ -76,7 +76,8 @@ duration: 9s`);
     ({ phase, outcome }) => phase === "load" && outcome === "ok",
   );
   const finalReads = operations.filter(({ kind }) => kind === "get");
-  const counters = new Map(finalReads.map(({ key, result: value }) => [key, Number(value)]));
+  // Each Region has a copy of both counters.
+  const counters = new Map(finalReads.map(({ key, result: value }) => [key.at(-1), Number(value)]));
   const lost = [...counters.values()].reduce((rest, value) => rest - value, acknowledged.length);
   const { picture, excerpt } = renderLeadSection(result, [createCaseView(cases[0]!, 1)])!;
   t.is(picture, "loss");

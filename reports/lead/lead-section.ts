@@ -125,8 +125,10 @@ function drawOpening(
 ): { readonly overview?: Part | undefined; readonly initial: readonly Part[] } {
   const main = leadCases[0]!;
   const draw = (pictures: readonly Picture[]) => drawFirst(pictures, main, incident, true);
-  const isUnexpected =
-    result.verdict === "broken" && (incident?.kind === "violation" || incident?.kind === "loss");
+  const isUnexpected = main.recording.result.properties.some(
+    ({ verdict, expected, operations }) =>
+      verdict === "broken" && expected === "holds" && operations.length > 0,
+  );
   // A user's table asks for the throttling picture only because that is its usual subject.
   const isOverridden = isUnexpected || (incident && findHeadlineAnswer(result));
   const requested = result.lead?.picture && !isOverridden ? [result.lead.picture] : [];

@@ -46,7 +46,7 @@ test("an unexpected violation takes precedence over the chosen picture [long]", 
   const busyKeys = partition.replace("20/s", "20/s, keys: 5");
   const file = `systems: cassandra:ONE\n${busyKeys}picture: metrics\nexpect: { holds: [no-stale-reads] }`;
   const { picture, content } = renderLead(await run(file));
-  t.is(picture, "animation");
+  t.is(picture, "partition");
   t.regex(content.markup, /<h2>How a read missed an acknowledged write/);
 });
 

@@ -22,7 +22,10 @@ export function listIncidentPictures(
   { examples, result }: CaseRecording,
 ): readonly Picture[] {
   const applies: Partial<Record<Picture, boolean>> = {
-    loss: !isUnidentified,
+    // Without a fault or Regions, an example explains a loss better than its times do.
+    loss:
+      !isUnidentified &&
+      (result.faults.length > 0 || scope.loss === "overwritten" || scope.loss === "conflicts"),
     transactions: examples?.transactions[0]?.isAnomaly === true,
     versions: examples?.versions?.isAnomaly === true,
     partition: result.faults[cause.fault ?? -1]?.family === "cut",

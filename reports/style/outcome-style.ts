@@ -5,7 +5,7 @@ export const outcomeStyle = `
 .topline{display:flex;flex-wrap:wrap;justify-content:space-between;gap:0 24px;margin-bottom:4px}.topline .eyebrow{margin:0}
 h1.question{font-size:21px;max-width:none;overflow-wrap:anywhere}
 .result{margin-top:10px;padding:10px 20px 12px;background:var(--tone-tint);border-left:5px solid var(--tone);border-radius:3px;overflow-wrap:anywhere}
-.result .finding{display:flex;flex-wrap:wrap;align-items:baseline;gap:0 14px;margin:0;font-size:14px}.result .also{font-size:17px;font-weight:600}.result .outcome{font-size:24px;line-height:1.3}.result .long .outcome{font-size:19px}.result .long .also{font-size:15px}
+.result .finding{display:flex;flex-wrap:wrap;align-items:baseline;gap:0 14px;margin:0;font-size:14px}.result .also{font-size:15px;font-weight:600}.result .outcome{font-size:24px;line-height:1.3}.result .long .outcome{font-size:19px}
 .result .answer{margin-top:3px;font-size:16px;line-height:1.4}.result .cause{margin-top:3px;font-size:15px;line-height:1.35}
 .result .unexpected{margin-top:2px;font-size:16px;font-weight:650;color:var(--tone)}
 .question+.announced{margin:8px 0 -4px;padding:4px 20px;font-size:13px}.summary .announced{margin:10px 0 0;padding:6px 16px;font-size:13px}

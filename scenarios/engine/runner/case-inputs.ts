@@ -1,3 +1,4 @@
+import { toDisplayName } from "../../../properties/display-names.ts";
 import { bytesText, countOf, lengthText, plainText } from "../../../properties/number-text.ts";
 import type { CaseInputs } from "../../../properties/run-inputs.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
@@ -11,7 +12,7 @@ export function describeCaseInputs(
   const names = [...changed, ...(chosen.column?.userSettings ?? [])];
   return {
     workloads: assembled.clientGroups.map(({ tenant, clients, from, until, workload }) => ({
-      Clients: `${clients.length}${tenant === undefined ? "" : ` (${tenant})`}`,
+      Clients: `${clients.length}${tenant === undefined ? "" : ` (${toDisplayName(tenant, assembled.regions)})`}`,
       Duration: `${lengthText(until - from)}${from > 0 ? `, after ${lengthText(from)}` : ""}`,
       ...describeWorkload(workload),
     })),

@@ -16,6 +16,7 @@ systems: [dynamodb]
 workload: {rate: 20/s, writes: 50%, keys: 5}
 faults:
   - {at: 5s, crash: leader, for: 10s}
+picture: animation
 duration: 20s
 `,
   },

@@ -197,8 +197,7 @@ function renderResult({ result, cases }: RunRecording, hasQuestion: boolean): Ma
   const views = cases.map((each, index) => createCaseView(each, index + 1, cases.length));
   const lead = renderLeadSection(result, views);
   const inspectors = views.map((view) => [
-    cases.length > 1 &&
-      markup`<p class="eyebrow">${getCaseLabel(result, view.recording.result)}</p>`,
+    markup`<p class="eyebrow">${getCaseLabel(result, view.recording.result)}</p>`,
     renderRequestsPanel(view, result),
     renderTimelinePanel(view),
   ]);

@@ -76,7 +76,7 @@ export const labStyle = `
 .lab-row,#lab-faults{display:flex;flex-wrap:wrap;gap:6px 8px;align-items:center;font-size:13px}.lab-row{margin:8px 0}#lab-faults{flex:1 1 300px;list-style:none;margin:0;padding:0}
 .lab-fault{display:flex;align-items:center;padding-left:10px;background:var(--raised);border:1px solid var(--hair);border-radius:4px}#panel-lab .lab-fault button{border:0;background:none}
 #lab-error{margin:8px 0;padding:8px 14px;background:var(--failed-tint);border-left:5px solid var(--failed)}#lab-file-note{color:var(--failed)}#lab-status{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:inset(50%)}
-#lab-spread{outline:0}#lab-result section{margin-top:12px}[data-state=running] #lab-result{opacity:.45}
+#lab-announcements ul{margin:8px 0}#lab-spread{outline:0}#lab-result section{margin-top:12px}[data-state=running] #lab-result{opacity:.45}
 .lab-file{margin-top:24px}#lab-text{display:block;width:100%;font-family:var(--mono);line-height:1.5}
 @media (max-width:900px){#lab-cluster{max-height:none}.lab-board{grid-template-columns:minmax(0,1fr)}}
 `;

@@ -129,7 +129,7 @@ export function buildLaneChart(
     ];
   });
   if (allLanes.length > maxLanes)
-    rows.push(toHeading(`Only ${maxLanes} of ${allLanes.length} lanes are shown`));
+    rows.push(toHeading(`Only ${maxLanes} of ${countOf(allLanes.length, "lane")} are shown`));
   return { id: "lanes", title: "Roles over time", span: { from: 0, until: duration }, rows };
 }
 

@@ -1,3 +1,4 @@
+import { patternSheet } from "../../../../reports/drawing/patterns.ts";
 import { escapeScript, type Markup, markup, trusted } from "../../../../reports/escape.ts";
 import { renderPlainPage } from "../../../../reports/html-page.ts";
 import {
@@ -24,7 +25,7 @@ export function playgroundPage(scenarios: readonly ListedScenario[], worker: str
   const scripts = [playerScript, playgroundScript, planTabScript];
   return renderPlainPage(
     "Quorate: playground",
-    markup`<style>${trusted(tabStyle + labStyle)}</style>${renderTabs("Playground", tabs)}
+    markup`<style>${trusted(tabStyle + labStyle)}</style>${patternSheet}${renderTabs("Playground", tabs)}
 <script type="application/json" id="simulator">${trusted(escapeScript(worker))}</script>
 ${scripts.map(({ text }) => markup`<script>${trusted(text)}</script>`)}${renderTerraformParser()}
 <script type="text/plain" id="study-script">${trusted(studyScript.text)}</script>`,

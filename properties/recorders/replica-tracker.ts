@@ -59,6 +59,9 @@ const replicationTime = 5_000;
 /** Another role may renew the lease of an idle leader, so all leases are read this often. */
 const leaseInterval = 100_000;
 
+/** So few items are cheap to read at every commit, which also catches writes from other Regions. */
+const maxAlwaysFollowed = 20;
+
 export const singleWrites = new Set(["put", "update", "delete", "change-document"]);
 
 /** Starts to track a run at `world.now`. */
@@ -208,6 +211,7 @@ class ItemTracker {
     for (const item of this.followed) {
       this.read(item, holder, now);
       item.knownUntil = now;
+      if (position !== undefined && this.byName.size <= maxAlwaysFollowed) continue;
       if (item.pendingWrites === 0 && now > item.followedUntil && doReplicasAgree(item))
         this.followed.delete(item);
     }

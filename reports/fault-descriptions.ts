@@ -4,8 +4,6 @@ import type { FaultBand } from "../properties/result.ts";
 
 export const getFaultFamily = ({ family }: FaultBand): string => family ?? "other";
 
-export const getFaultLabel = ({ label, name }: FaultBand): string => label ?? `${name} fault`;
-
 /** Describes a fault and its target, for example "zone a was down". */
 export const describeFaultBand = ({ summary, name, about: target }: FaultBand): string =>
   summary ?? `${name} ${target}`.trim();

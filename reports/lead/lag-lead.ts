@@ -23,7 +23,7 @@ const maxRows = 4;
 /** The height of a row, by the number of rows. */
 const rowHeights = [0, 260, 105, 60, 44];
 
-export function hasChangingLag({ result }: CaseRecording): boolean {
+function hasChangingLag({ result }: CaseRecording): boolean {
   const facts = getCaseFacts(result);
   const hasEvents = facts.lags?.some(({ backfill }) => backfill || result.faults.length > 0);
   return hasEvents === true || listNotableLags(facts).length > 0;

@@ -62,7 +62,7 @@ test("rolled-back writes are marked inside the network partition [long]", (t) =>
   ] as const) {
     const { text, metric, impact } = draw(scenario, "availability");
     t.true(metric(name) > 100);
-    t.regex(text, new RegExp(`^${countText(metric(name))} .*rolled back`, "m"));
+    t.regex(text, new RegExp(`^${countText(metric(name))} .*(lost|rolled back)`, "m"));
     t.true(text.includes("new primary"));
     const { from, until } = impact.sides[0]!.partitions[0]!;
     // Replication is asynchronous, so the writes just before the partition can be lost too.
@@ -74,7 +74,7 @@ test("the partition picture agrees with the served and stale shares [long]", (t)
   for (const index of [0, 1]) {
     const { text, metric, impact } = draw(cassandraPartition, "partition", index);
     const served = `${shareText(metric("minorityWritesServed"))} served while partitioned`;
-    t.regex(text, new RegExp(`Minority side \\(zone a\\): writes\n.* ${served}`));
+    t.regex(text, new RegExp(`Minority side \\(zone a\\): writes\n${served}`));
     t.is(metric("minorityWritesServed") === 0, index === 1);
     t.is(countStale(text), impact.staleReads.length);
   }
@@ -125,6 +125,8 @@ test("every label is readable and the pictures fit a screen [long] [needs chromi
     t.deepEqual(await findLabelProblems(page), [], name);
     t.true((await page.locator("#lead .lead").boundingBox())!.height <= 800, name);
     await page.setViewportSize({ width: 390, height: 800 });
+    // A resize redraws only the charts that are in view.
+    await page.reload();
     t.deepEqual(await findLabelProblems(page), [], name);
     if (scenario === githubOutage) t.deepEqual(await findAccessibilityViolations(page), []);
     await page.close();

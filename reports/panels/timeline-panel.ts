@@ -48,7 +48,12 @@ export function buildTimeline(view: CaseView): Chart {
     );
   const rows = [...buildOutcomeRows(view, 50), ...buildConsumerRows(view), ...lanes];
   const messages = { kind: "messages", label: "Messages" } as const;
-  return buildCaseChart(view, "timeline", "Faults, nodes and requests over time", [
+  // The final reads can reveal a violation after the workload.
+  const span = {
+    from: 0,
+    until: Math.max(view.span.until, ...view.violations.map(({ at }) => at)),
+  };
+  return buildCaseChart({ ...view, span }, "timeline", "Faults, nodes and requests over time", [
     ...rows,
     messages,
   ]);

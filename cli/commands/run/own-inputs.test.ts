@@ -93,7 +93,7 @@ faults: [{ at: 1s, crash: follower }, { at: 1s, crash: leader }]
 duration: 4s`,
   );
   t.regex(out, /outcome: ▲ Writes unavailable for at least [23]/);
-  t.true(page.includes('id="lead-availability-1"'));
+  t.true(page.includes(">no writes for at least"));
 });
 
 test("a case's sentence, tile and summary count the same writes [long]", async (t) => {

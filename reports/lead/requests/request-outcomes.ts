@@ -30,9 +30,9 @@ export function listClientRequests({
   });
 }
 
-export const isServed = ({ last }: ClientRequest): boolean => isAttemptServed(last);
+const isServed = ({ last }: ClientRequest): boolean => isAttemptServed(last);
 
-export const changesData = ({ last }: ClientRequest): boolean => mayWrite(last);
+const changesData = ({ last }: ClientRequest): boolean => mayWrite(last);
 
 /**
  * Returns the latency in µs above which a request counts as slow. Retries can turn an outage into

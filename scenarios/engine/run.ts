@@ -54,6 +54,8 @@ export interface RunOptions {
   readonly hashStates?: boolean;
   /** Does not wait until the system is quiet, which replays a run of a version before 0.3.0. */
   readonly endsAsPlanned?: boolean;
+  /** Records only the times of `windows`, which can save a second run. Reports need no more. */
+  readonly skipsWindows?: boolean;
 }
 
 const optionKeys: OptionKeys<RunOptions> = {
@@ -70,6 +72,7 @@ const optionKeys: OptionKeys<RunOptions> = {
   usage: true,
   hashStates: true,
   endsAsPlanned: false,
+  skipsWindows: false,
   changes: "settings",
 };
 
@@ -160,6 +163,7 @@ export function planRun(
         hashStates: options.hashStates ?? options.record,
         maxEvents: options.maxEvents,
         endsAsPlanned: options.endsAsPlanned,
+        skipsWindows: options.skipsWindows,
         scratch: options.scratch,
         onlyOnce: true,
         deadline: chooseDeadline(scenario, chosen, input.changes),

@@ -177,6 +177,7 @@ export function createRunOptions(
     changes,
     mode,
     record,
+    skipsWindows: true,
     ...(input === undefined ? {} : { workload: input.workload }),
     ...(maxEvents === undefined ? {} : { maxEvents }),
     ...(prices === undefined ? {} : { usage: true }),

@@ -35,6 +35,7 @@ export interface FinishedCase
   readonly ending: Ending;
   /** The only incident to animate. */
   readonly incident?: string | undefined;
+  readonly skipsWindows?: boolean | undefined;
   readonly sides: readonly NetworkSide[];
   readonly staleAges: Parameters<typeof summarizeLags>[1];
 }
@@ -131,7 +132,7 @@ interface PictureInputs {
  */
 function drawPictures(
   assembled: Assembled,
-  { result, relatedWrites, incident, history, simulation, ending }: FinishedCase,
+  { result, relatedWrites, incident, skipsWindows, history, simulation, ending }: FinishedCase,
   { seed, firstPass, marks, statuses, postures, propagatesWrites }: PictureInputs,
 ) {
   const workloadOperations = listWorkloadOperations(history.operations);
@@ -152,7 +153,9 @@ function drawPictures(
   const plans = planCaseAnimations(run, { result, relatedWrites }, deployed, incident);
   const [plan] = plans;
   const arrivedBy = Math.max(plan?.until ?? 0, ...closeUps.map(({ until }) => until));
-  const windows = closeUps.map((closeUp) => closeUp.drawFrom?.(firstPass.log, arrivedBy));
+  const windows = closeUps.map((closeUp) =>
+    skipsWindows ? closeUp.recorder.window() : closeUp.drawFrom?.(firstPass.log, arrivedBy),
+  );
   const drawn = plans.map((each) => each.drawFrom?.(firstPass));
   const missing = [
     ...closeUps.filter((_, index) => windows[index] === undefined),

@@ -37,6 +37,7 @@ export interface CaseOptions {
   /** Records billable usage. */
   readonly usage: boolean;
   readonly incident?: string | undefined;
+  readonly skipsWindows?: boolean | undefined;
   readonly hashStates?: boolean;
   readonly endsAsPlanned?: boolean | undefined;
   readonly maxEvents: number | undefined;
@@ -168,6 +169,7 @@ export function* startCase(
       ...finished,
       ...listRequests(),
       incident: options.incident,
+      skipsWindows: options.skipsWindows,
       staleAges: staleness.ages,
     }) ?? createMinimalRecording(result, assembled);
   const { trace } = simulation;

@@ -9,7 +9,7 @@ const minSlowLatency = 200_000;
 /** Returns up to `count` items, ordered so that every prefix is spread over the whole list. */
 function sampleEvenly<Item>(items: readonly Item[], count: number): Item[] {
   const sample = items.slice(0, 1);
-  for (let step = 2 ** 30; step >= 1; step /= 2)
+  for (let step = 0x4000_0000; step >= 1; step /= 2)
     for (let at = step; at < items.length && sample.length < count; at += 2 * step)
       sample.push(items[at]!);
   return sample;

@@ -87,7 +87,7 @@ function describeError(
     isListed &&
       `The replicas were then ${current
         .map(({ role, as }) => `${role} (${as})`)
-        .sort()
+        .sort((one, other) => (one < other ? -1 : 1))
         .join(", ")}.`,
   ];
 }

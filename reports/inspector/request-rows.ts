@@ -37,7 +37,9 @@ function buildRequestTable(recording: CaseRecording): RequestTable {
   const slowLatency = chooseSlowLatency([requests]);
   const lostWrites = listAffected(recording, "loss");
   const staleReads = listAffected(recording, "stale-reads");
-  const clients = [...new Set(requests.map(({ last }) => last.process))].sort();
+  const clients = [...new Set(requests.map(({ last }) => last.process))].sort((one, other) =>
+    one < other ? -1 : 1,
+  );
   const clientIndexes = new Map(clients.map((name, index) => [name, index]));
   const { write, failed, throttled, stale, lost, slow } = requestFlags;
   return {

@@ -24,7 +24,7 @@ const priorityAttempts = 300;
 const maxMessages = { closeUp: 300, membership: 1_000 };
 /** A delivered message is checked for a fault only if it took this long, in µs. */
 const minFaultDelay = 20_000;
-const maxRecentEvents = 2 ** 20;
+const maxRecentEvents = 1_048_576;
 
 interface PathInputs {
   readonly trace: Trace;

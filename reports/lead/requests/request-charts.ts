@@ -147,7 +147,7 @@ function buildLossRows({ recording, span }: CaseView): Row[] {
       kind: "series",
       label,
       unit: "running total",
-      height: 80,
+      height: 64,
       ...(result.faults.length > 0 && {
         note: `${countText(during)} written during ${result.faults.length === 1 ? "the fault" : countOf(result.faults.length, "fault")}, ${countText(ids.length - during)} at other times`,
       }),
@@ -204,7 +204,11 @@ export const renderPartitionLead = createRenderer(
   (view) => {
     const sides = listSides(view);
     if (sides.length === 0 || sides.length > maxSides) return [];
-    return [...sides.flatMap((side) => buildOutcomeRows(view, 44, side)), ...buildLossRows(view)];
+    const height = sides.length < maxSides ? 42 : 26;
+    return [
+      ...sides.flatMap((side) => buildOutcomeRows(view, height, side)),
+      ...buildLossRows(view),
+    ];
   },
 );
 

@@ -29,7 +29,7 @@ export function renderBusiestKeys(workload: readonly Operation[]): Markup | unde
   const rows = [...byKey.values()]
     .sort((one, other) => other.attempts - one.attempts || (one.key < other.key ? -1 : 1))
     .slice(0, maxRows);
-  return markup`<h3 class="sub">Busiest keys</h3><div class="wide">${renderHtmlTable({
+  return markup`<h3 class="sub">Busiest keys</h3><div class="wide" tabindex="0">${renderHtmlTable({
     caption: `Top keys by attempts, out of ${countText(byKey.size)}`,
     columns: [
       { head: "Key", cell: ({ key }: KeyTraffic) => markup`<code>${key}</code>` },

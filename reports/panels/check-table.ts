@@ -32,7 +32,7 @@ export function renderCheckTable(
       status: describeCheckStatus(property, context.canMark ?? true),
     }))
     .sort((one, other) => one.status.rank - other.status.rank);
-  return markup`<div class="wide"><table class="checks"><thead><tr><th scope="col">Result</th><th scope="col">Check</th><th scope="col">Expected</th><th scope="col">Found</th><th scope="col" class="number">Checked</th><th scope="col" class="number">First violation</th><th scope="col">Reason</th></tr></thead><tbody>
+  return markup`<div class="wide" tabindex="0"><table class="checks"><thead><tr><th scope="col">Result</th><th scope="col">Check</th><th scope="col">Expected</th><th scope="col">Found</th><th scope="col" class="number">Checked</th><th scope="col" class="number">First violation</th><th scope="col">Reason</th></tr></thead><tbody>
 ${rows.map(({ property, status }) => renderCheckRow(property, status, context))}</tbody></table></div>
 `;
 }

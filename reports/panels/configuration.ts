@@ -34,7 +34,7 @@ function renderWorkloads({ workloads }: CaseInputs): Markup {
   const rows = workloads.map(
     (each) => markup`<tr>${labels.map((label) => markup`<td>${each[label]}</td>`)}</tr>`,
   );
-  return markup`<h3 class="sub">Workload</h3><div class="wide"><table><thead><tr>${labels.map((label) => markup`<th scope="col">${label}</th>`)}</tr></thead><tbody>${rows}</tbody></table></div>`;
+  return markup`<h3 class="sub">Workload</h3><div class="wide" tabindex="0"><table><thead><tr>${labels.map((label) => markup`<th scope="col">${label}</th>`)}</tr></thead><tbody>${rows}</tbody></table></div>`;
 }
 
 export function renderDefaults(cases: readonly CaseResult[]): Markup | undefined {
@@ -67,7 +67,7 @@ function renderCollapsedSettings(system: string, settings: readonly SettingUsed[
 }
 
 const renderSettingTable = (settings: readonly SettingUsed[]): Markup =>
-  markup`<div class="wide"><table class="settings"><thead><tr><th scope="col">Setting</th><th scope="col" class="number">Value</th><th scope="col">Unit</th><th scope="col">Meaning</th><th scope="col">Source</th></tr></thead><tbody>
+  markup`<div class="wide" tabindex="0"><table class="settings"><thead><tr><th scope="col">Setting</th><th scope="col" class="number">Value</th><th scope="col">Unit</th><th scope="col">Meaning</th><th scope="col">Source</th></tr></thead><tbody>
 ${settings.map(renderSettingRow)}</tbody></table></div>
 `;
 

@@ -46,7 +46,7 @@ function renderMinimalRun(run: MinimalRun, check: string, caseLabel: string): Ma
   ];
   const hidden = rows.length - maxRows;
   return markup`<p class="finding"><b>${formatRunSize(requests.length, faults.length)} reproduce the failure.</b> The original run had ${formatRunSize(original.operations, original.faults)} before ${check} failed in ${caseLabel}. ${isMinimal ? "The check passes if any one of them is removed" : "A smaller run may exist, because the search ended early"}; ${countOf(runs, "smaller run was", "smaller runs were")} tried.</p>
-<div class="wide">${renderHtmlTable({
+<div class="wide" tabindex="0">${renderHtmlTable({
     columns: [
       { head: "Necessary", cell: ([isNecessary]) => isNecessary },
       { head: "Kind", cell: ([, kind]) => kind },
@@ -79,7 +79,7 @@ function renderNearestPass({
     ["Passing run", passing],
   ] as const;
   return markup`<h3 class="sub">The nearest run that passes</h3><p>It differs only by omitting <code>${without}</code>. ${countOf(matchingEventCount, "event is", "events are")} the same in both runs, and the next one differs:</p>
-<div class="wide">${renderHtmlTable({
+<div class="wide" tabindex="0">${renderHtmlTable({
     columns: [
       { head: "Run", cell: ([run]: (typeof rows)[number]) => run },
       {

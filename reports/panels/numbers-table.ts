@@ -54,7 +54,7 @@ export function renderNumbers(
   const requestTable =
     classes.length === 0
       ? noRequestsNote
-      : markup`<div class="wide">${renderHtmlTable({ columns, rows: classes })}</div>
+      : markup`<div class="wide" tabindex="0">${renderHtmlTable({ columns, rows: classes })}</div>
 <p class="small soft note">Latencies are nearest-rank percentiles of successful requests, including retries. The range below each success rate is its 95% Wilson confidence interval. ${retries > 0 && `${countOf(retries, "attempt is a retry", "attempts are retries")} of an earlier one. `}${finalReads > 0 && `The table excludes ${countOf(finalReads, "strong read")} made after the workload to verify the final state.`}</p>`;
   return markup`${requestTable}${renderErrorTable(classes)}${renderMetricList(metrics, classes.length > 0, lead)}`;
 }
@@ -92,7 +92,7 @@ function renderErrorTable(classes: readonly ClassSummary[]): Markup | undefined 
       }),
     ),
   ];
-  return markup`<h3 class="sub">Errors</h3><div class="wide">${renderHtmlTable({ columns, rows })}</div>
+  return markup`<h3 class="sub">Errors</h3><div class="wide" tabindex="0">${renderHtmlTable({ columns, rows })}</div>
 `;
 }
 

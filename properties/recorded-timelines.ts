@@ -47,3 +47,24 @@ export interface BucketLevels {
   /** The most requested partition key, and its share of the requests to this bucket. */
   readonly busiest?: { readonly key: string; readonly share: number };
 }
+
+/** How GSIs kept up with their tables over time. */
+export interface IndexTimeline {
+  /**
+   * The queue between each partition and index. Each step gives a time in microseconds and the
+   * queue length from then on.
+   */
+  readonly queues: readonly {
+    /** A name such as "orders to orders/by-customer". */
+    readonly name: string;
+    /** The queue length at which writes are throttled. */
+    readonly full: number;
+    readonly steps: readonly (readonly [instant: number, entries: number])[];
+  }[];
+  /**
+   * Evenly sampled lags in microseconds, in ascending order: from commit to the index, and from
+   * commit to the last replica.
+   */
+  readonly indexLags: readonly number[];
+  readonly replicaLags: readonly number[];
+}

@@ -19,7 +19,7 @@ import type { Lead } from "./lead.ts";
 import type { MinimalRun } from "./minimal-run.ts";
 import type { Topic } from "./outcome/outcome-types.ts";
 import type { CheckDescription, FoundAnomaly, Measure, Verdict } from "./property.ts";
-import type { ConsumerProgress, TokenTimeline } from "./recorded-timelines.ts";
+import type { ConsumerProgress, IndexTimeline, TokenTimeline } from "./recorded-timelines.ts";
 import type { RequestPaths } from "./request-paths.ts";
 import type { CaseInputs, RecordedInputs } from "./run-inputs.ts";
 
@@ -48,6 +48,7 @@ export type {
   BucketLevels,
   ConsumerPosition,
   ConsumerProgress,
+  IndexTimeline,
   TokenTimeline,
 } from "./recorded-timelines.ts";
 
@@ -181,27 +182,6 @@ export interface CaseResult {
    * none.
    */
   readonly warnings?: readonly string[];
-}
-
-/** How GSIs kept up with their tables over time. */
-export interface IndexTimeline {
-  /**
-   * The queue between each partition and index. Each step gives a time in microseconds and the
-   * queue length from then on.
-   */
-  readonly queues: readonly {
-    /** A name such as "orders to orders/by-customer". */
-    readonly name: string;
-    /** The queue length at which writes are throttled. */
-    readonly full: number;
-    readonly steps: readonly (readonly [instant: number, entries: number])[];
-  }[];
-  /**
-   * Evenly sampled lags in microseconds, in ascending order: from commit to the index, and from
-   * commit to the last replica.
-   */
-  readonly indexLags: readonly number[];
-  readonly replicaLags: readonly number[];
 }
 
 /** The data that a report needs in addition to the result. A sweep does not keep it. */

@@ -48,6 +48,7 @@ export type {
   ConsumerProgress,
   TokenTimeline,
 } from "../../properties/recorded-timelines.ts";
+export type { AttemptPath, Hop, RequestPaths } from "../../properties/request-paths.ts";
 export type { CaseInputs, NeededFile, RecordedInputs } from "../../properties/run-inputs.ts";
 export type { Markup } from "../../reports/escape.ts";
 export type { PageOptions } from "../../reports/html-page.ts";

@@ -32,18 +32,28 @@ export type {
 export type { SeedEvidence } from "../../properties/evidence.ts";
 export type {
   CaseFacts,
-  FailoverPhases,
   FailureCount,
   LeadershipFacts,
   Loss,
-  LossKind,
-  OutageFacts,
   QueryFacts,
   RequestFacts,
   StalenessFacts,
   SystemFacts,
   WriteFacts,
 } from "../../properties/facts/case-facts.ts";
+export type {
+  FailoverPhases,
+  Incident,
+  IncidentCause,
+  IncidentEvidence,
+  IncidentKind,
+  IncidentRequests,
+  IncidentScope,
+  LossKind,
+  OutageFacts,
+  RelatedWrites,
+  ReplacedWrite,
+} from "../../properties/facts/incident.ts";
 export type {
   LagFacts,
   LimitKind,

@@ -4,7 +4,7 @@
  */
 
 import type { Failure } from "../../sim/client/request-classes.ts";
-import type { Incident } from "./incident.ts";
+import type { Incident, LossKind, OutageFacts } from "./incident.ts";
 import type {
   LagFacts,
   RepairFacts,
@@ -79,56 +79,6 @@ export interface FailureCount extends Failure {
   readonly count: number;
 }
 
-/** A period in which writes were pending or failing, and none was served. */
-export interface OutageFacts {
-  readonly from: number;
-  readonly until: number;
-  /** The workload ended first, so the outage is at least this long. */
-  readonly isUnfinished?: true;
-  /** Too few writes were admitted to show when the outage began or ended, so it has no `phases`. */
-  readonly isLowerBound?: true;
-  /** Set if this is the longest of several outages. `total` is the sum of their lengths. */
-  readonly series?: {
-    readonly count: number;
-    readonly total: number;
-    readonly isLowerBound?: true;
-  };
-  /** The whole period, including this outage, in which requests were served only in brief bursts. */
-  readonly intermittent?: { readonly from: number; readonly until: number };
-  /** Set if the other partitions of the table served writes in the meantime. */
-  readonly partitions?: { readonly affected: number; readonly total: number };
-  /** Set if a side of a network partition could still write to some keys. */
-  readonly isPartial?: true;
-  /** Set if another side of a network partition without a single majority served writes meanwhile. */
-  readonly isOneSide?: true;
-  /** With `isOneSide`, the number of sides that had an outage at that time, if there were several. */
-  readonly sideCount?: number;
-  /** Set if the run had a minority side, but not during this outage. */
-  readonly isOutsidePartition?: true;
-  /** Set if some writes were acknowledged in that time and later rolled back. */
-  readonly hasRolledBackWrites?: true;
-  /** Set if a failover ended the outage. The phases add up to its length. */
-  readonly phases?: FailoverPhases;
-}
-
-export interface FailoverPhases {
-  /** Until a replica suspected the leader. */
-  readonly detection: number;
-  /** While at least half of the replicas were down. Absent if a majority was up. */
-  readonly withoutMajority?: number;
-  readonly election: number;
-  /** Until the winner served requests. */
-  readonly takeover: number;
-  /** What the winner did in that time, such as "waiting for the old lease". */
-  readonly takeoverActivity: string;
-  /** Until other replicas confirmed the new leader's first writes. Absent if none waited. */
-  readonly replication?: number;
-  /** Until a client's write reached the new leader and was acknowledged. */
-  readonly retries: number;
-  /** The retries failed because a network partition separated the clients from the new leader. */
-  readonly areClientsIsolated?: true;
-}
-
 export interface LeadershipFacts {
   /** The system's own term, such as "leader" or "primary". */
   readonly title: string;
@@ -149,23 +99,6 @@ export interface WriteFacts {
   /** A lower bound, because a lost increment hides a repeated one. Absent without counters. */
   readonly appliedTwice?: number;
 }
-
-/**
- * "rolled-back" writes were discarded by a server after a failover. "missing" writes and
- * "undone-deletes" are not reflected in the final data. "lost-updates" are increments that a
- * counter lacks, and "overwritten" ones lost to another Region. "lost-additions" are set elements.
- * "conflicts" are puts and deletes that a concurrent write in another Region replaced.
- * "unread" writes remain on some replica, but the final reads did not return them.
- */
-export type LossKind =
-  | "rolled-back"
-  | "missing"
-  | "undone-deletes"
-  | "lost-updates"
-  | "overwritten"
-  | "conflicts"
-  | "unread"
-  | "lost-additions";
 
 export interface Loss {
   readonly kind: LossKind;

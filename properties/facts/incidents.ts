@@ -9,8 +9,14 @@ import { getNotableLag, listNotableLags } from "../outcome/lag-text.ts";
 import { isCountedAsLoss } from "../outcome/loss.ts";
 import { hasInjectedBug, listViolations } from "../outcome/violations.ts";
 import type { CaseResult } from "../result.ts";
-import type { CaseFacts, Loss, LossKind } from "./case-facts.ts";
-import type { Incident, IncidentEvidence, ReplacedWrite, StaleRequest } from "./incident.ts";
+import type { CaseFacts, Loss } from "./case-facts.ts";
+import type {
+  Incident,
+  IncidentEvidence,
+  LossKind,
+  ReplacedWrite,
+  StaleRequest,
+} from "./incident.ts";
 import {
   type AffectedRequest,
   draftIncident,

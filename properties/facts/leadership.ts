@@ -8,7 +8,8 @@ import type { Observer } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import { getStepSelection } from "../../sim/kernel/subscription.ts";
 import type { RoleStatus, SystemChecks } from "../system-checks.ts";
-import type { FailoverPhases, LeadershipFacts } from "./case-facts.ts";
+import type { LeadershipFacts } from "./case-facts.ts";
+import type { FailoverPhases } from "./incident.ts";
 
 export interface LeadershipRecorder {
   readonly observer: Observer;

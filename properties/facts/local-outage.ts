@@ -11,7 +11,7 @@ import {
 } from "../../sim/client/outage.ts";
 import { classifyFailure } from "../../sim/client/request-classes.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import type { OutageFacts } from "./case-facts.ts";
+import type { OutageFacts } from "./incident.ts";
 import { minExcess } from "./possible-outage.ts";
 
 /** Fewer attempts can be lost by chance. */

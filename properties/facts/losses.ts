@@ -2,7 +2,8 @@
 
 import type { OverwriteCounts } from "../histories/overwrite-causes.ts";
 import type { CaseResult, PropertyResult } from "../result.ts";
-import type { Loss, LossKind, WriteFacts } from "./case-facts.ts";
+import type { Loss, WriteFacts } from "./case-facts.ts";
+import type { LossKind } from "./incident.ts";
 
 export const survivalCheck = "acknowledged-writes-survive";
 
@@ -93,7 +94,7 @@ function explainLoss(
   if (failures.some(isSuspect)) return undefined;
   switch (kind) {
     case "overwritten":
-      return "the last writer wins when Regions update an item concurrently, so counters lack these increments";
+      return "the last writer wins between Regions";
     case "conflicts":
       return "the last writer wins between Regions; unlike an increment, a put or delete replaces the whole item, so data is lost only if it depended on the old value";
     case "unread":

@@ -2,8 +2,7 @@
 
 import type { History } from "../../sim/client/history.ts";
 import { minOutage, type Outage } from "../../sim/client/outage.ts";
-import type { OutageFacts } from "./case-facts.ts";
-import type { IncidentScope } from "./incident.ts";
+import type { IncidentScope, OutageFacts } from "./incident.ts";
 import { type Period, spanPeriods } from "./incident-periods.ts";
 import { overlaps } from "./local-outage.ts";
 import { minExcess } from "./possible-outage.ts";

@@ -15,7 +15,8 @@ import { mayWrite } from "../../sim/client/request-classes.ts";
 import type { Duration, SimTime } from "../../sim/kernel/time.ts";
 import { groupBy } from "../group-by.ts";
 import type { Measures } from "../property.ts";
-import type { CaseFacts, OutageFacts } from "./case-facts.ts";
+import type { CaseFacts } from "./case-facts.ts";
+import type { OutageFacts } from "./incident.ts";
 import type { LeadershipRecorder } from "./leadership.ts";
 import { findLocalOutage, isPauseWithin, overlaps } from "./local-outage.ts";
 import {

@@ -6,12 +6,11 @@ import type {
   CaseFacts,
   FailureCount,
   Loss,
-  LossKind,
-  OutageFacts,
   RequestFacts,
   StalenessFacts,
   WriteFacts,
 } from "../facts/case-facts.ts";
+import type { LossKind, OutageFacts } from "../facts/incident.ts";
 import { isPauseWithin } from "../facts/local-outage.ts";
 import type { SideFacts } from "../facts/table-facts.ts";
 import { countOf, countText, lengthText, shareText } from "../number-text.ts";

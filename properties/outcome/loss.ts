@@ -1,6 +1,7 @@
 /** Whether acknowledged writes survived. */
 
-import type { Loss, LossKind, WriteFacts } from "../facts/case-facts.ts";
+import type { Loss, WriteFacts } from "../facts/case-facts.ts";
+import type { LossKind } from "../facts/incident.ts";
 import { countRolledBack, survivalCheck } from "../facts/losses.ts";
 import { countOf, countText } from "../number-text.ts";
 import type { PropertyResult } from "../result.ts";

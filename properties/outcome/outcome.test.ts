@@ -323,7 +323,7 @@ test("a user's table keeps its Yes or No", (t) => {
   t.is(answer(false, throttled), "bad: No: 48 % of requests throttled");
   t.is(
     answer(true, { overwrittenUpdates: 18 }),
-    "bad: Yes, but 18 updates overwritten (the last writer wins when Regions update an item concurrently, so counters lack these increments)",
+    "bad: Yes, but 18 updates overwritten (the last writer wins between Regions)",
   );
 });
 

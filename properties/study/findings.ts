@@ -1,6 +1,7 @@
 /** Lists what went wrong in one case under names without numbers, so that seeds can be counted. */
 
-import type { CaseFacts, LossKind } from "../facts/case-facts.ts";
+import type { CaseFacts } from "../facts/case-facts.ts";
+import type { LossKind } from "../facts/incident.ts";
 import { getCheckLabel } from "../lead.ts";
 import { isHigherBetter } from "../metrics/metric-labels.ts";
 import { describeSlowdown } from "../outcome/availability.ts";

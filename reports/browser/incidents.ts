@@ -29,8 +29,8 @@ export function mountIncidents(root: ParentNode, mountCharts: (root: ParentNode)
     current = row;
     for (const each of rows) each.ariaCurrent = String(each === row);
     row?.closest("details")?.setAttribute("open", "");
-    const parts = row?.dataset
-      .parts?.split(" ")
+    const parts = row?.dataset.parts
+      ?.split(" ")
       .map((part) => initialParts[Number(part)] ?? readData<string>(`part-${part}`, section));
     // The parts are this page's own escaped markup.
     stage.innerHTML = (parts ?? initialParts).join("");

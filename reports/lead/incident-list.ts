@@ -3,7 +3,7 @@
 import type { Incident } from "../../properties/facts/incident.ts";
 import { getCaseLabel } from "../../properties/lead.ts";
 import { countOf, instantText } from "../../properties/number-text.ts";
-import { describeIncident } from "../../properties/outcome/incidents.ts";
+import { describeIncident, findHeadlineIncident } from "../../properties/outcome/incidents.ts";
 import { describeOutcome } from "../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
@@ -25,8 +25,10 @@ export function renderIncidentList(
   omitted: number,
 ): Markup | undefined {
   if (entries.length === 0) return undefined;
-  const { cause } = describeOutcome(run);
-  const rows = entries.map((entry) => renderEntry(run, entry, cause));
+  // The banner already states the mechanism of its own incident.
+  const headline =
+    describeOutcome(run).cause && findHeadlineIncident(run)?.incident.cause.mechanism;
+  const rows = entries.map((entry) => renderEntry(run, entry, headline));
   const others = rows.length > visibleRows + 1 ? rows.splice(visibleRows) : [];
   return markup`<h2 class="eyebrow">${countOf(entries.length + omitted, "incident")}</h2><ul class="incident-list">${rows}</ul>${others.length > 0 && markup`<details><summary>${countOf(others.length + omitted, "more incident")}</summary><ul class="incident-list">${others}</ul>${omitted > 0 && markup`<p>The <a href="#raw">raw results</a> list ${countOf(omitted, "further incident")}.</p>`}</details>`}`;
 }

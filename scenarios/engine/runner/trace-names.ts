@@ -11,7 +11,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 const hashPattern = new RegExp(`[0-9a-f]{${hashDigits}}`);
 /** The IDs of clients' requests count from 1, and those of servers from 2^52. */
-const firstInternalId = 2 ** 52;
+const firstInternalId = 0x10_0000_0000_0000;
 const internalIdPattern = /\br-?\d{16,}\b/g;
 
 function* listObjects(value: unknown, depth = 4): Generator<Fields> {

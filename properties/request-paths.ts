@@ -17,7 +17,7 @@ export interface Hop {
   readonly fault?: number;
 }
 
-interface AttemptPath {
+export interface AttemptPath {
   /** Indexes into `RequestPaths.hops`. */
   readonly hops: readonly number[];
   readonly lengths: readonly number[];

@@ -78,7 +78,7 @@ export interface RelatedWrites {
 export interface StaleRequest extends Pick<Incident, "from" | "until"> {
   readonly request: number;
   readonly missed: number | undefined;
-  readonly source?: QueryFacts["source"];
+  readonly source?: NonNullable<IncidentScope["source"]>;
 }
 
 export interface ReplacedWrite {

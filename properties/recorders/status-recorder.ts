@@ -142,7 +142,7 @@ const withoutLegend = ({ meaning: _, ...rest }: CurrentStatus): Omit<CurrentStat
   rest;
 
 /** The status of a leader whose lease has expired or was released. */
-const leaseOver = {
+export const leaseOver = {
   as: "lease over",
   look: "underlined",
   meaning: "leader whose lease has expired: must not serve requests",

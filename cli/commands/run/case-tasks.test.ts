@@ -53,22 +53,23 @@ test("a worker runs a case only if it loads the same scenario", async (t) => {
 });
 
 /**
- * A scenario of three cases. With `waits`, the main thread stays in its first case until a worker
+ * A scenario of three cases. With two jobs, the main thread stays in its first case until a worker
  * has checked another, because it would otherwise finish them all before the worker has loaded.
  */
-const createScenarioText = (waits: boolean, statement = ""): string => `
+const createScenarioText = (statement = ""): string => `
 import { existsSync, writeFileSync, writeSync } from "node:fs";
 import { threadId } from "node:worker_threads";
 import { dynamodb, holds, openLoop, poisson, region, scenario, seconds, uniformKeys } from "quorate";
 
 const isWorker: boolean = threadId > 0;
+const waits = process.argv.join(" ").includes("--jobs 2");
 const marker = new URL("worker-ran", import.meta.url);
 const about = { statement: "It is made up.", source: "a test" };
 const compare = (name: string) => holds({
   kind: "figure", name: "compares", ...about,
   judge(_metrics, earlier) {
     if (isWorker) writeFileSync(marker, "");
-    while (${waits} && !existsSync(marker)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
+    while (waits && !existsSync(marker)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
     ${statement}
     const reason = [...earlier].map(([other, { acknowledged }]) => other + acknowledged.value);
     return { verdict: "holds", checked: 1, reason: name + " follows " + reason };
@@ -111,7 +112,7 @@ function takeFiles(directory: string): Readonly<Record<string, string>> {
 test("a user's TypeScript scenario gives the same output and files on two threads [long]", async (t) => {
   const { directory } = consumer(t);
   const run = async (jobs: number) => {
-    writeFileSync(join(directory, "mine.ts"), createScenarioText(jobs > 1));
+    writeFileSync(join(directory, "mine.ts"), createScenarioText());
     const line = `run ./mine.ts --seed 1 --set leaderLease=3s --out out --json --jobs ${jobs}`;
     return { ...(await startCli(t, directory, line).ended), files: takeFiles(directory) };
   };
@@ -126,7 +127,7 @@ test("the first failing case gives the same error on two threads, and later ones
   const fails =
     'if (name === "two") throw new TypeError("a bug"); if (name === "three" && isWorker) for (;;);';
   const run = (jobs: number) => {
-    writeFileSync(join(directory, "mine.ts"), createScenarioText(jobs > 1, fails));
+    writeFileSync(join(directory, "mine.ts"), createScenarioText(fails));
     return startCli(t, directory, `run ./mine.ts --seed 1 --no-report --jobs ${jobs}`).ended;
   };
   const one = await run(1);

@@ -53,7 +53,7 @@ duration: 5s`,
   t.is(lead.picture, "lag");
   t.regex(
     lead.content.markup,
-    /Lag over time.*class="band".*class="lag-index".*GSI by-state: median/s,
+    /Lag over time.*class="shade".*>GSI by-state<.*>median .*<path [^>]*var\(--b0\)/s,
   );
   t.regex(lead.findings.markup, /<dt>GSI lag<\/dt><dd>by-state: p50/);
 });

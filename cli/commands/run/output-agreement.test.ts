@@ -1,5 +1,7 @@
 /** Every output of a run must state the figures that an independent count of its history gives. */
 
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import fc from "fast-check";
 import type { CaseResult } from "../../../properties/result.ts";
@@ -16,7 +18,12 @@ import {
   requestResults,
   sumOver,
 } from "./history-counts.test-helper.ts";
-import { createCatalogCli, runAndStore, type StoredRun } from "./stored-run.test-helper.ts";
+import {
+  createCatalogCli,
+  extractText,
+  runAndStore,
+  type StoredRun,
+} from "./stored-run.test-helper.ts";
 
 interface Draw {
   readonly command: string;
@@ -119,6 +126,11 @@ function assertPercent(t: ExecutionContext, text: string, pattern: RegExp, share
   t.is(shown === 0, share === 0);
 }
 
+function readSummaryTable({ folder }: StoredRun): string {
+  const html = readFileSync(join(folder, "report.html"), "utf8");
+  return extractText(/aria-label="Summary table">(.*?)<\/table>/s.exec(html)![1]!);
+}
+
 function assertRequests(t: ExecutionContext, run: StoredRun, expected: RequestCounts): void {
   const [{ facts, measures }] = run.result.cases as [CaseResult];
   const { total, served, failures } = facts!.requests!;
@@ -130,7 +142,7 @@ function assertRequests(t: ExecutionContext, run: StoredRun, expected: RequestCo
   const [row = ""] =
     / requests [\d,]+ of [\d,]+ served(, [\d,]+ \w+ \(.*?\))*/.exec(run.text) ?? [];
   t.regex(row, new RegExp(` ${formatCount(expected.served)} of ${formatCount(expected.total)} `));
-  const summary = /Summary System .*? npx quorate/.exec(run.page)![0];
+  const summary = readSummaryTable(run);
   for (const name of requestResults) {
     const count = expected[name];
     assertPercent(t, summary, new RegExp(`([\\d.]+) % ${name}`), count / expected.total);
@@ -169,7 +181,7 @@ function assertLosses(
   if (isReadModifyWrite && read.length === items.length)
     t.is(countLoss("lost-updates"), lostUpdates > lostWrites ? lostUpdates : 0, "lost updates");
 
-  const summary = /Summary System .*? npx quorate/.exec(run.page)![0];
+  const summary = readSummaryTable(run);
   for (const text of [/ data loss .*? consistency /.exec(run.text)?.[0] ?? "", summary]) {
     t.is(findNumber(text, /([\d,]+) writes? lost/), lostWrites, text);
     t.is(findNumber(text, /([\d,]+) updates? lost/), countLoss("lost-updates"), text);

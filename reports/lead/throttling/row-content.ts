@@ -184,7 +184,10 @@ function buildPartitionRow(
   };
 }
 
-function buildBurstRow({ tokens }: CaseRecording, resource: ResourceDemand): SeriesRow | undefined {
+function buildBurstRow(
+  { tokens, demand }: CaseRecording,
+  resource: ResourceDemand,
+): SeriesRow | undefined {
   const bucket = tokens?.buckets.find(
     ({ name, of: resourceKind, side: direction }) =>
       resourceKind === "table" && name === resource.name && direction === resource.direction,
@@ -199,6 +202,8 @@ function buildBurstRow({ tokens }: CaseRecording, resource: ResourceDemand): Ser
   if (!startedFull && firstLevel < unitsPerMicro * firstSampleTime)
     levels.splice(1, 0, [Math.round(firstLevel / unitsPerMicro), firstLevel]);
   const peak = findMax(bucket.levels.map(([, units]) => units));
+  // Capacity that was used up within the first interval would leave the row almost empty.
+  if (levels.every(([at, units]) => at < demand!.interval || units < peak / 4)) return undefined;
   return {
     kind: "series",
     label: `Unused capacity saved for bursts, in ${resource.direction} units`,

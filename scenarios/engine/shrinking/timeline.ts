@@ -8,7 +8,7 @@ import type { StatusInterval } from "../../../properties/diagram-data.ts";
 import { applyDisplayNames } from "../../../properties/display-names.ts";
 import { countOf } from "../../../properties/number-text.ts";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
-import { recordStatuses } from "../../../properties/recorders/status-recorder.ts";
+import { leaseOver, recordStatuses } from "../../../properties/recorders/status-recorder.ts";
 import { getSystemChecks, getSystemDriver } from "../../../properties/system-checks.ts";
 import { formatExactDuration, formatFaultInterval } from "../../../sim/faults/fault-formatting.ts";
 import { describeFault, type FaultSpec } from "../../../sim/faults/schedule.ts";
@@ -118,7 +118,7 @@ function selectChanges(
       const isServing = status.look === "serving";
       const isNew =
         previous === undefined
-          ? isServing && status.epoch !== undefined
+          ? (isServing || status.as === leaseOver.as) && status.epoch !== undefined
           : previous.as !== status.as || (isServing && previous.ballot !== status.ballot);
       const wasServing = previous?.look === "serving";
       return isNew ? [{ status, wasServing, isFirst: previous === undefined }] : [];
@@ -149,6 +149,9 @@ function describeStatus(
 ): string {
   const change = look === "serving" || look === "standby" ? "becomes" : "changes its status to";
   const verb = isFirst ? "is already" : change;
+  const epoch = ` (${epochNoun} ${label || ballot})`;
+  if (isFirst && statusName === leaseOver.as)
+    return `${role} is already leader${epoch}, but has no valid lease`;
   const isNumbered = (look === "serving" || look === "electing") && epochNoun !== undefined;
-  return `${role} ${verb} ${statusName}${isNumbered ? ` (${epochNoun} ${label || ballot})` : ""}`;
+  return `${role} ${verb} ${statusName}${isNumbered ? epoch : ""}`;
 }

@@ -21,6 +21,8 @@ export interface AttemptPath {
   /** Indexes into `RequestPaths.hops`. */
   readonly hops: readonly number[];
   readonly lengths: readonly number[];
+  /** For a failed attempt in a leaderless system, the number of replicas that it needed. */
+  readonly quorum?: number;
 }
 
 export interface RequestPaths {

@@ -88,6 +88,15 @@ function* checkCase(run: CaseRun) {
     const text = Object.values(describeIncident(incident, run)).join();
     if (/undefined|NaN/.test(text)) yield `wording: ${text}`;
     if (isUnidentified || kind === "violation") continue;
+    const getSubject = (each: Incident) =>
+      JSON.stringify([each.kind, each.scope, each.cause.limit]);
+    const outer = incidents.find(
+      (each) =>
+        getSubject(each) === getSubject(incident) &&
+        each.from < incident.from &&
+        incident.until < each.until,
+    );
+    if (outer && kind !== "outage") yield `nesting: ${id} lies inside ${outer.id}`;
     const { min, max } = recount(incident, run);
     if (count < min || count > max)
       yield `${kind} count: ${id} has ${count}, and the history ${min} to ${max}`;

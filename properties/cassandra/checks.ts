@@ -3,6 +3,7 @@ import type { Address, AnyRole } from "../../sim/kernel/role.ts";
 import { subscribe } from "../../sim/kernel/subscription.ts";
 import type { Value } from "../../sim/parts/condition.ts";
 import { clientDriver } from "../../sim/systems/cassandra/client-driver.ts";
+import { computeRequiredResponses, readLevels } from "../../sim/systems/cassandra/levels.ts";
 import { node } from "../../sim/systems/cassandra/node.ts";
 import { getReplicas } from "../../sim/systems/cassandra/placement.ts";
 import type { Row, Share } from "../../sim/systems/cassandra/rows.ts";
@@ -147,6 +148,15 @@ export const cassandraChecks: SystemChecks = {
     );
   },
   explainWeakFinalReads: explainMissedCopies,
+  getQuorum({ kind, consistency, condition }, _, world) {
+    const { config, cluster } = getTracker(world).setup;
+    const level = readLevels.find((each) => each === consistency);
+    // Paxos rounds, ranges and the levels for each data center have no single number.
+    if (!level || condition || !["get", "put", "delete"].includes(kind)) return undefined;
+    if (cluster.dataCentres.length > 1 && level.includes("_")) return undefined;
+    const replication = { ...cluster, copies: config.copies, local: cluster.dataCentres[0]! };
+    return computeRequiredResponses(level, replication)[0]!.count;
+  },
   explainStaleReads: findStalenessCause,
   // A table with a counter column cannot have an index.
   listIndexes: ({ workloads }) => listQueriedIndexes(workloads, false),

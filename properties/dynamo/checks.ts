@@ -88,6 +88,7 @@ export const dynamoChecks: SystemChecks = {
   timing: dynamoTiming,
   recorders: () => [recordDynamo(), recordDiskBacklog(node)],
   copies: (world) => describeDynamoCopies(world.playing(node)),
+  getQuorum: ({ kind }, { reads, writes }) => Number(kind === "get" ? reads : writes),
   explainStaleReads,
   explainWeakFinalReads,
   recordVersions: recordDynamoVersions,

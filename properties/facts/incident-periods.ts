@@ -19,6 +19,9 @@ export type IncidentDraft = Omit<Incident, "id" | "examples"> & {
 
 export const maxPeriods = 8;
 
+/** In µs. Failures that begin this soon after a fault has ended are attributed to it. */
+export const maxAftermath = 5_000_000;
+
 /** A period ends at a pause of at least this time in µs, and this many median gaps. */
 const minPause = { time: 5_000_000, medianGaps: 20 };
 
@@ -56,7 +59,10 @@ export function draftIncident(
     ...(faults.length > 0 && {
       duringFaults: count((each) => findFault(faults, each) !== undefined),
     }),
-    requests: affected.map(({ request }) => request),
+    requests: (subject.kind === "throttling"
+      ? affected.toSorted((one, other) => Number(other.isUnserved) - Number(one.isUnserved))
+      : affected
+    ).map(({ request }) => request),
   };
 }
 
@@ -96,10 +102,25 @@ export function draftPeriods(
     return splitAtPauses(affected).map((each) => draftIncident(subject, each, faults));
   // What happens after a fault may be its aftermath, so only the time before the first one counts.
   const outside = groups.has(-1) && { isAlsoOutsideFaults: true as const };
-  return [...groups].flatMap(([fault, members]) => {
-    const cause = { ...subject.cause, ...(fault >= 0 && { fault, ...outside }) };
-    return splitAtPauses(members, Math.floor(maxPeriods / groups.size)).map((each) =>
-      draftIncident({ ...subject, cause }, each, faults),
-    );
+  const parts = [...groups].flatMap(([key, all]) =>
+    splitAtPauses(all, Math.floor(maxPeriods / groups.size)).map((members) => ({
+      key,
+      members,
+      ...spanPeriods(members),
+    })),
+  );
+  const outer: typeof parts = [];
+  for (const part of parts.sort((one, other) => one.from - other.from)) {
+    const last = outer.at(-1);
+    if (last && part.until <= last.until) last.members = last.members.concat(part.members);
+    else outer.push(part);
+  }
+  return outer.map(({ key, members, from }) => {
+    const cause = { ...subject.cause, ...(key >= 0 && { fault: key, ...outside }) };
+    const draft = draftIncident({ ...subject, cause }, members, faults);
+    const isAftermath = key < 0 && !outside && subject.scope.failure === "failed";
+    return isAftermath
+      ? withFault(draft, findFault(faults, { from: from - maxAftermath, until: from }))
+      : draft;
   });
 }

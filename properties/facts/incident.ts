@@ -29,6 +29,8 @@ export interface Incident {
   readonly isUnidentified?: true;
   /** Those that were never served. Set for outages, throttling and failures. */
   readonly unserved?: number;
+  /** The reads among them, if this is a write outage. */
+  readonly reads?: number;
   /** Those that were in flight during a fault. Absent without faults, and if they are unidentified. */
   readonly duringFaults?: number;
   /** The extent and failover phases of an outage. It has a `series` if it stands for many short ones. */

@@ -21,8 +21,14 @@ export interface LeadershipRecorder {
    * Divides an outage into phases, or returns undefined if no failover ended it.
    *
    * @param group the replication group that was unavailable, if it was only one
+   * @param resumedAt when a write was next served. The last failed write can precede the takeover.
    */
-  explain(from: number, until: number, group?: string): FailoverPhases | undefined;
+  explain(
+    from: number,
+    until: number,
+    group?: string,
+    resumedAt?: number,
+  ): FailoverPhases | undefined;
 }
 
 type Leader = { readonly machine: string; readonly epoch: number };
@@ -140,7 +146,15 @@ export function recordLeadership(
       const next = takeovers.find(({ at }) => at > time)?.at ?? time;
       return faultStarts.some((at) => at >= time && at <= next);
     },
-    explain: (from, until, group) => explainOutage(takeovers, from, until, group),
+    explain: (from, until, group, resumedAt = until) =>
+      explainOutage(takeovers, from, until, group) ??
+      explainOutage(
+        takeovers,
+        from,
+        until,
+        group,
+        Math.min(resumedAt, ...faultStarts.filter((at) => at > until)),
+      ),
   };
 }
 
@@ -169,9 +183,10 @@ function explainOutage(
   from: number,
   until: number,
   group?: string,
+  latest = until,
 ): FailoverPhases | undefined {
   const during = takeovers.filter(
-    (each) => each.at > from && each.at <= until && (group ?? each.group) === each.group,
+    (each) => each.at > from && each.at <= latest && (group ?? each.group) === each.group,
   );
   const takeover = during.at(-1);
   // The phases of one failover do not explain an outage that outlasted an earlier one.
@@ -209,14 +224,16 @@ const isSameStatus = (one: RoleStatus | undefined, other: RoleStatus): boolean =
     one.epoch?.number === other.epoch?.number);
 
 function divideOutage(
-  { at, electionStarts, elected, majorityReturned = 0, replicatedAt }: Takeover,
+  { at: servedAt, electionStarts, elected, majorityReturned = 0, replicatedAt }: Takeover,
   from: number,
   until: number,
 ): FailoverPhases {
-  const electedAt = Math.max(from, elected?.at ?? at);
-  const detectedAt = electionStarts.find((time) => time >= from && time <= electedAt) ?? from;
+  const wonAt = Math.max(from, elected?.at ?? servedAt);
+  const suspectedAt = electionStarts.find((time) => time >= from && time <= wonAt) ?? from;
+  const clip = (time: number) => Math.min(time, until);
+  const [detectedAt, electedAt, at] = [clip(suspectedAt), clip(wonAt), clip(servedAt)];
   const withoutMajority =
-    majorityReturned > electedAt ? 0 : Math.max(0, majorityReturned - detectedAt);
+    majorityReturned > wonAt ? 0 : Math.max(0, clip(majorityReturned) - detectedAt);
   const replication = (replicatedAt.findLast((time) => time <= until) ?? at) - at;
   return {
     detection: detectedAt - from,

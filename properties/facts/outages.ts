@@ -141,7 +141,7 @@ function describeWrites(
       ...(isOutsidePartition && { isOutsidePartition }),
       ...(isUndersampled(history, writes, outage, index === 0 ? shownByReads : 0)
         ? { isLowerBound: true as const }
-        : describeFailover(outages, outage, explain)),
+        : describeFailover(outages, outage, writes, explain)),
     };
   });
 }
@@ -239,10 +239,19 @@ function describeExtent(
 function describeFailover(
   outages: Outages,
   longest: Outage,
+  writes: History["operations"],
   explain: OutageContext["explain"],
 ): Pick<OutageFacts, "phases"> {
   if (longest.isUnfinished) return {};
-  const phases = explain?.(longest.from, longest.until, findPartition(outages, longest));
+  const next = writes.find(
+    ({ outcome, completed = 0 }) => outcome === "ok" && completed >= longest.until,
+  );
+  const phases = explain?.(
+    longest.from,
+    longest.until,
+    findPartition(outages, longest),
+    next?.completed,
+  );
   if (phases === undefined) return {};
   const takeoverAt = longest.until - phases.retries;
   // Clients count as isolated if their side stayed unavailable for at least half of their retries.

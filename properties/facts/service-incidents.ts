@@ -12,14 +12,12 @@ import {
   findFault,
   type IncidentDraft,
   type IncidentSubject,
+  maxAftermath,
   type Period,
   withFault,
 } from "./incident-periods.ts";
 import type { ScopedOutage } from "./outage-series.ts";
 import type { ThrottlingFacts } from "./table-facts.ts";
-
-/** In µs. An outage that begins this soon after a fault has ended is attributed to it. */
-const maxAftermath = 5_000_000;
 
 export function listServiceIncidents(
   history: History,
@@ -65,15 +63,13 @@ export function listServiceIncidents(
   return [
     ...outages.map((each) => {
       const { outage, scope } = each;
+      const period = outage.intermittent ?? outage;
+      const rank = ({ isWrite, from }: Entry) => (isWrite ? 0 : 2) + (from < period.from ? 1 : 0);
       const affected = (groups.get(each) ?? []).sort(
-        (one, other) => Number(other.isWrite) - Number(one.isWrite) || one.from - other.from,
+        (one, other) => rank(one) - rank(other) || one.from - other.from,
       );
-      const draft = draftIncident(
-        { kind: "outage", scope, cause: {} },
-        affected,
-        faults,
-        outage.intermittent ?? outage,
-      );
+      const draft = draftIncident({ kind: "outage", scope, cause: {} }, affected, faults, period);
+      const reads = scope.access === "write" && affected.filter(({ isWrite }) => !isWrite).length;
       const isLowerBound = outage.isLowerBound ?? outage.isUnfinished;
       const { from, until } = draft;
       const fault =
@@ -82,10 +78,18 @@ export function listServiceIncidents(
       return {
         ...withFault(draft, outage.series ? undefined : fault),
         ...(isLowerBound && { isLowerBound }),
+        ...(reads && { reads }),
         outage,
       };
     }),
-    ...[...subjects.values()].flatMap((each) => draftPeriods(each, groups.get(each) ?? [], faults)),
+    ...[...subjects.values()].flatMap((each) =>
+      draftPeriods(each, groups.get(each) ?? [], faults)
+        // Throttling begins with the first throttled attempt, even if that attempt was retried.
+        .map((draft, index) => {
+          const { from } = (index === 0 && throttling[each.cause.limit ?? -1]) || draft;
+          return { ...draft, from: Math.min(from, draft.from) };
+        }),
+    ),
   ];
 }
 
@@ -101,9 +105,12 @@ function findOutage(
   // Writes only sample the ends of an outage, so a failure just outside them is part of it.
   const margin = isServed(attempt) ? 0 : minOutage;
   return outages.find(
-    ({ periods, scope: { side, places, access } }) =>
+    ({ periods, outage, scope: { side, places, access } }) =>
       periods.some(({ from, until }) => invoked <= until + margin && completed > from - margin) &&
-      (side === "minority") === isIsolated &&
+      // The outage of a minority side can outlast its network partition.
+      (side
+        ? isOnMinoritySide(scopes, { ...attempt, invoked: Math.min(invoked, outage.from) })
+        : !isIsolated) &&
       (access === "write" || !mayWrite(attempt)) &&
       (places?.some((name) => name === place?.zone || name === place?.region) ?? true),
   );

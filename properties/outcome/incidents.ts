@@ -109,7 +109,7 @@ export function describeIncident(
   const isCausedByFault = incident.outage !== undefined || incident.scope.loss === "rolled-back";
   const during =
     band &&
-    `during the ${band.label ?? band.name}${isAlsoOutsideFaults ? ", but also before any fault" : ""}`;
+    `${band.until < incident.from ? "after" : "during"} the ${band.label ?? band.name}${isAlsoOutsideFaults ? ", which is not the only cause: a similar incident preceded the first fault" : ""}`;
   const cause = [
     throttling ? summarizeThrottling(throttling) : mechanism,
     isCausedByFault ? band?.summary : during,

@@ -61,6 +61,19 @@ export function enableCopyButtons(): void {
   }
 }
 
+/** A report may have been renamed. A name that cannot be quoted for every shell is not used. */
+export function nameFileInCommands(root: ParentNode = document): void {
+  const path = new URLSearchParams(
+    `path=${location.pathname.replace(/[+&]/g, encodeURIComponent)}`,
+  ).get("path")!;
+  const name = /\/([\p{L}\p{M}\d_ .,+&#@=()'-]+\.html?)$/u.exec(path)?.[1]?.replace(/^-/, "./-");
+  if (name === undefined) return;
+  const word = /^[\w./-]+$/.test(name) ? name : `"${name}"`;
+  for (const { firstChild: text } of selectAll("code", root))
+    if (text instanceof Text)
+      text.data = text.data.replace(/^(npx quorate \w+) report\.html(?!\S)/, `$1 ${word}`);
+}
+
 export function saveFile(download: string, content: Blob): void {
   const href = URL.createObjectURL(content);
   Object.assign(document.createElement("a"), { href, download }).click();

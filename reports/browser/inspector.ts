@@ -17,11 +17,13 @@ import {
   readRow,
 } from "../inspector/request-details.ts";
 import { fromDeltas } from "../viewer/request-table.ts";
-import { findEnclosing, getById, selectAll, splitWords } from "./dom.ts";
+import { findEnclosing, getById, nameFileInCommands, selectAll, splitWords } from "./dom.ts";
 import { readData } from "./page-data.ts";
 import { reveal } from "./panels.ts";
 import { getView, onViewChange, setView } from "./view-state.ts";
 import { readRequests, setMessageDrawer } from "./viewer.ts";
+
+const parseId = (query: string): number => Number(/^(?:r|op )?(\d+)$/i.exec(query.trim())?.[1]);
 
 const pageLength = 10;
 const cases = new Map<number, CaseRequests>();
@@ -61,19 +63,21 @@ function findRows(
       : [];
   });
   const exact = matches.filter((match) => words.every((word) => match.words.includes(word)));
-  const byId = findRequest(data, Number(/^(?:r|op )?(\d+)$/.exec(words.join(" "))?.[1]));
+  const byId = findRequest(data, parseId(query));
   const found = byId ? [byId, ...exact] : exact.length > 0 ? exact : matches;
   return [...new Set(found.map(({ row }) => row))];
 }
 
-function renderList(data: CaseRequests, rows: readonly number[]): string {
+function renderList(data: CaseRequests, rows: readonly number[], wanted: number): string {
+  const found = findRequest(data, wanted);
   const lines = rows.map((row) => {
     const { id, start, client, summary, flags } = readRow(data, row);
     const latency = data.details.attempts[row]!.reduce(
       (sum, [, backoff, length]) => sum + backoff + length,
       0,
     );
-    return markup`<tr data-request="${id}"><td>${linkRequest(data.number, id)}</td><td class="number">${instantText(start)}</td><td>${client}</td><td><code>${summary}</code></td><td>${renderStatus(flags)}</td><td class="number">${lengthText(latency)}</td></tr>`;
+    const shown = row === found?.row ? wanted : id;
+    return markup`<tr data-request="${shown}"><td>${linkRequest(data.number, shown)}${shown !== id && ` (a retry of r${id})`}</td><td class="number">${instantText(start)}</td><td>${client}</td><td><code>${summary}</code></td><td>${renderStatus(flags)}</td><td class="number">${lengthText(latency)}</td></tr>`;
   });
   return markup`<table><thead><tr><th>ID</th><th class="number">Sent</th><th>Client</th><th>Request</th><th>Result</th><th class="number">Latency</th></tr></thead><tbody>${lines}</tbody></table>`
     .markup;
@@ -92,15 +96,17 @@ function mountCase(inspector: HTMLElement): void {
   let first = 0;
 
   function markSelection(): void {
-    const id = card.hidden ? undefined : findRequest(readCase(number), getView().op)?.id;
+    const request = card.hidden ? undefined : findRequest(readCase(number), getView().op);
     for (const line of selectAll("tbody tr", list))
-      line.ariaCurrent = String(Number(line.dataset.request) === id);
+      line.ariaCurrent = String(
+        request?.attempts.some(({ id }) => id === Number(line.dataset.request)) ?? false,
+      );
   }
   function showPage(start: number): void {
     if (start < 0 || start >= Math.max(1, rows.length)) return;
     first = start;
     const page = rows.slice(first, first + pageLength);
-    list.innerHTML = renderList(readCase(number), page);
+    list.innerHTML = renderList(readCase(number), page, parseId(search.value));
     find("output")!.value =
       rows.length === 0
         ? "No request on this page matches."
@@ -120,7 +126,6 @@ function mountCase(inspector: HTMLElement): void {
   }
   function showSelection(): void {
     if (!inspector.isConnected) return;
-    if (!inspector.isConnected) return;
     const { case: selectedCase = 1, op, ev } = getView();
     card.hidden = selectedCase !== number || (op ?? ev) === undefined;
     markSelection();
@@ -129,6 +134,7 @@ function mountCase(inspector: HTMLElement): void {
     card.innerHTML = (
       op === undefined ? renderEventCard(data, ev!) : renderRequestCard(data, op)
     ).markup;
+    nameFileInCommands(card);
     if (list.childElementCount === 0) filter();
     reveal(card);
     // The list keeps the focus, so that the reader can go on to the next request.
@@ -153,11 +159,8 @@ function mountCase(inspector: HTMLElement): void {
   });
   search.addEventListener("keydown", ({ key }) => {
     if (key !== "Enter") return;
-    const id =
-      rows.length > 0
-        ? readRow(readCase(number), rows[0]!).id
-        : /^r?(\d+)$/.exec(search.value)?.[1];
-    if (id !== undefined) select(Number(id));
+    const id = Number(find(".request-list a")?.dataset.request ?? parseId(search.value));
+    if (!Number.isNaN(id)) select(id);
   });
   list.addEventListener("keydown", (event) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
@@ -192,7 +195,6 @@ function zoomTo(number: number, [start = 0, end = 0]: readonly number[]): void {
 }
 
 export function mountInspector(): void {
-  cases.clear();
   // The playground mounts each new run.
   cases.clear();
   setMessageDrawer((frame, number) => drawMessageRow(readCase(number), frame));

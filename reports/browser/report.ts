@@ -1,6 +1,12 @@
 /** The script of a report: charts, panels, deep links and buttons. */
 
-import { enableCopyButtons, findEnclosing, readFragment, readJson } from "./dom.ts";
+import {
+  enableCopyButtons,
+  findEnclosing,
+  nameFileInCommands,
+  readFragment,
+  readJson,
+} from "./dom.ts";
 import { mountInspector } from "./inspector.ts";
 import { enablePanels, findOrDraw, reveal } from "./panels.ts";
 import { getView } from "./view-state.ts";
@@ -39,6 +45,7 @@ document.addEventListener("click", (event) => {
 
 enablePanels();
 enableCopyButtons();
+nameFileInCommands();
 mountInspector();
 mountViewer(document);
 addEventListener("panelopen", () => mountViewer(document));

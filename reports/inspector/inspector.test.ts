@@ -1,3 +1,4 @@
+import { writeFileSync } from "node:fs";
 import test from "ava";
 import { selectRequests } from "../../properties/outcome/request-selection.ts";
 import type { RunRecording } from "../../properties/result.ts";
@@ -7,6 +8,7 @@ import { traceScenario } from "../../scenarios/engine/runner/trace-printer.ts";
 import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { createCaseView } from "../case-view.ts";
+import { renderAvailabilityLead } from "../lead/requests/request-charts.ts";
 import { renderReport } from "../page.ts";
 import { requestFlags } from "../viewer/request-table.ts";
 import { splitLatency } from "./path-text.ts";
@@ -114,7 +116,39 @@ test("[long] a rolled-back write names the primary that acknowledged it", async 
   );
   const { select, explain, result } = inspect(run);
   t.is(select("lost").length, result.facts!.writes.losses[0]!.count);
-  t.regex(explain(select("lost")[0]!.id), /rolled back.*acknowledged by storage-.-1 \(primary\)/);
+  t.regex(
+    explain(select("lost")[0]!.id),
+    /rolled back.*acknowledged by storage-.-1 \(primary\)\. storage-.-1 became the primary at 1\d\./,
+  );
+});
+
+test("a failed request states its quorum, and a dropped message has no duration", async (t) => {
+  const { run } = await record(
+    '"cassandra:ALL", dynamodb',
+    "faults: [{ at: 1s, crash: follower, for: 3s }]\nduration: 4s",
+  );
+  const { select, explain, result } = inspect(run);
+  const text = select("failed")
+    .map(({ id }) => explain(id))
+    .join();
+  t.regex(
+    text,
+    /needed 3 replicas.*contacted 2 other nodes, of which 1 responded.*When it failed, at/,
+  );
+  t.regex(text, /, dropped\+\d+\sµs–/);
+  t.notRegex(text, /the timer|write-acknowledged/);
+  t.true(result.facts!.incidents!.some(({ reads = 0, count }) => reads > 0 && reads < count));
+});
+
+test("side-by-side cases share their scales", async (t) => {
+  const { cases, result } = (
+    await record("dynamo, mongodb", "duration: 5s\nfaults: [{ at: 1s, isolate: a, for: 1s }]")
+  ).run;
+  const views = cases.map((each, index) => createCaseView(each, index + 1));
+  const { markup } = renderAvailabilityLead({ result, cases: views, leadCases: views })!;
+  const [, left, right] = markup.split('class="pane"').map((pane) => pane.match(/"max":[\d.]+/g));
+  t.is(left!.length, 3);
+  t.deepEqual(left, right);
 });
 
 test("[long] a throttled request names its limit, even on a page that has only examples", (t) => {
@@ -172,7 +206,7 @@ test("[long] [needs chromium] a request can be filtered, found, selected and fol
   for (const query of [`${failed[1]!.id}`, `r${failed[0]!.attempts.at(-1)!.id}`]) {
     await search.fill(query);
     await search.press("Enter");
-    t.true((await card.textContent())!.includes(`${query})`));
+    t.true((await card.locator("[open] summary").first().textContent())!.includes(`${query})`));
   }
   t.regex(
     (await card.textContent())!,
@@ -195,5 +229,12 @@ test("[long] [needs chromium] a request can be filtered, found, selected and fol
     await page.evaluate(`location.hash = "${hash}"`);
     await card.getByText(text!).waitFor();
   }
+  const copy = new URL("Bo's run (1).html", page.url());
+  writeFileSync(
+    copy,
+    html.replace("<header>", "<header><code>npx quorate replay report.html</code>"),
+  );
+  await page.goto(copy.href);
+  t.is(await page.textContent("header code"), `npx quorate replay "Bo's run (1).html"`);
   t.deepEqual(errors, []);
 });

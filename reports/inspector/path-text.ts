@@ -1,6 +1,6 @@
 /** Describes what the path of a request shows. */
 
-import { instantText, lengthText } from "../../properties/number-text.ts";
+import { countOf, instantText, lengthText } from "../../properties/number-text.ts";
 import { type MarkupPart, markup } from "../escape.ts";
 import { operationId } from "../links.ts";
 import { requestFlags } from "../viewer/request-table.ts";
@@ -85,17 +85,63 @@ function describeError(
   return [
     error && `The error came from ${error.from}.`,
     isListed &&
-      `The replicas were then ${current
+      `When it failed, at ${instantText(end)}, the replicas were ${current
         .map(({ role, as }) => `${role} (${as})`)
         .sort((one, other) => (one < other ? -1 : 1))
         .join(", ")}.`,
   ];
 }
 
+function describeQuorum(
+  { quorums, statuses }: RequestDetails,
+  { row, attempts, end }: InspectedRequest,
+) {
+  const isNode = (name: string) => statuses.some(({ role }) => role === name);
+  const messages = attempts.at(-1)!.steps.filter(isMessage);
+  const node = messages.findLast(({ from, to }) => isNode(from) && !isNode(to))?.from;
+  if (!quorums[row] || node === undefined) return undefined;
+  const sent = messages.filter(
+    ({ from, to, start }) => from === node && to !== node && isNode(to) && start < end,
+  );
+  const peers = [...new Set(sent.map(({ to }) => to))];
+  const responding = peers.filter((peer) =>
+    messages.some(
+      (step) =>
+        step.kind === "message" &&
+        step.from === peer &&
+        step.to === node &&
+        step.end <= end &&
+        !step.label.startsWith("connection-"),
+    ),
+  );
+  return `It needed ${countOf(quorums[row], "replica")}. The coordinator, ${node}, contacted ${peers.length === 0 ? "no other node" : `${countOf(peers.length, "other node")}, of which ${responding.length} responded in time`}.`;
+}
+
+/** Names the leader that a stale replica lacked, or the one that followed a lost write. */
+function describeFailover(
+  { statuses }: RequestDetails,
+  { from: role, start }: PathStep,
+  isStale: boolean,
+) {
+  const own = statuses.find((each) => each.role === role);
+  const leaders = statuses
+    .filter(({ group, isLeader }) => own && isLeader && group === own.group)
+    .sort((one, other) => one.from - other.from);
+  const next = leaders.find((each) => each.from > start && each.role !== role);
+  if (!isStale) return next && `${next.role} became the ${next.as} at ${instantText(next.from)}.`;
+  const last = leaders.findLast(({ from }) => from <= start);
+  return (
+    last &&
+    last.until < start &&
+    `That replica was lagging, and had been without a ${last.as} since ${instantText(last.until)}, when ${last.role} stopped serving.`
+  );
+}
+
 /** Says which replicas responded, and what happened to the write that was missed or that was kept. */
 export function describeResponse(data: CaseRequests, request: InspectedRequest): MarkupPart[] {
   const { details } = data;
-  if (request.flags & requestFlags.failed) return describeError(details, request);
+  if (request.flags & requestFlags.failed)
+    return [describeQuorum(details, request), ...describeError(details, request)];
   if (!(request.flags & (requestFlags.stale | requestFlags.lost))) return [];
   const isStale = (request.flags & requestFlags.stale) !== 0;
   const responses = isStale ? findResponses(details, request) : [];
@@ -109,12 +155,14 @@ export function describeResponse(data: CaseRequests, request: InspectedRequest):
     : acknowledgment &&
       `It was acknowledged by ${nameRole(details, acknowledgment.from, acknowledgment.start)}.`;
   const id = request.id + details.related[request.row]!;
-  if (id === request.id) return [source];
+  const origin = isStale ? responses.at(-1) : id === request.id && acknowledgment;
+  const failover = origin && describeFailover(details, origin, isStale);
+  if (id === request.id) return [source, failover];
   const link = markup`${isStale ? "It missed the write" : "It was replaced by"} ${linkRequest(data.number, id)}`;
   const write = findRequest(data, id);
-  if (write === undefined) return [source, markup`${link}.`];
+  if (write === undefined) return [source, failover, markup`${link}.`];
   const gap = request.start - (isStale ? write.end : write.start);
-  const timing = `${isStale ? "acknowledged" : "sent"} ${lengthText(Math.abs(gap))} ${gap < 0 ? "after" : "before"} this request began`;
+  const timing = `${isStale ? `sent at ${instantText(write.start, 6)} and acknowledged` : "sent"} ${lengthText(Math.abs(gap))} ${gap < 0 ? "after" : "before"} this request began`;
   const toReplicas = write.attempts
     .flatMap(({ steps }) => steps)
     .filter((step) => isMessage(step) && responses.some(({ from }) => from === step.to));
@@ -123,6 +171,7 @@ export function describeResponse(data: CaseRequests, request: InspectedRequest):
   );
   return [
     source,
+    failover,
     markup`${link}, <code>${write.summary}</code> from ${write.client}, ${timing}.`,
     (write.flags & requestFlags.lost) !== 0 && "That write was itself lost.",
     late &&

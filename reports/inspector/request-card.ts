@@ -13,7 +13,6 @@ import {
 import {
   type CaseRequests,
   findRequest,
-  type InspectedAttempt,
   type InspectedRequest,
   type PathStep,
   type RequestDetails,
@@ -75,24 +74,38 @@ function renderReasons(data: CaseRequests, request: InspectedRequest): MarkupPar
 /** In a longer path, such as a router's search for the leader, repeated steps share a row. */
 const maxSeparateSteps = 40;
 
+/** Most marks exist only to measure test coverage. */
+const informativeMark =
+  /throttled|conflict|deadlock|time-out|stepped-down|read-repair|waits-|retried/;
+
 function renderAttempt(
   details: RequestDetails,
-  attempt: InspectedAttempt,
+  { attempts, flags }: InspectedRequest,
   index: number,
-  count: number,
+  selectedId: number,
 ): Markup {
-  const { id, start, end, backoff, result, steps, criticalPath } = attempt;
+  const { id, start, end, backoff, result, steps, criticalPath } = attempts[index]!;
+  const isLast = index === attempts.length - 1;
+  const hasFailed = !isLast || (flags & requestFlags.failed) !== 0;
   const toPercent = (time: number) => Math.min(100, (100 * (time - start)) / (end - start || 1));
   const renderStep = (repeats: readonly PathStep[]): Markup => {
     const step = repeats[0]!;
     const length = repeats.reduce((sum, each) => sum + each.end - each.start, 0);
     const tone = step.fault === undefined ? stepTones[step.kind] : "failed";
+    // The trace records a drop when the connection gives up, which says nothing about the request.
+    const isDropped = step.kind === "dropped";
+    const isBold = isDropped ? hasFailed && step.start <= end : criticalPath.includes(step);
+    const overrun =
+      !isDropped && step.end > end && `ends ${lengthText(step.end - end)} after the attempt`;
     const bar =
       step.start > end
         ? "after the attempt"
-        : markup`<div>${repeats.map((each) => markup`<i style="margin-left:${toPercent(each.start)}%;width:${toPercent(each.end) - toPercent(each.start)}%;background:var(--${tone})"></i>`)}</div>`;
-    const marks = steps.filter(({ kind, parent }) => kind === "mark" && parent === step);
-    return markup`<tr class="${tone === "failed" ? "problem" : criticalPath.includes(step) ? "critical" : "soft"}"><td>${describeStep(details, step)}${repeats.length > 1 && ` (${repeats.length} times)`}${marks.map((mark) => markup`<span class="under">${describeStep(details, mark)}</span>`)}</td><td class="number">+${lengthText(step.start - start)}</td><td class="number">${lengthText(length)}</td><td>${bar}</td></tr>`;
+        : markup`<div>${repeats.map((each) => markup`<i style="margin-left:${toPercent(each.start)}%;width:${isDropped ? 0 : toPercent(each.end) - toPercent(each.start)}%;background:var(--${tone})"></i>`)}</div>${overrun}`;
+    const marks = steps.filter(
+      ({ kind, parent, label }) =>
+        kind === "mark" && parent === step && informativeMark.test(label),
+    );
+    return markup`<tr class="${tone === "failed" ? "problem" : !isBold && "soft"}${isBold && " critical"}"><td>${describeStep(details, step)}${repeats.length > 1 && ` (${repeats.length} times)`}${marks.map((mark) => markup`<span class="under">${describeStep(details, mark)}</span>`)}</td><td class="number">+${lengthText(step.start - start)}</td><td class="number">${isDropped ? "–" : lengthText(length)}</td><td>${bar}</td></tr>`;
   };
   const heading = `Attempt ${index + 1} (r${id}) at ${instantText(start, 6)}${backoff > 0 ? `, after a backoff of ${lengthText(backoff)}` : ""}: ${result}, ${lengthText(end - start)}`;
   if (steps.length === 0) return markup`<p class="small">${heading}</p>`;
@@ -104,7 +117,7 @@ function renderAttempt(
     const key = rows.length > maxSeparateSteps ? describeStep(details, step) : step;
     groups.set(key, [...(groups.get(key) ?? []), step]);
   }
-  return markup`<details${(index === 0 || index === count - 1) && markup` open`}><summary>${heading}</summary><table class="waterfall"><thead><tr><th>Step${criticalPath.length > 0 && " (bold steps led to the response)"}</th><th class="number">Start</th><th class="number">Duration</th><th>Timeline</th></tr></thead><tbody>${[...groups.values()].map(renderStep)}</tbody></table></details>`;
+  return markup`<details${(id === selectedId || (isLast && selectedId === attempts[0]!.id)) && markup` open`}><summary>${heading}</summary><table class="waterfall"><thead><tr><th>Step${criticalPath.length > 0 && " (bold: the path to the response, and the dropped messages of a failed attempt)"}</th><th class="number">Start</th><th class="number">Duration</th><th>Timeline</th></tr></thead><tbody>${[...groups.values()].map(renderStep)}</tbody></table></details>`;
 }
 
 export function renderRequestCard(data: CaseRequests, id: number): Markup {
@@ -117,10 +130,10 @@ export function renderRequestCard(data: CaseRequests, id: number): Markup {
   const shares = splitLatency(request);
   const hasPath = details.pathHops[row]!.length > 0;
   return markup`<h3>r${request.id} <code>${summary}</code> ${row < data.table.id.length && renderStatus(flags)}</h3>
-<p class="small soft">Sent by ${client} at ${instantText(start, 6)}. Latency: ${lengthText(end - start)}.</p>${renderReasons(data, request)}
+<p class="small soft">${id !== request.id && markup`<b>r${id} is attempt ${attempts.findIndex((each) => each.id === id) + 1} of this request.</b> `}Sent by ${client} at ${instantText(start, 6)}. Latency: ${lengthText(end - start)}.</p>${renderReasons(data, request)}
 <div class="time-shares">${shares.map(({ tone, length }) => markup`<i style="flex:${length};background:var(--${tone})"></i>`)}</div>
 <ul class="key-list" aria-label="Where the time went">${shares.map(({ label, tone, length }) => markup`<li><i style="background:var(--${tone})"></i>${label} ${lengthText(length)}</li>`)}</ul>
-${attempts.map((attempt, index) => renderAttempt(details, attempt, index, attempts.length))}
+${attempts.map((_, index) => renderAttempt(details, request, index, id))}
 <p class="small soft">${!hasPath && "This page does not contain the path of this request. "}${command}</p><p><button type="button" data-zoom="${start} ${end}">Zoom the charts to this request</button></p>`;
 }
 

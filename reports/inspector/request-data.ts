@@ -1,6 +1,7 @@
 /** Builds the details of the requests that a page contains. */
 
 import type { Incident } from "../../properties/facts/incident.ts";
+import { groupBy } from "../../properties/group-by.ts";
 import { formatRequest } from "../../properties/operation-text.ts";
 import { describeIncident } from "../../properties/outcome/incidents.ts";
 import type { CaseRecording } from "../../properties/result.ts";
@@ -73,6 +74,10 @@ export function buildRequestDetails(
   const rowPaths = rows.map((attempts) =>
     traced.has(attempts) ? attempts.map(({ request }) => paths!.attempts[request]!) : [],
   );
+  const puts = groupBy(
+    recording.operations.filter(({ kind, retryOf }) => kind === "put" && retryOf === undefined),
+    ({ argument }) => argument,
+  );
   const getId = (row: number): number => table.id[row] ?? rows[row]![0]!.request;
   return {
     others: others.map(([first]) => ({
@@ -97,6 +102,7 @@ export function buildRequestDetails(
     reasons: rows.map((attempts, row) =>
       listReasons(attempts, byRow[row]!, result, {
         isStale: ((table.flags[row] ?? 0) & requestFlags.stale) !== 0,
+        sources: puts.get(attempts.at(-1)!.result) ?? [],
         isRetryDenied: denied.has(attempts.at(-1)!.request),
       }).map(texts.add),
     ),
@@ -123,7 +129,15 @@ export function buildRequestDetails(
     statuses:
       postures.length > pageLimits.statuses / caseCount
         ? []
-        : postures.map(({ role, from, until, as }) => ({ role, from, until, as })),
+        : postures.map(({ role, from, until, as, group, look, epoch }) => ({
+            role,
+            from,
+            until,
+            as,
+            group,
+            isLeader: look === "serving" && epoch !== undefined,
+          })),
+    quorums: rows.map((attempts) => paths?.attempts[attempts.at(-1)!.request]?.quorum ?? 0),
     traceCommand: `${trace}${view.number === 1 ? "" : ` --case '${result.name.replaceAll("'", "'\\''")}'`}`,
   };
 }

@@ -26,7 +26,14 @@ export interface RequestDetails extends Pick<RequestPaths, "hops" | "messages"> 
   readonly pathLengths: readonly (readonly number[])[][];
   readonly incidents: readonly { id: string; text: string; rowDeltas: readonly number[] }[];
   readonly faults: readonly (Span & { text: string })[];
-  readonly statuses: readonly (Span & { role: string; as: string })[];
+  readonly statuses: readonly (Span & {
+    role: string;
+    as: string;
+    group: string | undefined;
+    isLeader: boolean;
+  })[];
+  /** The number of replicas that a failed request needed, or 0 if that does not apply. */
+  readonly quorums: readonly number[];
   readonly traceCommand: string;
 }
 

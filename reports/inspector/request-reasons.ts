@@ -70,8 +70,9 @@ function explainLimit({ cause }: Incident, { facts }: CaseResult): string[] {
       : ` at ${instantText(throttling.from)}, and ${units(laterCapacity)} at ${instantText(throttling.until)}`;
   return [
     `The limit was ${limitNames[limit]} of ${name}${capacity === undefined ? "" : `: ${units(capacity)}${change}`}.`,
-    demand !== undefined && `The demand on ${name} was ${units(demand)}.`,
-    hotKey !== undefined && `Most throttled attempts were for the key ${hotKey.key}.`,
+    demand !== undefined && limit !== "partition" && `The demand on ${name} was ${units(demand)}.`,
+    hotKey !== undefined &&
+      `Most throttled attempts were for the key ${hotKey.key}${hotKey.demand === undefined ? "" : `, whose demand was ${units(hotKey.demand)}`}.`,
     affects === "back-pressure" &&
       "Writes to a table are throttled when its GSI cannot keep up (GSI back pressure).",
   ].filter((sentence) => sentence !== false);
@@ -118,7 +119,7 @@ export function listReasons(
   attempts: readonly Operation[],
   incidents: readonly Incident[],
   result: CaseResult,
-  { isStale = false, isRetryDenied = false },
+  { isStale = false, isRetryDenied = false, sources = [] as readonly Operation[] },
 ): string[] {
   const last = attempts.at(-1)!;
   const reasons = [
@@ -129,6 +130,10 @@ export function listReasons(
     ...explainFailure(attempts),
     ...incidents.flatMap((incident) => explainLimit(incident, result)),
   ];
+  if (isStale && sources.length === 1 && sources[0]!.key === last.key)
+    reasons.push(
+      `It returned the value of a write sent at ${instantText(sources[0]!.invoked, 6)}.`,
+    );
   if (isRetryDenied) reasons.push("The client stopped retrying because its retry quota was empty.");
   if (last.phase === "audit")
     reasons.push("This is a final read, sent after all faults had healed.");

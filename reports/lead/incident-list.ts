@@ -59,7 +59,8 @@ function renderEntry(
     end - start < view.span.until * 0.75 && markup` data-from="${start}" data-until="${end}"`;
   // The other labels already contain their count.
   const affected =
-    (incident.kind === "outage" || incident.kind === "lag") && countOf(count, "request");
+    (incident.kind === "outage" || incident.kind === "lag") &&
+    `${countOf(count, "request")}${incident.reads ? `, including ${countOf(incident.reads, "read")}` : ""}`;
   const times = new Set([from, until].map((at) => instantText(at, 2)));
   return markup`<li id="${link}" data-case="${view.number}" data-incident="${id}" data-parts="${parts.join(" ")}" aria-current="${String(isSelected)}"${zoom}><span class="soft">${[...times].join(" to ")}</span><p><a href="#${link}">${run.cases.length > 1 && `${getCaseLabel(run, result)}: `}${label}</a> <span class="soft">${cause}</span></p><span class="soft">${affected} ${example !== undefined && markup`<a href="#${link}&amp;op=${example}" data-example="${example}">Example: r${example}</a>`}</span></li>`;
 }

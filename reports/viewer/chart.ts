@@ -64,6 +64,8 @@ export interface SeriesRow extends RowBase {
   readonly isLogarithmic?: boolean;
   /** The scale reaches at least this value, so that cases can share one. A higher limit is only named. */
   readonly max?: number;
+  /** A logarithmic scale reaches down to at least this value. */
+  readonly min?: number;
   readonly series: readonly Series[];
 }
 

@@ -5,10 +5,11 @@ import type { CaseView } from "../case-view.ts";
 import { chartWidth } from "../drawing/frame.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { describeFaultBand, getFaultFamily } from "../fault-descriptions.ts";
-import type { Chart, Interval } from "./chart.ts";
-import { drawChart } from "./draw-chart.ts";
+import type { Chart, Interval, Row } from "./chart.ts";
+import { drawChart, layOutChart } from "./draw-chart.ts";
 import { renderData } from "./page-data.ts";
 import { binRequests, listBinEdges } from "./request-rows.ts";
+import { findPeak } from "./series-row.ts";
 
 export const toFaultInterval = (fault: FaultBand): Interval => ({
   from: fault.from,
@@ -38,6 +39,33 @@ function binRequestRows(chart: Chart, { allRequests, recording }: CaseView): Cha
       : row,
   );
   return { ...chart, rows };
+}
+
+/** Gives the rows that show the same quantity in side-by-side cases the same scale. */
+export function shareScales(
+  charts: readonly Chart[],
+  views: readonly CaseView[],
+  width: number,
+): readonly Chart[] {
+  if (charts.length < 2) return charts;
+  const getKey = (row: Row) => (row.kind === "series" ? row.unit : row.kind);
+  const ranges = new Map<string, { min: number; max: number }>();
+  for (const [pane, source] of charts.entries()) {
+    const view = views[pane]!;
+    const { requests } = view;
+    const chart = requests.id.length < requests.total ? binRequestRows(source, view) : source;
+    for (const [index, { row }] of layOutChart(chart, { width, requests }).rows.entries()) {
+      const key = getKey(source.rows[index]!);
+      if (row.kind !== "series") continue;
+      const max = Math.max(ranges.get(key)?.max ?? 0, findPeak(row));
+      const values = row.series.flatMap((each) => each.values.map((value) => value || max));
+      if (max > 0) ranges.set(key, { max, min: Math.min(ranges.get(key)?.min ?? max, ...values) });
+    }
+  }
+  return charts.map((chart) => ({
+    ...chart,
+    rows: chart.rows.map((row) => ({ ...row, ...ranges.get(getKey(row)) })),
+  }));
 }
 
 interface FigureOptions {

@@ -62,6 +62,11 @@ function stackAreas(areas: readonly Series[]): Series[] {
   return stacked.reverse();
 }
 
+export function findPeak({ series }: SeriesRow): number {
+  const layers = [...series, ...stackAreas(series.filter(({ style }) => style === "area"))];
+  return findMax(layers.flatMap(({ values }) => values.map((value) => value ?? 0)));
+}
+
 const floorToDecade = (value: number): number => Number(value.toExponential().replace(/.*e/, "1e"));
 
 /** d3-scale would add 30 KB to every page. */
@@ -75,7 +80,7 @@ function createValueScale(
   const maxSteps = Math.max(1, Math.floor(height / 15));
   if (row.isLogarithmic) {
     const low = floorToDecade(
-      values.reduce((min, value) => (value > 0 ? Math.min(min, value) : min), max),
+      values.reduce((min, value) => (value > 0 ? Math.min(min, value) : min), row.min ?? max),
     );
     const decades = [low, low * 10];
     while (decades.at(-1)! < max) decades.push(decades.at(-1)! * 10);

@@ -12,10 +12,10 @@ import type { NetworkSide } from "../../../properties/result.ts";
 import type { CaseView } from "../../case-view.ts";
 import { groupBy, sum } from "../../collections.ts";
 import type { Chart, Interval, RequestRow, Row } from "../../viewer/chart.ts";
-import { buildFaultBands, renderChart } from "../../viewer/figure.ts";
+import { buildFaultBands, renderChart, shareScales } from "../../viewer/figure.ts";
 import { requestFlags } from "../../viewer/request-table.ts";
 import { buildLagRows } from "../lag-rows.ts";
-import { type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
+import { getPaneWidth, type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
 import { listTurningPoints } from "./events.ts";
 import { describeSide } from "./sides.ts";
 
@@ -58,12 +58,11 @@ function buildOutageBrackets(view: CaseView, access: Access, side?: NetworkSide)
     if (side && !affectsSide({ scope, outage }, side)) return [];
     if (side && outage.isOneSide && getSideFacts(view, side)?.outage === undefined) return [];
     const words = [
-      `no ${access}s`,
+      outage.hasRolledBackWrites ? "writes unavailable or rolled back" : `no ${access}s`,
       scope.places && localOutage && `from ${describePlaces(localOutage.places)}`,
       (outage.partitions || outage.isPartial) && `${access === "read" ? "of" : "to"} some keys`,
       !side && scope.side && "on the minority side",
       outage.isOneSide && "on one side",
-      outage.hasRolledBackWrites && "that survived",
       `for ${formatOutageLength(outage)}`,
     ];
     const label = words.filter(Boolean).join(" ");
@@ -86,7 +85,7 @@ function affectsSide({ scope, outage }: Required<Outage>, side: NetworkSide): bo
 export function buildOutcomeRows(view: CaseView, height: number, side?: NetworkSide): RequestRow[] {
   const { flags, client, clients } = view.allRequests;
   const isIncluded = clients.map((name) => side?.clients.includes(name) ?? true);
-  const { write, failed, throttled, stale } = requestFlags;
+  const { write, failed, throttled } = requestFlags;
   return accesses.flatMap((access) => {
     const own = flags.filter(
       (each, row) => isIncluded[client[row]!] && Boolean(each & write) === (access === "write"),
@@ -97,13 +96,16 @@ export function buildOutcomeRows(view: CaseView, height: number, side?: NetworkS
     const served = partitioned?.sent
       ? `${shareText(partitioned.served / partitioned.sent)} served while partitioned`
       : `${shareText(1 - count(failed | throttled) / own.length)} of ${countText(own.length)} served`;
+    const harms = (["slow", "lost", "stale"] as const).flatMap((harm) =>
+      count(requestFlags[harm]) > 0 ? `${countText(count(requestFlags[harm]))} ${harm}` : [],
+    );
     const name = access === "write" ? "Writes" : "Reads";
     return {
       kind: "outcomes",
       access,
       height,
       label: side ? `${describeSide(side, view.recording)}: ${access}s` : name,
-      note: count(stale) > 0 ? `${served}, ${countText(count(stale))} stale in the run` : served,
+      note: harms.length > 0 ? `${served}, ${harms.join(", ")} in the run` : served,
       brackets: buildOutageBrackets(view, access, side),
       ...(side && { clients: side.clients }),
     };
@@ -172,18 +174,20 @@ const createRenderer =
     const rows = leadCases.map(buildRows);
     if (!rows[0]?.length) return undefined;
     const span = { from: 0, until: Math.max(...leadCases.map((view) => view.span.until)) };
+    const unscaled = leadCases.map((view, pane) => ({
+      ...buildCaseChart(
+        view,
+        id,
+        title,
+        rows[pane]!.length > 0 ? rows[pane]! : buildOutcomeRows(view, 70),
+      ),
+      span,
+    }));
+    const charts = shareScales(unscaled, leadCases, getPaneWidth(leadCases.length));
     return renderLeadPanes(input, {
       title,
-      draw(view, width) {
-        const own = rows[leadCases.indexOf(view)]!;
-        const chart = buildCaseChart(
-          view,
-          id,
-          title,
-          own.length > 0 ? own : buildOutcomeRows(view, 70),
-        );
-        return renderChart({ ...chart, span }, view, { isStatic, width });
-      },
+      draw: (view, width) =>
+        renderChart(charts[leadCases.indexOf(view)]!, view, { isStatic, width }),
     });
   };
 

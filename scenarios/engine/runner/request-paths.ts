@@ -7,7 +7,7 @@ import { selectRequests } from "../../../properties/outcome/request-selection.ts
 import { getMessageGroup } from "../../../properties/recorders/message-display.ts";
 import type { Hop, RequestPaths } from "../../../properties/request-paths.ts";
 import type { CaseRecording, MessageGroup, Window } from "../../../properties/result.ts";
-import { getSystemChecks } from "../../../properties/system-checks.ts";
+import { getSettingValues, getSystemChecks } from "../../../properties/system-checks.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import type { Simulation } from "../../../sim/kernel/simulation.ts";
 import { isEventCode, type Trace, traceCodes } from "../../../sim/kernel/trace/trace.ts";
@@ -74,7 +74,8 @@ export function extractRequestPaths(
   { trace, world }: Simulation,
   tags: MessageTags,
 ): RequestPaths {
-  const { messageGroup } = getSystemChecks(assembled.system);
+  const { messageGroup, getQuorum } = getSystemChecks(assembled.system);
+  const settings = getSettingValues(assembled.system);
   const inputs: PathInputs = {
     trace: trace!,
     tags,
@@ -85,9 +86,11 @@ export function extractRequestPaths(
   };
   const extractor = new PathExtractor(inputs);
   inputs.trace.forEachRow(extractor.visit);
-  const attempts = inputs.attempts.map(({ request }) => {
+  const attempts = inputs.attempts.map((attempt) => {
+    const { request, outcome } = attempt;
+    const quorum = outcome !== "ok" && getQuorum?.(attempt, settings, world);
     const { hops, lengths } = extractor.paths.get(request)!;
-    return [request, { hops, lengths }];
+    return [request, { hops, lengths, ...(quorum && { quorum }) }];
   });
   const { hops, messages } = extractor;
   return {
@@ -219,7 +222,13 @@ class PathExtractor {
     const code = this.recent.codes[slot]!;
     const noun = code === traceCodes.timer ? "timer" : (hopKinds[code] ?? "restart");
     const name = this.inputs.trace.labels[this.recent.labels[slot]!] ?? "";
-    const label = noun === "disk" ? "a disk access" : `the ${noun} ${name && `“${name}”`}`.trim();
+    const timer = /time-?out/.test(name) ? "its timeout" : "a timer expires";
+    const label =
+      noun === "timer"
+        ? timer
+        : noun === "disk"
+          ? "a disk access"
+          : `the ${noun} ${name && `“${name}”`}`.trim();
     const step = path.hops.length;
     path.hops.push(this.findHop("wait", role, role, label, step - parent, -1));
     path.lengths.push(at - start);

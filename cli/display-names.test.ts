@@ -22,6 +22,9 @@ test("the terminal, the report and the trace spell Regions as the file does [lon
     (await type("trace", "regions.yaml", "--seed", "1", "--role", role)).out;
   const lines = await trace("client-us-east-1-a-1");
   t.is(await trace("client-us_east_1-us_east_1-a-1"), lines);
+  const film = await type("film", "run");
+  t.regex(film.out, /us-\w+-\d:my-table/);
+  t.notRegex(film.out, /us_/);
   const report = readFileSync(`${directory}/run/report.html`, "utf8");
   for (const text of [report, lines]) t.true(text.includes("balancer-us-east-1-a"));
   t.is((run.out + report + lines).match(/.{0,30}us_\w+-[abc]\b.{0,30}/g), null);

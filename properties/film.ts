@@ -58,6 +58,10 @@ export interface FilmStep {
   readonly text: string;
   readonly from: number;
   readonly until: number;
+  /** The time of the event that the name refers to, such as a timeout. Defaults to `from`. */
+  readonly at?: number;
+  /** The client that the text mentions. It is drawn even if none of its messages arrives. */
+  readonly client?: string;
   readonly messages: readonly DrawnMessage[];
   /** A caption for each message and each change to a log, in time order. */
   readonly events?: readonly { readonly at: number; readonly text: string }[];
@@ -80,7 +84,7 @@ export interface LogPositions {
   readonly last: number;
   readonly durable: number;
   readonly committed: number;
-  /** The replica's latest promise or vote, such as "promised 2.c". */
+  /** The replica's latest promise or vote, such as "promised ballot 2". */
   readonly vote: string;
 }
 

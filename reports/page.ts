@@ -35,7 +35,7 @@ export function renderReport(
   const cases = recording.cases.map((one, index) =>
     createCaseView(applyCheckLabels(one, result.lead), index + 1, recording.cases.length),
   );
-  const lead = renderLeadSection(result, cases);
+  const lead = renderLeadSection(result, cases, recording.inputs);
   const title = `${describeOutcome(result).label} – ${result.scenario}, seed ${result.seed}: ${result.tool} report`;
   const content = [
     renderBanner(result, cases),

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import type { RunResult } from "../../properties/result.ts";
 import type { StudyPoint } from "../../properties/study/study-types.ts";
 import { createPersistentTestCli } from "../commands.test-helper.ts";
+import { checkAnimations } from "./animation-oracle.test-helper.ts";
 import {
   type FileData,
   getValue,
@@ -177,4 +178,5 @@ export const rerunOracles: Readonly<Record<string, (run: FileRun) => Complaints>
   "key-effect": checkKeyEffect,
   study: checkStudy,
   replay: checkReportReplay,
+  animations: checkAnimations,
 };

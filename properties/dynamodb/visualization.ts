@@ -5,7 +5,7 @@ import type { RoleView } from "../../sim/kernel/observer.ts";
 import type { Address, AnyMessage, AnyRole } from "../../sim/kernel/role.ts";
 import { subscribe } from "../../sim/kernel/subscription.ts";
 import type { Placement } from "../../sim/kernel/topology.ts";
-import { formatBallot } from "../../sim/parts/ballot.ts";
+import { formatBallot, getBallotRound } from "../../sim/parts/ballot.ts";
 import type { LeaderHealth, Prepare } from "../../sim/parts/consensus/messages.ts";
 import { readKeySalt } from "../../sim/parts/key-hash.ts";
 import { lookUp } from "../../sim/parts/ordered-map.ts";
@@ -32,7 +32,7 @@ const statuses: Readonly<Record<ReplicaState["role"], Omit<RoleStatus, "text" | 
     pattern: "striped",
     meaning: "elected, waiting for the old lease to expire",
     afterElection: "waiting for the old lease",
-    does: "is elected but cannot serve requests until the old leader's lease expires",
+    does: "is elected but cannot serve requests until the old leader's lease expires, including the margin for clock error that the old leader leaves unused",
   },
   candidate: {
     state: "electing",
@@ -110,15 +110,16 @@ export function readUpdate(message: AnyMessage): PropagatedUpdate {
 export function readLog(role: AnyRole, state: unknown): LogView | undefined {
   if (role !== replica) return undefined;
   const { log, durable, committed, promised } = state as ReplicaState;
-  const vote = promised > 0 ? `promised ${status(role, state)!.epoch!.text}` : "";
+  // The proposer's letter in "2.b" would look like a zone.
+  const vote = promised > 0 ? `promised ballot ${getBallotRound(promised)}` : "";
   return { last: log.last, durable, committed, vote, getEpoch: (at) => recordAt(log, at)?.ballot };
 }
 
 export function explainMessage(message: AnyMessage, to: string): string | undefined {
   const { ballot } = message as Prepare;
-  if (message.kind === "prepare") return `asks ${to} to promise ballot ${formatBallot(ballot)}`;
+  if (message.kind === "prepare") return `asks ${to} to promise ballot ${getBallotRound(ballot)}`;
   if (message.kind === "promised")
-    return `promises ${to} to reject ballots below ${formatBallot(ballot)}, and reports its log and the leases that it granted`;
+    return `promises ${to} to reject ballots below ${getBallotRound(ballot)}, and reports its log and the leases that it granted`;
   return {
     forward: `forwards the request to ${to}`,
     append: `replicates its new log entries to ${to}`,

@@ -171,8 +171,11 @@ function fillColumns(minWidths: readonly number[], total: number): readonly numb
 /** A step without a request keeps the clients and intermediaries of the step before it. */
 function listActiveRoles({ steps, roles }: Film): readonly ReadonlySet<string>[] {
   const nonReplicas = new Set(roles.filter((each) => !isReplica(each)).map(({ role }) => role));
-  const participants = steps.map(({ messages }) =>
-    messages.flatMap(({ from, to }) => [from, to]).filter((role) => nonReplicas.has(role)),
+  const participants = steps.map(({ messages, client }) =>
+    messages
+      .flatMap(({ from, to }) => [from, to])
+      .concat(client ?? [])
+      .filter((role) => nonReplicas.has(role)),
   );
   const hasAny = (active: readonly string[]): boolean => active.length > 0;
   return participants.map(

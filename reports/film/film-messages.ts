@@ -185,6 +185,8 @@ function formatMessageLabel({ text, kind, group }: DrawnMessage): string {
   const label = text
     .replace(/,.*$/s, "")
     .replace(/\br\d+ ?/, "")
+    .replace(/^ask | @\d+$/g, "")
+    .replace(/^(prepare|promised) (\d+)\.[a-z]\b/, "$1 $2")
     .replace(/ (strong|eventual)$/, "")
     .replace(/ \S+=/, " ")
     .replace(/^(get|delete) \S+/, "$1")

@@ -50,7 +50,7 @@ export const listBallots = ({ statuses, logs = [] }: Film): readonly number[] =>
 const getBallotClass = (ballot: number, ballots: readonly number[]): string =>
   ballot > 0 ? `ballot b${ballots.indexOf(ballot) % 6}` : "ballot";
 
-/** Draws the end of a log above its replica. An entry shows the last three digits of its position. */
+/** Draws the end of a log above its replica. A long position is abbreviated. */
 export function drawLog(
   { x, y }: RolePosition,
   { last, durable, committed, epochs, vote }: LogChange,
@@ -60,7 +60,7 @@ export function drawLog(
   const entries = epochs.map((epoch, index) => {
     const position = first + index;
     const style = `${position <= committed ? " done" : ""}${position > durable ? " ram" : ""}`;
-    return markup`<path class="${getBallotClass(epoch, ballots)}${style}" d="M${index * size + 1} 0h24v20h-24z"/><text x="${(index + 0.5) * size}" y="14">${String(position).slice(-3)}</text>`;
+    return markup`<path class="${getBallotClass(epoch, ballots)}${style}" d="M${index * size + 1} 0h24v20h-24z"/><text x="${(index + 0.5) * size}" y="14">${position < 1_000 ? String(position) : `..${String(position).slice(-2)}`}</text>`;
   });
   const marker =
     last > 0 &&

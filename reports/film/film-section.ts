@@ -99,7 +99,7 @@ export function renderAnimation(
   );
   const steps = animation.steps.map(
     (step, index) =>
-      markup`<li id="${id}=${String(index + 1)}"${step.isWrong && markup` class="is-wrong"`}><h3><a href="#${id}=${String(index + 1)}"><span>${String(index + 1)}. ${step.name}</span> <time>${instantText(step.from)}</time></a></h3>${drawAnimationStill(animation, index, layout)}<p>${step.text}</p><div class="film-events">${listEvents(step, index)}</div></li>
+      markup`<li id="${id}=${String(index + 1)}"${step.isWrong && markup` class="is-wrong"`}><h3><a href="#${id}=${String(index + 1)}"><span>${String(index + 1)}. ${step.name}</span> <time>${instantText(step.at ?? step.from)}</time></a></h3>${drawAnimationStill(animation, index, layout)}<p>${step.text}</p><div class="film-events">${listEvents(step, index)}</div></li>
 `,
   );
   // A violation is often a matter of which request ended before another began.

@@ -157,6 +157,13 @@ function drawPartition(
   const sides = zones.map(({ roles }) =>
     groups.findIndex((group) => roles.every((role) => group.includes(role))),
   );
+  // Two lines around the middle zone would suggest three sides.
+  const inner = zones.filter((_, index) => sides[index] !== sides[0]);
+  if (inner.length === 1 && sides[0] === sides.at(-1) && !sides.includes(-1))
+    return inner.map(
+      ({ left, top, width, height }) =>
+        markup`<rect class="film-cut" x="${left + 2}" y="${top + 2}" width="${width - 4}" height="${height - 4}" rx="8"/>`,
+    );
   const lines = zones.flatMap(({ left, top, height, width }, index) => {
     const [one = -1, other] = [sides[index - 1], sides[index]];
     if (one === -1 || other === -1 || one === other) return [];

@@ -6,10 +6,12 @@ import { listFindingRows } from "../../properties/outcome/finding-rows.ts";
 import { findHeadlineIncident, rankIncidents } from "../../properties/outcome/incidents.ts";
 import { findEarlyStop, findHeadlineAnswer } from "../../properties/outcome/outcome.ts";
 import type { Film, RunResult } from "../../properties/result.ts";
+import type { RecordedInputs } from "../../properties/run-inputs.ts";
 import type { CaseView } from "../case-view.ts";
 import type { Markup } from "../escape.ts";
 import { markup } from "../escape.ts";
 import { animationScript, renderAnimation } from "../film/film-section.ts";
+import { formatReportCommand } from "../panels/inputs-panel.ts";
 import { renderData } from "../viewer/page-data.ts";
 import { renderTransactionsLead } from "./conflicts/transactions-lead.ts";
 import { renderVersionsLead } from "./conflicts/versions-lead.ts";
@@ -59,6 +61,7 @@ const [maxIncidents, maxAnimations] = [120, 6];
 export function renderLeadSection(
   result: RunResult,
   cases: readonly CaseView[],
+  inputs: RecordedInputs = {},
 ): LeadSection | undefined {
   const headline = findHeadlineIncident(result);
   const indexes = new Set([headline?.caseIndex ?? [], selectLeadCases(result)].flat());
@@ -70,9 +73,11 @@ export function renderLeadSection(
   const isFile = main.recording.result.properties.some(({ expectation }) => expectation);
   const input = { result, cases, leadCases: isFile && selected.length > 1 ? ordered : selected };
   const drawFirst = createPartRenderer(input, selected);
-  const { overview, initial } = drawOpening(input, headline?.incident, drawFirst);
-  const first = overview ?? initial[0];
+  const { overview, initial: opening } = drawOpening(input, headline?.incident, drawFirst);
+  const first = overview ?? opening[0];
   if (first === undefined) return undefined;
+  const addCommand = createCommandAppender(inputs, cases.length > 1);
+  const initial = addCommand(opening, main, headline?.incident);
 
   const parts = [...initial];
   const toNumber = (part: Part) =>
@@ -85,7 +90,11 @@ export function renderLeadSection(
       const pictures = listIncidentPictures(incident, view.recording);
       const own = isSelected
         ? initial
-        : drawIncident(pictures, (each) => drawFirst(each, view, incident));
+        : addCommand(
+            drawIncident(pictures, (each) => drawFirst(each, view, incident)),
+            view,
+            incident,
+          );
       return { view, incident, isSelected, parts: own.map(toNumber) };
     }),
   );
@@ -105,6 +114,16 @@ export function renderLeadSection(
 }
 
 const isAnimation = ({ picture }: Part): boolean => picture === "animation";
+
+/** In place of a missing animation, shows the command that creates it. */
+const createCommandAppender =
+  (inputs: RecordedInputs, hasCases: boolean) =>
+  (parts: readonly Part[], view: CaseView, incident?: Incident): readonly Part[] => {
+    if (!inputs.runFile || !incident?.examples.length || parts.some(isAnimation)) return parts;
+    const flag = hasCases && ` --case '${view.recording.result.name.replaceAll("'", "'\\''")}'`;
+    const content = markup`<p class="note">To animate this incident, run <code>${formatReportCommand("film", inputs)}${flag} --incident ${incident.id}</code>.</p>`;
+    return [...parts, { picture: "animation", content, view }];
+  };
 
 /** Returns a picture and the animation, in the order of `pictures`. */
 function drawIncident(
@@ -154,7 +173,9 @@ function createPartRenderer(input: LeadInput, emphasized: readonly CaseView[]) {
     incident?: Incident,
   ): Part | undefined {
     const { film, films, operations, result: caseResult } = view.recording;
-    const isRequested = isOpening && result.lead?.picture === "animation";
+    // The case's main animation may belong to another incident.
+    const isRequested =
+      isOpening && result.lead?.picture === "animation" && Object.keys(films ?? {}).length === 0;
     const animation = incident ? (films?.[incident.id] ?? (isRequested ? film : undefined)) : film;
     if (animation && !animations.has(animation) && animations.size < maxAnimations) {
       const name = cases.length > 1 && { caseName: getCaseLabel(result, caseResult) };

@@ -86,6 +86,6 @@ function drawStepRow(
     const left = right;
     right += labelWidths[index]! + spare;
     const box = markup`x="${left}" y="${y}" width="${right - left - 8}" height="46" rx="4"`;
-    return markup`<rect class="step" ${box}/><rect class="now ${sheet.createVisibilityClass(from, until)}" ${box}/><text class="step-name" x="${left + 10}" y="${y + 19}">${labels[index]}</text><text class="step-time" x="${left + 10}" y="${y + 37}">${instantText(step.from)}</text>`;
+    return markup`<rect class="step" ${box}/><rect class="now ${sheet.createVisibilityClass(from, until)}" ${box}/><text class="step-name" x="${left + 10}" y="${y + 19}">${labels[index]}</text><text class="step-time" x="${left + 10}" y="${y + 37}">${instantText(step.at ?? step.from)}</text>`;
   });
 }

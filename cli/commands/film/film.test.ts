@@ -44,6 +44,9 @@ test("--incident chooses the outage to animate, and rejects an unknown one [long
       readFileSync(join(directory, "a.html"), "utf8").includes(`crashes</span> <time>${time}`),
     );
   }
+  await type("run", "two.yaml", "--seed", "1", "--out", "run");
+  const report = readFileSync(join(directory, "run/report.html"), "utf8");
+  t.is(report.match(/film report\.html --incident outage-\d/g)?.length, 1);
   const { code, err } = await film("outage2");
   t.is(code, 254);
   t.regex(err, /unknown incident "outage2" .* did you mean outage-2/);

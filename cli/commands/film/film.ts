@@ -1,6 +1,8 @@
 import { resolve } from "node:path";
 import type { Command } from "commander";
+import { applyDisplayNames } from "../../../properties/display-names.ts";
 import { lengthText } from "../../../properties/number-text.ts";
+import { rankIncidents } from "../../../properties/outcome/incidents.ts";
 import { renderAnimationPage } from "../../../reports/film/film-page.ts";
 import { type AnimationInput, chooseBestAnimation } from "../../../reports/film/film-section.ts";
 import { type RunOptions, type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
@@ -84,13 +86,21 @@ export const filmCommand: CommandFactory = (io, done) =>
       replaceFile(file, [renderAnimationPage(output.recording, chosen)]);
       const { title, steps } = chosen.animation;
       const lines = [
-        title,
+        title + nameOtherIncident(output, chosen),
         ...steps.map((step, index) => `${index + 1}  ${step.name}: ${step.text}`),
-        `film: ${displayPath(io, file)}`,
-      ];
+      ].map((line) => applyDisplayNames(line, output.recording.cases));
+      lines.push(`film: ${displayPath(io, file)}`);
       io.out.write(lines.map((line) => `${printable(line)}\n`).join(""));
       done(exitCode.holds);
     });
+
+/** An animation must not be mistaken for that of the case's main incident. */
+function nameOtherIncident({ recording }: RunOutput, { animation }: AnimationInput): string {
+  const { films = {}, result } = recording.cases.find(({ film }) => film === animation)!;
+  const [, ...others] = rankIncidents(result);
+  const other = others.find(({ id }) => films[id] === animation);
+  return other ? ` (${other.id})` : "";
+}
 
 async function runStored(io: Io, stored: StoredArgument, { incident }: Flags) {
   const request = await loadStoredRequest(io, stored);

@@ -32,8 +32,8 @@ export function selectAnimatedRoles(
   { copies, statuses }: Pick<Film, "copies" | "statuses">,
   { placements, deployment, clientGroups, system }: Assembled,
 ): readonly FilmRole[] {
-  const messageRoles = steps.flatMap(({ messages }) =>
-    messages.flatMap(({ from, to }) => [from, to]),
+  const messageRoles = steps.flatMap(({ messages, client }) =>
+    messages.flatMap(({ from, to }) => [from, to]).concat(client ?? []),
   );
   // A replica that joins a group later, or that it lost earlier, appears only if it has messages.
   const start = steps[0]!.from;

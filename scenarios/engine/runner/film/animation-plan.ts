@@ -7,6 +7,7 @@
  * "client", "keeper" (a replica) or "between" (an intermediary).
  */
 
+import { toDisplayName } from "../../../../properties/display-names.ts";
 import {
   type AnimationRecorder,
   getMessageId,
@@ -129,7 +130,21 @@ function buildAnimation(
     ...(drawnLogs.length > 0 && { logs: thinLogs(keepSamplesInSteps(drawnLogs, steps), steps) }),
     cuts: listPartitions(roles, assembled),
   };
-  return { ...film, steps: steps.map((step) => addEvents(step, film)) };
+  const captioned = explainInitialValue(film, run).map((step) => {
+    // In a global table, an item's name starts with the ID of its Region.
+    const text = step.text.replace(/\w+(?=:\S)/g, (id) => toDisplayName(id, assembled.regions));
+    return addEvents({ ...step, text }, film);
+  });
+  return { ...film, steps: captioned };
+}
+
+/** Items that exist before the workload may have the value -1, which looks like an error. */
+function explainInitialValue({ steps, copies }: Film, { load }: ObservedRun): readonly FilmStep[] {
+  const isInitial =
+    copies.some(({ text }) => text === "-1") &&
+    !load.some(({ argument, parts }) => parts !== undefined || Number(argument) < 0);
+  const text = `${steps[0]!.text} The value -1 stands for the item as it was before the run.`;
+  return isInitial ? steps.with(0, { ...steps[0]!, text }) : steps;
 }
 
 /** Returns the steps with their recorded messages, and the replication groups that take part. */

@@ -167,14 +167,21 @@ function buildFaultSteps(
   if (fault === undefined) return [];
   const end = candidateStatuses[0]?.from ?? successor.from;
   const step = createFaultStep(fault, run);
-  const delay = ` It takes ${lengthText(end - fault.from)} until ${run.getMachine(successor.role)} starts to take over.`;
+  // An outage's election phase begins with the first suspicion, whichever replica has it.
+  const early = run.statuses.find(
+    ({ from, look }) => from > fault.from && from < end && ["dashed", "electing"].includes(look),
+  );
+  const attempt =
+    early &&
+    ` A first election attempt by ${run.getMachine(early.role)} after ${lengthText(early.from - fault.from)} does not restore service.`;
+  const delay = `${attempt ?? ""} It takes ${lengthText(end - fault.from)} until ${run.getMachine(successor.role)} starts to take over.`;
   const duringOutage = run.load.filter(({ invoked }) => invoked >= fault.from && invoked < end);
   for (const operation of duringOutage.slice(0, maxCandidates)) {
     if (operation.outcome === "ok") continue;
     const path = traceLostRequestPath(operation, run);
     if (path?.messages.some(({ kind }) => kind === "dropped") !== true) continue;
-    const text = `${step.text} ${operation.process} sends a request for ${operation.key} and gets no response.${delay}`;
-    return [{ ...step, ...path, text, requests: [operation.request] }];
+    const text = `${step.text} ${operation.process} sends a request for ${operation.key}, but this attempt is not served.${delay}`;
+    return [{ ...step, ...path, text, client: operation.process, requests: [operation.request] }];
   }
   return [{ ...step, text: `${step.text}${delay}` }];
 }

@@ -7,7 +7,12 @@ import { planFailoverStoryline, planLeaderChange } from "./failover-storyline.ts
 import { createFaultStep } from "./fault-step.ts";
 import { buildElectionSteps, findLeaderChange, narrowToGroups } from "./leader-change.ts";
 import { planLostWriteSteps } from "./lost-write-storyline.ts";
-import { describeMissedWrite, describeOperationKind, formatError } from "./request-step.ts";
+import {
+  describeMissedWrite,
+  describeOperationKind,
+  describeUnknownOutcome,
+  formatError,
+} from "./request-step.ts";
 import { findMissedWrite, planRequests } from "./routine-storyline.ts";
 import { getOperationItem, type ObservedRun, type Storyline, targetsItem } from "./storyline.ts";
 import { buildContextSteps, planViolationStoryline } from "./violation-storyline.ts";
@@ -29,10 +34,15 @@ export function planIncidentStoryline(
   const checks = properties.filter(({ name }) => name === scope.check);
   // A failover does not end the outage of the minority side.
   if (kind === "outage" && scope.side === undefined) {
-    const change = findLeaderChange(run, (all) =>
-      all.findLast((each) => each.from > from && each.from <= until),
+    const change = findLeaderChange(
+      run,
+      (all) =>
+        all.findLast((each) => each.from > from && each.from <= until) ??
+        all.find((each) => each.from > until),
     );
-    if (change !== undefined) return planLeaderChange(run, change, examples.concat(run.load));
+    // The last affected request may precede the takeover, if the old leader was already gone.
+    if (change && Math.min(change.successor.from, change.former?.until ?? until + 1) <= until)
+      return planLeaderChange(run, change, examples.concat(run.load));
   }
   if (kind === "violation")
     return planViolationStoryline(run, checks) ?? planFailoverStoryline(run, checks[0]?.at ?? from);
@@ -86,7 +96,7 @@ function planFailure(run: ObservedRun, subject: Operation): Storyline | undefine
   );
   const result = {
     ok: "is delayed",
-    info: "times out",
+    info: describeUnknownOutcome(subject),
     fail: `is rejected: ${formatError(subject)}`,
   };
   const title = `Why ${describeOperationKind(subject)} ${result[subject.outcome]}`;

@@ -3,7 +3,7 @@
 import type { Operation } from "../../../../sim/client/history.ts";
 import { createFaultStep, listActiveFaults } from "./fault-step.ts";
 import { buildElectionSteps, findLeaderChange, narrowToGroups } from "./leader-change.ts";
-import { buildRequestStep, formatValue } from "./request-step.ts";
+import { buildRequestStep, describeLaterWrites, formatValue } from "./request-step.ts";
 import {
   getOperationItem,
   type ObservedRun,
@@ -37,7 +37,7 @@ export function planLostWriteSteps(
     change && `${run.getMachine(change.successor.role)} has taken over as ${change.successor.as}. `;
   const loss: PlannedStep = {
     name: "write lost",
-    text: `${leader ?? ""}${describeLoss(write)}`,
+    text: `${leader ?? ""}${describeLoss(write)}${describeLaterWrites(write, from, run)}`,
     from,
     until: from + 1,
     messages: [],

@@ -7,7 +7,7 @@ import type {
 } from "../../../../properties/recorders/animation-recorder.ts";
 import type { FilmStep } from "../../../../properties/result.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
-import { formatValue } from "./request-step.ts";
+import { describeLaterWrites, formatValue } from "./request-step.ts";
 import { type ObservedRun, type Propagation, targetsItem } from "./storyline.ts";
 
 /** The destination's replicas are shown for this long after an update arrives, in µs. */
@@ -32,7 +32,15 @@ export function buildPropagationSteps(
     const all = selectUpdate(outgoing, write, run);
     const last = all.findLast(({ to, fate }) => fate !== "dropped" && getStore(to) !== undefined);
     const show = ({ update }: RecordedMessage, after: number) => {
-      const messages = all.filter((each) => each.update!.attempt === update!.attempt);
+      const sent = all.filter((each) => each.update!.attempt === update!.attempt);
+      // A router may try the same replicas dozens of times during an election.
+      const messages = sent.filter(
+        (each) =>
+          each ===
+          sent.findLast(
+            ({ from, to, fate }) => from === each.from && to === each.to && fate === each.fate,
+          ),
+      );
       const ends = messages.map((each) => (each.fate === "dropped" ? each.sentAt : each.arrivedAt));
       return {
         from: messages[0]!.sentAt,
@@ -50,7 +58,7 @@ export function buildPropagationSteps(
       steps.push({ name: "update is blocked", text, ...show(lost[0], 500) });
     }
     if (last === undefined) return steps;
-    const shown = { ...show(last, applyTime), ...(isKey && { isKey }) };
+    const shown = { ...show(last, applyTime), at: last.arrivedAt, ...(isKey && { isKey }) };
     const receiver = run.getMachine(last.to);
     const delay = lengthText(last.arrivedAt - write.invoked);
     if (rival === undefined) {
@@ -76,7 +84,7 @@ export function buildPropagationSteps(
               `It replaces ${formatValue(before)}, because the later timestamp wins`,
             ]
           : ["earlier write loses", `It keeps ${formatValue(before)}, which has a later timestamp`];
-    const text = `${receiver} receives the other Region's latest value, ${formatValue(value)}, ${delay} after ${write.process} wrote. ${result}.`;
+    const text = `${receiver} receives the other Region's value, ${formatValue(value)}, ${delay} after ${write.process} wrote. ${result}.${describeLaterWrites(write, shown.until, run)}`;
     return [{ name, text, ...shown, ...(isApplied && before !== value && { isWrong: true }) }];
   });
   // An update that is sent after one Region has lost is no longer part of the conflict.

@@ -86,7 +86,11 @@ export function traceLostRequestPath(
     0,
     maxMessages,
   );
-  const stalled = findStalledMessage(earlyMessages, trace, invoked + lostRequestWindow);
+  const stalled = findStalledMessage(
+    [invocation, ...earlyMessages],
+    trace,
+    invoked + lostRequestWindow,
+  );
   const messages = [...earlyMessages, ...stalled];
   const lastArrival = Math.max(invoked, ...earlyMessages.map(({ time }) => time));
   return {

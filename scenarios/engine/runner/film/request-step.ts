@@ -6,7 +6,7 @@
 import { countOf, lengthText } from "../../../../properties/number-text.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import { type RequestPath, traceLostRequestPath, traceRequestPath } from "./request-path.ts";
-import type { ObservedRun, PlannedStep } from "./storyline.ts";
+import { getOperationItem, type ObservedRun, type PlannedStep, targetsItem } from "./storyline.ts";
 
 /** Returns undefined if the request's path is not in the trace. */
 export function buildRequestStep(
@@ -17,7 +17,18 @@ export function buildRequestStep(
   } = {},
 ): PlannedStep | undefined {
   const path = traceRequestPath(operation, run) ?? traceLostRequestPath(operation, run);
-  return path && createStepFromPath(operation, path, overrides);
+  const text = describeRetries(operation, run) + (overrides.text ?? "");
+  return path && createStepFromPath(operation, path, { ...overrides, text });
+}
+
+function describeRetries({ request, retryOf, outcome, invoked }: Operation, { load }: ObservedRun) {
+  if (outcome === "ok") return "";
+  const last = load.findLast((each) => each.retryOf === (retryOf ?? request));
+  if (last === undefined || last.request === request)
+    return ` The client does not retry${last ? " again" : ""}.`;
+  return last.outcome === "ok"
+    ? ` The client retries, and is served ${lengthText(last.completed! - invoked)} after it sent this attempt.`
+    : ` The client retries, but none of its ${last.attempt + 1} attempts is served.`;
 }
 
 export const createStepFromPath = (
@@ -31,8 +42,12 @@ export const createStepFromPath = (
   }: Parameters<typeof buildRequestStep>[2] = {},
 ): PlannedStep => ({
   name,
-  text: `${operation.process} ${describeRequest(operation)}${describeOutcome(operation)}${text}`,
+  text: `${operation.process} ${operation.attempt > 0 ? `(attempt ${operation.attempt + 1}) ` : ""}${describeRequest(operation)}${describeOutcome(operation)}${text}`,
   from: operation.invoked,
+  // Any name other than "write" or "read" refers to the outcome.
+  at:
+    (`a ${name}` !== describeOperationKind(operation) && operation.completed) || operation.invoked,
+  client: operation.process,
   until,
   messages,
   requests: [operation.request],
@@ -49,8 +64,13 @@ export const describeOperationKind = (operation: Operation): string => {
 function nameRequestStep(operation: Operation): string {
   const kind = describeOperationKind(operation).slice("a ".length);
   if (operation.outcome === "ok") return kind;
-  if (operation.outcome === "info") return `${kind} times out`;
+  if (operation.outcome === "info") return `${kind} ${describeUnknownOutcome(operation)}`;
   return `${kind} ${operation.error === "throttled" ? "throttled" : "rejected"}`;
+}
+
+export function describeUnknownOutcome({ completed, error = "time-out" }: Operation): string {
+  if (completed === undefined) return "gets no response";
+  return error === "time-out" ? "times out" : "fails";
 }
 
 /** Error codes are lowercase words joined by hyphens. */
@@ -96,7 +116,7 @@ function describeOutcome(operation: Operation): string {
   if (completed === undefined) return ", and gets no response.";
   const latency = lengthText(completed - invoked);
   if (outcome === "info")
-    return `, and gives up after ${latency} without knowing whether it succeeded.`;
+    return `, and the request ${describeUnknownOutcome(operation)} after ${latency}${isWrite(operation) ? ", but may still take effect" : ""}.`;
   if (outcome === "fail")
     return `, and the request is rejected after ${latency}: ${formatError(operation)}.`;
   if (page !== undefined) return `, and gets ${countOf(page.items.length, "item")}.`;
@@ -105,6 +125,22 @@ function describeOutcome(operation: Operation): string {
     return `, and gets ${formatValue(siblings?.[0] ?? result ?? "no item")}.`;
   const values = siblings.map((value) => `“${formatValue(value)}”`).join(" and ");
   return `, and gets ${countOf(siblings.length, "conflicting version")}${siblings.length === 2 ? `: ${values}` : ""}.`;
+}
+
+/** Explains why the replicas no longer show the value of this write. */
+export function describeLaterWrites(
+  write: Operation,
+  until: number,
+  { load }: ObservedRun,
+): string {
+  const later = load
+    .filter((each) => each.invoked > write.invoked && each.completed! <= until)
+    .filter((each) => isWrite(each) && each.outcome === "ok")
+    .filter(targetsItem(getOperationItem(write)));
+  const last = later.at(-1);
+  if (last === undefined) return "";
+  const value = last.kind === "put" ? last.argument : last.result;
+  return ` Meanwhile, ${countOf(later.length, "later write")} changed ${write.key}${value === undefined ? "" : ` to ${formatValue(value)}`}.`;
 }
 
 export const describeMissedWrite = (read: Operation, missed: Operation | undefined): string =>

@@ -1,6 +1,6 @@
 /** The planned steps of an animation, which are chosen before their details are looked up. */
 
-import type { FaultBand, Film, StatusInterval } from "../../../../properties/result.ts";
+import type { FaultBand, Film, FilmStep, StatusInterval } from "../../../../properties/result.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import { type ItemKey, itemName } from "../../../../sim/client/item-key.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
@@ -42,7 +42,7 @@ export interface Propagation {
   readonly isKey?: true;
 }
 
-export interface PlannedStep {
+export interface PlannedStep extends Pick<FilmStep, "at" | "client"> {
   readonly name: string;
   readonly text: string;
   readonly from: number;

@@ -44,10 +44,19 @@ test("--incident chooses the outage to animate, and rejects an unknown one [long
       readFileSync(join(directory, "a.html"), "utf8").includes(`crashes</span> <time>${time}`),
     );
   }
-  await type("run", "two.yaml", "--seed", "1", "--out", "run");
-  const report = readFileSync(join(directory, "run/report.html"), "utf8");
-  t.is(report.match(/film report\.html --incident outage-\d/g)?.length, 1);
   const { code, err } = await film("outage2");
   t.is(code, 254);
   t.regex(err, /unknown incident "outage2" .* did you mean outage-2/);
+});
+
+test("a report gives the command for an incident that it does not animate [long]", async (t) => {
+  const { type, directory } = createTestCli(t);
+  const faults = "[{ at: 3s, pause: leader, for: 4s }, { at: 12s, kill: leader, for: 3s }]";
+  writeFileSync(
+    join(directory, "two.yaml"),
+    `systems: [dynamodb]\nworkload: { rate: 30/s, keys: 20, writes: 60% }\nfaults: ${faults}\nduration: 20s`,
+  );
+  await type("run", "two.yaml", "--seed", "54", "--out", "run");
+  const report = readFileSync(join(directory, "run/report.html"), "utf8");
+  t.deepEqual(report.match(/(?<=film report\.html --incident )[\w-]+/g), ["outage-2"]);
 });

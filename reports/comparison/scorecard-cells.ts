@@ -43,7 +43,11 @@ export function describeSide(
   if (entry.tone === "good") return { ...entry, detail: listShares("") };
   const lateShares = kinds.flatMap(({ name }) => getShare(`${name}Late`) ?? []);
   const late = lateShares.length === kinds.length ? classifyShares(lateShares) : entry;
-  const detail = `${listShares("")}${late === entry || entry.tone === "bad" ? "" : `; last quarter: ${listShares("Late")}`}`;
+  const lateText =
+    new Set(lateShares).size === 1
+      ? formatSystemMetric(system, `${kinds[0]!.name}Late`)
+      : listShares("Late");
+  const detail = `${listShares("")}${late === entry || entry.tone === "bad" ? "" : `; last quarter: ${lateText}`}`;
   const hasFailedOver = (getShare(`availability${side}AfterFailover`) ?? 0) >= minAvailableShare;
   if (hasFailedOver || late.tone === "good") {
     const text = `Available after ${hasFailedOver ? "failover" : "a delay"}`;

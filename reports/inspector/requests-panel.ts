@@ -67,7 +67,8 @@ function renderWitnesses(
       { head: "Result", cell: describeResult },
     ],
   });
-  return markup`<p class="finding"><b>${getCheckLabel(check)}</b>: ${qualifyReason(check, recording.result)}${order.length > 0 && ` The longest valid order has only r${order.join(", then r")}.`}</p><div class="wide witness">${table}</div>`;
+  // As in `renderCollapsedPanel`, this is drawn when the panel opens.
+  return markup`<noscript><p class="finding"><b>${getCheckLabel(check)}</b>: ${qualifyReason(check, recording.result)}${order.length > 0 && ` The longest valid order has only r${order.join(", then r")}.`}</p><div class="wide witness">${table}</div></noscript>`;
 }
 
 export function renderRequestsPanel(

@@ -43,10 +43,8 @@ export function describeSide(
   if (entry.tone === "good") return { ...entry, detail: listShares("") };
   const lateShares = kinds.flatMap(({ name }) => getShare(`${name}Late`) ?? []);
   const late = lateShares.length === kinds.length ? classifyShares(lateShares) : entry;
-  const lateText =
-    new Set(lateShares).size === 1
-      ? formatSystemMetric(system, `${kinds[0]!.name}Late`)
-      : listShares("Late");
+  const lateTexts = kinds.map(({ name }) => formatSystemMetric(system, `${name}Late`));
+  const lateText = new Set(lateTexts).size === 1 ? lateTexts[0] : listShares("Late");
   const detail = `${listShares("")}${late === entry || entry.tone === "bad" ? "" : `; last quarter: ${lateText}`}`;
   const hasFailedOver = (getShare(`availability${side}AfterFailover`) ?? 0) >= minAvailableShare;
   if (hasFailedOver || late.tone === "good") {

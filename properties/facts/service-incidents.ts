@@ -3,6 +3,7 @@
 import type { History, Operation } from "../../sim/client/history.ts";
 import { isOnMinoritySide, minOutage } from "../../sim/client/outage.ts";
 import { classifyFailure, isServed, mayWrite } from "../../sim/client/request-classes.ts";
+import type { SimTime } from "../../sim/kernel/time.ts";
 import { appendTo } from "../group-by.ts";
 import type { CaseFacts } from "./case-facts.ts";
 import {
@@ -109,7 +110,10 @@ function findOutage(
       periods.some(({ from, until }) => invoked <= until + margin && completed > from - margin) &&
       // The outage of a minority side can outlast its network partition.
       (side
-        ? isOnMinoritySide(scopes, { ...attempt, invoked: Math.min(invoked, outage.from) })
+        ? isOnMinoritySide(scopes, {
+            ...attempt,
+            invoked: Math.min(invoked, outage.from) as SimTime,
+          })
         : !isIsolated) &&
       (access === "write" || !mayWrite(attempt)) &&
       (places?.some((name) => name === place?.zone || name === place?.region) ?? true),

@@ -76,7 +76,7 @@ export function buildRequestDetails(
   );
   const puts = groupBy(
     recording.operations.filter(({ kind, retryOf }) => kind === "put" && retryOf === undefined),
-    ({ argument }) => argument,
+    ({ argument }) => `${argument}`,
   );
   const getId = (row: number): number => table.id[row] ?? rows[row]![0]!.request;
   return {
@@ -102,7 +102,7 @@ export function buildRequestDetails(
     reasons: rows.map((attempts, row) =>
       listReasons(attempts, byRow[row]!, result, {
         isStale: ((table.flags[row] ?? 0) & requestFlags.stale) !== 0,
-        sources: puts.get(attempts.at(-1)!.result) ?? [],
+        sources: puts.get(`${attempts.at(-1)!.result}`) ?? [],
         isRetryDenied: denied.has(attempts.at(-1)!.request),
       }).map(texts.add),
     ),

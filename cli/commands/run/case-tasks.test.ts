@@ -138,7 +138,7 @@ test("the first failing case gives the same error on two threads, and later ones
 test("Ctrl-C ends a run whose threads are all busy, and leaves no folder [long]", async (t) => {
   const { directory } = consumer(t);
   const loops = 'if (isWorker) writeSync(1, "looping"); for (;;);';
-  writeFileSync(join(directory, "mine.ts"), createScenarioText(true, loops));
+  writeFileSync(join(directory, "mine.ts"), createScenarioText(loops));
   const { child, printed, ended } = startCli(t, directory, "run ./mine.ts --out out --jobs 2");
   child.stdout.on("data", () => printed.out.includes("looping") && child.kill("SIGINT"));
   t.like(await ended, { signal: "SIGINT" });

@@ -53,6 +53,7 @@ export const checkKeys: OptionKeys<SystemChecks> = {
   stores: true,
   carriedBy: true,
   readUpdate: true,
+  getQuorum: true,
   readLog: true,
   explainMessage: true,
   headline: true,

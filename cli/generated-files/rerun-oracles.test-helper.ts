@@ -112,7 +112,8 @@ function mayHaveNoEffect(file: FileData, path: readonly (string | number)[]): bo
       return true;
     case "wcu":
     case "rcu":
-      return value === file.table[path.length > 2 || path[1] === "rcu" ? "wcu" : "rcu"];
+      if (path.length > 2) return value === (file.table[path.at(-1)!] ?? file.table.wcu);
+      return value === file.table[path[1] === "rcu" ? "wcu" : "rcu"];
     case "partitions":
       return value === 1 || value === 4;
     case "requests":

@@ -24,7 +24,7 @@ export function applyDisplayNames(
   const tables = cases.flatMap(({ displayNames }) => (displayNames ? [displayNames] : []));
   if (tables.length === 0) return text;
   return text.replaceAll(
-    /[\w-]+/g,
+    /(?<![\w-])[a-z\d]*[-_][\w-]*/gi,
     (word) => tables.find((table) => Object.hasOwn(table, word))?.[word] ?? word,
   );
 }

@@ -28,9 +28,11 @@ export type CaseObservers = ReturnType<typeof observeCase>;
 export function observeCase(
   { expect }: Case,
   assembled: Assembled,
-  options: { readonly seed: number; readonly scratch: Scratch | undefined } & Readonly<
-    Record<"record" | "coverage" | "usage", boolean>
-  >,
+  options: {
+    readonly seed: number;
+    readonly scratch: Scratch | undefined;
+    readonly skipsWindows?: boolean | undefined;
+  } & Readonly<Record<"record" | "coverage" | "usage", boolean>>,
   getWorld: () => World,
 ) {
   const checks = getSystemChecks(assembled.system);
@@ -42,7 +44,7 @@ export function observeCase(
   const coverage = options.coverage ? recordCoverage(roles, checks.member) : undefined;
   const meter = options.usage ? checks.meter?.(loadEnds) : undefined;
   const report = options.record
-    ? startRecording(assembled, recorders, options.seed, monitor)
+    ? startRecording(assembled, recorders, options.seed, monitor, options.skipsWindows)
     : undefined;
   const unsent = recordUnsentRequests(assembled.clientGroups);
   const hashes = recordFingerprint();

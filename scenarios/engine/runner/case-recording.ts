@@ -46,10 +46,11 @@ export function startRecording(
   recorders: readonly Recorder[],
   seed: number,
   monitor: InvariantMonitor,
+  skipsWindows = false,
 ) {
   const { system, phases } = assembled;
   const checks = getSystemChecks(system);
-  const firstPass = recordFirstPass(assembled, monitor);
+  const firstPass = recordFirstPass(assembled, monitor, !skipsWindows);
   const statuses = recordStatuses(system, assembled.deployment, firstPass.onStatus);
   const chartRecorders = checks.drawn?.(at(phases.loadEnds)) ?? [];
   const examples = recordExamples(assembled);

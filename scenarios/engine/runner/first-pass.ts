@@ -71,6 +71,7 @@ const forever = Number.POSITIVE_INFINITY;
 export function recordFirstPass(
   assembled: Assembled,
   monitor: Pick<InvariantMonitor, "broken">,
+  hasCloseUps = true,
 ): FirstPass {
   const { system, faults } = assembled;
   const placements = [...assembled.placements];
@@ -79,7 +80,8 @@ export function recordFirstPass(
   let lastTrimAt = 0;
   let hasKeptFailure = false;
   // Buffering costs about 1% of a run, so it is done only in runs with faults.
-  if (faults.length > 0) log.buffer({ from: firstFaultAt - timeBeforeFault, until: forever });
+  if (hasCloseUps && faults.length > 0)
+    log.buffer({ from: firstFaultAt - timeBeforeFault, until: forever });
   const scenes = recordScenes({ system, faults, placements }, log);
 
   function beforeTrim(now: number): void {
@@ -100,8 +102,7 @@ export function recordFirstPass(
         scenes.recorded.at(-1)?.tracker.addReplica(placement);
       }),
       scenes.observer,
-      keepTypicalRequest(assembled, log),
-      keepHighlights(assembled, log),
+      ...(hasCloseUps ? [keepTypicalRequest(assembled, log), keepHighlights(assembled, log)] : []),
     ],
     onStatus: scenes.onStatus,
     stop() {

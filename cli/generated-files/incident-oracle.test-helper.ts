@@ -81,12 +81,27 @@ function recount(incident: Incident, { attempts, facts, faults }: CaseRun) {
   return { min: 1, max: served.filter((it) => it.page ?? it.parts).length };
 }
 
+function* checkCause({ id, cause, from, until, outage, count, examples }: Incident, run: CaseRun) {
+  const named = [cause.fault, ...(cause.otherFaults ?? [])];
+  for (const [index, fault] of cause.fault === undefined ? [] : run.faults.entries())
+    if (fault.from < until && from < fault.until && !named.includes(index))
+      yield `cause: ${id} omits fault ${index}`;
+  if (!outage || count !== 1 || run.facts.writes.losses.length > 0) return;
+  const hung = run.attempts.find(({ request }) => request === examples[0])!;
+  const later = run.attempts.filter((it) => it.invoked > hung.invoked && it.completed <= from);
+  const isSame = (it: Attempt) =>
+    it.process === hung.process && it.key === hung.key && it.kind === hung.kind;
+  if (hung.kind === "put" && later.some((it) => isSame(it) && isServed(it)))
+    yield `hung write: ${id} is one request that a later one had overtaken`;
+}
+
 function* checkCase(run: CaseRun) {
   const { incidents = [], writes, queries = [], outage, localOutage } = run.facts;
   for (const incident of incidents) {
     const { id, kind, count, isUnidentified } = incident;
     const text = Object.values(describeIncident(incident, run)).join();
     if (/undefined|NaN/.test(text)) yield `wording: ${text}`;
+    yield* checkCause(incident, run);
     if (isUnidentified || kind === "violation") continue;
     const getSubject = (each: Incident) =>
       JSON.stringify([each.kind, each.scope, each.cause.limit]);

@@ -70,16 +70,20 @@ export const withFault = (draft: IncidentDraft, fault: number | undefined): Inci
   fault === undefined ? draft : { ...draft, cause: { ...draft.cause, fault } };
 
 /** Splits at the longest pauses, into at most `max` groups. */
-export function splitAtPauses(affected: readonly AffectedRequest[], max = maxPeriods) {
+export function splitAtPauses<Member extends Period>(
+  affected: readonly Member[],
+  max = maxPeriods,
+  minTime = minPause.time,
+) {
   const sorted = affected.toSorted((one, other) => one.from - other.from);
   const gaps = Float64Array.from(sorted, ({ from }, at) => from - (sorted[at - 1]?.from ?? from));
   const ranked = gaps.toSorted((one, other) => one - other);
   const longestKept = Math.max(
-    minPause.time,
+    minTime,
     minPause.medianGaps * ranked[(ranked.length - 1) >> 1]!,
     ranked.at(-max) ?? 0,
   );
-  const groups: AffectedRequest[][] = [];
+  const groups: Member[][] = [];
   for (const [index, each] of sorted.entries()) {
     if (index === 0 || gaps[index]! > longestKept) groups.push([]);
     groups.at(-1)!.push(each);

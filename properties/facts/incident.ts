@@ -58,6 +58,8 @@ export interface IncidentScope {
 export interface IncidentCause {
   /** The index in the case's `faults` of the fault that was active or had just ended. */
   readonly fault?: number;
+  /** The other faults that were active during the incident. */
+  readonly otherFaults?: readonly number[];
   /** The same also happened before the first fault, so `fault` is not its only cause. */
   readonly isAlsoOutsideFaults?: true;
   /** The index of the limit in the facts' `throttling`. */
@@ -141,6 +143,8 @@ export interface FailoverPhases {
   readonly replication?: number;
   /** Until a client's write reached the new leader and was acknowledged. */
   readonly retries: number;
+  /** The failover went on for this long after the last failed write, which ends the outage. */
+  readonly remaining?: number;
   /** The retries failed because a network partition separated the clients from the new leader. */
   readonly areClientsIsolated?: true;
 }

@@ -30,6 +30,7 @@ import {
   splitAtPauses,
   withFault,
 } from "./incident-periods.ts";
+import { overlaps } from "./local-outage.ts";
 import type { ScopedOutage } from "./outage-series.ts";
 import { listServiceIncidents } from "./service-incidents.ts";
 import { staleCauses } from "./staleness.ts";
@@ -61,7 +62,11 @@ export function findIncidents(inputs: IncidentInputs) {
     numbers.set(draft.kind, (numbers.get(draft.kind) ?? 0) + 1);
     const step = Math.ceil(requests.length / maxExamples);
     const examples = [...new Set(requests.filter((_, index) => index % step === 0))];
-    return { id: `${draft.kind}-${numbers.get(draft.kind)}`, ...draft, examples };
+    const otherFaults = [...faults.keys()].filter(
+      (index) => index !== (draft.cause.fault ?? index) && overlaps(faults[index]!, draft),
+    );
+    const cause = { ...draft.cause, ...(otherFaults.length > 0 && { otherFaults }) };
+    return { id: `${draft.kind}-${numbers.get(draft.kind)}`, ...draft, cause, examples };
   });
   const toRecord = (pairs: (number | undefined)[][]): Record<number, number> =>
     Object.fromEntries(pairs.filter(([, write]) => write !== undefined));
@@ -183,7 +188,8 @@ function draftStaleReads({ stale, result }: IncidentInputs): readonly IncidentDr
 }
 
 /** The requests of a lag are the writes that were acknowledged while its destination was behind. */
-function draftLags(lag: LagFacts, { history, result: { faults }, findTimeline }: IncidentInputs) {
+function draftLags(lag: LagFacts, { history, result, findTimeline }: IncidentInputs) {
+  const { faults, facts } = result;
   const { kind, name, maxFrom, pending } = lag;
   const isLocal = ({ process }: Operation): boolean =>
     kind === "region" && history.scopes?.clientPlaces?.get(process)?.region === name;
@@ -196,7 +202,15 @@ function draftLags(lag: LagFacts, { history, result: { faults }, findTimeline }:
     const affected = writes.filter(({ until }) => until >= period.from && until <= period.until);
     const slowest = max === lag.max ? affected.findIndex(({ until }) => until >= maxFrom) : 0;
     if (slowest > 0) affected.unshift(...affected.splice(slowest, 1));
-    const draft = draftIncident({ kind: "lag", scope, cause: {} }, affected, faults, period);
+    const limit = (facts.throttling ?? []).findIndex(
+      (each) =>
+        each.affects !== "requests" &&
+        each.limit !== "backlog" &&
+        each.resource.name === name &&
+        overlaps(each, period),
+    );
+    const cause = limit < 0 ? {} : { limit };
+    const draft = draftIncident({ kind: "lag", scope, cause }, affected, faults, period);
     // A fault does not explain a lag that was already long when it began.
     const onset = { from: period.from, until: period.from + Math.min(max, getNotableLag(lag)) };
     return {

@@ -109,13 +109,13 @@ test("the phases add up to the outage, whenever its first write arrived", (t) =>
 });
 
 test("a takeover explains an outage whose last failed write preceded it", (t) => {
-  const { detection, election, takeover, retries } = record(...failover).explain(
+  const { detection, election, takeover, retries, remaining } = record(...failover).explain(
     1_000,
     2_000,
     undefined,
     2_430,
   )!;
-  t.deepEqual([detection, election, takeover, retries], [900, 80, 20, 0]);
+  t.deepEqual([detection, election, takeover, retries, remaining], [900, 80, 20, 0, 400]);
 });
 
 test("a takeover does not explain an outage at another time or in another partition", (t) => {

@@ -243,5 +243,6 @@ function divideOutage(
     takeoverActivity: elected?.activity ?? "taking over",
     ...(replication > 0 && { replication }),
     retries: until - at - replication,
+    ...(servedAt > until && { remaining: servedAt - until }),
   };
 }

@@ -86,8 +86,11 @@ export function listServiceIncidents(
     ...[...subjects.values()].flatMap((each) =>
       draftPeriods(each, groups.get(each) ?? [], faults)
         // Throttling begins with the first throttled attempt, even if that attempt was retried.
-        .map((draft, index) => {
-          const { from } = (index === 0 && throttling[each.cause.limit ?? -1]) || draft;
+        .map((draft, index, all) => {
+          const limit = throttling[each.cause.limit ?? -1];
+          const previousEnd = all[index - 1]?.until ?? -1;
+          const { from } =
+            (limit?.periods ?? [limit ?? draft]).find((it) => it.from > previousEnd) ?? draft;
           return { ...draft, from: Math.min(from, draft.from) };
         }),
     ),

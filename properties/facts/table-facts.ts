@@ -57,9 +57,11 @@ export interface ThrottlingFacts {
   /** The times of the first and the last throttled attempt. */
   readonly from: number;
   readonly until: number;
+  /** Set if long pauses divide that time into several periods. */
+  readonly periods?: readonly { readonly from: number; readonly until: number }[];
   /** Throttling lasted until the workload ended. */
   readonly isUnfinished?: true;
-  /** The units per second that first attempts requested from the resource in that time. */
+  /** The units per second that first attempts requested from the resource while it throttled them. */
   readonly demand?: number;
   /**
    * The reads of several Regions shared this limit, although DynamoDB applies it to each Region.

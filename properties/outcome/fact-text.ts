@@ -176,9 +176,12 @@ export function describePhases({ phases }: OutageFacts): string | undefined {
     [phases.replication ?? 0, "waiting for replication to resume"],
     [retries, phases.areClientsIsolated ? "client isolation" : "reaching the new leader"],
   ] as const;
-  return joinWithAnd(
+  const text = joinWithAnd(
     parts.flatMap(([length, name]) => (length > 0 ? `${lengthText(length)} of ${name}` : [])),
   );
+  return phases.remaining === undefined
+    ? text
+    : `${text} until the last failed write; the failover finished ${lengthText(phases.remaining)} later`;
 }
 
 export const lossWordings: Readonly<Record<LossKind, readonly [noun: string, fate: string]>> = {

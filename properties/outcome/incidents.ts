@@ -19,7 +19,7 @@ import {
 import { capitalize, type Harm } from "./findings.ts";
 import { getLossTone } from "./loss.ts";
 import { findHeadlineAnswer, listTableHarms } from "./outcome.ts";
-import { summarizeThrottling } from "./throttling-text.ts";
+import { nameLimit, summarizeThrottling } from "./throttling-text.ts";
 import { listViolations, type Violation } from "./violations.ts";
 
 /** Lists the incidents that a finding states, in the order of its wording and then by size. */
@@ -103,16 +103,26 @@ export function describeIncident(
   incident: Incident,
   result: CaseResult,
 ): { readonly label: string; readonly cause?: string } {
-  const { fault, limit, mechanism, isAlsoOutsideFaults } = incident.cause;
+  const { fault, otherFaults = [], limit, mechanism, isAlsoOutsideFaults } = incident.cause;
   const band = result.faults[fault ?? -1];
   const throttling = result.facts!.throttling?.[limit ?? -1];
   const isCausedByFault = incident.outage !== undefined || incident.scope.loss === "rolled-back";
   const during =
     band &&
     `${band.until < incident.from ? "after" : "during"} the ${band.label ?? band.name}${isAlsoOutsideFaults ? ", which is not the only cause: a similar incident preceded the first fault" : ""}`;
+  const others = otherFaults.slice(0, maxTimes).map((index) => {
+    const { name, summary = name, from } = result.faults[index]!;
+    return `${summary} at ${lengthText(from)}`;
+  });
+  if (otherFaults.length > maxTimes) others.push(`and ${otherFaults.length - maxTimes} more`);
   const cause = [
-    throttling ? summarizeThrottling(throttling) : mechanism,
+    throttling && incident.kind === "lag"
+      ? `its updates were throttled at ${nameLimit(throttling)}`
+      : throttling
+        ? summarizeThrottling(throttling)
+        : mechanism,
     isCausedByFault ? band?.summary : during,
+    others.length > 0 && `also in effect: ${others.join(", ")}`,
     incident.outage && describePhases(incident.outage),
   ]
     .filter(Boolean)

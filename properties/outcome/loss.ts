@@ -34,9 +34,10 @@ export function qualifyReason(
   if (unread > 0)
     reason += `; the final reads missed ${countOf(unread, "write")} that a replica still has`;
   if (!hasHiddenLosses(result)) return reason;
+  const rolledBack = countRolledBack(result) ?? 0;
   const hidden =
-    (countRolledBack(result) ?? 0) > readMetric(result, "lost")
-      ? "all that were rolled back"
+    rolledBack > readMetric(result, "lost")
+      ? `all that were rolled back (${countText(rolledBack)}), because a later write to the same key hides a loss`
       : "updates that a later put overwrote";
   return `${reason}; this counts only writes missing at the end, not ${hidden}`;
 }

@@ -17,11 +17,11 @@ export const formatUnits = (units: number, { access }: ThrottlingFacts): string 
   `${plainText(units)}\u00a0${access === "read" ? "RCU" : "WCU"}`;
 
 /** Rounds to two digits, so that random variation does not look like a different request rate. */
-const formatDemand = (demand: number, facts: ThrottlingFacts): string =>
+export const formatDemand = (demand: number, facts: ThrottlingFacts): string =>
   `about ${formatUnits(Number(demand.toPrecision(2)), facts)}`;
 
 /** For example, "a partition's limit of 1,000 WCU". */
-function nameLimit(facts: ThrottlingFacts): string {
+export function nameLimit(facts: ThrottlingFacts): string {
   const { limit, resource, capacity, laterCapacity } = facts;
   const owner = resource.kind === "gsi" ? nameResource(resource) : "the table";
   const sharing = facts.isSharedByRegions ? ", which Regions share only in the simulation" : "";
@@ -88,19 +88,23 @@ export function summarizeThrottling(facts: ThrottlingFacts): string {
 
 /** Adds the period and the demand to the summary. */
 export function describeThrottling(facts: ThrottlingFacts): string {
-  const { affects, limit, from, until, isUnfinished } = facts;
+  const { affects, limit, periods = [facts], isUnfinished } = facts;
   const notes = [
     limit === "previous-peak" && "twice the previous peak, or the warm throughput",
     limit === "backlog" && "the GSI itself was not throttled",
   ].filter(Boolean);
-  const period =
+  const formatPeriod = ({ from, until }: (typeof periods)[number]) =>
     from === until
       ? `at ${lengthText(from)}`
-      : `from ${lengthText(from)} to ${isUnfinished ? "the end" : lengthText(until)}`;
+      : `from ${lengthText(from)} to ${isUnfinished && until === facts.until ? "the end" : lengthText(until)}`;
+  const period =
+    periods.length > 3
+      ? `repeatedly ${formatPeriod(facts)}`
+      : periods.map(formatPeriod).join(" and ");
   const demand =
     facts.demand === undefined || limit === "partition"
       ? ""
-      : `; first attempts requested ${formatDemand(facts.demand, facts)}${facts.isSharedByRegions ? " in the busiest Region" : ""}`;
+      : `; while throttled, first attempts requested ${formatDemand(facts.demand, facts)}${facts.isSharedByRegions ? " in the busiest Region" : ""}`;
   const outlook =
     affects === "index-updates" && isUnfinished
       ? "; if this goes on, the GSI's queue fills and writes to the table are throttled"

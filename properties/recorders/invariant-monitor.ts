@@ -10,7 +10,6 @@ import {
   listenPerInstance,
   type StepListener,
 } from "../../sim/kernel/subscription.ts";
-import type { SimTime } from "../../sim/kernel/time.ts";
 import type { Finding, Invariant, Watcher } from "../property.ts";
 
 export interface InvariantMonitor {
@@ -25,7 +24,7 @@ interface MonitoredInvariant {
   readonly invariant: Invariant;
   watcher: Watcher | undefined;
   readonly callbacks: Map<Watcher, StepListener["onStep"]>;
-  violation: { readonly reason: string; readonly at: SimTime } | undefined;
+  violation: Pick<Finding, "reason" | "at" | "operations"> | undefined;
 }
 
 export function monitorInvariants(invariants: readonly Invariant[]): InvariantMonitor {
@@ -99,10 +98,21 @@ function getCallback(monitored: MonitoredInvariant, watcher: Watcher): StepListe
   const onStep: StepListener["onStep"] = (step, world) => {
     if (monitored.violation !== undefined) return;
     const reason = after.call(watcher, step);
-    if (reason !== undefined) monitored.violation = { reason, at: world.now };
+    if (reason === undefined) return;
+    const operations = listStepRequests(step, monitored.invariant);
+    monitored.violation = { reason, at: world.now, ...(operations.length > 0 && { operations }) };
   };
   monitored.callbacks.set(watcher, onStep);
   return onStep;
+}
+
+/** Lists the requests that the messages of a step belong to. Some may be internal. */
+function listStepRequests(step: Step, { watches = [] }: Invariant): number[] {
+  const ids = watches
+    .flatMap((role) => step.by(role) ?? [])
+    .flatMap(({ effects, event }) => [...effects, event])
+    .map((each) => (each as { message?: { request?: unknown } }).message?.request);
+  return [...new Set(ids.filter((id) => typeof id === "number"))];
 }
 
 function toFinding({ watcher, violation }: MonitoredInvariant): Finding {

@@ -3,6 +3,7 @@
 import type { Incident } from "../../properties/facts/incident.ts";
 import type { LimitKind } from "../../properties/facts/table-facts.ts";
 import { countOf, countText, instantText } from "../../properties/number-text.ts";
+import { formatDemand } from "../../properties/outcome/throttling-text.ts";
 import type { CaseResult } from "../../properties/result.ts";
 import { isStrong, isWeak, type Operation } from "../../sim/client/history.ts";
 import { classifyFailure, mayWrite, stillWaiting } from "../../sim/client/request-classes.ts";
@@ -57,9 +58,9 @@ export function describeResult(attempt: Operation): string {
   return `${failure.cause}: ${reason}${attempt.throttle ? ` on ${attempt.throttle.resource}` : reasons}`;
 }
 
-function explainLimit({ cause }: Incident, { facts }: CaseResult): string[] {
+function explainLimit({ kind, cause }: Incident, { facts }: CaseResult): string[] {
   const throttling = facts?.throttling?.[cause.limit ?? -1];
-  if (throttling === undefined) return [];
+  if (throttling === undefined || kind === "lag") return [];
   const { limit, resource, access, capacity, laterCapacity, demand, hotKey, affects } = throttling;
   const units = (count: number) =>
     `${countText(Math.round(count))} ${access === "read" ? "RCU" : "WCU"}`;
@@ -70,9 +71,11 @@ function explainLimit({ cause }: Incident, { facts }: CaseResult): string[] {
       : ` at ${instantText(throttling.from)}, and ${units(laterCapacity)} at ${instantText(throttling.until)}`;
   return [
     `The limit was ${limitNames[limit]} of ${name}${capacity === undefined ? "" : `: ${units(capacity)}${change}`}.`,
-    demand !== undefined && limit !== "partition" && `The demand on ${name} was ${units(demand)}.`,
+    demand !== undefined &&
+      limit !== "partition" &&
+      `The demand on ${name} was ${formatDemand(demand, throttling)}.`,
     hotKey !== undefined &&
-      `Most throttled attempts were for the key ${hotKey.key}${hotKey.demand === undefined ? "" : `, whose demand was ${units(hotKey.demand)}`}.`,
+      `Most throttled attempts were for the key ${hotKey.key}${hotKey.demand === undefined ? "" : `, whose demand was ${formatDemand(hotKey.demand, throttling)}`}.`,
     affects === "back-pressure" &&
       "Writes to a table are throttled when its GSI cannot keep up (GSI back pressure).",
   ].filter((sentence) => sentence !== false);

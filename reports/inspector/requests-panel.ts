@@ -46,12 +46,17 @@ function renderFilters({
 }
 
 function renderWitnesses(
-  { recording, number, selectedRequests }: CaseView,
+  { recording, number, selectedRequests, requests }: CaseView,
   check: PropertyResult,
 ): Markup {
   const ids = new Set(check.operations.slice(0, 12));
   const rows = selectedRequests.flat().filter(({ request }) => ids.has(request));
   const order = check.order.filter((id) => ids.has(id));
+  const describe = (attempt: (typeof rows)[number]) => {
+    const flags = requests.flags[requests.id.indexOf(attempt.retryOf ?? attempt.request)] ?? 0;
+    const harm = listProblems(flags).find((name) => name === "lost" || name === "stale");
+    return harm && attempt.outcome === "ok" ? `served, but ${harm}` : describeResult(attempt);
+  };
   const table = renderHtmlTable({
     rows: rows.sort((one, other) => one.invoked - other.invoked),
     columns: [
@@ -64,7 +69,7 @@ function renderWitnesses(
         number: true,
         cell: ({ completed }) => (completed === undefined ? "open" : instantText(completed, 6)),
       },
-      { head: "Result", cell: describeResult },
+      { head: "Result", cell: describe },
     ],
   });
   // As in `renderCollapsedPanel`, this is drawn when the panel opens.

@@ -35,7 +35,7 @@ type Period = { readonly from: number; readonly until: number };
 interface TrackerOptions {
   /** Only an outage that overlaps this period counts. */
   readonly period?: Period | undefined;
-  /** The clients are known to be cut off, so even one hung write shows an outage. */
+  /** The clients are cut off in `period`, so even one write that hangs until its end shows an outage. */
   readonly isIsolated?: true;
   readonly faults: readonly Period[];
 }
@@ -137,7 +137,8 @@ export class OutageTracker {
 
   /** A write that still hangs after a later one was served does not show that the database is down. */
   private dropOvertakenWrites(time: number): void {
-    if (this.options.isIsolated || this.waitEnd - time < minOutage) return;
+    const { isIsolated, period } = this.options;
+    if ((isIsolated && time >= period!.until) || this.waitEnd - time < minOutage) return;
     this.waitEnd = time;
     const length = time - (this.waitStart ?? time);
     if (this.delayedAttempts > 1 || length < minOutage) return;

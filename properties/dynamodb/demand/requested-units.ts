@@ -1,6 +1,7 @@
 /** Estimates the capacity that first attempts requested, including those that never ran. */
 
 import type { Operation } from "../../../sim/client/history.ts";
+import { type Period, spanPeriods, splitAtPauses } from "../../facts/incident-periods.ts";
 import { writeUnits } from "../../rules/capacity-units.ts";
 
 /** An attempt on one item or range. */
@@ -34,15 +35,29 @@ export function listItemAccesses(operation: Operation): readonly ItemAccess[] {
 /** The shortest window in which demand is measured, in µs. A shorter one would show only a burst. */
 export const minWindow = 1_000_000;
 
+export const listBursts = (attempts: readonly Operation[], max?: number, minPause?: number) =>
+  splitAtPauses(
+    attempts.map(({ invoked }) => ({ from: invoked, until: invoked })),
+    max,
+    minPause,
+  ).map(spanPeriods);
+
+/** Leaves out the time between bursts and the retries after each, which would dilute the demand. */
+export function listDemandWindows(throttled: readonly Operation[]): readonly Period[] {
+  const firstAttempts = throttled.filter(({ attempt }) => attempt === 0);
+  return listBursts(firstAttempts, firstAttempts.length, minWindow);
+}
+
 /**
  * Returns units per second. An attempt that did not run is priced like those of its type that did,
  * in proportion to its size. If none ran and its size is unknown, so is the demand.
  */
 export function measureDemand(
   accesses: readonly ItemAccess[],
-  { from, until }: { readonly from: number; readonly until: number },
+  windows: readonly Period[],
 ): number | undefined {
-  if (until - from < minWindow) return undefined;
+  const length = windows.reduce((sum, { from, until }) => sum + until - from, 0);
+  if (length < minWindow) return undefined;
   const samples = new Map<string, { units: number; weight: number }>();
   for (const access of accesses) {
     if (!access.units) continue;
@@ -53,12 +68,13 @@ export function measureDemand(
   let total = 0;
   for (const access of accesses) {
     const { attempt, invoked, units, bytes } = access;
-    if (attempt > 0 || invoked < from || invoked > until) continue;
+    if (attempt > 0 || !windows.some(({ from, until }) => from <= invoked && invoked < until))
+      continue;
     const sample = samples.get(getCostType(access));
     if (sample === undefined && bytes === undefined) return undefined;
     total += units || getWeight(access) * (sample ? sample.units / sample.weight : 1);
   }
-  return total === 0 ? undefined : (total * 1e6) / (until - from);
+  return total === 0 ? undefined : (total * 1e6) / length;
 }
 
 const getCostType = ({ kind, consistency, range, bytes }: ItemAccess): string =>

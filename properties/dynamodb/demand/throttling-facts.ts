@@ -9,7 +9,14 @@ import type { LimitKind, NoSplitReason, ThrottlingFacts } from "../../facts/tabl
 import { listWorkloadOperations } from "../../metrics/workload-operations.ts";
 import type { ObservedRun } from "../../system-checks.ts";
 import { parseResourceName } from "../resource-names.ts";
-import { type ItemAccess, listItemAccesses, measureDemand, minWindow } from "./requested-units.ts";
+import {
+  type ItemAccess,
+  listBursts,
+  listDemandWindows,
+  listItemAccesses,
+  measureDemand,
+  minWindow,
+} from "./requested-units.ts";
 import type { TransactionThrottles } from "./transaction-throttles.ts";
 
 interface Period {
@@ -157,11 +164,13 @@ function describeLimit(
     maxPause.time,
     (maxPause.meanGaps * (period.until - period.from)) / period.attempts,
   );
+  const periods = listBursts(throttled);
   const facts = {
     resource: parseResourceName(table),
     access,
     affects: throttled.length === 0 ? "index-updates" : isIndexWrite ? "back-pressure" : "requests",
     ...period,
+    ...(periods.length > 1 && { periods }),
     ...(period.until + pause >= log.loadEnds && { isUnfinished: true as const }),
   } as const;
   // DynamoDB names the GSI's limit for any full queue, even if the GSI was only unreachable.
@@ -188,15 +197,15 @@ function describeCause(
   const requestsByRegion = groupByRegion(exceeded, run).map((attempts) =>
     attempts.flatMap(listItemAccesses).filter(({ item }) => item?.table === base),
   );
-  const window = { from: period.from, until: Math.min(period.until, log.loadEnds) };
-  const demands = isIndexWrite ? [] : requestsByRegion.map((each) => measureDemand(each, window));
+  const windows = listDemandWindows(throttled);
+  const demands = isIndexWrite ? [] : requestsByRegion.map((each) => measureDemand(each, windows));
   const demand = demands.includes(undefined) ? undefined : demands.sort((a, b) => b! - a!)[0];
   const hotKey =
     exceeded.limit !== "partition"
       ? undefined
       : isIndexWrite
         ? findHotIndexKey(table, listFirstAttempts(exceeded, run), run)
-        : findHotKey(throttled, requestsByRegion.flat(), window, log);
+        : findHotKey(throttled, requestsByRegion.flat(), windows, log);
   const isSplit = [...log.splits.values()].some((each) => each.table === table);
   const noSplit =
     exceeded.limit === "partition" && !isSplit && explainNoSplit(period, hotKey, capacity, run);
@@ -248,8 +257,6 @@ function groupByRegion(exceeded: ExceededLimit, run: ObservedRun) {
 export const listFirstAttempts = (resource: Resource, run: ObservedRun): readonly Operation[] =>
   listAttempts(resource, run).filter(({ attempt }) => attempt === 0);
 
-type Window = Pick<Period, "from" | "until">;
-
 /** Returns the value that more than half of the list has, if there is one. */
 function findMajority(values: readonly (string | undefined)[]): string | undefined {
   const counts = new Map<string | undefined, number>();
@@ -260,7 +267,7 @@ function findMajority(values: readonly (string | undefined)[]): string | undefin
 function findHotKey(
   throttled: readonly Operation[],
   requests: readonly ItemAccess[],
-  window: Window,
+  windows: readonly Pick<Period, "from" | "until">[],
   { transactions }: ThrottlingLog,
 ): ThrottlingFacts["hotKey"] {
   const key = findMajority(
@@ -270,7 +277,7 @@ function findHotKey(
   );
   if (key === undefined) return undefined;
   const keyRequests = requests.filter(({ item }) => item?.key === key);
-  const demand = measureDemand(keyRequests, window);
+  const demand = measureDemand(keyRequests, windows);
   const isSingleItem = keyRequests.every(
     (each) => each.key === keyRequests[0]!.key && each.range === undefined,
   );

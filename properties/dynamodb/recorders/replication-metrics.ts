@@ -45,6 +45,7 @@ interface SourceWrite {
   /** The version that it replaced in its own Region. */
   readonly replaces: Version | undefined;
   readonly isDelete: boolean;
+  readonly isTtlDelete: boolean;
   /** The other Regions that it has not reached. */
   readonly missingIn: Set<string>;
 }
@@ -170,6 +171,7 @@ function recordCommitted(
         committed: now,
         replaces,
         isDelete,
+        isTtlDelete: record.byService === true,
         missingIn,
       };
       tracked.sourceWrites.set(writeId, write);
@@ -217,13 +219,13 @@ const sortByItem = ({ sourceWrites }: ReplicationState): SourceWrite[][] =>
 const hasSeen = ({ replaces }: SourceWrite, version: Version): boolean =>
   replaces !== undefined && !isLater(version, replaces);
 
-/** Lists the writes that were overwritten by another Region that had not yet received them. */
+/** Lists the client writes that another Region overwrote before it had received them. */
 const listConflicts = (tracked: ReplicationState): ReplacedWrite[] =>
   sortByItem(tracked).flatMap((writes) =>
-    writes.flatMap(({ request, version, isDelete }, index) => {
+    writes.flatMap(({ request, version, isDelete, isTtlDelete }, index) => {
       const next = writes[index + 1];
       if (next === undefined || next.version.region === version.region) return [];
-      return hasSeen(next, version) || (isDelete && next.isDelete)
+      return isTtlDelete || hasSeen(next, version) || (isDelete && next.isDelete)
         ? []
         : { request, replacedBy: next.request };
     }),

@@ -258,7 +258,14 @@ function evaluateFinishedRun(property: Property, evidence: CaseEvidence): Findin
     case "invariant": {
       const found = evidence.invariants.find(({ invariant }) => invariant.name === property.name);
       const reason = "the invariant was not monitored";
-      return found?.finding ?? { verdict: "unknown", checked: 0, reason };
+      if (found === undefined) return { verdict: "unknown", checked: 0, reason };
+      const { operations: ids, at = 0 } = found.finding;
+      if (ids === undefined) return found.finding;
+      const inFlight = evidence.history.operations.filter(
+        ({ request, invoked, completed = at }) =>
+          invoked <= at && at <= completed && ids.includes(request),
+      );
+      return { ...found.finding, operations: inFlight.slice(0, 10).map(({ request }) => request) };
     }
   }
 }

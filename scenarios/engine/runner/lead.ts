@@ -71,13 +71,16 @@ export function chooseLead(
   return worst === 0 ? lead : { ...lead, cases: [worst, 0] };
 }
 
-/** Returns tie-breakers for equally severe cases: lost writes, outage, then unserved requests. */
+/** Returns tie-breakers for equally severe cases: lost writes, affected requests, then outage. */
 function measureHarm(result: CaseResult): readonly number[] {
-  const { writes, outage, requests } = getCaseFacts(result);
+  const { writes, outage, requests, incidents = [] } = getCaseFacts(result);
+  const delayed = incidents
+    .filter(({ kind }) => kind === "outage")
+    .reduce((sum, { count, unserved = 0 }) => sum + count - unserved, 0);
   return [
     writes.losses.reduce((sum, { count }) => sum + count, writes.appliedTwice ?? 0),
+    requests === undefined ? 0 : 1 - (requests.served - delayed) / requests.total,
     outage === undefined ? 0 : outage.until - outage.from,
-    requests === undefined ? 0 : 1 - requests.served / requests.total,
   ];
 }
 

@@ -34,7 +34,7 @@ export function summarizeCase(
   );
   if (unmet !== undefined && verdict === "broken")
     return endSentence(
-      `${nameCheck(unmet)}${nameCheck(unmet) === unmet.name ? "" : " fails"}: ${unmet.reason}`,
+      `${nameCheck(unmet)}${nameCheck(unmet) === unmet.name ? "" : " fails"}: ${qualifyReason(unmet, { measures })}`,
     );
   if (unmet?.name === finishesWithinEventLimit.name) {
     return endSentence(`The run stopped early, so its result is unknown: ${unmet.reason}`);

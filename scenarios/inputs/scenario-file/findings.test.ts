@@ -50,7 +50,7 @@ test("each limit of a table is named with its value [long]", async (t) => {
     t.regex(
       rows,
       new RegExp(
-        `^throttling: writes at ${limit}, from .*; first attempts requested about \\d+ WCU$`,
+        `^throttling: writes at ${limit}, from .*; while throttled, first attempts requested about \\d+ WCU$`,
       ),
     );
     t.true(Math.abs(facts.throttling![0]!.demand! - 400) < 80);

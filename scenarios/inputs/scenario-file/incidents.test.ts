@@ -66,3 +66,33 @@ test("writes that are acknowledged in bursts after one crash are one outage [lon
   t.true(intermittent!.until > until + 4e6);
   t.deepEqual(facts.incidents, [{ ...incident, ...intermittent }]);
 });
+
+test("one hung write is no outage, and the system that failed requests leads [long]", async (t) => {
+  const file = `systems: [dynamo:R1W1, cassandra:ONE]
+workload: { rate: 25/s, keys: 4 }
+faults: [{ at: 3s, isolate: b, for: 5s }]
+duration: 9s`;
+  const { result } = await runFile(file, { seed: 5 });
+  t.is(result.cases[0]!.facts!.minorityOutage, undefined);
+  t.is(findHeadlineIncident(result)!.caseIndex, 1);
+});
+
+test("an outage names both faults that cost the majority [long]", async (t) => {
+  const { incident } = await run(
+    "systems: [dynamodb-partition]",
+    "workload: { rate: 20/s }",
+    "faults: [{ at: 1s, crash: follower, for: 4s }, { at: 2s, crash: leader, for: 3s }]",
+    "duration: 7s",
+  );
+  t.deepEqual(incident.cause, { fault: 1, otherFaults: [0] });
+});
+
+test("the example of a failed invariant is the request that violated it", async (t) => {
+  const { incident, operations } = await run(
+    "systems: [dynamodb-partition]",
+    "settings: { bug: ack-before-quorum }",
+    "workload: { rate: 10/s, writes: 1 }",
+    "duration: 1s",
+  );
+  t.deepEqual(incident.examples, [operations.find(({ phase }) => phase === "load")!.request]);
+});

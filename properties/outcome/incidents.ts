@@ -109,7 +109,7 @@ export function describeIncident(
   const isCausedByFault = incident.outage !== undefined || incident.scope.loss === "rolled-back";
   const during =
     band &&
-    `${band.until < incident.from ? "after" : "during"} the ${band.label ?? band.name}${isAlsoOutsideFaults ? ", which is not the only cause: a similar incident preceded the first fault" : ""}`;
+    `${band.until < incident.from ? "after" : "during"} the ${band.label ?? band.name}${isAlsoOutsideFaults ? ", but a similar incident preceded the first fault" : ""}`;
   const others = otherFaults.slice(0, maxTimes).map((index) => {
     const { name, summary = name, from } = result.faults[index]!;
     return `${summary} at ${lengthText(from)}`;

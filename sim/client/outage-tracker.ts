@@ -138,7 +138,8 @@ export class OutageTracker {
   /** A write that still hangs after a later one was served does not show that the database is down. */
   private dropOvertakenWrites(time: number): void {
     const { isIsolated, period } = this.options;
-    if ((isIsolated && time >= period!.until) || this.waitEnd - time < minOutage) return;
+    if (isIsolated && (time < period!.from || time >= period!.until)) return;
+    if (this.waitEnd - time < minOutage) return;
     this.waitEnd = time;
     const length = time - (this.waitStart ?? time);
     if (this.delayedAttempts > 1 || length < minOutage) return;

@@ -199,12 +199,16 @@ function* checkHeadline({ file, outcome, attempts, facts, loadEnds }: CaseRun) {
     if (isClaimed && sides.length > 0 && sides.every(({ outage }) => outage === undefined))
       yield `the ${position} side had no outage: ${text}`;
   }
-  for (const { limit, capacity = 0, demand, resource, access, from, until } of facts.throttling ??
-    []) {
+  for (const each of facts.throttling ?? []) {
+    const { limit, capacity = 0, demand, resource, access, periods = [each] } = each;
     if (capacity >= 1_000 && demand !== undefined && demand < capacity / 20)
       yield `limit not reached: ${limit} is ${capacity}, and the demand was ${demand}`;
     if (demand === undefined || resource.kind === "gsi" || listRegions(file).length > 0) continue;
-    const min = countMinDemand(attempts, access, from, Math.min(until, loadEnds));
+    const min = Math.min(
+      ...periods.map(({ from, until }) =>
+        countMinDemand(attempts, access, from, Math.min(until, loadEnds)),
+      ),
+    );
     if (demand < 0.9 * min) yield `demand too low: ${demand} reported, at least ${min} recounted`;
   }
 }

@@ -87,10 +87,11 @@ function* checkCause({ id, cause, from, until, outage, count, examples }: Incide
     if (fault.from < until && from < fault.until && !named.includes(index))
       yield `cause: ${id} omits fault ${index}`;
   if (!outage || count !== 1 || run.facts.writes.losses.length > 0) return;
-  const hung = run.attempts.find(({ request }) => request === examples[0])!;
+  const hung = run.attempts.find(({ request }) => request === examples[0]);
+  if (hung === undefined) return;
   const later = run.attempts.filter((it) => it.invoked > hung.invoked && it.completed <= from);
   const isSame = (it: Attempt) =>
-    it.process === hung.process && it.key === hung.key && it.kind === hung.kind;
+    it.client === hung.client && it.key === hung.key && it.kind === hung.kind;
   if (hung.kind === "put" && later.some((it) => isSame(it) && isServed(it)))
     yield `hung write: ${id} is one request that a later one had overtaken`;
 }

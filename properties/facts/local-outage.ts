@@ -12,6 +12,7 @@ import {
 import { classifyFailure } from "../../sim/client/request-classes.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import type { OutageFacts } from "./incident.ts";
+import type { Period } from "./incident-periods.ts";
 import { minExcess } from "./possible-outage.ts";
 
 /** Fewer attempts can be lost by chance. */
@@ -46,7 +47,7 @@ export function findLocalOutage(history: History, end: SimTime, overall: Outage)
 export const isPauseWithin = ({ from, until, phases }: OutageFacts, local: OutageFacts): boolean =>
   !phases && from >= local.from && until <= local.until && until - from < minExcess;
 
-export const overlaps = (one: { from: number; until: number }, other: Outage): boolean =>
+export const overlaps = (one: Period, other: Period): boolean =>
   one.from < other.until && other.from < one.until;
 
 /** If most attempts were throttled or rejected, only those that failed or waited show an outage. */

@@ -131,7 +131,7 @@ const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])
   ["trace all-well --role storge-a", 'unknown role "storge-a": did you mean storage-a?'],
   [
     "trace two-cases --case asis",
-    'unknown case "asis": expected dynamodb, as is or dynamodb, slow heartbeat',
+    'unknown case "asis": expected "dynamodb, as is" or "dynamodb, slow heartbeat"',
   ],
   [
     "trace all-well --request first",

@@ -24,7 +24,9 @@ export function applyDisplayNames(
   const tables = cases.flatMap(({ displayNames }) => (displayNames ? [displayNames] : []));
   if (tables.length === 0) return text;
   return text.replaceAll(
-    /(?<![\w-])[a-z\d]*[-_][\w-]*/gi,
-    (word) => tables.find((table) => Object.hasOwn(table, word))?.[word] ?? word,
+    // In JSON, an ID can directly follow an escape sequence.
+    /(\\u[\da-f]{4}|\\n|(?<![\w-]))([a-z\d]*[-_][\w-]*)/gi,
+    (_, prefix: string, word: string) =>
+      prefix + (tables.find((table) => Object.hasOwn(table, word))?.[word] ?? word),
   );
 }

@@ -23,13 +23,19 @@ export async function* checkAnimations(input: Input): AsyncGenerator<string, voi
 
 export function* checkAnimation(
   film: Film,
-  { id, from, until, outage, scope }: Incident,
+  { id, kind, from, until, outage, scope, isLowerBound }: Incident,
   recording: CaseRecording,
 ) {
   const { steps, about, roles } = film;
   if (steps[0]!.from > until || steps.every((step) => Math.max(step.until, step.at ?? 0) < from))
     yield `no overlap: ${id}`;
   if (outage?.phases && !scope.side && about !== "fail-over") yield `no takeover: ${id}`;
+  const says = (pattern: RegExp) =>
+    steps.some(({ name, text }) => pattern.test(`${name}: ${text}`));
+  if (kind === "lag" && !isLowerBound && !says(/^write reaches|^consumer lags/))
+    yield `no arrival: ${id}`;
+  if (kind === "violation" && !steps.some(({ isWrong }) => isWrong)) yield `no violation: ${id}`;
+  if (/^Why .* delayed/.test(film.title) && !says(/waits|Throttled/)) yield `no reason: ${id}`;
   for (const [index, step] of steps.entries()) {
     if (step.from < (steps[index - 1]?.from ?? 0) || step.at! < step.from)
       yield `order: ${id}, ${step.name}`;

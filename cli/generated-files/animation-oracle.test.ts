@@ -1,5 +1,6 @@
 import test from "ava";
 import { renderAnimation } from "../../reports/film/film-section.ts";
+import { renderData } from "../../reports/viewer/page-data.ts";
 import { checkAnimation, recordCases } from "./animation-oracle.test-helper.ts";
 
 test("an isolated client's timeout is shown at its time, with its retry", async (t) => {
@@ -25,6 +26,7 @@ test("an isolated client's timeout is shown at its time, with its retry", async 
     ["no overlap", "order", "client not drawn", "caption", "time"],
   );
   const { markup } = renderAnimation({ animation, operations: [] }, { id: "film" });
+  t.true(markup.includes(`:${step.at}" data-steps`));
   t.true(markup.includes('<rect class="film-cut"'));
   t.false(markup.includes('<path class="film-cut"'));
 });
@@ -41,4 +43,26 @@ test("PostgreSQL's outage shows the promotion that ended it [long]", async (t) =
     films!["outage-1"]!.steps.find(({ name }) => name === "promotion")?.from,
     postures.find(({ as }) => as === "being promoted")!.from,
   );
+});
+
+test("a Region's lag ends with the write's arrival, and embedded text has display names", async (t) => {
+  const file = {
+    systems: ["dynamodb"],
+    table: { regions: ["us-west-2", "ap-south-1"] },
+    workload: { rate: "4/s", keys: 1000, writes: "100%" },
+    faults: [{ at: "1s", isolate: "ap-south-1", for: "7s" }],
+    duration: "9s",
+  };
+  const recording = (await recordCases({ file, seed: 5 }))[0]!;
+  const { text } = recording.films!["lag-1"]!.steps.at(-1)!;
+  t.regex(text, /receives it [678]\.\d+\ss after/);
+  const html = "<p>client-ap_south_1-ap_south_1-a-2\nap_south_1:my-table";
+  t.regex(renderData("part", html, recording).markup, /client-ap-south-1-a-2\\nap-south-1:my/);
+});
+
+test("a delayed write says what it waited for", async (t) => {
+  const faults = [{ at: "1s", pause: "leader", for: "3s" }];
+  const file = { systems: ["mysql"], workload: { rate: "15/s" }, faults, duration: "5s" };
+  const { films } = (await recordCases({ file, seed: 5 }))[0]!;
+  t.regex(films!["outage-1"]!.steps.at(-1)!.text, /waits 2\.\d+\ss for the .*pause.* to end/);
 });

@@ -38,9 +38,10 @@ const subjectsByPriority: readonly Film["about"][] = [
 export function chooseBestAnimation(
   cases: readonly CaseRecording[],
   lead?: Lead,
+  candidates = cases,
 ): AnimationInput | undefined {
   const run = { ...(lead && { lead }), cases: cases.map(({ result }) => result) };
-  const animations = cases.flatMap(({ film: animation, operations, result }) => {
+  const animations = candidates.flatMap(({ film: animation, operations, result }) => {
     if (animation === undefined) return [];
     return {
       animation,
@@ -92,11 +93,13 @@ export function renderAnimation(
     );
   // `browser/player.ts` reads the events and these two lists.
   const stepTimes = times.steps.map(({ from, frame }) => `${from.toFixed(2)} ${frame.toFixed(2)}`);
-  const clock = times.steps.flatMap(({ from, instants }) =>
-    instants.map(
-      ([at, playbackTime], index) => `${(index === 0 ? from : playbackTime).toFixed(2)}:${at}`,
-    ),
-  );
+  const clock = times.steps.flatMap(({ from, frame, instants }, step) => {
+    // A timeout happens long after the last message of its step.
+    const { at = 0, until } = animation.steps[step]!;
+    return [...instants, ...(at > until ? [[at, frame - 0.02] as const] : [])].map(
+      ([time, playbackTime], index) => `${(index === 0 ? from : playbackTime).toFixed(2)}:${time}`,
+    );
+  });
   const steps = animation.steps.map(
     (step, index) =>
       markup`<li id="${id}=${String(index + 1)}"${step.isWrong && markup` class="is-wrong"`}><h3><a href="#${id}=${String(index + 1)}"><span>${String(index + 1)}. ${step.name}</span> <time>${instantText(step.at ?? step.from)}</time></a></h3>${drawAnimationStill(animation, index, layout)}<p>${step.text}</p><div class="film-events">${listEvents(step, index)}</div></li>

@@ -13,7 +13,14 @@ export function renderData(
   value: unknown,
   recording: { readonly displayNames?: DisplayNames } = {},
 ): Markup {
-  const json = applyDisplayNames(escapeScript(value), [recording]);
+  // The keys and replicas of a global table start with a Region's ID, as its zones do.
+  const displayNames = { ...recording.displayNames };
+  for (const [id, name] of Object.entries(displayNames))
+    displayNames[id.split("-")[0]!] ??= name.slice(0, id.indexOf("-"));
+  const json = applyDisplayNames(
+    escapeScript(value),
+    recording.displayNames ? [{ displayNames }] : [],
+  );
   if (json.length <= maxPlainLength)
     return markup`<script type="application/json" data-name="${name}">${trusted(json)}</script>`;
   const bytes = deflateRaw(json, { level: 3 });

@@ -1,4 +1,9 @@
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { findLeadLabel, type Lead } from "../../../properties/lead.ts";
+import type { Case } from "../../../scenarios/engine/scenario.ts";
+import { tryParseJson } from "../../../scenarios/inputs/parsing.ts";
+import { findNearestName } from "../../../sim/parts/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
 export interface ExportContent {
@@ -7,19 +12,41 @@ export interface ExportContent {
   readonly note: string;
 }
 
+type Labels = Pick<Lead, "labels"> | undefined;
+type NamedCase = { readonly name: string; readonly chosen?: Case };
+
+/** Returns the labels of the stored run that this file belongs to. */
+export function readStoredLabels(file: string): Labels {
+  const path = join(dirname(file), "results.json");
+  if (!existsSync(path)) return undefined;
+  return (tryParseJson(readFileSync(path, "utf8")) as { lead?: Lead } | undefined)?.lead;
+}
+
+/** Lists the names that `--case` accepts, starting with the label that reports show. */
+export function listCaseNames({ name, chosen }: NamedCase, lead: Labels): readonly string[] {
+  const names = [name, name.replace(/^.*?, /, "")];
+  const labels = [...names.map((each) => findLeadLabel(lead, each)), chosen?.column?.name];
+  return [...labels, ...names].filter((each) => typeof each === "string");
+}
+
 /**
- * Returns the case with the given name, or the first case by default.
+ * Returns the case with the given name or label, or the first case by default.
  *
  * @throws UsageError if there is no such case
  */
-export function selectCase<Named extends { readonly name: string }>(
+export function selectCase<Named extends NamedCase>(
   cases: readonly Named[],
   caseName: string | undefined,
+  lead?: Labels,
 ): Named {
   const found = caseName === undefined ? cases[0] : cases.find(({ name }) => name === caseName);
   if (found !== undefined) return found;
-  const names = cases.map(({ name }) => name);
   if (caseName === undefined)
     throw new UsageError("the history is empty: expected the history of a run");
-  throw new UsageError(`unknown case "${caseName}"${didYouMean(caseName, names)}`);
+  const labeled = cases.find((each) => listCaseNames(each, lead).includes(caseName));
+  if (labeled !== undefined) return labeled;
+  const labels = cases.map((each) => listCaseNames(each, lead)[0]!);
+  const nearest = findNearestName(caseName, labels);
+  const hint = nearest ? `did you mean "${nearest}"?` : `expected "${labels.join('" or "')}"`;
+  throw new UsageError(`unknown case "${caseName}": ${hint}`);
 }

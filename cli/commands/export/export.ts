@@ -17,7 +17,7 @@ import { replaceFile } from "../../run-store/write-file.ts";
 import { printable } from "../../terminal/printable.ts";
 import { describeSystemError, UsageError } from "../../usage-error.ts";
 import { readHistoryFile, withErrorLocation } from "../check/history-file.ts";
-import { type ExportContent, selectCase } from "./content.ts";
+import { type ExportContent, readStoredLabels, selectCase } from "./content.ts";
 import { exportTrace } from "./trace-export.ts";
 
 interface Flags {
@@ -91,7 +91,7 @@ function createExport(io: Io, path: string, flags: Flags): ExportContent {
     }
     return readQuorateHistory(text, scratchFile(heldByReader));
   });
-  const { name: caseName, operations } = selectCase(cases, flags.case);
+  const { name: caseName, operations } = selectCase(cases, flags.case, readStoredLabels(file));
   const { lines, told: exportedCount, leftOut } = exportHistory(operations, format);
   const [firstOmitted] = leftOut;
   const omissionNote =

@@ -8,7 +8,7 @@ import { displayPath } from "../../run-store/store.ts";
 import { decodeTraceFile, type NamedTraces } from "../../run-store/trace-file.ts";
 import { printable } from "../../terminal/printable.ts";
 import { UsageError } from "../../usage-error.ts";
-import { type ExportContent, selectCase } from "./content.ts";
+import { type ExportContent, readStoredLabels, selectCase } from "./content.ts";
 
 interface Flags {
   readonly case?: string;
@@ -25,7 +25,11 @@ const maxEvents = 10_000;
  * @throws UsageError if the trace is missing or has no events in the requested interval
  */
 export function exportTrace(io: Io, history: string, flags: Flags): ExportContent {
-  const { name, trace } = selectCase(readTraces(io, history), flags.case);
+  const { name, trace } = selectCase(
+    readTraces(io, history),
+    flags.case,
+    readStoredLabels(history),
+  );
   const from = parseTime("--from", flags.from) ?? 0;
   const until = parseTime("--until", flags.until) ?? Infinity;
   const lines = [...formatShivizLines(trace, { from, until, most: maxEvents })];

@@ -22,7 +22,7 @@ test("an unknown case is rejected, and no file is written", async (t) => {
   const { type, directory } = createTestCli(t);
   const { code, err } = await type("film", "all-well", "--seed", "7", "--case", "dynamo");
   t.is(code, 254);
-  t.is(err, 'quorate: unknown case "dynamo" in all-well: did you mean dynamodb?\n');
+  t.is(err, 'quorate: unknown case "dynamo": did you mean "dynamodb"?\n');
   t.deepEqual(readdirSync(directory), []);
 });
 
@@ -59,4 +59,25 @@ test("a report gives the command for an incident that it does not animate [long]
   await type("run", "two.yaml", "--seed", "54", "--out", "run");
   const report = readFileSync(join(directory, "run/report.html"), "utf8");
   t.deepEqual(report.match(/(?<=film report\.html --incident )[\w-]+/g), ["outage-2"]);
+});
+
+test("film defaults to the headline's case, and --case accepts a label [long]", async (t) => {
+  const { type, directory } = createTestCli(t);
+  const file =
+    "systems: [dynamo:R1W1, postgres:local]\nworkload: { rate: 15/s, writes: 100% }\nfaults: [{ at: 1s, isolate: b, for: 3s }]\nduration: 5s";
+  writeFileSync(join(directory, "two.yaml"), file);
+  await type("run", "two.yaml", "--seed", "5", "--out", "run");
+  t.regex((await type("film", "run", "--incident", "outage-1")).out, /^.* · postgres:local\n/);
+  t.regex((await type("film", "run", "--case", "dynamo:R1W1")).out, /^.* · dynamo:R1W1\n/);
+  for (const words of ["trace run --until 1ms", "export run --to elle"])
+    t.is((await type(...words.split(" "), "--case", "postgres:local")).code, 0, words);
+});
+
+test("a failed invariant is animated at its own time, not at a later failover", async (t) => {
+  const { type, directory } = createTestCli(t);
+  const file =
+    "systems: [dynamodb-partition]\nworkload: { rate: 20/s }\nfaults: [{ at: 1s, crash: leader }]\nduration: 4s";
+  writeFileSync(join(directory, "a.yaml"), file);
+  const { out } = await type("film", "a.yaml", "--seed", "5", "--set", "bug=ack-before-quorum");
+  t.regex(out, /^Writes acknowledged before.*\n1 {2}violation: .* before a majority .*\nfilm:/);
 });

@@ -1,8 +1,9 @@
 import { resolve } from "node:path";
 import type { Command } from "commander";
 import { applyDisplayNames } from "../../../properties/display-names.ts";
+import { selectLeadCases } from "../../../properties/lead.ts";
 import { lengthText } from "../../../properties/number-text.ts";
-import { rankIncidents } from "../../../properties/outcome/incidents.ts";
+import { findHeadlineIncident, rankIncidents } from "../../../properties/outcome/incidents.ts";
 import { renderAnimationPage } from "../../../reports/film/film-page.ts";
 import { type AnimationInput, chooseBestAnimation } from "../../../reports/film/film-section.ts";
 import { type RunOptions, type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
@@ -24,6 +25,7 @@ import { replaceFile } from "../../run-store/write-file.ts";
 import { printable } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { UsageError } from "../../usage-error.ts";
+import { selectCase } from "../export/content.ts";
 import { loadStoredRequest, repeatExactly } from "../replay/replay-run.ts";
 import {
   readStoredArgument,
@@ -53,7 +55,7 @@ export const filmCommand: CommandFactory = (io, done) =>
         "--seed <n>",
         "the random seed: a number or a commit hash; default $QUORATE_SEED, else random",
       )
-      .option("--case <name>", "the case to animate; default the most eventful one")
+      .option("--case <name>", "the case to animate; default the headline's")
       .option("--incident <id>", "the incident to animate, such as outage-2; default the main one")
       .option("--set <name=value>", "change a setting; may be repeated", collect)
       .option("--out <file>", "write the page to this file; default <scenario>-film.html")
@@ -86,7 +88,9 @@ export const filmCommand: CommandFactory = (io, done) =>
       replaceFile(file, [renderAnimationPage(output.recording, chosen)]);
       const { title, steps } = chosen.animation;
       const lines = [
-        title + nameOtherIncident(output, chosen),
+        title +
+          nameOtherIncident(output, chosen) +
+          (chosen.caseName ? ` · ${chosen.caseName}` : ""),
         ...steps.map((step, index) => `${index + 1}  ${step.name}: ${step.text}`),
       ].map((line) => applyDisplayNames(line, output.recording.cases));
       lines.push(`film: ${displayPath(io, file)}`);
@@ -150,12 +154,9 @@ function selectAnimation(
   { name }: Scenario,
   { case: caseName, incident }: Flags,
 ): AnimationInput {
-  const { cases } = recording;
-  const names = cases.map(({ result }) => result.name);
-  if (caseName !== undefined && !names.includes(caseName)) {
-    throw new UsageError(`unknown case "${caseName}" in ${name}${didYouMean(caseName, names)}`);
-  }
-  const chosen = cases.filter(({ result }) => [undefined, result.name].includes(caseName));
+  const { cases, result: run } = recording;
+  const named = selectCase(run.cases, caseName, run.lead);
+  const chosen = cases.filter(({ result }) => caseName === undefined || result.name === named.name);
   const ids = [
     ...new Set(chosen.flatMap(({ result }) => result.facts?.incidents ?? []).map(({ id }) => id)),
   ];
@@ -163,10 +164,10 @@ function selectAnimation(
     const hint = ids.length > 0 ? didYouMean(incident, ids) : ": the run has no incidents";
     throw new UsageError(`unknown incident "${incident}" in ${name}${hint}`);
   }
-  const animation = chooseBestAnimation(
-    chosen.filter(({ films }) => incident === undefined || films?.[incident]),
-    recording.result.lead,
-  );
+  const candidates = chosen.filter(({ films }) => incident === undefined || films?.[incident]);
+  const main = findHeadlineIncident(run)?.caseIndex ?? (incident ? selectLeadCases(run)[0]! : -1);
+  const preferred = candidates.find((each) => each === cases[main] && each.film);
+  const animation = chooseBestAnimation(cases, run.lead, preferred ? [preferred] : candidates);
   if (animation !== undefined) return animation;
   if (incident !== undefined)
     throw new UsageError(`${incident} has no request or failover to animate`);

@@ -2,6 +2,7 @@ import { join, resolve } from "node:path";
 import type { Command } from "commander";
 import { linearizableInTheLog } from "../../../properties/histories/linearizable-in-the-log.ts";
 import { quoteCheckLabel } from "../../../properties/lead.ts";
+import { prepare } from "../../../scenarios/engine/runner/prepare.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { isCodeFile } from "../../catalog/user-scenario/path.ts";
 import {
@@ -25,6 +26,7 @@ import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, type Paint, renderVerdict } from "../../terminal/terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 import { readVersion } from "../../version.ts";
+import { listCaseNames } from "../export/content.ts";
 import { locateScenario } from "../replay/run-sources.ts";
 import { readStoredArgument, scenarioOption } from "../replay/stored-argument.ts";
 import { formatUnitReplay } from "../sweep/failure-groups.ts";
@@ -135,7 +137,13 @@ async function shrinkRun(io: Io, unit: Task, flags: Flags): Promise<ExitCode> {
   if (seedResult.crash !== undefined && isCodeFile(name)) throw new UsageError(seedResult.crash);
   if (seedResult.crash !== undefined)
     throw new OwnCrash(seedResult.crash, formatUnitReplay(unit, options));
-  const failures = selectFailures(seedResult, flags);
+  const labeled =
+    flags.case &&
+    prepare(applyScenarioOptions(scenario, options), {
+      seed: unit.seed,
+      changes: options.changes,
+    }).find((each) => listCaseNames(each, scenario.lead)[0] === flags.case);
+  const failures = selectFailures(seedResult, labeled ? { ...flags, case: labeled.name } : flags);
   const paint = createPaint(io.out, io, flags.color);
   if (failures.length === 0) return reportNothingToShrink(io, seedResult, flags, paint);
   const file = shrinkFirstPossible(failures, (failure) =>

@@ -21,7 +21,7 @@ import { OwnCrash } from "../../own-crash.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
 import { printable } from "../../terminal/printable.ts";
 import { UsageError } from "../../usage-error.ts";
-import { selectCase } from "../export/content.ts";
+import { readStoredLabels, selectCase } from "../export/content.ts";
 import { loadStoredRequest, repeatExactly } from "../replay/replay-run.ts";
 import {
   readStoredArgument,
@@ -138,7 +138,7 @@ function printStoredEvents(io: Io, { file, run }: StoredArgument, flags: Flags, 
     throw new UsageError(
       `${reason}. The stored events have no request IDs: use --role, --from and --until instead of --request`,
     );
-  const { name } = selectCase(run.cases, flags.case ?? run.cases[0]?.name);
+  const { name } = selectCase(run.cases, flags.case, readStoredLabels(file));
   const from = parseTime("--from", flags.from) ?? 0;
   const until = parseTime("--until", flags.until) ?? Number.POSITIVE_INFINITY;
   io.err.write(`quorate: note: ${printable(reason)}\n`);
@@ -246,16 +246,7 @@ function resolveNames(
   run: Pick<Selection, "seed" | "changes" | "workload">,
   flags: Flags,
 ): Pick<Selection, "caseName" | "role"> {
-  const cases = prepare(scenario, run);
-  const requestedCase = flags.case ?? cases[0]?.name;
-  // Accept a case name with or without its system prefix: "asking off" or "dynamodb, asking off".
-  const chosen = cases.find(
-    (each) => each.name === requestedCase || each.chosen.name === requestedCase,
-  );
-  if (chosen === undefined) {
-    const names = cases.map(({ name }) => name);
-    throw new UsageError(`unknown case "${flags.case}"${didYouMean(flags.case ?? "", names)}`);
-  }
+  const chosen = selectCase(prepare(scenario, run), flags.case, scenario.lead);
   if (flags.role === undefined) return { caseName: chosen.name };
   const { placements, regions } = chosen.assembled;
   const roles = placements.map(({ address }) => toDisplayName(address, regions));

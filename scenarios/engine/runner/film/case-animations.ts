@@ -1,6 +1,6 @@
 /** Chooses the incidents of a case that get an animation. */
 
-import { rankIncidents } from "../../../../properties/outcome/incidents.ts";
+import { describeIncident, rankIncidents } from "../../../../properties/outcome/incidents.ts";
 import type { CaseRecording } from "../../../../properties/result.ts";
 import type { Assembled } from "../assemble.ts";
 import { type AnimationPlan, planAnimation } from "./animation-plan.ts";
@@ -20,7 +20,8 @@ export function planCaseAnimations(
   const plans = rankIncidents(result)
     .filter(({ id }, rank) => (chosenId === undefined ? rank < maxAnimations : id === chosenId))
     .flatMap((incident) => {
-      const plan = planAnimation(run, result.properties, assembled, { incident, relatedWrites });
+      const subject = { incident, relatedWrites, ...describeIncident(incident, result) };
+      const plan = planAnimation(run, result.properties, assembled, subject);
       return plan ? { id: incident.id, ...plan } : [];
     });
   return plans.length > 0 ? plans : [planAnimation(run, result.properties, assembled) ?? []].flat();

@@ -31,11 +31,15 @@ export function planFailoverStoryline(run: ObservedRun, violationAt = 0): Storyl
   return leaderChange && planLeaderChange(run, leaderChange);
 }
 
-/** @param affected the candidates for the request that the fault interrupts, best first */
+/**
+ * @param affected the candidates for the request that the fault interrupts, best first
+ * @param label states the outage if no write shows its end
+ */
 export function planLeaderChange(
   wholeRun: ObservedRun,
   leaderChange: LeaderChange,
   affected = wholeRun.load,
+  label?: string,
 ): Storyline {
   const statuses = wholeRun.statuses.filter(({ group }) => group === leaderChange.successor.group);
   const run = { ...wholeRun, statuses };
@@ -45,7 +49,11 @@ export function planLeaderChange(
   const outage = [
     ...buildFaultSteps({ ...run, load: affected }, leaderChange),
     ...buildElectionSteps(run, leaderChange),
-  ];
+  ].map((step, index, all) =>
+    label && !resumedWrite && index === all.length - 1
+      ? { ...step, text: `${step.text} Result: ${label}.` }
+      : step,
+  );
   // The key step is the new leader's last state if that lasts over a tenth of the outage. Otherwise
   // it is the fault, because detecting it took most of the time.
   const [first, last] = [outage[0], outage.at(-1)];
@@ -125,11 +133,11 @@ function findFirstWriteAfter(
   const startedAfter = later.filter(({ invoked }) => invoked >= from);
   // In a large table, few writes go to this partition, but most retries do.
   const retries = later.filter(({ attempt }) => attempt > 0);
-  return (
-    findWriteThrough(run, role, startedAfter) ??
-    findWriteThrough(run, role, retries) ??
-    findWriteThrough(run, role, later)
-  );
+  const first = findWriteThrough(run, role, later);
+  const preferred =
+    findWriteThrough(run, role, startedAfter) ?? findWriteThrough(run, role, retries);
+  // A much later write would overstate the outage.
+  return preferred && !(first && preferred.until > first.until + 100_000) ? preferred : first;
 }
 
 /**

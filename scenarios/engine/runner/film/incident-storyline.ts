@@ -1,9 +1,10 @@
 /** Plans the animation of an incident, which follows its first example. Times are in µs. */
 
 import type { Incident } from "../../../../properties/facts/incident.ts";
+import { lengthText } from "../../../../properties/number-text.ts";
 import type { CaseRecording, PropertyResult } from "../../../../properties/result.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
-import { planFailoverStoryline, planLeaderChange } from "./failover-storyline.ts";
+import { planLeaderChange } from "./failover-storyline.ts";
 import { createFaultStep } from "./fault-step.ts";
 import { buildElectionSteps, findLeaderChange, narrowToGroups } from "./leader-change.ts";
 import { planLostWriteSteps } from "./lost-write-storyline.ts";
@@ -15,17 +16,23 @@ import {
 } from "./request-step.ts";
 import { findMissedWrite, planRequests } from "./routine-storyline.ts";
 import { getOperationItem, type ObservedRun, type Storyline, targetsItem } from "./storyline.ts";
-import { buildContextSteps, planViolationStoryline } from "./violation-storyline.ts";
+import {
+  buildContextSteps,
+  planInvariantStoryline,
+  planViolationStoryline,
+} from "./violation-storyline.ts";
 
 export interface AnimationSubject {
   readonly incident: Incident;
+  readonly label: string;
+  readonly cause?: string;
   readonly relatedWrites?: CaseRecording["relatedWrites"];
 }
 
 export function planIncidentStoryline(
   run: ObservedRun,
   properties: readonly PropertyResult[],
-  { incident, relatedWrites }: AnimationSubject,
+  { incident, relatedWrites, label, cause }: AnimationSubject,
 ): Storyline | undefined {
   const { kind, scope, from, until } = incident;
   const find = (id: number | undefined) => run.load.find(({ request }) => request === id);
@@ -42,19 +49,19 @@ export function planIncidentStoryline(
     );
     // The last affected request may precede the takeover, if the old leader was already gone.
     if (change && Math.min(change.successor.from, change.former?.until ?? until + 1) <= until)
-      return planLeaderChange(run, change, examples.concat(run.load));
+      return planLeaderChange(run, change, examples.concat(run.load), label);
   }
   if (kind === "violation")
-    return planViolationStoryline(run, checks) ?? planFailoverStoryline(run, checks[0]?.at ?? from);
+    return planViolationStoryline(run, checks) ?? planInvariantStoryline(run, checks[0], label);
   if (example === undefined) return planViolationStoryline(run, checks);
-  if (kind === "lag") return planLag(run, example, incident);
+  if (kind === "lag") return planLag(run, example, incident, label);
   const isUnexpected = checks.some(({ expected }) => expected === "holds");
   if (kind === "stale-reads") {
     const missed =
       find(relatedWrites?.missed[example.request]) ?? findMissedWrite(example, run.load);
     return planStaleRead(run, example, missed, isUnexpected);
   }
-  if (kind !== "loss") return planFailure(run, example);
+  if (kind !== "loss") return planFailure(run, example, kind === "throttling" ? cause : undefined);
   const loss = planLoss(run, example, find(relatedWrites?.replacedBy[example.request]), incident);
   return loss && isUnexpected ? { ...loss, about: "violation" } : loss;
 }
@@ -85,7 +92,7 @@ function planStaleRead(
 }
 
 /** Shows the request after an earlier one for the same item that succeeded. */
-function planFailure(run: ObservedRun, subject: Operation): Storyline | undefined {
+function planFailure(run: ObservedRun, subject: Operation, cause?: string): Storyline | undefined {
   const isSameItem = targetsItem(getOperationItem(subject));
   const success = run.load.findLast(
     (each) =>
@@ -99,13 +106,23 @@ function planFailure(run: ObservedRun, subject: Operation): Storyline | undefine
     info: describeUnknownOutcome(subject),
     fail: `is rejected: ${formatError(subject)}`,
   };
-  const title = `Why ${describeOperationKind(subject)} ${result[subject.outcome]}`;
+  const text = cause ? ` Throttled: ${cause}.` : describeWait(run, subject);
+  const title = `${subject.outcome === "ok" && !text ? "How" : "Why"} ${describeOperationKind(subject)} ${result[subject.outcome]}`;
   return planRequests(run, {
     about: "refusal",
     title,
     operations: success ? [success, subject] : [subject],
     subject,
+    caption: { text },
   });
+}
+
+function describeWait({ faults }: ObservedRun, { invoked, completed, outcome }: Operation): string {
+  const [fault] = faults
+    .filter(({ until }) => outcome === "ok" && until > invoked && until <= completed!)
+    .sort((one, other) => other.until - one.until);
+  if (fault === undefined) return "";
+  return ` The request waits ${lengthText(fault.until - invoked)} for the ${fault.label ?? fault.name} to end, and completes ${lengthText(completed! - fault.until)} later.`;
 }
 
 /** Without a fault, an update is awaited for this long. */
@@ -154,7 +171,8 @@ function planLoss(
 /** The destination's group is known only after recording, so this many elections are planned. */
 const maxElections = 8;
 
-function planLag(run: ObservedRun, write: Operation, { scope: { lag } }: Incident) {
+function planLag(run: ObservedRun, write: Operation, incident: Incident, label: string) {
+  const { lag } = incident.scope;
   const target = { index: "the GSI", region: "another Region", stream: "the stream's consumer" };
   const title = `How a write was delayed on its way to ${target[lag!.kind]}`;
   const storyline = planRequests(run, {
@@ -162,6 +180,7 @@ function planLag(run: ObservedRun, write: Operation, { scope: { lag } }: Inciden
     title,
     operations: [write],
     subject: write,
+    caption: { text: ` ${label} in this period.` },
   });
   if (storyline === undefined) return undefined;
   const until = (write.completed ?? write.invoked) + lag!.max;
@@ -174,9 +193,10 @@ function planLag(run: ObservedRun, write: Operation, { scope: { lag } }: Inciden
     findLeaderChange(run, (all) => all.filter(isMeanwhile)[index]),
   ).flatMap((change) => (change ? buildElectionSteps(run, change) : []));
   const propagation = { writes: [write], until, destination: lag!.name, isKey: true } as const;
-  return {
-    ...storyline,
-    steps: [...storyline.steps, ...faults, ...elections],
-    ...(lag!.kind !== "stream" && { propagation }),
-  };
+  const steps = [...storyline.steps, ...faults, ...elections];
+  if (lag!.kind !== "stream") return { ...storyline, steps, propagation };
+  // Stream records are not traced, but each step shows the consumer's backlog.
+  const at = Math.min(write.invoked + lag!.max, incident.until);
+  const backlog = { name: "consumer lags", text: `${label}.`, messages: [], requests: [] };
+  return { ...storyline, steps: [...steps, { ...backlog, from: at, until: at + 1 }] };
 }

@@ -22,11 +22,14 @@ export function buildPropagationSteps(
   run: ObservedRun,
   getStore: (role: string) => string | undefined,
 ): readonly FilmStep[] {
+  // A Region's ID has underscores in place of hyphens.
+  const isDestination = (table: string): boolean =>
+    table.endsWith(destination) || table.startsWith(`${destination.replaceAll("-", "_")}:`);
   const arrivals = writes.flatMap((write): FilmStep[] => {
     const rival = writes.find((other) => other !== write);
     const outgoing = carried.filter(({ sentAt, update }) => {
       const { table = destination } = update!;
-      const isWanted = rival ? table === rival.item?.table : table.includes(destination);
+      const isWanted = rival ? table === rival.item?.table : isDestination(table);
       return isWanted && sentAt > write.invoked && table !== write.item?.table;
     });
     const all = selectUpdate(outgoing, write, run);
@@ -63,7 +66,7 @@ export function buildPropagationSteps(
     const delay = lengthText(last.arrivedAt - write.invoked);
     if (rival === undefined) {
       const target = getStore(last.to) === "table" ? "another Region" : `the ${getStore(last.to)}`;
-      const text = `The write propagates to ${target}. ${receiver} receives it ${delay} after the client sent it.`;
+      const text = `The write propagates to ${target}. ${receiver} receives it ${delay} after the client sent it.${last.update!.version === undefined ? describeLaterWrites(write, last.sentAt, run) : ""}`;
       return [...steps, { name: `write reaches ${target}`, text, ...shown }];
     }
     const value = String(last.update!.value ?? "nothing");

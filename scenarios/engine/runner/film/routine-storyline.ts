@@ -43,7 +43,10 @@ export function planRequests(
     (operation) => buildRequestStep(operation, run, operation === subject ? keyStep : {}) ?? [],
   );
   if (requestSteps.length === 0) return undefined;
-  const faults = listActiveFaults(run, subject.invoked).map((fault) => createFaultStep(fault, run));
+  const active = [subject.invoked, subject.completed ?? subject.invoked].flatMap((at) =>
+    listActiveFaults(run, at),
+  );
+  const faults = [...new Set(active)].map((fault) => createFaultStep(fault, run));
   const steps: readonly PlannedStep[] = [...faults, ...requestSteps];
   const item = [subject, ...operations].flatMap((each) => getOperationItem(each) ?? [])[0];
   return { ...rest, ...(item && { item }), steps };

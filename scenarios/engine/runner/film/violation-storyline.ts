@@ -8,6 +8,7 @@ import type { Operation } from "../../../../sim/client/history.ts";
 import { createFaultStep } from "./fault-step.ts";
 import { buildElectionSteps, findLeaderChange, narrowToGroups } from "./leader-change.ts";
 import { planLostWriteSteps } from "./lost-write-storyline.ts";
+import { isMessage } from "./request-path.ts";
 import { buildRequestStep, describeMissedWrite } from "./request-step.ts";
 import { findMissedWrite } from "./routine-storyline.ts";
 import {
@@ -16,6 +17,7 @@ import {
   type PlannedStep,
   type Storyline,
 } from "./storyline.ts";
+import { findCausalPath, readTraceSlice } from "./trace-slice.ts";
 
 /** More operations would be hard to follow, and more steps would not fit on one line. */
 const limits = { operations: 4, steps: 8 };
@@ -97,6 +99,37 @@ export function planViolationStoryline(
   };
 }
 
+/** An invariant names no requests, so this shows the messages that led to its failure. */
+export function planInvariantStoryline(
+  run: ObservedRun,
+  check: PropertyResult | undefined,
+  title: string,
+): Storyline | undefined {
+  if (check?.kind !== "invariant" || check.at === undefined) return undefined;
+  const { at, reason = title } = check;
+  const slice = readTraceSlice(run.trace, Math.max(0, at - 15_000), at);
+  const event = slice.records.findLast(({ time, event }) => time === at && event !== undefined);
+  if (event === undefined) return undefined;
+  const path = findCausalPath(event, slice).toReversed();
+  const shown = {
+    from: path[0]!.time,
+    at,
+    until: at + 1,
+    messages: path.slice(1).filter(isMessage),
+  };
+  const text = `The check fails: ${reason}.`;
+  const step = {
+    name: "violation",
+    text,
+    ...shown,
+    requests: [],
+    isWrong: true,
+    isKey: true,
+  } as const;
+  const context = buildContextSteps(narrowToGroups(run, [step]), { invoked: step.from });
+  return { about: "violation", title, steps: [...context, step] };
+}
+
 /** If the check names only reads, shows the first read and the write that it missed. */
 function withMissedWrite(
   namedOperations: readonly Operation[],
@@ -110,7 +143,10 @@ function withMissedWrite(
 }
 
 /** Builds steps for the faults that were active and for any change of leader. */
-export function buildContextSteps(run: ObservedRun, last: Operation): readonly PlannedStep[] {
+export function buildContextSteps(
+  run: ObservedRun,
+  last: { readonly invoked: number; readonly completed?: number | undefined },
+): readonly PlannedStep[] {
   const cutoff = last.completed ?? last.invoked;
   const past = {
     ...run,

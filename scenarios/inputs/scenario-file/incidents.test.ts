@@ -96,3 +96,13 @@ test("the example of a failed invariant is the request that violated it", async 
   );
   t.deepEqual(incident.examples, [operations.find(({ phase }) => phase === "load")!.request]);
 });
+
+test("the verdict relates its count of lost writes to that of the headline [long]", async (t) => {
+  const file = `systems: [mongodb:w:1+local]
+workload: { rate: 10/s, keys: 100 }
+faults: [{ at: 1s, isolate: a, for: 14s }]
+duration: 18s
+expect: { holds: [acknowledged-writes-survive] }`;
+  const { result } = await runFile(file, { seed: 5 });
+  t.true(result.sentence.includes(`rolled back (${findHeadlineIncident(result)!.incident.count})`));
+});

@@ -103,10 +103,6 @@ export function renderRequestsPanel(
     markup`${violated && renderWitnesses(view, violated)}<div class="inspector" data-requests="${number}">${renderFilters(view)}<div class="request-list"></div><p class="request-pages small soft" hidden><output></output><button type="button" data-page="-1">Previous</button><button type="button" data-page="1">Next</button></p><div class="request-card" role="group" aria-label="Selection" tabindex="-1" hidden></div></div>
 <p class="small soft note">${limitNote}${unidentifiedNote}<code>${details.traceCommand} --request rN</code> prints the events of any request.</p>`,
   );
-  // The keys and replicas of a global table start with a Region's ID, as its zones do.
-  const displayNames = { ...recording.displayNames };
-  for (const [id, name] of Object.entries(displayNames))
-    displayNames[id.split("-")[0]!] ??= name.slice(0, id.indexOf("-"));
   const rows = [{ kind: "messages", label: "Messages" }] as const;
   const chart = {
     id: "message-lanes",
@@ -123,5 +119,5 @@ export function renderRequestsPanel(
     "Which messages were sent between roles, and in what order?",
     [renderChart(chart, view, { caption })],
   );
-  return markup`${list}${messages}${renderData(`requests-${number}`, packRequests(requests), recording)}${renderData(`request-details-${number}`, details, { displayNames })}`;
+  return markup`${list}${messages}${renderData(`requests-${number}`, packRequests(requests), recording)}${renderData(`request-details-${number}`, details, recording)}`;
 }

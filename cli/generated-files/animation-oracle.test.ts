@@ -66,3 +66,44 @@ test("a delayed write says what it waited for", async (t) => {
   const { films } = (await recordCases({ file, seed: 5 }))[0]!;
   t.regex(films!["outage-1"]!.steps.at(-1)!.text, /waits 2\.\d+\ss for the .*pause.* to end/);
 });
+
+test("a lag follows a transaction's item, and an item that expires on the way [long]", async (t) => {
+  const regions = ["us-east-1", "us-east-2"];
+  const base = {
+    systems: ["dynamodb"],
+    faults: [{ at: "3s", outage: "us-east-2" }],
+    duration: "9s",
+  };
+  const workload = { rate: "4/s", keys: 1000, requests: { "transact-put": 1 } };
+  const expiring = {
+    table: { regions, ttl: "until", sortKey: "day", wcu: 100 },
+    workload: {
+      ...workload,
+      rate: "20/s",
+      requests: { put: 1 },
+      sortKeys: "time",
+      attributes: { until: "2s" },
+    },
+    settings: { expiryDelayMost: "1s", expiryInterval: "1s" },
+  };
+  for (const [file, caption] of [
+    [{ ...base, table: { regions }, workload }, /The write propagates to another Region/],
+    [{ ...base, ...expiring }, /its deletion propagates to another Region/],
+  ] as const) {
+    const { films } = (await recordCases({ file, seed: 5 }))[0]!;
+    t.regex(
+      Object.values(films!)
+        .map(({ steps }) => steps.at(-1)!.text)
+        .join(),
+      caption,
+    );
+  }
+});
+
+test("an outage without a takeover shows a failed request", async (t) => {
+  const workload = { rate: "3/s", requests: { "transact-add-one": 1 }, keys: 3 };
+  const faults = [{ at: "2s", outage: "a" }];
+  const file = { systems: ["postgres:local"], workload, faults, duration: "15s" };
+  const { films } = (await recordCases({ file, seed: 62134 }))[0]!;
+  t.is(films!["outage-1"]!.steps.at(-1)!.name, "transaction times out");
+});

@@ -48,8 +48,11 @@ export function planIncidentStoryline(
         all.find((each) => each.from > until),
     );
     // The last affected request may precede the takeover, if the old leader was already gone.
-    if (change && Math.min(change.successor.from, change.former?.until ?? until + 1) <= until)
-      return planLeaderChange(run, change, examples.concat(run.load), label);
+    if (change && Math.min(change.successor.from, change.former?.until ?? until + 1) <= until) {
+      const storyline = planLeaderChange(run, change, examples.concat(run.load), label);
+      // A leader that only returns after the workload leaves nothing to show but the fault.
+      if (storyline.steps.some((step) => step.until >= from)) return storyline;
+    }
   }
   if (kind === "violation")
     return planViolationStoryline(run, checks) ?? planInvariantStoryline(run, checks[0], label);
@@ -192,9 +195,13 @@ function planLag(run: ObservedRun, write: Operation, incident: Incident, label: 
   const elections = Array.from({ length: maxElections }, (_, index) =>
     findLeaderChange(run, (all) => all.filter(isMeanwhile)[index]),
   ).flatMap((change) => (change ? buildElectionSteps(run, change) : []));
-  const propagation = { writes: [write], until, destination: lag!.name, isKey: true } as const;
+  // The items of a transaction or batch propagate separately, so one of them is followed.
+  const part = write.parts?.find(isWrite);
+  const writes = [{ ...write, ...part } as Operation];
+  const propagation = { writes, until, destination: lag!.name, isKey: true } as const;
   const steps = [...storyline.steps, ...faults, ...elections];
-  if (lag!.kind !== "stream") return { ...storyline, steps, propagation };
+  if (lag!.kind !== "stream")
+    return { ...storyline, ...(part && { item: part.item }), steps, propagation };
   // Stream records are not traced, but each step shows the consumer's backlog.
   const at = Math.min(write.invoked + lag!.max, incident.until);
   const backlog = { name: "consumer lags", text: `${label}.`, messages: [], requests: [] };

@@ -66,7 +66,11 @@ export function buildPropagationSteps(
     const delay = lengthText(last.arrivedAt - write.invoked);
     if (rival === undefined) {
       const target = getStore(last.to) === "table" ? "another Region" : `the ${getStore(last.to)}`;
-      const text = `The write propagates to ${target}. ${receiver} receives it ${delay} after the client sent it.${last.update!.version === undefined ? describeLaterWrites(write, last.sentAt, run) : ""}`;
+      const subject =
+        isDeletion(last) && write.kind !== "delete"
+          ? "item no longer exists, so its deletion"
+          : "write";
+      const text = `The ${subject} propagates to ${target}. ${receiver} receives it ${delay} after the client sent ${subject === "write" ? "it" : "the write"}.${last.update!.version === undefined ? describeLaterWrites(write, last.sentAt, run) : ""}`;
       return [...steps, { name: `write reaches ${target}`, text, ...shown }];
     }
     const value = String(last.update!.value ?? "nothing");
@@ -96,6 +100,9 @@ export function buildPropagationSteps(
   return arrivals.filter(({ from }) => decision === undefined || from <= decision.until);
 }
 
+const isDeletion = ({ update }: RecordedMessage): boolean =>
+  update!.table !== undefined && (update!.version ?? update!.value ?? undefined) === undefined;
+
 /** Returns the messages of the write's update, or of a later update into which it was merged. */
 function selectUpdate(
   messages: readonly RecordedMessage[],
@@ -103,9 +110,10 @@ function selectUpdate(
   { load }: ObservedRun,
 ) {
   const isSameItem = targetsItem(write.item);
-  const later = load.filter(
-    (each) => each.invoked >= write.invoked && isWrite(each) && isSameItem(each),
-  );
+  const later = load
+    .filter(({ invoked }) => invoked >= write.invoked)
+    .flatMap((each) => each.parts?.map((part) => ({ ...each, ...part }) as Operation) ?? each)
+    .filter((each) => isWrite(each) && isSameItem(each));
   const first = messages
     .toSorted((one, other) => one.sentAt - other.sentAt)
     .find(({ update, sentAt }) => {
@@ -115,5 +123,7 @@ function selectUpdate(
         (each.kind === "put" ? each.argument : each.result) === value;
       return table === undefined || later.some((each) => each.invoked < sentAt && wrote(each));
     });
-  return messages.filter(({ update }) => update!.id === first?.update?.id);
+  // No client writes the deletion of an item that expired before it was sent.
+  const chosen = first ?? messages.findLast(isDeletion);
+  return messages.filter(({ update }) => update!.id === chosen?.update?.id);
 }

@@ -125,7 +125,8 @@ function* checkCase(run: CaseRun) {
     (it) => it.kind === "get" && it.outcome === "ok",
   );
   const outages = select(
-    ({ kind, scope }) => kind === "outage" && scope.access === "write" && !scope.side,
+    ({ kind, scope }) =>
+      kind === "outage" && scope.access === "write" && !scope.side && !scope.places,
   );
   const totals = [
     ["unserved", sum(incidents, "unserved"), unserved.length],

@@ -115,6 +115,8 @@ export interface OutageFacts {
   readonly intermittent?: { readonly from: number; readonly until: number };
   /** Set if the other partitions of the table served writes in the meantime. */
   readonly partitions?: { readonly affected: number; readonly total: number };
+  /** Set if clients in other zones or Regions could write, although there was no minority side. */
+  readonly places?: { readonly kind: "zone" | "region"; readonly names: readonly string[] };
   /** Set if a side of a network partition could still write to some keys. */
   readonly isPartial?: true;
   /** Set if another side of a network partition without a single majority served writes meanwhile. */

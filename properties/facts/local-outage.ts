@@ -18,16 +18,42 @@ import { minExcess } from "./possible-outage.ts";
 /** Fewer attempts can be lost by chance. */
 const minAttempts = 3;
 
+const exceeds = (outage: Outage, overall: Outage): boolean =>
+  outage.length - overall.length >= minExcess && !coversOutage(overall, outage);
+
+/** Returns the outages of each Region's and each zone's clients, longest first. */
+export const listPlaceOutages = (history: History, end: SimTime) =>
+  (["region", "zone"] as const)
+    .flatMap((kind) => (history.scopes?.faults?.length ? listOutages(history, end, kind) : []))
+    .sort((one, other) => other.outage.length - one.outage.length);
+
+type PlaceOutages = ReturnType<typeof listOutages>;
+
+/** Keeps those that no wider outage explains. Places that were down at the same time share one. */
+export function separateLocalOutages(all: PlaceOutages, findOverall: (during: Outage) => Outage) {
+  const local = all.filter(({ outage }) => exceeds(outage, findOverall(outage)));
+  const separate: NonNullable<ReturnType<typeof findLocalOutage>>[] = [];
+  for (const { kind, name, outage, writes } of local) {
+    const covers = (other: Outage) => overlaps(other, outage) && coversOutage(other, outage);
+    const regions = local.filter((each) => each.kind === "region" && covers(each.outage));
+    if (kind === "zone" && regions.some((each) => each.writes.includes(writes[0]!))) continue;
+    const same = separate.find(
+      ({ places, outage: { from, until } }) =>
+        places.kind === kind &&
+        Math.max(Math.abs(from - outage.from), Math.abs(until - outage.until)) < minExcess,
+    );
+    if (same) same.places.names = [...same.places.names, name].sort((a, b) => (a < b ? -1 : 1));
+    else separate.push({ outage, writes, places: { kind, names: [name] } });
+  }
+  return separate;
+}
+
 /** Returns the longest such outage, if it is clearly longer than `overall`, the outage of all clients. */
-export function findLocalOutage(history: History, end: SimTime, overall: Outage) {
-  if (!history.scopes?.faults?.length) return undefined;
+export function findLocalOutage(all: PlaceOutages, overall: Outage) {
   const [region, zone] = (["region", "zone"] as const).map((kind) => {
-    const candidates = listOutages(history, end, kind)
-      .filter(
-        ({ outage }) =>
-          outage.length - overall.length >= minExcess && !coversOutage(overall, outage),
-      )
-      .sort((one, other) => other.outage.length - one.outage.length);
+    const candidates = all.filter(
+      (each) => each.kind === kind && each.isLongest && exceeds(each.outage, overall),
+    );
     const [longest] = candidates;
     if (longest === undefined) return undefined;
     const { outage, writes } = longest;
@@ -72,14 +98,18 @@ function listOutages(history: History, end: SimTime, kind: "region" | "zone") {
   }
   if (groups.size < 2) return [];
   return [...groups].flatMap(([name, writes]) => {
-    const outage = findOutages({ ...history, operations: writes }, 0 as SimTime, end).table;
-    const attempts = writes.filter(
-      (each) =>
-        each.invoked >= outage.from &&
-        each.invoked < outage.until &&
-        !isOnMinoritySide(scopes, each),
-    );
-    const followsFault = scopes.faults!.some(({ from }) => from < outage.until);
-    return followsFault && countEvidence(attempts) >= minAttempts ? [{ name, outage, writes }] : [];
+    const { table, all } = findOutages({ ...history, operations: writes }, 0 as SimTime, end);
+    return all.flatMap((outage) => {
+      if (outage.length < minExcess) return [];
+      const attempts = writes.filter(
+        (each) =>
+          each.invoked >= outage.from &&
+          each.invoked < outage.until &&
+          !isOnMinoritySide(scopes, each),
+      );
+      const followsFault = scopes.faults!.some(({ from }) => from < outage.until);
+      if (!followsFault || countEvidence(attempts) < minAttempts) return [];
+      return [{ kind, name, outage, writes, isLongest: outage === table }];
+    });
   });
 }

@@ -1,7 +1,8 @@
 /** Separates the outages of one group of clients, for both their summary and their incidents. */
 
 import type { History } from "../../sim/client/history.ts";
-import { minOutage, type Outage } from "../../sim/client/outage.ts";
+import { minOutage, type Outage, type Outages } from "../../sim/client/outage.ts";
+import { groupBy } from "../group-by.ts";
 import type { IncidentScope, OutageFacts } from "./incident.ts";
 import { type Period, spanPeriods } from "./incident-periods.ts";
 import { overlaps } from "./local-outage.ts";
@@ -40,6 +41,28 @@ export function separateOutages(
       extent: group.length > 1 && { intermittent: spanPeriods(group) },
     }))
     .sort((one, other) => separate.indexOf(one.outage) - separate.indexOf(other.outage));
+}
+
+/** Separates the outages of each minority side. If there are several sides, each names its zones. */
+export function separateSides(history: History, all: Outages["allMinority"], shortest: number) {
+  const kept: (Outage & { places: string[] })[] = [];
+  for (const outage of all.toSorted((one, other) => other.length - one.length)) {
+    if (outage.length < Math.max(shortest, Math.min(minExcess, (kept[0]?.length ?? 0) / 2))) break;
+    const zones = [...outage.clients].flatMap(
+      (it) => history.scopes?.clientPlaces?.get(it)?.zone ?? [],
+    );
+    if (!kept.some((it) => overlaps(it, outage) && zones.every((zone) => it.places.includes(zone))))
+      kept.push({ ...outage, places: [...new Set(zones)] });
+  }
+  const sides = [...groupBy(kept, ({ places }) => places.join()).values()];
+  return sides.map((own) => ({
+    own: separateOutages(history, own[0]!, own, shortest),
+    scope: {
+      access: "write",
+      side: "minority",
+      ...(sides[1] && { places: own[0]!.places }),
+    } as const,
+  }));
 }
 
 /** A database that serves a burst of writes and stalls again, without a new fault, has not recovered. */

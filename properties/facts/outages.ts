@@ -18,11 +18,18 @@ import type { Measures } from "../property.ts";
 import type { CaseFacts } from "./case-facts.ts";
 import type { OutageFacts } from "./incident.ts";
 import type { LeadershipRecorder } from "./leadership.ts";
-import { findLocalOutage, isPauseWithin, overlaps } from "./local-outage.ts";
+import {
+  findLocalOutage,
+  isPauseWithin,
+  listPlaceOutages,
+  overlaps,
+  separateLocalOutages,
+} from "./local-outage.ts";
 import {
   type ScopedOutage,
   scopeOutages,
   separateOutages,
+  separateSides,
   summarizeSeries,
 } from "./outage-series.ts";
 import {
@@ -70,13 +77,17 @@ export function measureOutages(
   const longest = selectLongest(outages);
   const reads = findReadOutages(history, 0 as SimTime, loadEnds);
   const possibleOutage = measurePossibleOutage(history, outages, reads);
-  const local = findLocalOutage(history, loadEnds, longest);
-  const localOutage = local &&
-    isNoticeable(local.outage) && {
-      places: local.places,
-      ...toOutageFacts({ ...history, operations: local.writes }, local.outage, false),
-      ...(isUndersampled(history, local.writes, local.outage) && { isLowerBound: true as const }),
-    };
+  const byPlace = listPlaceOutages(history, loadEnds).filter(({ outage }) => isNoticeable(outage));
+  const local = findLocalOutage(byPlace, longest);
+  const describeLocal = ({ places, writes, outage }: NonNullable<typeof local>) => ({
+    places,
+    ...toOutageFacts({ ...history, operations: writes }, outage, false),
+    ...(isUndersampled(history, writes, outage) && { isLowerBound: true as const }),
+  });
+  const allLocal = separateLocalOutages(byPlace, (during) => {
+    const equalSides = outages.equalSides.filter((each) => overlaps(each, during));
+    return selectLongest({ ...selectConcurrent(outages, during), equalSides });
+  }).map(describeLocal);
   // A single hung write says nothing about the length of this outage.
   const shownByReads = possibleOutage > outages.longestHang ? possibleOutage : 0;
   const main = isNoticeable(longest)
@@ -93,17 +104,19 @@ export function measureOutages(
     ...(possibleOutage > longest.length && { possibleOutage }),
     ...(outages.ongoing && { endsInOutage: true }),
     ...(isolated.length > 0 && { minorityOutage: summarizeSeries(isolated) }),
-    ...(localOutage && { localOutage }),
+    ...(local && { localOutage: describeLocal(local) }),
     outages: [
       ...scopeOutages(unread, { access: "read" }),
-      ...(localOutage
-        ? scopeOutages([localOutage], { access: "write", places: localOutage.places.names })
-        : []),
+      ...[...groupBy(allLocal, ({ places }) => places.names.join()).values()].flatMap((group) =>
+        scopeOutages(group, { access: "write", places: group[0]!.places.names }),
+      ),
       ...scopeOutages(
-        main.filter((each) => !localOutage || !isPauseWithin(each, localOutage)),
+        main.filter((each) => !local || !allLocal.some((other) => isPauseWithin(each, other))),
         { access: "write" },
       ),
-      ...scopeOutages(isolated, { access: "write", side: "minority" }),
+      ...separateSides(history, outages.allMinority, shortest).flatMap(({ own, scope }) =>
+        scopeOutages(describeMinority(history, own), scope),
+      ),
     ],
     metrics: {
       longestOutage: { value: longest.length / 1_000, unit: "ms" },

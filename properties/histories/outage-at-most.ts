@@ -13,7 +13,7 @@ import {
   toMs,
   toSeconds,
 } from "../../sim/kernel/time.ts";
-import { findLocalOutage } from "../facts/local-outage.ts";
+import { findLocalOutage, listPlaceOutages } from "../facts/local-outage.ts";
 import { findReadOutages, measurePossibleOutage } from "../facts/possible-outage.ts";
 import { lengthText } from "../number-text.ts";
 import { describeLocalOutage } from "../outcome/fact-text.ts";
@@ -65,7 +65,9 @@ export function checkOutage(
   const reason = `the longest write outage${side} was ${isOpen ? "at least " : ""}${formatRoundedDuration(length, limit)}, starting at ${toSeconds(from)} s`;
   if (length > limit) return { verdict: "broken", checked, reason, at: from };
   const local =
-    start === 0 && scope !== "whole-table" && findLocalOutage(history, end, selectLongest(outages));
+    start === 0 &&
+    scope !== "whole-table" &&
+    findLocalOutage(listPlaceOutages(history, end), selectLongest(outages));
   if (local && local.outage.length > limit) {
     const text = describeLocalOutage({ places: local.places, ...local.outage });
     return { verdict: "broken", checked, reason: text, at: local.outage.from };

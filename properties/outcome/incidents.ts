@@ -53,8 +53,8 @@ function selectIncidents(harm: Harm, { incidents = [], writes }: CaseFacts): rea
   }
 }
 
-const rankOutage = ({ scope: { places, side, access }, outage }: Incident): number =>
-  places ? 0 : access === "read" ? 4 : side ? 2 : outage!.isOutsidePartition ? 3 : 1;
+const rankOutage = ({ scope: { side, access }, outage }: Incident): number =>
+  access === "read" ? 4 : side ? 2 : outage!.isOutsidePartition ? 3 : 1;
 
 const getSize = ({ outage, scope, count }: Incident): number =>
   outage?.series ? 0 : outage ? outage.until - outage.from : (scope.lag?.max ?? count);
@@ -148,7 +148,7 @@ function labelIncident(incident: Incident, result: CaseResult): string {
         describeRepeats(result.facts!.writes)!
       );
     case "outage":
-      return labelOutage(incident, result.facts!);
+      return labelOutage(incident);
     case "throttling":
     case "failures": {
       const retried = `${countOf(count - unserved, "request")} throttled and retried`;
@@ -169,10 +169,10 @@ function labelIncident(incident: Incident, result: CaseResult): string {
   }
 }
 
-function labelOutage({ scope, outage }: Incident, facts: CaseFacts): string {
-  const { series, partitions, isPartial, isOneSide, hasRolledBackWrites } = outage!;
-  const { access, side, places } = scope;
-  const origin = places ? ` from ${describePlaces(facts.localOutage!.places)}` : "";
+function labelOutage({ scope, outage }: Incident): string {
+  const { series, places, partitions, isPartial, isOneSide, hasRolledBackWrites } = outage!;
+  const { access, side } = scope;
+  const origin = places ? ` from ${describePlaces(places)}` : "";
   const place = side ? " on the minority side" : isOneSide ? " on one side" : "";
   if (series)
     return `${countOf(series.count, `shorter ${access} outage`)}${place}, ${lengthText(series.total)} in total`;
@@ -187,7 +187,7 @@ export function describeRecurrences(result: CaseResult): readonly string[] {
   const groups = groupBy(rankIncidents(result), ({ kind, scope }) => {
     const { access, side, loss, source = "get", failure, places } = scope;
     if (kind === "outage")
-      return places ? undefined : `${side ? "minority " : ""}${access} outages`;
+      return places && !side ? undefined : `${side ? "minority " : ""}${access} outages`;
     if (loss) return lossWordings[loss].join("s ");
     if (kind === "stale-reads") return `stale ${staleNouns[source]}s`;
     return failure === "throttled" ? "requests throttled at least once" : undefined;

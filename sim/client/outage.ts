@@ -20,7 +20,7 @@ export interface Outages {
   /** All of those clients' outages of the whole table that lasted at least `minOutage`. */
   readonly all: readonly Outage[];
   /** The same for the minority sides, whose outages can overlap. */
-  readonly allMinority: readonly Outage[];
+  readonly allMinority: readonly (Outage & { readonly clients: ReadonlySet<string> })[];
   /** The same for single table partitions. */
   readonly allPartial: readonly Outage[];
   /** Like `table`, for each table partition. Empty if no write was slow or failed. */
@@ -124,10 +124,11 @@ export function findOutages(
     ...(sides.some(({ side, ongoing }) => ongoing && !side.hasOtherClients) && { ongoing: "part" }),
     ...table.finish(),
     equalSides: finishSides(false),
-    allMinority: [
-      ...sides.flatMap(({ side, all }) => (side.hasOtherClients ? all : [])),
-      ...minorityOutages,
-    ],
+    allMinority: sides
+      .filter(({ side }) => side.hasOtherClients)
+      .flatMap(({ side: { clients }, ...own }) =>
+        [...own.all, selectSideOutage(own)].map((outage) => ({ ...outage, clients })),
+      ),
     ...(minorityOutages.length > 0 && { minority: minorityOutages.reduce(pickLonger) }),
   };
 }

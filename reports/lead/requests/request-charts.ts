@@ -48,7 +48,7 @@ export function buildCaseChart(
 type Outage = Pick<Incident, "scope" | "outage">;
 
 function buildOutageBrackets(view: CaseView, access: Access, side?: NetworkSide): Interval[] {
-  const { incidents, outage: longest, localOutage } = getCaseFacts(view.recording.result);
+  const { incidents, outage: longest } = getCaseFacts(view.recording.result);
   // A recording from an earlier version has only its longest outage.
   const outages: readonly Outage[] =
     incidents?.filter(({ outage }) => !outage?.series) ??
@@ -59,7 +59,7 @@ function buildOutageBrackets(view: CaseView, access: Access, side?: NetworkSide)
     if (side && outage.isOneSide && getSideFacts(view, side)?.outage === undefined) return [];
     const words = [
       outage.hasRolledBackWrites ? "writes unavailable or rolled back" : `no ${access}s`,
-      scope.places && localOutage && `from ${describePlaces(localOutage.places)}`,
+      outage.places && `from ${describePlaces(outage.places)}`,
       (outage.partitions || outage.isPartial) && `${access === "read" ? "of" : "to"} some keys`,
       !side && scope.side && "on the minority side",
       outage.isOneSide && "on one side",

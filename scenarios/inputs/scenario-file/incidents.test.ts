@@ -106,3 +106,36 @@ expect: { holds: [acknowledged-writes-survive] }`;
   const { result } = await runFile(file, { seed: 5 });
   t.true(result.sentence.includes(`rolled back (${findHeadlineIncident(result)!.incident.count})`));
 });
+
+const slowLink = "slow-link: 2s, between: [c, [a, b]]";
+for (const [name, faults, expected] of [
+  [
+    "overlapping outages of two minority sides",
+    "{at: 2s, isolate: a, for: 3s}, {at: 4s, isolate: b, for: 4s}",
+    ["a 2", "b 4"],
+  ],
+  [
+    "two outages of one zone",
+    `{at: 1s, ${slowLink}, for: 3s}, {at: 8s, ${slowLink}, for: 4s}`,
+    ["c 1", "c 8"],
+  ],
+  [
+    "a zone's outage and a longer one of all zones",
+    `{at: 1s, ${slowLink}, for: 3s}, {at: 8s, outage: a}, {at: 8s, outage: b}`,
+    ["c 1"],
+  ],
+] as const)
+  test(`${name} are listed separately`, async (t) => {
+    const { facts, find } = await run(
+      "systems: dynamodb-partition:strong",
+      "workload: {rate: 30/s, writes: 100%, length: 15s}",
+      `faults: [${faults}]`,
+    );
+    const outages = facts.incidents!.filter(({ scope }) => scope.places);
+    t.deepEqual(
+      outages.map(({ scope, from }) => `${scope.places} ${Math.round(from / 1e6)}`),
+      [...expected],
+    );
+    for (const { scope, examples } of outages)
+      t.deepEqual([...new Set(examples.map((id) => find(id).process.split("-")[1]))], scope.places);
+  });

@@ -17,6 +17,9 @@ export interface Hop {
   readonly fault?: number;
 }
 
+/** The trace stores the end of a connection like a message from the peer. */
+export const isConnectionNotice = (label = ""): boolean => label.startsWith("connection-");
+
 export interface AttemptPath {
   /** Indexes into `RequestPaths.hops`. */
   readonly hops: readonly number[];

@@ -1,6 +1,6 @@
 /** Shows the picture and animation of the incident that the reader or the URL selects. */
 
-import { selectAll } from "./dom.ts";
+import { nameFileInCommands, selectAll } from "./dom.ts";
 import { readData } from "./page-data.ts";
 import { getView, onViewChange, setView } from "./view-state.ts";
 
@@ -36,6 +36,7 @@ export function mountIncidents(root: ParentNode, mountCharts: (root: ParentNode)
     stage.innerHTML = (parts ?? initialParts).join("");
     // The first animation was copied after its player had started.
     stage.querySelector(".film")?.classList.remove("film-plays");
+    nameFileInCommands(stage);
     mountCharts(stage);
   };
   section.onclick = (event) => {

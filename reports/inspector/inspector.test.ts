@@ -94,7 +94,7 @@ test("[long] each stale read of a deposed leader names the replica and the misse
   for (const { id, attempts } of select("stale")) {
     t.regex(
       explain(id),
-      new RegExp(`is meant to return the latest write.*The data came from ${leader} `),
+      new RegExp(`is meant to return the latest write.*It was served after ${leader} `),
     );
     const missed = Number(/missed the write r(\d+)/.exec(explain(id))![1]);
     const [read, write] = [attempts.at(-1)!.id, missed].map((each) =>
@@ -131,13 +131,75 @@ test("a failed request states its quorum, and a dropped message has no duration"
   const text = select("failed")
     .map(({ id }) => explain(id))
     .join();
-  t.regex(
-    text,
-    /needed 3 replicas.*contacted 2 other nodes, of which 1 responded.*When it failed, at/,
-  );
+  t.regex(text, /needed 3 replicas.*heard from storage-.-1\. .*When it failed, at/);
   t.regex(text, /, dropped\+\d+\sµs–/);
   t.notRegex(text, /the timer|write-acknowledged/);
   t.true(result.facts!.incidents!.some(({ reads = 0, count }) => reads > 0 && reads < count));
+});
+
+test("[long] a path excludes a replicator's request that has the same ID", async (t) => {
+  const { run } = await record(
+    "dynamodb",
+    `table: { regions: [us-west-2, ap-south-1] }\n${isolate("ap-south-1")}`,
+  );
+  const { requests } = inspect(run);
+  t.true(requests.length > 100);
+  for (const { id, steps, criticalPath } of requests.flatMap(({ attempts }) => attempts)) {
+    t.true(
+      criticalPath.some(({ to }) => to.includes("storage")),
+      `r${id}`,
+    );
+    t.false(
+      steps.some(({ label }) => label === "replicate"),
+      `r${id}`,
+    );
+  }
+});
+
+test("[long] the explanations agree with the history and the trace", async (t) => {
+  const checked = new Set<string>();
+  for (const system of ["cassandra:ONE", "cassandra:ALL", "dynamo:R1W1", "mongodb"]) {
+    const { scenario, run } = await record(`"${system}", postgres`, isolate("a"));
+    const { requests, operations, explain } = inspect(run);
+    const events: string[][] = [];
+    traceScenario(scenario, options, (line) => events.push(line.trim().split(/ +/)));
+    const listArrivals = (to: string, from?: string) =>
+      events
+        .filter((words) => words[1] === to && (!from || words.includes(from)))
+        .map(([at]) => Math.round(Number(at) * 1_000));
+    for (const request of requests) {
+      const text = explain(request.id);
+      const { invoked, completed, key } = operations.find(
+        (each) => each.request === request.attempts.at(-1)!.id,
+      )!;
+      const check = (pattern: RegExp, isTrue: (first: string, second: string) => boolean) => {
+        const match = pattern.exec(text);
+        if (match === null) return;
+        checked.add(pattern.source);
+        t.true(isTrue(match[1]!, match[2]!), `${system} r${request.id}: ${match[0]}`);
+      };
+      const arrivesAfter = (limit: number) => (role: string, seconds: string) =>
+        Number(seconds) * 1e6 > limit &&
+        listArrivals(role).includes(Math.round(Number(seconds) * 1e6));
+      const isDuring = (at: number) => invoked <= at && at <= completed!;
+      check(/reached (\S+) at ([\d.]+)\ss, after the request/, arrivesAfter(completed!));
+      check(/reached (\S+) later, at ([\d.]+)/, arrivesAfter(invoked));
+      check(/(\S+) heard from ([\w-]+)/, (to, from) => listArrivals(to, from).some(isDuring));
+      check(/It was served after (\S+)/, (role) => listArrivals(role).some(isDuring));
+      check(/missed the write r(\d+)/, (id) =>
+        operations.some(
+          (each) => each.request === Number(id) && each.key === key && each.completed! < invoked,
+        ),
+      );
+      check(
+        /largest part was (.+?),/,
+        (part) => request.end - request.start < 1e6 || part !== "network and processing",
+      );
+      const retry = request.attempts[1]?.id;
+      if (retry !== undefined) t.true(explain(retry).startsWith(`r${retry} `));
+    }
+  }
+  t.is(checked.size, 6, [...checked].join("\n"));
 });
 
 test("side-by-side cases share their scales", async (t) => {

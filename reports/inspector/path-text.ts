@@ -1,6 +1,10 @@
-/** Describes what the path of a request shows. */
+/**
+ * Describes what the path of a request shows. A path is partial, so it cannot prove that a message
+ * was never sent, or that a message was the first to carry a write.
+ */
 
 import { countOf, instantText, lengthText } from "../../properties/number-text.ts";
+import { isConnectionNotice } from "../../properties/request-paths.ts";
 import { type MarkupPart, markup } from "../escape.ts";
 import { operationId } from "../links.ts";
 import { requestFlags } from "../viewer/request-table.ts";
@@ -17,6 +21,8 @@ export const linkRequest = (caseNumber: number, id: number) =>
 
 export const isMessage = ({ kind }: PathStep): boolean => kind === "message" || kind === "dropped";
 
+const isDelivered = ({ kind, label }: PathStep) => kind === "message" && !isConnectionNotice(label);
+
 /** Adds the role's status at that time, such as "storage-b (follower)". */
 function nameRole({ statuses }: RequestDetails, role: string, at: number): string {
   const status = statuses.find((each) => each.role === role && each.from <= at && at < each.until);
@@ -28,6 +34,8 @@ export function describeStep(details: RequestDetails, step: PathStep): string {
   if (kind === "mark") return `${to} reports “${label}”`;
   if (kind === "disk") return `${to} waits for its disk (${label})`;
   if (kind === "wait") return `waits at ${to} until ${label}`;
+  if (kind === "message" && isConnectionNotice(label))
+    return `${to} waits until its connection to ${from} fails (${label})`;
   const problem = kind === "dropped" ? ", dropped" : fault === undefined ? "" : ", delayed";
   return `${from} → ${problem ? to : nameRole(details, to, Math.max(start, end - 1))}: ${label}${problem}`;
 }
@@ -57,9 +65,7 @@ function findResponses(
 ): readonly PathStep[] {
   const { steps, criticalPath } = attempts.at(-1)!;
   const roles = [...new Set([client, ...criticalPath.map(({ to }) => to)])];
-  const last = criticalPath.findLast(
-    (step) => step.kind === "message" && step.from === roles.at(-1),
-  );
+  const last = criticalPath.findLast((step) => isDelivered(step) && step.from === roles.at(-1));
   // A role that waited may have received the data from a role outside the path.
   if (last?.parent?.kind === "wait" && !statuses.some(({ role }) => role === last.from)) return [];
   return steps.filter(
@@ -76,14 +82,15 @@ function describeError(
   { attempts, end }: InspectedRequest,
 ): MarkupPart[] {
   const { criticalPath } = attempts.at(-1)!;
-  const error = criticalPath.find(
-    ({ kind, label }) => kind === "message" && label === criticalPath.at(-1)!.label,
-  );
+  const error =
+    criticalPath[
+      criticalPath.findLastIndex(({ label }) => label !== criticalPath.at(-1)!.label) + 1
+    ];
   const current = statuses.filter(({ from, until }) => from <= end && end < until);
   const isListed =
     current.length <= maxListedReplicas && current.some(({ as }) => as !== current[0]!.as);
   return [
-    error && `The error came from ${error.from}.`,
+    error && isDelivered(error) && `The error was returned by ${error.from}.`,
     isListed &&
       `When it failed, at ${instantText(end)}, the replicas were ${current
         .map(({ role, as }) => `${role} (${as})`)
@@ -96,25 +103,21 @@ function describeQuorum(
   { quorums, statuses }: RequestDetails,
   { row, attempts, end }: InspectedRequest,
 ) {
+  if (!quorums[row]) return undefined;
   const isNode = (name: string) => statuses.some(({ role }) => role === name);
-  const messages = attempts.at(-1)!.steps.filter(isMessage);
-  const node = messages.findLast(({ from, to }) => isNode(from) && !isNode(to))?.from;
-  if (!quorums[row] || node === undefined) return undefined;
-  const sent = messages.filter(
-    ({ from, to, start }) => from === node && to !== node && isNode(to) && start < end,
-  );
-  const peers = [...new Set(sent.map(({ to }) => to))];
-  const responding = peers.filter((peer) =>
-    messages.some(
-      (step) =>
-        step.kind === "message" &&
-        step.from === peer &&
-        step.to === node &&
-        step.end <= end &&
-        !step.label.startsWith("connection-"),
-    ),
-  );
-  return `It needed ${countOf(quorums[row], "replica")}. The coordinator, ${node}, contacted ${peers.length === 0 ? "no other node" : `${countOf(peers.length, "other node")}, of which ${responding.length} responded in time`}.`;
+  const steps = attempts.at(-1)!.steps.filter(isDelivered);
+  const needed = `It needed ${countOf(quorums[row], "replica")}.`;
+  const arrival = steps.find(({ to }) => isNode(to));
+  if (arrival && arrival.end > end)
+    return `${needed} Its “${arrival.label}” message reached ${arrival.to} at ${instantText(arrival.end, 6)}, after the request had failed.`;
+  const response = steps.findLast(({ from, to }) => isNode(from) && !isNode(to));
+  const peers = steps
+    .filter((step) => step.to === response?.from && step.end <= Math.min(end, response.start))
+    .filter(({ from, to }) => from !== to && isNode(from))
+    .map(({ from }) => from);
+  return peers.length === 0
+    ? needed
+    : `${needed} Before it failed, ${response!.from} heard from ${[...new Set(peers)].join(" and ")}.`;
 }
 
 /** Names the leader that a stale replica lacked, or the one that followed a lost write. */
@@ -129,11 +132,13 @@ function describeFailover(
     .sort((one, other) => one.from - other.from);
   const next = leaders.find((each) => each.from > start && each.role !== role);
   if (!isStale) return next && `${next.role} became the ${next.as} at ${instantText(next.from)}.`;
-  const last = leaders.findLast(({ from }) => from <= start);
+  const last = leaders
+    .filter(({ from }) => from <= start)
+    .sort((one, other) => other.until - one.until)[0];
   return (
     last &&
     last.until < start &&
-    `That replica was lagging, and had been without a ${last.as} since ${instantText(last.until)}, when ${last.role} stopped serving.`
+    `That replica had been without a ${last.as} since ${instantText(last.until)}, when ${last.role} stopped serving.`
   );
 }
 
@@ -151,7 +156,7 @@ export function describeResponse(data: CaseRequests, request: InspectedRequest):
     .criticalPath.findLast(({ from }) => details.statuses.some(({ role }) => role === from));
   const source = isStale
     ? names.size > 0 &&
-      `The data came from ${[...names].join(" and ")} at ${instantText(responses.at(-1)!.start, 6)}.`
+      `It was served after ${[...names].join(" and ")} responded, at ${instantText(responses.at(-1)!.start, 6)}.`
     : acknowledgment &&
       `It was acknowledged by ${nameRole(details, acknowledgment.from, acknowledgment.start)}.`;
   const id = request.id + details.related[request.row]!;
@@ -163,19 +168,24 @@ export function describeResponse(data: CaseRequests, request: InspectedRequest):
   if (write === undefined) return [source, failover, markup`${link}.`];
   const gap = request.start - (isStale ? write.end : write.start);
   const timing = `${isStale ? `sent at ${instantText(write.start, 6)} and acknowledged` : "sent"} ${lengthText(Math.abs(gap))} ${gap < 0 ? "after" : "before"} this request began`;
+  // Messages sent after the acknowledgment may carry only later writes.
   const toReplicas = write.attempts
     .flatMap(({ steps }) => steps)
-    .filter((step) => isMessage(step) && responses.some(({ from }) => from === step.to));
-  const late = toReplicas.find(
-    ({ kind, end }) => kind === "message" && end > responses.at(-1)!.start,
-  );
+    .filter(
+      (step) =>
+        isMessage(step) &&
+        step.start <= write.end &&
+        responses.some(({ from }) => from === step.to),
+    );
+  const first = toReplicas.find(isDelivered);
   return [
     source,
     failover,
     markup`${link}, <code>${write.summary}</code> from ${write.client}, ${timing}.`,
     (write.flags & requestFlags.lost) !== 0 && "That write was itself lost.",
-    late &&
-      `That write's “${late.label}” message reached ${late.to} only at ${instantText(late.end, 6)}.`,
+    first &&
+      first.end > responses.at(-1)!.start &&
+      `That write's “${first.label}” message from ${first.from} reached ${first.to} later, at ${instantText(first.end, 6)}.`,
     ...describeBlocked(details, toReplicas, "That write's messages"),
   ];
 }
@@ -188,6 +198,26 @@ interface TimeShare {
 
 export const stepTones = { message: "ok", dropped: "failed", disk: "b0", wait: "b1", mark: "soft" };
 
+/** Longer than a normal delivery between any two Regions, in µs. */
+const slowDelivery = 500_000;
+
+function classifyStep({
+  kind,
+  to,
+  label,
+  fault,
+  start,
+  end,
+}: PathStep): [label: string, tone: string] {
+  if (kind !== "message") return [kind === "wait" ? `waiting at ${to}` : "disk", stepTones[kind]];
+  if (isConnectionNotice(label)) return ["waiting on a failed connection", "failed"];
+  if (fault !== undefined) return ["waiting for messages that a fault delayed", "failed"];
+  // The trace has the time at which a message was handled, but not the time at which it arrived.
+  return end - start > slowDelivery
+    ? ["waiting for delayed or queued messages", "failed"]
+    : ["network and processing", stepTones.message];
+}
+
 /** Splits the latency of a request into parts that add up to it. */
 export function splitLatency({ attempts }: InspectedRequest): readonly TimeShare[] {
   const shares = new Map<string, TimeShare>();
@@ -197,18 +227,9 @@ export function splitLatency({ attempts }: InspectedRequest): readonly TimeShare
   };
   for (const { backoff, start, end, steps, criticalPath } of attempts) {
     add("backoff", "unknown", backoff);
-    if (steps.length === 0) add("attempts", "faint", end - start);
-    else if (criticalPath.length === 0) add("waiting without a response", "failed", end - start);
-    for (const step of criticalPath) {
-      // The trace has the time at which a message was handled, but not the time at which it arrived.
-      const label =
-        step.kind === "message"
-          ? "network and processing"
-          : step.kind === "wait"
-            ? `waiting at ${step.to}`
-            : "disk";
-      add(label, stepTones[step.kind], step.end - step.start);
-    }
+    if (steps.length === 0) add("attempts without a recorded path", "faint", end - start);
+    else if (criticalPath.length === 0) add("waiting for a response", "failed", end - start);
+    for (const step of criticalPath) add(...classifyStep(step), step.end - step.start);
   }
   return [...shares.values()].sort((one, other) => other.length - one.length);
 }

@@ -129,8 +129,8 @@ export function renderRequestCard(data: CaseRequests, id: number): Markup {
   const { summary, client, start, end, flags, attempts, row } = request;
   const shares = splitLatency(request);
   const hasPath = details.pathHops[row]!.length > 0;
-  return markup`<h3>r${request.id} <code>${summary}</code> ${row < data.table.id.length && renderStatus(flags)}</h3>
-<p class="small soft">${id !== request.id && markup`<b>r${id} is attempt ${attempts.findIndex((each) => each.id === id) + 1} of this request.</b> `}Sent by ${client} at ${instantText(start, 6)}. Latency: ${lengthText(end - start)}.</p>${renderReasons(data, request)}
+  return markup`<h3>r${id} <code>${summary}</code> ${row < data.table.id.length && renderStatus(flags)}</h3>
+<p class="small soft">${id !== request.id && markup`<b>r${id} is attempt ${attempts.findIndex((each) => each.id === id) + 1} of the request r${request.id}.</b> `}Sent by ${client} at ${instantText(start, 6)}. Latency: ${lengthText(end - start)}.</p>${renderReasons(data, request)}
 <div class="time-shares">${shares.map(({ tone, length }) => markup`<i style="flex:${length};background:var(--${tone})"></i>`)}</div>
 <ul class="key-list" aria-label="Where the time went">${shares.map(({ label, tone, length }) => markup`<li><i style="background:var(--${tone})"></i>${label} ${lengthText(length)}</li>`)}</ul>
 ${attempts.map((_, index) => renderAttempt(details, request, index, id))}

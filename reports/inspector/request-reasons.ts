@@ -133,7 +133,12 @@ export function listReasons(
     ...explainFailure(attempts),
     ...incidents.flatMap((incident) => explainLimit(incident, result)),
   ];
-  if (isStale && sources.length === 1 && sources[0]!.key === last.key)
+  if (
+    isStale &&
+    sources.length === 1 &&
+    sources[0]!.key === last.key &&
+    sources[0]!.invoked < last.completed!
+  )
     reasons.push(
       `It returned the value of a write sent at ${instantText(sources[0]!.invoked, 6)}.`,
     );

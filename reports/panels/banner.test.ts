@@ -1,10 +1,11 @@
 import test from "ava";
 import leaderCrash from "../../scenarios/catalog/failover/leader-crash.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
+import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { renderReport } from "../page.ts";
 import { sampleDrift, sampleNothing } from "../sample/recording.ts";
-import { renderBanner } from "./banner.ts";
+import { renderBanner, renderReplay } from "./banner.ts";
 
 const recording = sampleDrift("broken");
 
@@ -12,6 +13,23 @@ test("a case's name is text in the headline", (t) => {
   const cases = recording.result.cases.map((each) => ({ ...each, name: "<i>x</i>" }));
   const { markup } = renderBanner({ ...recording.result, cases }, []);
   t.true(markup.includes("in the case “&lt;i&gt;x&lt;/i&gt;”"));
+});
+
+test("shrinking is not suggested for an unmet bound on a metric", async (t) => {
+  const scenario = await parseScenario(`systems: [dynamo:R2W2]
+workload: { rate: 30/s, keys: 4 }
+faults: [{ at: 1s, crash: followers, for: 2s }]
+duration: 4s
+expect: { maxOutage: 1s }`);
+  const { result } = runScenario(scenario, {
+    seed: 1,
+    changes: {},
+    mode: "fast",
+    record: true,
+  }).recording;
+  t.is(result.verdict, "broken");
+  t.notRegex(renderReplay(result).markup, /quorate shrink/);
+  t.regex(renderReplay(sampleDrift("holds").result).markup, /quorate shrink/);
 });
 
 test("the incident names the fault that made requests fail [long]", (t) => {

@@ -91,10 +91,12 @@ function renderNextSteps(result: RunResult, inputs?: RecordedInputs): Markup | u
       : replay.replace(" run ", ` ${command} `);
   const hasOtherFlags = !inputs?.runFile && / --(?!seed|set)/.test(replay);
   const traceFlags = hasOtherFlags ? undefined : findTraceFlags(result);
-  const shrink = renderStep(
-    format("shrink"),
-    "finds the minimal set of requests and faults that still fails",
-  );
+  const canShrink = result.cases
+    .flatMap(({ properties }) => properties)
+    .some((each) => each.verdict === "broken" && each.expected === "holds" && !each.isNumeric);
+  const shrink =
+    canShrink &&
+    renderStep(format("shrink"), "finds the minimal set of requests and faults that still fails");
   const trace =
     traceFlags !== undefined &&
     renderStep(

@@ -13,6 +13,7 @@ export function toPropertyResult(
 ): PropertyResult {
   const { name, kind, statement, source, label, aspect, violation } = check;
   const { verdict, checked, reason, count, anomaly, at, operations = [], order = [] } = finding;
+  const isNumeric = kind === "figure" || ("isNumeric" in check && check.isNumeric === true);
   return {
     name,
     kind,
@@ -30,6 +31,7 @@ export function toPropertyResult(
     ...(label !== undefined && { label }),
     ...(aspect !== undefined && { aspect }),
     ...(violation !== undefined && { violation }),
+    ...(isNumeric && verdict === "broken" && { isNumeric }),
     ...(check.isGeneral && { isGeneral: true }),
     ...(check.metric !== undefined && { metric: check.metric }),
     ...(count !== undefined && { count }),

@@ -5,7 +5,11 @@
 
 import { selectRequests } from "../../../properties/outcome/request-selection.ts";
 import { getMessageGroup } from "../../../properties/recorders/message-display.ts";
-import type { Hop, RequestPaths } from "../../../properties/request-paths.ts";
+import {
+  type Hop,
+  isConnectionNotice,
+  type RequestPaths,
+} from "../../../properties/request-paths.ts";
 import type { CaseRecording, MessageGroup, Window } from "../../../properties/result.ts";
 import { getSettingValues, getSystemChecks } from "../../../properties/system-checks.ts";
 import type { Operation } from "../../../sim/client/history.ts";
@@ -42,6 +46,8 @@ interface Path {
   readonly events: PathEvent[];
   readonly hasPriority: boolean;
   untagged: number;
+  /** The events of other requests that have the same ID. */
+  foreignEvents?: Set<number | undefined>;
 }
 
 interface PathEvent {
@@ -64,9 +70,6 @@ const hopKinds: Readonly<Record<number, Hop["kind"]>> = {
 };
 
 const numberedKinds = [...new Set(Object.values(hopKinds))];
-
-/** The trace stores the end of a connection like a message from the peer. */
-const isConnectionNotice = (label = ""): boolean => label.startsWith("connection-");
 
 export function extractRequestPaths(
   recording: CaseRecording,
@@ -168,7 +171,11 @@ class PathExtractor {
         event === undefined ? [hop, at, at - start] : [hop, at, at - start, event],
       );
     }
-    if (path === undefined || start < path.attempt.invoked) return;
+    if (path === undefined) return;
+    if (isTagged && origin?.path !== path && !this.isOwnMessage(path, from, role, cause, start)) {
+      path.foreignEvents = (path.foreignEvents ?? new Set<number | undefined>()).add(event);
+      return;
+    }
     if (path.hops.length === 0 && !path.hasPriority && this.pathEvents.size > maxSteps) return;
     if (!isTagged && isMessage) path.untagged++;
     const parent = origin?.path === path ? origin.step : this.addWait(path, from, cause, start);
@@ -180,6 +187,17 @@ class PathExtractor {
     path.events.push(added);
     this.pathEvents.set(event, added);
   };
+
+  /** Internal clients, such as replicators, number their own requests, so an ID alone proves nothing. */
+  private isOwnMessage(path: Path, from: number, to: number, cause: number, sentAt: number) {
+    const { roles } = this.inputs.trace;
+    const { process, invoked, completed = sentAt } = path.attempt;
+    if (sentAt < invoked) return false;
+    if (roles[from] === process || roles[to] === process) return true;
+    const isOpen = sentAt <= completed;
+    if (path.foreignEvents && (!isOpen || path.foreignEvents.has(cause))) return false;
+    return path.events.some(({ role, depth }) => role === from && (isOpen || depth === 0));
+  }
 
   private rememberEvent(at: number, code: number, label: number): number {
     const slot = this.eventCount % maxRecentEvents;

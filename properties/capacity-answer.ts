@@ -52,7 +52,7 @@ export interface RunOutcome {
   readonly throttled: number;
   /** The requests that failed for another reason. */
   readonly failed: number;
-  /** The time from the first request to the first throttled attempt, in µs. */
+  /** The time from the start of the run to the first throttled attempt, in µs. */
   readonly firstThrottledAfter?: number | undefined;
   /** The most common reason for throttling, and the reasons for other failures. */
   readonly throttlingReason?: string | undefined;

@@ -48,6 +48,8 @@ export interface IncidentScope {
   readonly failure?: FailureCause;
   /** Set for stale queries, scans and read transactions, but not for gets. */
   readonly source?: "index" | "table" | "transaction";
+  /** Set for stale reads whose missed write was rolled back. */
+  readonly missesRolledBackWrites?: true;
   readonly resource?: ResourceName;
   readonly lag?: Pick<LagFacts, "kind" | "name" | "max">;
   readonly loss?: LossKind;

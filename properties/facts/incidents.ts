@@ -41,6 +41,8 @@ interface IncidentInputs extends IncidentEvidence {
   readonly result: CaseResult & { readonly facts: CaseFacts };
   readonly outages: readonly ScopedOutage[];
   readonly stale: readonly StaleRequest[];
+  /** Explains the stale gets whose missed write was not rolled back. */
+  readonly staleCause: string | undefined;
   findTimeline(lag: LagFacts): LagTimeline | undefined;
 }
 
@@ -158,7 +160,9 @@ function draftLosses(
 function draftViolations({ history, result }: IncidentInputs): readonly IncidentDraft[] {
   const { faults, facts } = result;
   const { appliedTwice, losses } = facts.writes;
-  const drafts = listViolations(result)
+  // Several checks can prove the same violation. The first one is the most informative.
+  const proofs = groupBy(listViolations(result), ({ text, check }) => `${text} ${check.expected}`);
+  const drafts = Array.from(proofs.values(), ([first]) => first!)
     .filter(({ check }) => !isCountedAsLoss(check.name, losses))
     .map(({ check: { name, operations, at, count = 0 } }) => {
       const subject = { kind: "violation", scope: { check: name }, cause: {} } as const;
@@ -173,15 +177,21 @@ function draftViolations({ history, result }: IncidentInputs): readonly Incident
   return appliedTwice ? [...drafts, draftUnidentified(repeats, appliedTwice, [], history)] : drafts;
 }
 
-function draftStaleReads({ stale, result }: IncidentInputs): readonly IncidentDraft[] {
-  const { staleness, lags = [] } = result.facts;
+function draftStaleReads({
+  stale,
+  staleCause,
+  history,
+  result,
+}: IncidentInputs): readonly IncidentDraft[] {
+  const { lags = [] } = result.facts;
   const isAsynchronous = lags.some(({ kind }) => kind === "index");
-  return [...groupBy(stale, ({ source }) => source ?? "get")].flatMap(([source, reads]) => {
-    const mechanism =
-      source === "get"
-        ? staleness?.cause
-        : source === "index" && isAsynchronous && staleCauses.index;
-    const scope = { access: "read" as const, ...(source !== "get" && { source }) };
+  const isLost = ({ missed = -1 }: StaleRequest) => history.scopes?.rolledBack?.has(missed);
+  return [...groupBy(stale, (read) => `${read.source} ${isLost(read)}`)].flatMap(([, reads]) => {
+    const { source } = reads[0]!;
+    const rollback = isLost(reads[0]!) && ({ missesRolledBackWrites: true } as const);
+    const lag = source ? source === "index" && isAsynchronous && staleCauses.index : staleCause;
+    const mechanism = rollback ? staleCauses.rollback : lag;
+    const scope = { access: "read" as const, ...(source && { source }), ...rollback };
     const cause = mechanism && !hasInjectedBug(result) ? { mechanism } : {};
     return draftPeriods({ kind: "stale-reads", scope, cause }, reads, result.faults);
   });

@@ -8,25 +8,31 @@ export const staleCauses = {
   replica: "served by a replica that did not have the write yet",
   region: "Regions replicate asynchronously",
   index: "the index is updated asynchronously",
+  rollback: "the missed write was rolled back",
 } as const;
 
 /** The share is of the eventual reads, unless it would then omit a stale read. */
 export function summarizeStaleness(
   { total, eventual, hasPositions, stale }: CheckedReads,
   systemCause: string | undefined,
+  rolledBack?: ReadonlySet<number>,
 ): StalenessFacts | undefined {
   const includesStrong = stale.some(({ isEventual }) => !isEventual);
   if (eventual === 0 && !includesStrong) return undefined;
   const reads = hasPositions && !includesStrong ? "eventual" : "all";
-  const cause =
+  const lagCause =
     2 * stale.filter(({ isRemote }) => isRemote).length >= stale.length
       ? staleCauses.region
       : (systemCause ?? (reads === "eventual" ? staleCauses.replica : undefined));
+  const lost = stale.filter(({ missed = -1 }) => rolledBack?.has(missed)).length;
+  const causes = [lost < stale.length && lagCause, lost > 0 && staleCauses.rollback];
+  // The rollback alone must not stand for reads whose cause is unknown.
+  const cause = !causes.includes(undefined) && causes.filter(Boolean).join(", or ");
   return {
     share: stale.length / (reads === "all" ? total : eventual),
     reads,
     ...(includesStrong && { includesStrong }),
-    ...(stale.length > 0 && cause !== undefined && { cause }),
+    ...(cause && { cause }),
   };
 }
 

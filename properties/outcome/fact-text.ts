@@ -116,13 +116,13 @@ export function describeOutages(facts: CaseFacts): string | undefined {
 
 function describeSideOutages(facts: CaseFacts): string | undefined {
   const { outage, minorityOutage } = facts;
-  const isRolledBack = outage?.hasRolledBackWrites ?? minorityOutage?.hasRolledBackWrites;
-  const state = isRolledBack ? "unavailable or rolled back" : "unavailable";
+  const state = (each: OutageFacts): string =>
+    each.hasRolledBackWrites ? "unavailable or rolled back" : "unavailable";
   const formatLength = (each: OutageFacts): string =>
     `${(each.partitions?.affected ?? each.sideCount ?? 0) > 1 && !each.isUnfinished && !each.isLowerBound ? "up to " : ""}${formatOutageLength(each)}`;
   const describeAlone = (each: OutageFacts, side: string): string => {
     const keys = describeKeys(each, facts);
-    return `writes${keys ? ` to ${keys}` : ""} ${state} for ${formatLength(each)}${side}${describeSeries(each)}`;
+    return `writes${keys ? ` to ${keys}` : ""} ${state(each)} for ${formatLength(each)}${side}${describeSeries(each)}`;
   };
   const oneSide = outage?.isOneSide && ` on ${describeSideCount(outage)} of the network partition`;
   if (minorityOutage === undefined) return outage && describeAlone(outage, oneSide ?? "");
@@ -139,11 +139,13 @@ function describeSideOutages(facts: CaseFacts): string | undefined {
   const place = outage.isOutsidePartition
     ? ` in a separate outage at ${lengthText(outage.from)}`
     : " on the majority side";
-  const parts = [
-    describeSide(outage, oneSide ?? place),
-    describeSide(minorityOutage, " on the minority side"),
-  ];
-  return `writes ${state} for ${(outage.isOutsidePartition ? parts.reverse() : parts).join(" and ")}`;
+  const [first, second] = outage.isOutsidePartition
+    ? [minorityOutage, outage]
+    : [outage, minorityOutage];
+  const describe = (each: OutageFacts): string =>
+    describeSide(each, each === outage ? (oneSide ?? place) : " on the minority side");
+  const otherState = state(second) === state(first) ? "" : `${state(second)} for `;
+  return `writes ${state(first)} for ${describe(first)} and ${otherState}${describe(second)}`;
 }
 
 export const describeReadOutage = ({ readOutage }: CaseFacts): string | undefined =>

@@ -31,7 +31,7 @@ export function listIncidentPictures(
     partition: result.faults[cause.fault ?? -1]?.family === "cut",
   };
   const isLag = kind === "stale-reads" && (scope.source === "index" || cause.fault === undefined);
-  const pictures = picturesByKind[isLag ? "lag" : kind];
+  const pictures = picturesByKind[isLag && !scope.missesRolledBackWrites ? "lag" : kind];
   return [...pictures.filter((picture) => applies[picture] ?? true), "availability"];
 }
 

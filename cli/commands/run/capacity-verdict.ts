@@ -142,13 +142,13 @@ function summarizeOutcome(result: CaseResult, length: number): RunOutcome {
   const { total = 0, failures = [] } = getCaseFacts(result).requests ?? {};
   const throttled = failures.filter(({ cause }) => cause === "throttled");
   const failed = failures.filter(({ cause }) => cause !== "throttled");
-  const { firstThrottledAfter } = result.measures;
+  const starts = listCapacityLimits(result).map(({ from }) => from);
   return {
     length,
     requests: total,
     throttled: sumFailures(throttled),
     failed: sumFailures(failed),
-    firstThrottledAfter: firstThrottledAfter && firstThrottledAfter.value * 1e6,
+    firstThrottledAfter: starts.length > 0 ? Math.min(...starts) : undefined,
     throttlingReason: groupFailures(throttled, "reason")[0]?.name,
     isThrottledBothWays: new Set(throttled.map(({ access }) => access)).size > 1,
     mainLimit: listCapacityLimits(result)[0],

@@ -142,7 +142,7 @@ export function buildCaseResult(
   ];
   const allSkipped = [...skipped, ...(caseVerdict.skipped ?? [])];
   const evidence = collectEvidence(assembled, history, simulation.now, allSkipped);
-  const staleReads = summarizeStaleness(staleness.reads, staleCause);
+  const staleReads = summarizeStaleness(staleness.reads, staleCause, history.scopes?.rolledBack);
   const missedFaults = countMissedFaults(scenarioCase, assembled);
   const overwrites = measures.lostUpdates && countOverwrites(history, staleness.reads.stale);
   const facts: CaseFacts = {
@@ -182,6 +182,7 @@ export function buildCaseResult(
   // After a counter was reset, equal values no longer identify its lost updates.
   const updates = overwrites?.writes.length === measures.lostUpdates?.value && overwrites?.writes;
   const { incidents, listRequests } = findIncidents({
+    staleCause: summarizeStaleness(staleness.reads, staleCause)?.cause,
     ...((facts.throttling || facts.writes.losses.length > 0) &&
       collectAffected(recorders, history, { losses: { "lost-updates": updates || [] } })),
     history,

@@ -32,7 +32,7 @@ import { planFailoverStoryline } from "./failover-storyline.ts";
 import { type AnimationSubject, planIncidentStoryline } from "./incident-storyline.ts";
 import { applyTime, buildPropagationSteps } from "./propagation-steps.ts";
 import { planRoutineStoryline } from "./routine-storyline.ts";
-import { addEvents, thinLogs } from "./step-events.ts";
+import { addEvents, describeQuorumLoss, thinLogs } from "./step-events.ts";
 import type { DescribedFault, ObservedRun, PlannedStep, Storyline } from "./storyline.ts";
 import { planViolationStoryline } from "./violation-storyline.ts";
 
@@ -133,7 +133,9 @@ function buildAnimation(
   const captioned = explainInitialValue(film, run).map((step) => {
     // In a global table, an item's name starts with the ID of its Region.
     const text = step.text.replace(/\w+(?=:\S)/g, (id) => toDisplayName(id, assembled.regions));
-    return addEvents({ ...step, text }, film);
+    const write = step.isKey && storyline.blockedWrite;
+    const reason = write ? describeQuorumLoss(write, { ...film, statuses }) : "";
+    return addEvents({ ...step, text: text + reason }, film);
   });
   return { ...film, steps: captioned };
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import test from "ava";
+import { describeOutages } from "../../../../properties/outcome/fact-text.ts";
 import type { Film } from "../../../../properties/result.ts";
 import { parseScenario } from "../../../inputs/scenario-file/scenario-file.ts";
 import { runScenario } from "../../run.ts";
@@ -99,11 +100,55 @@ workload: { rate: 100/s, writes: 50%, reads: strong, keys: 10 }
 faults: [{ at: 1s, isolate: leader-zone, for: 3s }]
 duration: 6s`;
   const expiry = (await record(file, 1)).postures.find(({ as }) => as === "lease over")!;
-  const { film, postures } = await record(file, 1, { bug: "read-without-lease" });
+  const { film, postures, result } = await record(file, 1, { bug: "read-without-lease" });
+  const isLinearizability = (name = "") => name.startsWith("linearizable");
+  t.is(
+    result.properties.filter((it) => isLinearizability(it.name) && it.verdict === "broken").length,
+    2,
+  );
+  t.is(result.facts!.incidents!.filter(({ scope }) => isLinearizability(scope.check)).length, 1);
   t.is(postures.find(({ as }) => as === "lease over")!.from, expiry.from);
   const lease = film!.leases.findLast(({ role }) => role === expiry.role)!;
   t.true(Math.abs(lease.until - expiry.from) < 1_000);
   const { text, messages } = film!.steps.find(({ isWrong }) => isWrong)!;
   t.true(messages.find(({ from }) => from === expiry.role)!.sentAt > expiry.from);
   t.regex(text, /responds although its lease ended/);
+});
+
+test("a write without a quorum says so, and shows no other client [long]", async (t) => {
+  const file = `systems: [dynamodb]
+workload: { rate: 30/s, keys: 8 }
+faults: [{ at: 3s, kill: leader, for: 2s }, { at: 9s, pause: leader, for: 4s }, { at: 16s, crash: followers, for: 4s }]
+duration: 25s`;
+  const { text, messages, client } = (await record(file, 54)).film!.steps.at(-1)!;
+  t.regex(text, /The leader lacks a quorum, with only 1 of 3 replicas running\./);
+  t.deepEqual(
+    messages.map(({ to }) => to).filter((to) => to.startsWith("client")),
+    [client],
+  );
+});
+
+test("a rollback is blamed only for the reads and the side that it affected [long]", async (t) => {
+  const file = `systems: [mongodb:w:1+local]
+workload: { rate: 15/s, keys: 200 }
+faults: [{ at: 4s, isolate: leader-zone, for: 25s }]
+duration: 40s`;
+  const { result, films, incidentRequests, relatedWrites } = await record(file, 54);
+  const facts = result.facts!;
+  const stale = facts.incidents!.filter(({ kind }) => kind === "stale-reads");
+  for (const { id, cause } of stale)
+    for (const read of incidentRequests![id]!)
+      t.is(
+        /rolled back/.test(cause.mechanism!),
+        incidentRequests!["loss-1"]!.includes(relatedWrites!.missed[read]!),
+      );
+  t.regex(facts.staleness!.cause!, /rolled back/);
+  t.regex(
+    films![stale.at(-1)!.id]!.steps.find(({ isKey }) => isKey)!.text,
+    /rolls that write back/,
+  );
+  t.regex(
+    describeOutages(facts)!,
+    /^writes unavailable for .* majority side and unavailable or rolled back/,
+  );
 });

@@ -62,7 +62,13 @@ export function planIncidentStoryline(
   if (kind === "stale-reads") {
     const missed =
       find(relatedWrites?.missed[example.request]) ?? findMissedWrite(example, run.load);
-    return planStaleRead(run, example, missed, isUnexpected);
+    const storyline = planStaleRead(run, example, missed, isUnexpected);
+    const loss = scope.missesRolledBackWrites && missed && planLostWriteSteps(missed, run);
+    const read = storyline?.steps.find(({ isKey }) => isKey);
+    if (!storyline || !loss || !read) return storyline;
+    const text = `${read.text} The failover rolls that write back.`;
+    const steps = [...loss.steps.map(({ isKey: _, ...step }) => step), { ...read, text }];
+    return { ...storyline, title: "How a read missed a write that was rolled back", steps };
   }
   if (kind !== "loss") return planFailure(run, example, kind === "throttling" ? cause : undefined);
   const loss = planLoss(run, example, find(relatedWrites?.replacedBy[example.request]), incident);
@@ -111,13 +117,16 @@ function planFailure(run: ObservedRun, subject: Operation, cause?: string): Stor
   };
   const text = cause ? ` Throttled: ${cause}.` : describeWait(run, subject);
   const title = `${subject.outcome === "ok" && !text ? "How" : "Why"} ${describeOperationKind(subject)} ${result[subject.outcome]}`;
-  return planRequests(run, {
+  const storyline = planRequests(run, {
     about: "refusal",
     title,
     operations: success ? [success, subject] : [subject],
     subject,
     caption: { text },
   });
+  return storyline && !cause && isWrite(subject)
+    ? { ...storyline, blockedWrite: subject }
+    : storyline;
 }
 
 function describeWait({ faults }: ObservedRun, { invoked, completed, outcome }: Operation): string {

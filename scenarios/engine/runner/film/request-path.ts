@@ -46,14 +46,18 @@ export function traceRequestPath(
   const path = findCausalPath(response, slice);
   const { messageGroup } = getSystemChecks(system);
   const kinds = new Set(path.map(({ label }) => label));
-  // One event can release several waiting requests, which then take the same route.
-  const isOtherRequest = (label: string, role?: string): boolean =>
+  // One event can release several waiting requests, whose messages share a hop with this one.
+  const isOtherRequest = (label: string, role?: string, peer?: string): boolean =>
     getMessageGroup(label, messageGroup) === "request" &&
-    path.some((each) => each.label === label && each.role === role);
+    path.some(
+      (each) =>
+        each.label === label &&
+        (each.role === role || (label === response.label && each.peer === peer)),
+    );
   const related = findCausedMessages(path, slice, maxSideHops).filter(
-    ({ label, role }) =>
+    ({ label, role, peer }) =>
       role !== process &&
-      !isOtherRequest(label, role) &&
+      !isOtherRequest(label, role, peer) &&
       (kinds.has(label) || getMessageGroup(label, messageGroup) === "replication"),
   );
   const criticalPath = new Set(path);

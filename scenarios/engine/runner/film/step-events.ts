@@ -3,6 +3,7 @@
 import type { Film, FilmStep, LogChange } from "../../../../properties/film.ts";
 import { lengthText } from "../../../../properties/number-text.ts";
 import type { RecordedMessage } from "../../../../properties/recorders/animation-recorder.ts";
+import type { Operation } from "../../../../sim/client/history.ts";
 
 export function addEvents(step: FilmStep, { roles, logs = [], leases, statuses }: Film): FilmStep {
   const find = (address: string) => roles.find(({ role }) => role === address);
@@ -61,6 +62,26 @@ export function addEvents(step: FilmStep, { roles, logs = [], leases, statuses }
       .map(([at, text]) => ({ at, text }))
       .sort((one, other) => one.at - other.at),
   };
+}
+
+/** Applies to one group that elects its leader by majority, halfway through the request. */
+export function describeQuorumLoss(write: Operation, { statuses, cuts }: Film): string {
+  const at = (write.invoked + (write.completed ?? write.invoked)) / 2;
+  const isActive = ({ from, until }: { from: number; until: number }) => from <= at && at < until;
+  // Ballots and terms are won by a majority. A promotion needs no votes.
+  const members = statuses
+    .filter(isActive)
+    .filter(({ epoch }) => epoch === "ballot" || epoch === "term");
+  const separated = cuts
+    .filter((cut) => isActive(cut) && cut.groups.flat().includes(write.process))
+    .flatMap(({ groups }) => groups.filter((side) => !side.includes(write.process)).flat());
+  const running = members.filter(({ look }) => look !== "down" && look !== "paused");
+  const near = running.filter(({ role }) => !separated.includes(role));
+  const isOneGroup = new Set(members.map(({ group }) => group)).size === 1;
+  if (!isOneGroup || near.length === 0 || 2 * near.length > members.length) return "";
+  const leader = near.find(({ look }) => look === "serving");
+  const side = near.length < running.length ? " on the client's side of the network partition" : "";
+  return ` ${leader ? `The ${leader.as} lacks a` : "There is no"} quorum, with only ${near.length} of ${members.length} replicas running${side}.`;
 }
 
 const nouns = new Map([

@@ -31,6 +31,8 @@ export interface Storyline extends Pick<Film, "about"> {
   readonly steps: readonly PlannedStep[];
   readonly item?: ItemKey;
   readonly propagation?: Propagation;
+  /** The key step's write, if a missing quorum could explain its outcome. */
+  readonly blockedWrite?: Operation;
 }
 
 /** The writes to follow to an index or another Region. Two writes are a conflict. */

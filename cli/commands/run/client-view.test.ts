@@ -72,7 +72,10 @@ expect: { maxOutage: 2s }`,
   t.true(from >= 5e6 && from < 5.2e6, `from ${from}`);
   t.is(until, findLongestGap(attempts, "bc").until);
   t.is(Math.round(until / 1e5), 170);
-  t.regex(text, /unavailable or rolled back for (11\.[89]|12\.0) s/);
+  t.regex(
+    text,
+    /unavailable for (11\.[89]|12\.0) s on the majority side and unavailable or rolled back/,
+  );
   t.is(code, 1);
   const rolledBack = listAcknowledgments(attempts, "a", 5e6, 55e6).length;
   t.like(facts.writes.losses, [{ kind: "rolled-back", count: rolledBack }]);

@@ -185,7 +185,8 @@ function draftStaleReads({
 }: IncidentInputs): readonly IncidentDraft[] {
   const { lags = [] } = result.facts;
   const isAsynchronous = lags.some(({ kind }) => kind === "index");
-  const isLost = ({ missed = -1 }: StaleRequest) => history.scopes?.rolledBack?.has(missed);
+  const rolledBack: ReadonlySet<number> | undefined = history.scopes?.rolledBack;
+  const isLost = ({ missed = -1 }: StaleRequest) => rolledBack?.has(missed);
   return [...groupBy(stale, (read) => `${read.source} ${isLost(read)}`)].flatMap(([, reads]) => {
     const { source } = reads[0]!;
     const rollback = isLost(reads[0]!) && ({ missesRolledBackWrites: true } as const);

@@ -84,6 +84,8 @@ function explainLimit({ kind, cause }: Incident, { facts }: CaseResult): string[
 function explainStaleRead(read: Operation, incidents: readonly Incident[]): string {
   const stale = "This read was stale: it missed a write that was acknowledged before it began.";
   const mechanism = incidents.find(({ kind }) => kind === "stale-reads")?.cause.mechanism;
+  if (incidents.some(({ scope }) => scope.missesRolledBackWrites))
+    return `${stale} A failover rolled that write back.`;
   if (isStrong(read))
     return mechanism === undefined
       ? `${stale} A read at the level “${read.consistency}” is meant to return the latest write.`

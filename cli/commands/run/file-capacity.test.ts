@@ -101,3 +101,12 @@ faults: [{ at: 1s, crash: leader }]`,
   ).json("run a.yaml");
   t.regex(capacity.sentence, /120\splanned requests in 6\ss.*uses average request rates/);
 });
+
+test("throttling does not start before the spike that causes it [long]", async (t) => {
+  const spike = "--wcu 5 --rcu 5 --rate 3/s:4s,40/s:4s --writes 0.7 --keys 50";
+  const { out } = await withFile(t, "").run(`run my-table ${spike} --seed 54 --json --no-report`);
+  const { capacity, cases } = JSON.parse(out);
+  const start = Number(/starting after ([\d.]+)/.exec(capacity.sentence)![1]);
+  t.true(start > 4);
+  t.is(start, Math.round(cases[0].facts.incidents[0].from / 1e4) / 100);
+});

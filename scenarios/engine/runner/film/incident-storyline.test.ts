@@ -5,8 +5,8 @@ import type { Film } from "../../../../properties/result.ts";
 import { parseScenario } from "../../../inputs/scenario-file/scenario-file.ts";
 import { runScenario } from "../../run.ts";
 
-async function record(file: string, seed: number, settings = {}) {
-  const options = { seed, settings, mode: "fast", record: true } as const;
+async function record(file: string, seed: number, settings = {}, incident?: string) {
+  const options = { seed, settings, incident, mode: "fast", record: true } as const;
   return runScenario(await parseScenario(file), options).recording.cases[0]!;
 }
 
@@ -133,7 +133,12 @@ test("a rollback is blamed only for the reads and the side that it affected [lon
 workload: { rate: 15/s, keys: 200 }
 faults: [{ at: 4s, isolate: leader-zone, for: 25s }]
 duration: 40s`;
-  const { result, films, incidentRequests, relatedWrites } = await record(file, 54);
+  const { result, films, incidentRequests, relatedWrites } = await record(
+    file,
+    54,
+    {},
+    "stale-reads-2",
+  );
   const facts = result.facts!;
   const stale = facts.incidents!.filter(({ kind }) => kind === "stale-reads");
   for (const { id, cause } of stale)

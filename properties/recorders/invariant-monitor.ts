@@ -111,7 +111,7 @@ function listStepRequests(step: Step, { watches = [] }: Invariant): number[] {
   const ids = watches
     .flatMap((role) => step.by(role) ?? [])
     .flatMap(({ effects, event }) => [...effects, event])
-    .map((each) => (each as { message?: { request?: unknown } }).message?.request);
+    .map((each) => (each as { message?: { request?: unknown } } | undefined)?.message?.request);
   return [...new Set(ids.filter((id) => typeof id === "number"))];
 }
 

@@ -90,7 +90,8 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
   const invariants = evidence.invariants
     .filter(wasExercised)
     .filter(({ invariant }) => !named.has(invariant.name))
-    .map(({ invariant, finding }) => {
+    .map(({ invariant }) => {
+      const finding = evaluateFinishedRun(invariant, evidence);
       const expectedReason = scenarioCase.breaksInvariants?.[invariant.name];
       const expected = expectedReason === undefined ? "holds" : "broken";
       return toPropertyResult(invariant, finding, expected, expectedReason);
@@ -256,7 +257,9 @@ function evaluateFinishedRun(property: Property, evidence: CaseEvidence): Findin
     case "sometimes":
       return evaluateCoverageMark(property, evidence);
     case "invariant": {
-      const found = evidence.invariants.find(({ invariant }) => invariant.name === property.name);
+      const found =
+        evidence.invariants.find(({ invariant }) => invariant === property) ??
+        evidence.invariants.find(({ invariant }) => invariant.name === property.name);
       const reason = "the invariant was not monitored";
       if (found === undefined) return { verdict: "unknown", checked: 0, reason };
       const { operations: ids, at = 0 } = found.finding;

@@ -43,7 +43,9 @@ export const listNotableLags = (facts: CaseFacts): readonly LagFacts[] =>
       const { max, p10, fault, pending } = lag;
       if (max < minNotableLag) return false;
       if (pending !== undefined || listIndexLimits(lag, facts).length > 0) return true;
-      return max >= minSlowdown * p10 && (fault !== undefined || max >= alwaysNotableLag);
+      // A fault that covers most of the run raises even the p10.
+      const usual = fault === undefined ? p10 : Math.min(p10, minNotableLag);
+      return max >= minSlowdown * usual && (fault !== undefined || max >= alwaysNotableLag);
     })
     .sort((one, other) => other.max - one.max);
 

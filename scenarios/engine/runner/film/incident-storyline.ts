@@ -157,6 +157,8 @@ function planLoss(
       (each) =>
         each.invoked > lost.invoked && each.outcome === "ok" && isWrite(each) && isRemote(each),
     );
+  // A write that lost to a TTL delete is not missing, and has no rival request to show.
+  if (rival === undefined && scope.loss === "conflicts") return undefined;
   if (rival === undefined || scope.loss === "rolled-back" || scope.loss === "missing") {
     const steps = planLostWriteSteps(lost, run);
     return steps && { about, title: "How an acknowledged write was lost", ...steps };

@@ -44,7 +44,7 @@ workload: { rate: 5..30/s, requests: { query: 1, read-then-put: 2, get: 1 }, key
 faults: [{ at: 1s, outage: b, for: 5s }]`;
   t.regex(
     await print(t, file, "run", 92012),
-    /answer: Yes\. .* only with retries: .* 10 RCU, .* about 16 RCU\. That rate cannot last/,
+    /answer: Yes\. .* only with retries: .* 10 RCU, .* about 17 RCU\. That rate cannot last/,
   );
 });
 

@@ -143,14 +143,14 @@ test("flags configure a table without a file, and its indexes take its capacity 
   const { out } = await type(...words, "--no-report");
   t.regex(out, /\n {2}table +orders: key pk; provisioned, 30 RCU and 30 WCU\n/);
   t.regex(out, /GSI by-state: key state; projection all; provisioned, 30 RCU and 30 WCU/);
-  t.regex(out, /requests served, \d+ throttled/);
+  t.regex(out, /requests +\d+ of \d+ served, \d+ throttled/);
   const wrong = await type("run", "my-table", "--table", "table.json", "--attributes", "stat=1");
   t.is(wrong.err, 'quorate: attribute "stat" is not the key of any index: expected one of state\n');
 });
 
 test("an on-demand table throttles above its maximum and serves its warm throughput immediately [long]", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
-  const words = ["run", "my-table", "--seed", "1", "--writes", "1", "--no-report", "--quiet"];
+  const words = ["run", "my-table", "--seed", "1", "--writes", "1", "--no-report"];
   const most = await type(...words, "--max-wcu", "20", "--rate", "60/s", "--length", "5s");
   t.regex(most.out, /throttled \(TableWriteMaxOnDemandThroughputExceeded\)/);
   const both = await type(...words, "--max-wcu", "20", "--wcu", "20");

@@ -18,7 +18,7 @@ const decisionFunctions: Readonly<Record<DeclarationId, string>> = {
   "sim/parts/capacity-units.ts writeUnits": "rules/capacity-units.ts",
   "sim/parts/capacity-units.ts indexWriteUnits": "dynamodb/rules/write-charge.ts",
   "sim/parts/key-range.ts contains": "dynamodb/rules/key-range.ts",
-  "sim/systems/cassandra/levels.ts computeRequiredResponses": "cassandra/rules/enough-copies.ts",
+  "sim/systems/cassandra/levels.ts computeRequiredResponses": "cassandra/rules/quorums.ts",
   "sim/systems/cassandra/rows.ts mergeRows": "cassandra/rules/later-write.ts",
   "sim/systems/mongodb/concerns.ts getImplicitWriteConcern": "mongodb/rules/enough-members.ts",
   "sim/systems/mongodb/oplog-writer.ts advanceCommitPoint": "mongodb/rules/enough-members.ts",

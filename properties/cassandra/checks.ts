@@ -3,7 +3,7 @@ import type { Address, AnyRole } from "../../sim/kernel/role.ts";
 import { subscribe } from "../../sim/kernel/subscription.ts";
 import type { Value } from "../../sim/parts/condition.ts";
 import { clientDriver } from "../../sim/systems/cassandra/client-driver.ts";
-import { computeRequiredResponses, readLevels } from "../../sim/systems/cassandra/levels.ts";
+import { readLevels } from "../../sim/systems/cassandra/levels.ts";
 import { node } from "../../sim/systems/cassandra/node.ts";
 import { getReplicas } from "../../sim/systems/cassandra/placement.ts";
 import type { Row, Share } from "../../sim/systems/cassandra/rows.ts";
@@ -36,6 +36,7 @@ import { cassandraStoresOnlyClientWrites } from "./invariants/cassandra-stores-o
 import { cassandraUnavailableIsJustified } from "./invariants/cassandra-unavailable-is-justified.ts";
 import { cassandraWritesReachTheirLevel } from "./invariants/cassandra-writes-reach-their-level.ts";
 import { recordCassandra } from "./metrics.ts";
+import { computeQuorum } from "./rules/quorums.ts";
 import { cassandraTiming } from "./timing.ts";
 import { getTracker } from "./tracking/cluster-tracker.ts";
 import { recordCassandraVersions } from "./version-recorder.ts";
@@ -154,8 +155,8 @@ export const cassandraChecks: SystemChecks = {
     // Paxos rounds, ranges and the levels for each data center have no single number.
     if (!level || condition || !["get", "put", "delete"].includes(kind)) return undefined;
     if (cluster.dataCentres.length > 1 && level.includes("_")) return undefined;
-    const replication = { ...cluster, copies: config.copies, local: cluster.dataCentres[0]! };
-    return computeRequiredResponses(level, replication)[0]!.count;
+    const factors = cluster.dataCentres.map((name) => cluster.factors?.[name] ?? config.copies);
+    return computeQuorum(level, factors, 0).total;
   },
   explainStaleReads: findStalenessCause,
   // A table with a counter column cannot have an index.

@@ -1,7 +1,7 @@
 /** Writes a caption for each message and each change to a log in an animation. */
 
 import type { Film, FilmStep, LogChange } from "../../../../properties/film.ts";
-import { lengthText } from "../../../../properties/number-text.ts";
+import { countOf, lengthText } from "../../../../properties/number-text.ts";
 import type { RecordedMessage } from "../../../../properties/recorders/animation-recorder.ts";
 import type { Operation } from "../../../../sim/client/history.ts";
 
@@ -81,7 +81,7 @@ export function describeQuorumLoss(write: Operation, { statuses, cuts }: Film): 
   if (!isOneGroup || near.length === 0 || 2 * near.length > members.length) return "";
   const leader = near.find(({ look }) => look === "serving");
   const side = near.length < running.length ? " on the client's side of the network partition" : "";
-  return ` ${leader ? `The ${leader.as} lacks a` : "There is no"} quorum, with only ${near.length} of ${members.length} replicas running${side}.`;
+  return ` ${leader ? `The ${leader.as} lacks a` : "There is no"} quorum, with only ${near.length} of ${countOf(members.length, "replica")} running${side}.`;
 }
 
 const nouns = new Map([

@@ -143,7 +143,10 @@ test("differences are paired by seed, and expectations are counted for each valu
   const text = render(collect(runs.slice(1), { v: Object.keys(shifts) }));
   // The margin is 4.303 / √3, because the first value lacks seed 1.
   t.regex(text, /y .* \+2 ms ± 2.48 ms, within noise\n +z .* \+12 ms ± 2.48 ms\n/);
-  t.regex(text, /met on the 3 to 4 seeds that ran with v = x, y, but not z \(met on 2 of 4 seeds\)/);
+  t.regex(
+    text,
+    /met on the 3 to 4 seeds that ran with v = x, y, but not z \(met on 2 of 4 seeds\)/,
+  );
 });
 
 const collectValues = (

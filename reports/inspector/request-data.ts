@@ -1,12 +1,12 @@
 /** Builds the details of the requests that a page contains. */
 
 import type { Incident } from "../../properties/facts/incident.ts";
-import { groupBy } from "../../properties/group-by.ts";
 import { formatRequest } from "../../properties/operation-text.ts";
 import { describeIncident } from "../../properties/outcome/incidents.ts";
 import type { CaseRecording } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import type { CaseView } from "../case-view.ts";
+import { groupBy } from "../collections.ts";
 import { requestFlags, toDeltas } from "../viewer/request-table.ts";
 import type { RequestDetails } from "./request-details.ts";
 import { describeResult, listReasons } from "./request-reasons.ts";

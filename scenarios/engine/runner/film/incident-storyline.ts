@@ -55,7 +55,7 @@ export function planIncidentStoryline(
     }
   }
   if (kind === "violation")
-    return planViolationStoryline(run, checks) ?? planInvariantStoryline(run, checks[0], label);
+    return planInvariantStoryline(run, checks[0], label) ?? planViolationStoryline(run, checks);
   if (example === undefined) return planViolationStoryline(run, checks);
   if (kind === "lag") return planLag(run, example, incident, label);
   const isUnexpected = checks.some(({ expected }) => expected === "holds");

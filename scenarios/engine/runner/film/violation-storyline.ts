@@ -99,7 +99,7 @@ export function planViolationStoryline(
   };
 }
 
-/** An invariant names no requests, so this shows the messages that led to its failure. */
+/** Shows the messages that led to the failure of an invariant. */
 export function planInvariantStoryline(
   run: ObservedRun,
   check: PropertyResult | undefined,

@@ -163,6 +163,13 @@ export { writtenWorkload } from "../sim/client/workload/written-workload.ts";
 
 // Your own protocol
 
+export type {
+  ProgramHandlers,
+  ProgramNode,
+  ProgramResponse,
+  ProgramStorage,
+} from "../aws/program/interface.ts";
+export { type ProgramRole, type ProgramState, program } from "../aws/program/program.ts";
 export type { Guarantee, RunConditions } from "../properties/guarantee.ts";
 export type { LogAccessors } from "../properties/replicated-log/log-accessors.ts";
 export { logInvariants } from "../properties/replicated-log/log-invariants.ts";

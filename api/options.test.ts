@@ -11,7 +11,7 @@ const call = async (name: string, ...parameters: readonly unknown[]): Promise<un
 /** These take only plain values, or results that Quorate created. */
 const withoutOptions = `
   about answer answeredWithin breaks BrokenPromise carryOut CheckFailure describeOutcome
-  emptyStore exportHistory FailedSeed holds InputError minutes ms outageAtMost preset reached readSchedule seconds
+  emptyStore exportHistory FailedSeed holds InputError minutes ms outageAtMost preset program reached readSchedule seconds
   statusOf toAddress us`
   .trim()
   .split(/\s+/);

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import type { DynamoDB } from "@aws-sdk/client-dynamodb";
 import test from "ava";
-import { startTime } from "../clock/run-program.ts";
+import { startTime } from "../clock/date.ts";
 import { planProgramFaults } from "../live/draw-program-faults.ts";
 import { type ApiBehavior, apiBehaviors, findSource, producesBehavior } from "./api-behaviors.ts";
 import {

@@ -21,7 +21,8 @@ export function captureCallSites(limit = maxFrames): readonly NodeJS.CallSite[] 
   }
 }
 
-const toPath = (file: string): string => (file.startsWith("file:") ? fileURLToPath(file) : file);
+export const toPath = (file: string): string =>
+  file.startsWith("file:") ? fileURLToPath(file) : file;
 
 /** The folder of Quorate's own `aws/` modules, which is outside node_modules in a linked copy. */
 const ownFolder = toPath(captureCallSites(1)[0]?.getFileName() ?? "").replace(/clock.[^\\/]*$/, "");

@@ -3,7 +3,10 @@
  * clock, and elsewhere they use the real one.
  */
 
-import { currentProcessContext } from "./process-context.ts";
+import { currentRuntime } from "./process-context.ts";
+
+/** The Unix time in milliseconds at which every simulation starts. */
+export const startTime = Date.UTC(2026, 0, 1);
 
 const realDateNow = Date.now;
 const realPerformanceNow = performance.now.bind(performance);
@@ -11,7 +14,7 @@ const realHrtime = process.hrtime.bind(process);
 const realHrtimeBigint = process.hrtime.bigint;
 
 const now = (): number => {
-  const context = currentProcessContext();
+  const context = currentRuntime();
   return context === undefined ? realDateNow() : Math.floor(context.now());
 };
 
@@ -31,10 +34,10 @@ export function createVirtualDate(RealDate: DateConstructor): DateConstructor {
 
 /** Inside a simulated process, the time origin is the Unix epoch. */
 export const performanceNow = (): number =>
-  currentProcessContext()?.monotonicNow() ?? realPerformanceNow();
+  currentRuntime()?.monotonicNow() ?? realPerformanceNow();
 
 const simulatedNanoseconds = (): bigint | undefined => {
-  const context = currentProcessContext();
+  const context = currentRuntime();
   return context && BigInt(Math.round(context.monotonicNow() * 1_000)) * 1_000n;
 };
 
@@ -72,7 +75,7 @@ const { Temporal } = globalThis as { readonly Temporal?: TemporalLike };
 /** The `Temporal.Now` object and the replacement methods that use the simulated clock. */
 export const temporalNow = Temporal && ([Temporal.Now, createTemporalNow(Temporal)] as const);
 
-function createTemporalNow({ Now, Instant }: TemporalLike): object {
+export function createTemporalNow({ Now, Instant }: TemporalLike): object {
   const instant = (): Instant => Instant.fromEpochMilliseconds(now());
   const zoned = (zone: unknown = Now.timeZoneId()): ZonedDateTime =>
     instant().toZonedDateTimeISO(zone);

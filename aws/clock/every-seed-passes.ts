@@ -15,9 +15,10 @@ import { formatStory } from "../story/format-story.ts";
 import { formatTestReplay } from "../story/replay-command.ts";
 import { escapeControls } from "../story/value-text.ts";
 import { writeFailurePage } from "../story/write-failure-page.ts";
+import { startTime } from "./date.ts";
 import { requireSameCopy } from "./package-copy.ts";
 import { mainProcess } from "./program-processes.ts";
-import { type Program, type ProgramRun, runProgram, startTime } from "./run-program.ts";
+import { type Program, type ProgramRun, runProgram } from "./run-program.ts";
 import { readSeedsOptions, type SeedsOptions } from "./seeds-options.ts";
 
 /** A failure of the program, with its seed and the smallest set of faults that reproduces it. */

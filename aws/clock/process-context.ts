@@ -4,10 +4,8 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import type { CallOrigin } from "../calls/call-record.ts";
 import type { ApiResponse } from "../operations/call.ts";
 
-/** A simulated process's access to the simulation. */
-export interface ProcessContext {
-  /** The same object for all processes of one run. */
-  readonly run: object;
+/** The source of the virtual clocks, timers and random values. */
+export interface VirtualRuntime {
   /** Returns its machine's clock in Unix milliseconds. */
   now(): number;
   /** Like `now`, but clock faults do not affect it. */
@@ -19,6 +17,17 @@ export interface ProcessContext {
   after(milliseconds: number, callback: () => void): () => void;
   /** Returns a random integer in [0, count), derived from the seed. */
   pick(count: number): number;
+  /** Present if the process has its own event loop, as a node of `program()` does. */
+  readonly loop?: {
+    readonly Promise: PromiseConstructor;
+    nextTick(callback: (...args: never[]) => void, ...args: unknown[]): void;
+  };
+}
+
+/** A simulated process's access to the simulation. */
+export interface ProcessContext extends VirtualRuntime {
+  /** The same object for all processes of one run. */
+  readonly run: object;
   /** Calls a DynamoDB API operation. */
   call(operation: string, input: unknown, origin?: CallOrigin): Promise<ApiResponse>;
 }
@@ -28,6 +37,15 @@ const contexts = new AsyncLocalStorage<ProcessContext | undefined>();
 /** Returns undefined if the running code is not part of a simulated program. */
 export const currentProcessContext = (): ProcessContext | undefined => contexts.getStore();
 
+/** A process with its own event loop runs each step synchronously, so it needs no async context. */
+let stepRuntime: VirtualRuntime | undefined;
+
+export function setStepRuntime(runtime: VirtualRuntime | undefined): void {
+  stepRuntime = runtime;
+}
+
+export const currentRuntime = (): VirtualRuntime | undefined => stepRuntime ?? contexts.getStore();
+
 export const runInProcessContext = <Result>(context: ProcessContext, code: () => Result): Result =>
   contexts.run(context, code);
 
@@ -35,6 +53,7 @@ export const runOutsideProcessContext = <Result>(code: () => Result): Result =>
   contexts.run(undefined, code);
 
 export const bindToCurrentContext = (callback: () => void): (() => void) => {
+  if (stepRuntime !== undefined) return callback;
   const runInSnapshot = AsyncLocalStorage.snapshot();
   return () => runInSnapshot(callback);
 };

@@ -4,7 +4,7 @@
  */
 
 import crypto from "node:crypto";
-import { currentProcessContext, type ProcessContext } from "./process-context.ts";
+import { currentRuntime, type VirtualRuntime } from "./process-context.ts";
 import { trackRandomPool } from "./random-pools.ts";
 
 const originals = {
@@ -17,7 +17,7 @@ const originals = {
   getRandomValues: crypto.webcrypto.getRandomValues.bind(crypto.webcrypto),
 };
 
-function fill(context: ProcessContext, bytes: Uint8Array): void {
+function fill(context: VirtualRuntime, bytes: Uint8Array): void {
   for (let index = 0; index < bytes.length; index += 1) bytes[index] = context.pick(256);
 }
 
@@ -27,7 +27,7 @@ const toBytes = (view: NodeJS.ArrayBufferView | ArrayBuffer): Uint8Array =>
     : new Uint8Array(view);
 
 /** Generates a version 4 UUID, as `crypto.randomUUID` does. */
-function generateUuid(context: ProcessContext): string {
+function generateUuid(context: VirtualRuntime): string {
   const bytes = new Uint8Array(16);
   fill(context, bytes);
   // Set the version (4) and variant bits.
@@ -41,17 +41,20 @@ function generateUuid(context: ProcessContext): string {
 
 type Callback<Result> = (error: null, result: Result) => void;
 
+const callSoon = <Result>(done: Callback<Result>, result: Result): void =>
+  (currentRuntime()?.loop ?? process).nextTick(done, null, result);
+
 export const random = {
   random(): number {
-    const context = currentProcessContext();
+    const context = currentRuntime();
     return context === undefined ? originals.random() : context.pick(2 ** 32) / 2 ** 32;
   },
   randomUUID(options?: crypto.RandomUUIDOptions): string {
-    const context = currentProcessContext();
+    const context = currentRuntime();
     return context === undefined ? originals.randomUUID(options) : generateUuid(context);
   },
   randomBytes(size: number, done?: Callback<Buffer>): Buffer | undefined {
-    const context = currentProcessContext();
+    const context = currentRuntime();
     if (context === undefined) {
       return done === undefined
         ? originals.randomBytes(size)
@@ -60,11 +63,11 @@ export const random = {
     const bytes = Buffer.alloc(size);
     fill(context, bytes);
     if (done === undefined) return bytes;
-    process.nextTick(done, null, bytes);
+    callSoon(done, bytes);
     return undefined;
   },
   randomInt(...args: readonly unknown[]): number | undefined {
-    const context = currentProcessContext();
+    const context = currentRuntime();
     if (context === undefined)
       return (originals.randomInt as (...args: unknown[]) => number)(...args);
     const done = args.find((each): each is Callback<number> => typeof each === "function");
@@ -72,7 +75,7 @@ export const random = {
     const [min, end] = secondBound === undefined ? [0, firstBound] : [firstBound, secondBound];
     const value = min + context.pick(end - min);
     if (done === undefined) return value;
-    process.nextTick(done, null, value);
+    callSoon(done, value);
     return undefined;
   },
   randomFillSync<View extends NodeJS.ArrayBufferView>(
@@ -83,7 +86,7 @@ export const random = {
     trackRandomPool(view);
     // The original also validates the arguments.
     originals.randomFillSync(view, offset, size);
-    const context = currentProcessContext();
+    const context = currentRuntime();
     if (context === undefined) return view;
     // The offset and the size count elements, not bytes.
     const width = (view as { BYTES_PER_ELEMENT?: number }).BYTES_PER_ELEMENT ?? 1;
@@ -94,15 +97,15 @@ export const random = {
   },
   randomFill(view: NodeJS.ArrayBufferView, ...args: readonly unknown[]): void {
     const done = args.at(-1);
-    if (currentProcessContext() === undefined || typeof done !== "function") {
+    if (currentRuntime() === undefined || typeof done !== "function") {
       Reflect.apply(originals.randomFill, crypto, [view, ...args]);
       return;
     }
-    process.nextTick(done, null, random.randomFillSync(view, ...(args.slice(0, -1) as number[])));
+    callSoon(done as never, random.randomFillSync(view, ...(args.slice(0, -1) as number[])));
   },
   getRandomValues<View extends NodeJS.ArrayBufferView>(view: View): View {
     trackRandomPool(view);
-    const context = currentProcessContext();
+    const context = currentRuntime();
     if (context === undefined) return originals.getRandomValues(view as never);
     fill(context, toBytes(view));
     return view;

@@ -20,6 +20,7 @@ import {
 import { BackgroundFaults, placeKeys } from "../live/background-faults.ts";
 import { type OpenRegion, openRegion } from "../live/open-region.ts";
 import { createInitialTables } from "../live/tables.ts";
+import { startTime } from "./date.ts";
 import { findBlockedOperation, installNetworkBlock } from "./network-block.ts";
 import { type OutsideWork, watchOutsideWork } from "./outside-work.ts";
 import { currentProcessContext, type ProcessContext } from "./process-context.ts";
@@ -87,8 +88,6 @@ export interface ProgramRun extends SeedRun {
   /** The lengths of the program's timers in milliseconds. */
   readonly timers: readonly number[];
 }
-
-export const startTime = Date.UTC(2026, 0, 1);
 
 export async function runProgram(program: Program, options: ProgramOptions): Promise<ProgramRun> {
   const { seed, settings, faults, calm = false, record = false, keepCalls = false } = options;

@@ -4,7 +4,8 @@
  */
 
 import promises from "node:timers/promises";
-import { currentProcessContext } from "./process-context.ts";
+import { promisify } from "node:util";
+import { currentRuntime } from "./process-context.ts";
 import { timers } from "./timers.ts";
 
 const originals = { ...promises, timeout: AbortSignal.timeout.bind(AbortSignal) };
@@ -13,12 +14,14 @@ interface Options {
   readonly signal?: AbortSignal;
 }
 
+const getPromiseClass = (): PromiseConstructor => currentRuntime()?.loop?.Promise ?? Promise;
+
 function wait<Value>(
   delay: number | undefined,
   value: Value,
   signal?: AbortSignal,
 ): Promise<Value> {
-  return new Promise((resolve, reject) => {
+  return new (getPromiseClass())((resolve, reject) => {
     const stop = (): void => {
       timers.clearTimeout(timer);
       const text = "The operation was aborted";
@@ -35,21 +38,29 @@ function wait<Value>(
 
 export const timerPromises = {
   setTimeout: <Value>(delay?: number, value?: Value, options: Options = {}): Promise<unknown> =>
-    currentProcessContext() === undefined
+    currentRuntime() === undefined
       ? originals.setTimeout(delay, value, options)
       : wait(delay, value, options.signal),
 
   setImmediate: <Value>(value?: Value, options: Options = {}): Promise<unknown> =>
-    currentProcessContext() === undefined
+    currentRuntime() === undefined
       ? originals.setImmediate(value, options)
       : wait(0, value, options.signal),
 
-  async *setInterval<Value>(delay?: number, value?: Value, options: Options = {}) {
-    if (currentProcessContext() === undefined)
-      return yield* originals.setInterval(delay, value, options);
-    for (;;) yield await wait(delay, value, options.signal);
+  // An async generator would create its promises outside the process's own event loop.
+  setInterval<Value>(delay?: number, value?: Value, options: Options = {}) {
+    if (currentRuntime() === undefined) return originals.setInterval(delay, value, options);
+    const iterator: AsyncIterableIterator<unknown> = {
+      next: () => wait(delay, { value, done: false as const }, options.signal),
+      return: () => getPromiseClass().resolve({ value: undefined, done: true }),
+      [Symbol.asyncIterator]: () => iterator,
+    };
+    return iterator;
   },
 };
+
+Object.assign(timers.setTimeout, { [promisify.custom]: timerPromises.setTimeout });
+Object.assign(timers.setImmediate, { [promisify.custom]: timerPromises.setImmediate });
 
 export const scheduler = {
   wait: (delay: number, options?: Options) => timerPromises.setTimeout(delay, undefined, options),
@@ -57,7 +68,7 @@ export const scheduler = {
 };
 
 export function timeout(delay: number): AbortSignal {
-  if (currentProcessContext() === undefined) return originals.timeout(delay);
+  if (currentRuntime() === undefined) return originals.timeout(delay);
   const controller = new AbortController();
   timers.setTimeout(() => {
     const text = "The operation was aborted due to timeout";

@@ -3,11 +3,7 @@
  * process, they call the originals.
  */
 
-import {
-  bindToCurrentContext,
-  currentProcessContext,
-  type ProcessContext,
-} from "./process-context.ts";
+import { bindToCurrentContext, currentRuntime, type VirtualRuntime } from "./process-context.ts";
 
 type Callback = (...args: unknown[]) => void;
 
@@ -19,13 +15,13 @@ class VirtualTimer {
   /** Cancels the pending simulated timer. */
   private cancel: () => void = () => {};
   private isClosed = false;
-  private readonly owner: ProcessContext;
+  private readonly owner: VirtualRuntime;
   private readonly delayMs: number;
   /** Bound to the async context that set the timer. */
   private readonly callback: () => void;
   private readonly repeats: boolean;
 
-  constructor(owner: ProcessContext, delayMs: number, callback: () => void, repeats: boolean) {
+  constructor(owner: VirtualRuntime, delayMs: number, callback: () => void, repeats: boolean) {
     this.owner = owner;
     // As in Node.js, an invalid delay becomes 1 ms.
     this.delayMs = delayMs >= 1 && delayMs <= 0x7fff_ffff ? Math.trunc(delayMs) : 1;
@@ -74,7 +70,7 @@ class VirtualTimer {
 const createTimerFunction =
   (nativeFunction: (...args: never[]) => unknown, repeats: boolean) =>
   (callback: Callback, delayMs = 1, ...args: unknown[]): unknown => {
-    const owner = currentProcessContext();
+    const owner = currentRuntime();
     if (owner === undefined) return (nativeFunction as Callback)(callback, delayMs, ...args);
     if (typeof callback !== "function") {
       throw new TypeError(`The "callback" argument must be of type function. Received ${callback}`);
@@ -99,7 +95,7 @@ const native = {
 };
 
 const immediate = (callback: Callback, ...args: unknown[]): unknown => {
-  const owner = currentProcessContext();
+  const owner = currentRuntime();
   if (owner === undefined) return native.setImmediate(callback, ...args);
   return new VirtualTimer(owner, 0, () => callback(...args), false);
 };

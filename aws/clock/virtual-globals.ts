@@ -7,7 +7,6 @@ import crypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
 import nodesTimers from "node:timers";
 import promises from "node:timers/promises";
-import { promisify } from "node:util";
 import { createVirtualDate, hrtime, performanceNow, temporalNow } from "./date.ts";
 import { runOutsideProcessContext } from "./process-context.ts";
 import { random } from "./random.ts";
@@ -57,9 +56,6 @@ function detachConsole({ console }: Realm): Replacement {
   );
   return [console, Object.fromEntries(methods)];
 }
-
-Object.assign(timers.setTimeout, { [promisify.custom]: timerPromises.setTimeout });
-Object.assign(timers.setImmediate, { [promisify.custom]: timerPromises.setImmediate });
 
 let activeUsers = 0;
 let restorers: (() => void)[] = [];

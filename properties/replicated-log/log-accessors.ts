@@ -77,8 +77,16 @@ export interface LogState {
 
 type NodeView = RoleView<unknown, unknown>;
 
-/** @throws RangeError if an accessor returns a value of the wrong type */
-export function readLogState(accessors: AnyLogAccessors, { state, address }: NodeView): LogState {
+/**
+ * Returns undefined while a program is starting.
+ *
+ * @throws RangeError if an accessor returns a value of the wrong type
+ */
+export function readLogState(accessors: AnyLogAccessors, node: NodeView): LogState | undefined {
+  const { role } = accessors;
+  const { address } = node;
+  const state = role.readOpaqueState ? role.readOpaqueState(node.state) : node.state;
+  if (state === undefined) return undefined;
   const term = accessors.term(state);
   const isLeader = accessors.isLeader(state);
   const log = accessors.log(state);

@@ -66,6 +66,7 @@ export class LogChecker {
 
   private checkNode(view: NodeView, isLastUpdate: boolean): void {
     const state = readLogState(this.accessors, view);
+    if (state === undefined) return;
     const { group, node } = this.findMember(view, state.group);
     const isNewLeader = state.isLeader && !(node.isLeader && node.term === state.term);
     const oldCommitIndex = node.commitIndex;

@@ -28,7 +28,7 @@ export function checkMutation<State, Message extends AnyMessage, DiskRecord, Set
         (name: keyof typeof effects) =>
         (...args: unknown[]) => {
           if (name === "send") sent.push(args[1] as Message);
-          return Reflect.apply(replaced[name] ?? effects[name], effects, args);
+          return Reflect.apply(replaced[name] ?? effects[name]!, effects, args);
         };
       original(
         state,

@@ -1,5 +1,5 @@
 import { InvariantViolation } from "./assert.ts";
-import type { Address, AnyMessage, Effect, Effects, Hosting } from "./role.ts";
+import type { Address, AnyMessage, AnyRole, Effect, Effects, Hosting } from "./role.ts";
 import type { Duration } from "./time.ts";
 
 type AnyEffect = Effect<AnyMessage, unknown>;
@@ -38,6 +38,19 @@ class Pool<E> {
   }
 }
 
+const createAsyncRoleError = (problem: string): RangeError =>
+  new RangeError(
+    `${problem}. A role must be synchronous and use effects.setTimer to wait. To run code with promises or setTimeout, use program(file)`,
+  );
+
+/** @throws RangeError if a role's function returned a promise, whose effects would come too late */
+export function assertSynchronous(role: AnyRole, method: string, result: unknown): void {
+  if (result === undefined || typeof (result as Promise<void> | null)?.then !== "function") return;
+  // The rest of the function will fail too, which must not hide this error.
+  (result as Promise<void>).then(undefined, () => {});
+  throw createAsyncRoleError(`${method}() of the role "${role.name}" returned a promise`);
+}
+
 const noAddress = "" as Address;
 const emptyMessage: AnyMessage = { kind: "" };
 const zeroDuration = 0 as Duration;
@@ -52,6 +65,9 @@ export class EffectBuffer implements Effects<AnyMessage, unknown> {
   readonly written: AnyEffect[] = [];
   /** The random stream of the current role, used for picks. */
   chooser: { below(count: number): number } | undefined;
+  clock: { readMonotonicClock(): number } | undefined;
+  /** True from the end of a handler until the next `clear`. */
+  isClosed = false;
 
   private readonly sends = new Pool<Send>(() => ({
     kind: "send",
@@ -78,6 +94,7 @@ export class EffectBuffer implements Effects<AnyMessage, unknown> {
   private readonly reusableArrays: AnyEffect[][] = [];
 
   clear(): void {
+    this.isClosed = false;
     if (this.count === 0) return;
     this.count = 0;
     this.sends.reset();
@@ -106,11 +123,11 @@ export class EffectBuffer implements Effects<AnyMessage, unknown> {
     effect.to = to;
     effect.message = message;
     effect.bytes = bytes;
-    this.written[this.count++] = effect;
+    this.add(effect);
   }
 
   disconnect(peer: Address): void {
-    this.written[this.count++] = { kind: "disconnect", peer };
+    this.add({ kind: "disconnect", peer });
   }
 
   persist(record: unknown, bytes = 0): void {
@@ -124,7 +141,7 @@ export class EffectBuffer implements Effects<AnyMessage, unknown> {
   fetch(ticket: number): void {
     const effect = this.fetches.next();
     effect.ticket = ticket;
-    this.written[this.count++] = effect;
+    this.add(effect);
   }
 
   setTimer(timer: string, min: Duration, max: Duration): void {
@@ -137,13 +154,13 @@ export class EffectBuffer implements Effects<AnyMessage, unknown> {
     effect.timer = timer;
     effect.min = min;
     effect.max = max;
-    this.written[this.count++] = effect;
+    this.add(effect);
   }
 
   cancelTimer(timer: string): void {
     const effect = this.cancels.next();
     effect.timer = timer;
-    this.written[this.count++] = effect;
+    this.add(effect);
   }
 
   pick(count: number): number {
@@ -153,25 +170,35 @@ export class EffectBuffer implements Effects<AnyMessage, unknown> {
     return this.chooser!.below(count);
   }
 
+  monotonicTime(): number {
+    return this.clock?.readMonotonicClock() ?? 0;
+  }
+
   mark(name: string): void {
     const effect = this.marks.next();
     effect.name = name;
-    this.written[this.count++] = effect;
+    this.add(effect);
   }
 
   note(fact: AnyMessage): void {
     const effect = this.notes.next();
     effect.fact = fact;
-    this.written[this.count++] = effect;
+    this.add(effect);
   }
 
   // Hosting is rare, so it has no pool. The caller's object is not retained.
   host({ address, role, setup, disk = [] }: Hosting): void {
-    this.written[this.count++] = { kind: "host", address, role, setup, disk };
+    this.add({ kind: "host", address, role, setup, disk });
   }
 
   unhost(address: Address): void {
-    this.written[this.count++] = { kind: "unhost", address };
+    this.add({ kind: "unhost", address });
+  }
+
+  private add(effect: AnyEffect): void {
+    if (this.isClosed)
+      throw createAsyncRoleError("a role used `effects` after its handler returned");
+    this.written[this.count++] = effect;
   }
 
   private write(kind: "persist" | "checkpoint", record: unknown, bytes: number): void {
@@ -179,6 +206,6 @@ export class EffectBuffer implements Effects<AnyMessage, unknown> {
     effect.kind = kind;
     effect.record = record;
     effect.bytes = bytes;
-    this.written[this.count++] = effect;
+    this.add(effect);
   }
 }

@@ -66,13 +66,7 @@ export class EventDispatcher {
       return;
     }
     const buffer = this.emptyBuffer(instance);
-    instance.state = instance.role.start(
-      instance.address,
-      instance.setup,
-      instance.survived(),
-      at,
-      buffer,
-    );
+    instance.state = instance.start(at, buffer);
     this.world.hasStarted(instance);
     this.finish(instance, buffer);
   }
@@ -119,10 +113,12 @@ export class EventDispatcher {
   private emptyBuffer(instance: RoleInstance): EffectBuffer {
     this.buffer.clear();
     this.buffer.chooser = instance;
+    this.buffer.clock = instance;
     return this.buffer;
   }
 
   private finish(instance: RoleInstance, buffer: EffectBuffer): void {
+    buffer.isClosed = true;
     if (this.beforeEffects !== undefined) {
       this.step.set(this.run.current, instance, this.event, buffer);
       this.beforeEffects(instance.role, this.step);

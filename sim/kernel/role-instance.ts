@@ -1,4 +1,5 @@
 import type { Shadow } from "./check-mode/checked.ts";
+import { assertSynchronous } from "./effect-buffer.ts";
 import { DiskLog } from "./hardware/disk-log.ts";
 import type { Link } from "./hardware/link.ts";
 import type { Machine } from "./hardware/machine.ts";
@@ -152,10 +153,22 @@ export class RoleInstance {
     return this.pageCacheLosses === this.machine.pageCacheLosses ? this.stoppedAt : undefined;
   }
 
+  readMonotonicClock(): number {
+    return this.machine.clock.count(this.run.now);
+  }
+
+  start(at: LocalTime, effects: Effects<AnyMessage, unknown>): unknown {
+    const state = this.role.start(this.address, this.setup, this.survived(), at, effects);
+    assertSynchronous(this.role, "start", state);
+    return state;
+  }
+
   /** Calls the role's handler for this kind of event. */
   handle(state: unknown, event: AnyEvent, effects: Effects<AnyMessage, unknown>): void {
-    if (event.kind === "disconnect") this.role.onDisconnect!(state, event, effects);
-    else this.role.handle(state, event, effects);
+    const { role } = this;
+    if (event.kind === "disconnect")
+      assertSynchronous(role, "onDisconnect", role.onDisconnect!(state, event, effects));
+    else assertSynchronous(role, "handle", role.handle(state, event, effects));
   }
 
   /** Discards volatile state and cancels timers. The epoch change invalidates other events. */

@@ -130,6 +130,8 @@ export interface Effects<Message, DiskRecord> {
   cancelTimer(timer: string): void;
   /** Returns a random integer in [0, count) from this role's random stream. */
   pick(count: number): number;
+  /** Returns the machine's monotonic clock in µs, which drifts but never jumps. */
+  monotonicTime?(): number;
   /**
    * Records a coverage mark in the trace, so that a test can require that this line was reached.
    */
@@ -193,6 +195,11 @@ export interface Role<State, Message extends AnyMessage, DiskRecord, Setup> {
   readonly name: string;
   /** The timers whose first period the kernel shortens according to `Survived.uptime`. */
   readonly periodicTimers?: readonly string[];
+  /**
+   * Marks a role whose state is not plain data and cannot be copied, such as a `program()`. Returns
+   * the state for checks that read it after every step, or undefined while the role is starting.
+   */
+  readOpaqueState?(state: State): State | undefined;
   /**
    * Called on both the first start and restarts; `disk.restarted` distinguishes them. `setup` is
    * the equivalent of a configuration file and survives crashes and wipes.

@@ -54,6 +54,11 @@ const loaded = new WeakMap<object, Map<string, Scenario>>();
 function findTarget(directory: string, path: string, module: UserModule): CustomTarget {
   const protocols = Object.values(module).filter(isProtocol);
   const exported = getDefaultExport(module) ?? (protocols.length === 1 ? protocols[0] : undefined);
+  if (isObject(exported) && "handle" in exported) {
+    throw new UsageError(
+      `${path} exports a role: expected a protocol, as in \`export default protocol({ name, deploy })\``,
+    );
+  }
   if (typeof exported === "function" || isProtocol(exported)) return exported as CustomTarget;
   const input = exported as ScenarioInput;
   const reason = findScenarioShapeError({ faults: [], ...input }, module);
@@ -62,7 +67,7 @@ function findTarget(directory: string, path: string, module: UserModule): Custom
 }
 
 const isProtocol = (value: unknown): value is System =>
-  typeof value === "object" && value !== null && "deploy" in value;
+  isObject(value) && "deploy" in value && !("handle" in value);
 
 async function toGeneratedScenario(
   directory: string,

@@ -81,6 +81,8 @@ function layOutDeployment(system: System, zones: readonly Zone[]): ExplorableGro
     throw new RangeError(`${system.name} cannot be explored: ${reason}`);
   };
   if (hostable.length > 0) reject("roles that host other roles are not supported");
+  if (placements.some(({ role }) => role.readOpaqueState !== undefined))
+    reject('the state of a program() cannot be copied. Use "quorate fuzz" instead');
   if (placements.length > maxRoles) reject(`it has more than ${maxRoles} roles; try --machines 3`);
   if (getSystemDriver(system).reads.strong !== "linearizable") {
     reject(

@@ -155,7 +155,7 @@ function formatStep(step: Step, role: AnyRole, now: number, names: TraceNames): 
     head +
       names.apply(formatEvent(event as Event<AnyMessage, AnyMessage> | undefined, role), event),
     ...(effects as readonly Effect<AnyMessage, AnyMessage>[])
-      .filter(({ kind }) => kind !== "note")
+      .filter((effect) => effect.kind !== "note" || effect.fact.kind === "console")
       .map((effect) => indent + names.apply(formatEffect(effect, role), effect)),
   ];
 }
@@ -201,7 +201,9 @@ export function formatEffect(effect: Effect<AnyMessage, AnyMessage>, role: AnyRo
     case "mark":
       return `mark ${effect.name}`;
     case "note":
-      return `note ${effect.fact.kind}`;
+      return effect.fact.kind === "console"
+        ? `console: ${(effect.fact as { readonly text?: string }).text}`
+        : `note ${effect.fact.kind}`;
     case "host":
       return `host ${effect.role} ${effect.address}`;
     case "unhost":

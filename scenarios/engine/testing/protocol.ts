@@ -40,7 +40,12 @@ export function statusOf<State, Message extends AnyMessage, DiskRecord, Setup>(
 ): StatusReader {
   if (typeof role?.handle !== "function" || typeof read !== "function")
     throw new RangeError("statusOf() needs a role and a function of that role's state");
-  return (other, state) => (other === role ? read(state as State) : undefined);
+  return (other, state) => {
+    if (other !== role) return undefined;
+    const readable = role.readOpaqueState ? role.readOpaqueState(state as State) : (state as State);
+    const isStarting = readable === undefined && role.readOpaqueState !== undefined;
+    return isStarting ? { text: "starting", state: "recovering" } : read(readable as State);
+  };
 }
 
 const combineStatusReaders =

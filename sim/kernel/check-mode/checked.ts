@@ -82,10 +82,8 @@ export class Checker {
     deepFreeze(instance.survived());
     const startOnce = (buffer: EffectBuffer): unknown => {
       buffer.clear();
-      const { role, address, setup } = instance;
-      return callGuarded(instance, () =>
-        role.start(address, setup, instance.survived(), at, buffer),
-      );
+      buffer.clock = instance;
+      return callGuarded(instance, () => instance.start(at, buffer));
     };
     this.tape.record(instance.picks);
     instance.state = startOnce(this.directEffects);
@@ -104,7 +102,15 @@ export class Checker {
 
   /** Runs the role's handler twice, updates the instance's state and returns the effects. */
   handle(instance: RoleInstance, event: AnyEvent): EffectBuffer {
-    instance.shadow ??= { state: cloneMutable(instance.state), effort: { objects: 0 }, unseen: 0 };
+    const isOpaque = instance.role.readOpaqueState !== undefined;
+    if (!isOpaque)
+      instance.shadow ??= {
+        state: cloneMutable(instance.state),
+        effort: { objects: 0 },
+        unseen: 0,
+      };
+    this.directEffects.clock = instance;
+    this.repeatedEffects.clock = instance;
     if (event.kind === "message") deepFreeze(event.message);
     if (event.kind === "persisted") deepFreeze(event.record);
     const frozenEvent = Object.freeze({ ...event });
@@ -113,13 +119,17 @@ export class Checker {
     this.directEffects.clear();
     callGuarded(instance, () => instance.handle(instance.state, frozenEvent, this.directEffects));
     this.tape.rewind();
-    const next = this.runRecipe(instance, instance.shadow, frozenEvent);
-    if (!compareChanged(instance.address, instance.shadow.state, next, instance.state)) {
-      throw createMismatchError(instance, "state", instance.state, next);
-    }
-    instance.shadow.state = next;
-    if (++instance.shadow.unseen * comparedObjectsPerEvent >= instance.shadow.effort.objects) {
-      this.compareWhole(instance);
+    const { shadow } = instance;
+    // An opaque state cannot be copied, so its shadow is the state of the second start.
+    if (isOpaque && shadow !== undefined) this.repeat(instance, shadow.state, frozenEvent);
+    else if (shadow !== undefined) {
+      const next = this.runRecipe(instance, shadow, frozenEvent);
+      if (!compareChanged(instance.address, shadow.state, next, instance.state)) {
+        throw createMismatchError(instance, "state", instance.state, next);
+      }
+      shadow.state = next;
+      if (++shadow.unseen * comparedObjectsPerEvent >= shadow.effort.objects)
+        this.compareWhole(instance);
     }
     this.publish();
     return this.directEffects;
@@ -136,17 +146,19 @@ export class Checker {
    * revoked afterward.
    */
   private runRecipe(instance: RoleInstance, shadow: Shadow, event: AnyEvent): unknown {
-    const buffer = this.repeatedEffects;
-    buffer.clear();
-    const recipe = (draft: unknown): void => {
-      callGuarded(instance, () => instance.handle(draft, event, buffer));
-      this.compareEffects(instance);
-    };
+    const recipe = (draft: unknown): void => this.repeat(instance, draft, event);
     if (this.maxRecentEvents === 0) return immer.produce(shadow.state, recipe);
     const [next, patches] = immer.produceWithPatches(shadow.state, recipe);
     if (this.recentEvents.size === this.maxRecentEvents) this.recentEvents.shift();
     this.recentEvents.push({ event: this.run.current, role: instance.address, patches });
     return next;
+  }
+
+  private repeat(instance: RoleInstance, state: unknown, event: AnyEvent): void {
+    this.repeatedEffects.clear();
+    callGuarded(instance, () => instance.handle(state, event, this.repeatedEffects));
+    this.compareEffects(instance);
+    this.repeatedEffects.isClosed = true;
   }
 
   private compareEffects(instance: RoleInstance): void {

@@ -6,7 +6,7 @@
 
 import { InvariantViolation } from "../assert.ts";
 import { cloneMutable } from "../check-mode/plain-data.ts";
-import { EffectBuffer } from "../effect-buffer.ts";
+import { assertSynchronous, EffectBuffer } from "../effect-buffer.ts";
 import type { Address, AnyMessage, AnyRole, Effect, Event } from "../role.ts";
 import type { LocalTime } from "../time.ts";
 import { Labels } from "../trace/labels.ts";
@@ -121,7 +121,8 @@ export class LocalSteps {
     const event = this.eventOf(encodedEvent);
     const outcomes = this.runWithEveryPick(roleIndex, encodedEvent.at, () => {
       const copy = cloneMutable(this.states.valueOf(state));
-      this.players[roleIndex]!.role.handle(copy, event, this.buffer);
+      const { role } = this.players[roleIndex]!;
+      assertSynchronous(role, "handle", role.handle(copy, event, this.buffer));
       return copy;
     });
     this.cachedOutcomes[state].set(key, outcomes);

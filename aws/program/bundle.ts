@@ -1,0 +1,135 @@
+/** Compiles a program and its dependencies into one script, which every start of a node evaluates. */
+
+import { builtinModules, createRequire, SourceMap } from "node:module";
+import { dirname, resolve } from "node:path";
+import { Script } from "node:vm";
+import type { Function as FunctionNode, Node } from "acorn";
+import type { BuildFailure, BuildOptions, Message } from "esbuild";
+
+/** The global through which the script reaches its node's `ScriptHost`. */
+export const hostName = "__quorate";
+
+export interface Bundle {
+  readonly file: string;
+  /** Evaluates to an async function of `require`, `__filename` and `__dirname`. */
+  readonly script: Script;
+  /** Replaces the positions in a stack trace with those in the source files. */
+  mapPositions(text: string): string;
+}
+
+/** These packages only locate native add-ons. */
+export const addOnLoaders = ["bindings", "node-gyp-build", "node-gyp-build-optional-packages"];
+
+// Most users of the library run no program, so the compilers are loaded on demand.
+const load = createRequire(import.meta.url);
+
+const scriptName = "quorate-program";
+
+/** Node's own events and streams would schedule work outside the node's event loop. */
+const portableModules = {
+  events: "events/events.js",
+  stream: "readable-stream/lib/stream.js",
+  "stream/promises": "readable-stream/lib/stream/promises.js",
+};
+
+function listAliases(): Record<string, string> {
+  const names = [...builtinModules, ...addOnLoaders, "abort-controller", "quorate"];
+  const aliases = names.flatMap((name) => {
+    const portable = portableModules[name as keyof typeof portableModules];
+    // The comment absorbs a subpath, which esbuild appends.
+    const target = portable
+      ? load.resolve(portable)
+      : `data:text/javascript,module.exports=${hostName}.require("${name}")//`;
+    return [name, `node:${name}`].map((each) => [each, target]);
+  });
+  return Object.fromEntries(aliases);
+}
+
+/** @throws RangeError with the position of a syntax error or a missing import */
+export function bundleProgram(file: string): Bundle {
+  const directory = dirname(file);
+  const contents = `import * as main from ${JSON.stringify(file)}; ${hostName}.onLoad(main);`;
+  const [map, code] = build(directory, {
+    stdin: { contents, resolveDir: directory },
+    absWorkingDir: directory,
+    outfile: "program.js",
+    write: false,
+    bundle: true,
+    // Only this format allows top-level await. The aliases leave no import statement in it.
+    format: "esm",
+    platform: "node",
+    target: "node20",
+    supported: { "dynamic-import": false },
+    alias: listAliases(),
+    define: { "import.meta": `${hostName}.meta` },
+    keepNames: true,
+    sourcemap: "external",
+    sourcesContent: false,
+    logLevel: "silent",
+  });
+  const source = `(async function (require, __filename, __dirname) {\n${code}\n})`;
+  let sourceMap: SourceMap | undefined;
+  return {
+    file,
+    script: new Script(guardLoops(source), { filename: scriptName, lineOffset: -1 }),
+    mapPositions: (text) =>
+      text.replaceAll(new RegExp(`${scriptName}:(\\d+):(\\d+)`, "g"), (position, line, column) => {
+        sourceMap ??= new SourceMap(JSON.parse(map!));
+        const entry = sourceMap.findEntry(line - 1, column - 1);
+        if (!("originalSource" in entry) || /^(<|data:)/.test(entry.originalSource))
+          return position;
+        return `${resolve(directory, entry.originalSource)}:${entry.originalLine + 1}`;
+      }),
+  };
+}
+
+/** A library's optional `require` fails only if it is executed, as it does in Node.js. */
+function build(directory: string, options: BuildOptions, optional: string[] = []): string[] {
+  const { buildSync } = load("esbuild") as typeof import("esbuild");
+  try {
+    const { outputFiles = [] } = buildSync({ ...options, external: ["*.node", ...optional] });
+    return outputFiles.map(({ text }) => text);
+  } catch (error) {
+    const { errors } = error as Partial<BuildFailure>;
+    if (errors === undefined) throw error;
+    const missing = errors.flatMap((each) => findRequiredPackage(each) ?? []);
+    if (missing.length > 0 && optional.length === 0) return build(directory, options, missing);
+    const { text, location } = errors[0]!;
+    const place = location ? `${resolve(directory, location.file)}:${location.line}: ` : "";
+    throw new RangeError(`program(): ${place}${text}`);
+  }
+}
+
+function findRequiredPackage({ location }: Message): string | undefined {
+  if (!location?.file.includes("node_modules")) return undefined;
+  const source = location.lineText.slice(0, location.column + location.length);
+  return /\brequire\(["']([^"']+)["']$/.exec(source)?.[1];
+}
+
+/**
+ * Makes every loop and async function spend its step's budget. Unlike a timeout, this is the same on
+ * every machine.
+ */
+function guardLoops(source: string): string {
+  const { Parser } = load("acorn") as typeof import("acorn");
+  const guard = `--${hostName}.budget < 0`;
+  const statement = `if (${guard}) ${hostName}.stop();`;
+  const insertions = new Map([[0, ""]]);
+  const { finishNode } = Parser.prototype as unknown as { finishNode: () => Node };
+  class LoopFinder extends Parser {
+    finishNode(node: FunctionNode, type: string): Node {
+      const { body } = node;
+      if (/^(For|ForIn|ForOf|While|DoWhile)Statement$/.test(type))
+        insertions.set(body.start, `${statement} else `);
+      else if (node.async && node.expression)
+        insertions.set(body.start, `${guard} ? ${hostName}.stop() : `);
+      else if (node.async) insertions.set(body.start + 1, statement);
+      return Reflect.apply(finishNode, this, [node, type]);
+    }
+  }
+  LoopFinder.parse(source, { ecmaVersion: "latest" });
+  return [...insertions.keys()]
+    .sort((one, other) => one - other)
+    .map((start, index, starts) => insertions.get(start) + source.slice(start, starts[index + 1]))
+    .join("");
+}

@@ -1,0 +1,212 @@
+/** The globals and built-in modules of a node: Node.js, but deterministic and without I/O. */
+
+import { createRequire, isBuiltin } from "node:module";
+import util from "node:util";
+import { createTemporalNow, createVirtualDate, hrtime, performanceNow } from "../clock/date.ts";
+import { random } from "../clock/random.ts";
+import { scheduler, timeout, timerPromises } from "../clock/timer-promises.ts";
+import { timers } from "../clock/timers.ts";
+import { addOnLoaders } from "./bundle.ts";
+import { copyData } from "./copy-data.ts";
+import type { EventLoop } from "./event-loop.ts";
+
+export interface Environment {
+  readonly loop: EventLoop;
+  readonly hostname: string;
+  print(text: string): void;
+  /** Throws, because the program used something that cannot be simulated. */
+  reject(problem: string): never;
+}
+
+const loadBuiltin = createRequire(import.meta.url);
+
+/** Buffer and TextEncoder produce the simulator's typed arrays, so the node must use them too. */
+const sharedGlobals = `AbortController ArrayBuffer atob BigInt64Array BigUint64Array btoa Buffer
+  CustomEvent DataView DOMException Event EventTarget Float32Array Float64Array Int8Array Int16Array
+  Int32Array TextDecoder TextEncoder Uint8Array Uint8ClampedArray Uint16Array Uint32Array URL
+  URLSearchParams`.split(/\s+/);
+
+/** The modules, or the functions of them, whose results depend only on their arguments. */
+const pureFunctions: Readonly<Record<string, RegExp>> = {
+  ...Object.fromEntries(
+    "assert buffer constants path punycode querystring string_decoder url util"
+      .split(" ")
+      .map((name) => [name, /./]),
+  ),
+  crypto:
+    /^(create(Hash|Hmac|Cipheriv|Decipheriv|SecretKey)|hash|timingSafeEqual|getHashes|(pbkdf2|scrypt|hkdf)Sync)$/,
+  net: /^isIP/,
+  os: /^endianness$/,
+  v8: /^(de)?serialize$/,
+  zlib: /Sync$/,
+};
+
+const isInstance = Function.prototype[Symbol.hasInstance];
+
+const socketAdvice = "sockets are not simulated, so send messages with node.send";
+
+function getAdvice(name: string): string {
+  if (name.startsWith("fs")) return "files are not simulated, so use node.storage";
+  return /^(net|dgram|dns|http|tls)/.test(name) ? socketAdvice : "it is not simulated";
+}
+
+/** Installs the node's globals, and returns its `require` for the modules outside the bundle. */
+export function installGlobals(environment: Environment): (name: string) => unknown {
+  const { loop, reject } = environment;
+  const { realm } = loop;
+  const forbid = (name: string, advice = getAdvice(name)) =>
+    // A class may extend this function, so it cannot be an arrow function.
+    function forbidden(): never {
+      return reject(`a program cannot use ${name}: ${advice}`);
+    };
+  const { random: mathRandom, ...randomFunctions } = random;
+  const { getRandomValues, randomUUID } = random;
+  const subtle = new Proxy({}, { get: (_, key) => forbid(`crypto.subtle.${String(key)}`) });
+  const webcrypto = { getRandomValues, randomUUID, subtle };
+  const performance = { now: performanceNow, timeOrigin: 0, mark() {}, measure() {} };
+  const [console, process] = [createConsole(environment), createProcess(environment)];
+  const VirtualDate = createVirtualDate(realm.Date);
+  VirtualDate.prototype.constructor = VirtualDate;
+  for (const name of sharedGlobals) Reflect.set(realm, name, Reflect.get(globalThis, name));
+  Object.assign(realm, timers, {
+    global: realm,
+    console,
+    process,
+    performance,
+    crypto: webcrypto,
+    Date: VirtualDate,
+    AbortSignal: new Proxy(AbortSignal, {
+      get: (real, key) => (key === "timeout" ? timeout : Reflect.get(real, key)),
+    }),
+    queueMicrotask: loop.queueMicrotask,
+    structuredClone: (data: unknown) => copyData(data, realm),
+    fetch: forbid("fetch", socketAdvice),
+    WebSocket: forbid("WebSocket", socketAdvice),
+  });
+  realm.Math.random = mathRandom;
+  realm.Atomics.wait = forbid("Atomics.wait");
+  const { Temporal, WebAssembly } = realm as { Temporal?: never; WebAssembly?: object };
+  if (Temporal) Object.assign(Reflect.get(Temporal, "Now"), createTemporalNow(Temporal));
+  for (const name of ["compile", "instantiate"])
+    Reflect.set(
+      WebAssembly ?? {},
+      name,
+      forbid(`WebAssembly.${name}`, "use new WebAssembly.Module"),
+    );
+  // What Node's modules and `node` provide belongs to the simulator's realm.
+  for (const name of ["Array", "Error", "Function", "Object", "RangeError", "TypeError"] as const) {
+    const [own, outer] = [realm[name], globalThis[name]];
+    Object.defineProperty(own, Symbol.hasInstance, {
+      value(this: unknown, value: unknown): boolean {
+        return isInstance.call(this, value) || (this === own && value instanceof outer);
+      },
+    });
+  }
+
+  const modules: Record<string, unknown> = {
+    console,
+    process,
+    timers: { ...timers },
+    "timers/promises": { ...timerPromises, scheduler },
+    perf_hooks: { performance },
+    "abort-controller": { AbortController, AbortSignal: realm.AbortSignal },
+  };
+  const overrides: Readonly<Record<string, object>> = {
+    crypto: { ...randomFunctions, webcrypto, subtle, pseudoRandomBytes: random.randomBytes },
+    module: { createRequire: () => require },
+    os: { hostname: () => environment.hostname, platform: () => "linux", EOL: "\n" },
+    tty: { isatty: () => false },
+    util: {
+      promisify: createPromisify(loop),
+      debuglog: () => () => {},
+      deprecate: (f: object) => f,
+    },
+  };
+  function require(specifier: string): unknown {
+    const name = specifier.replace(/^node:/, "");
+    if (addOnLoaders.includes(name)) return forbid("a native add-on", "it is not simulated");
+    if (name.endsWith(".node")) forbid(`the native add-on ${name}`, "it is not simulated")();
+    if (name === "quorate") reject('a program can import only types from "quorate"');
+    if (!(name in modules) && !isBuiltin(specifier)) {
+      const text = `Cannot find module '${specifier}'. It is not installed, or its name is not a literal in an import or require`;
+      throw Object.assign(new realm.Error(text), { code: "MODULE_NOT_FOUND" });
+    }
+    const allowed = pureFunctions[name.split("/")[0]!];
+    modules[name] ??= restrict(loadBuiltin(specifier), overrides[name] ?? {}, (key, real) =>
+      allowed?.test(key) ? real : forbid(`${name}.${key}`),
+    );
+    return modules[name];
+  }
+  return require;
+}
+
+/** Returns a view of a module with its functions filtered. Changes to it stay in the view. */
+function restrict(
+  module: object,
+  overrides: object,
+  filter: (key: string, real: unknown) => unknown,
+): object {
+  const own: object = typeof module === "function" ? module.bind(undefined) : {};
+  Object.assign(own, overrides);
+  for (const key of Object.keys(module)) {
+    if (Object.hasOwn(own, key)) continue;
+    const set = (value: unknown) => Object.defineProperty(own, key, { value, writable: true });
+    const get = (): unknown => {
+      const real: unknown = Reflect.get(module, key);
+      if (typeof real === "function") return filter(key, real);
+      return key === "promises" ? restrict(real as object, {}, filter) : real;
+    };
+    Object.defineProperty(own, key, { get, set, enumerable: true, configurable: true });
+  }
+  return own;
+}
+
+function createConsole({ print }: Environment): object {
+  const log = (...args: unknown[]): void => print(util.format(...args));
+  const names = "log info debug warn error trace dir table group groupEnd time timeEnd count";
+  return {
+    ...Object.fromEntries(names.split(" ").map((name) => [name, log])),
+    assert: (isTrue: unknown, ...args: unknown[]) => isTrue || log("Assertion failed:", ...args),
+  };
+}
+
+/** The values are fixed, so that a library takes the same paths on every machine. */
+function createProcess({ loop, print }: Environment): object {
+  const output = {
+    write(text: unknown): boolean {
+      print(String(text).trimEnd());
+      return true;
+    },
+  };
+  const ignore = (): object => process;
+  const process = {
+    [Symbol.toStringTag]: "process",
+    ...{ env: {}, argv: [], execArgv: [], pid: 1, platform: "linux", arch: "x64" },
+    ...{ version: "v20.19.0", versions: { node: "20.19.0" }, release: { name: "node" } },
+    ...{ on: ignore, once: ignore, off: ignore, removeListener: ignore, emit: () => false },
+    stdout: output,
+    stderr: output,
+    emitWarning: output.write,
+    nextTick: loop.nextTick,
+    hrtime,
+    uptime: () => performanceNow() / 1_000,
+    cwd: () => "/",
+    exit: (code = 0) => loop.abort("uncaught exception", new Error(`process.exit(${code})`)),
+  };
+  return process;
+}
+
+/** Node's own `promisify` would create its promises outside the node's event loop. */
+function createPromisify(loop: EventLoop): object {
+  const { custom } = util.promisify;
+  const promisify = (original: (...args: unknown[]) => void): unknown =>
+    Reflect.get(original, custom) ??
+    function promisified(this: unknown, ...args: unknown[]) {
+      return new loop.Promise((resolve, reject) => {
+        original.call(this, ...args, (error: unknown, value: unknown) =>
+          error ? reject(error) : resolve(value),
+        );
+      });
+    };
+  return Object.assign(promisify, { custom });
+}

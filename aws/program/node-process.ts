@@ -1,0 +1,226 @@
+/** One start of a node: a fresh copy of the program, connected to its role's events and effects. */
+
+import { dirname } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Request } from "../../sim/client/operation.ts";
+import type { Address, AnyMessage, Effects, Event } from "../../sim/kernel/role.ts";
+import type { Duration } from "../../sim/kernel/time.ts";
+import { didYouMean } from "../../sim/parts/nearest.ts";
+import { startTime } from "../clock/date.ts";
+import { setStepRuntime, type VirtualRuntime } from "../clock/process-context.ts";
+import { type Bundle, hostName } from "./bundle.ts";
+import { copyData } from "./copy-data.ts";
+import { EventLoop, type Failure } from "./event-loop.ts";
+import { installGlobals } from "./globals.ts";
+import type { ProgramHandlers, ProgramNode } from "./interface.ts";
+import { toResponse } from "./responses.ts";
+import { Storage, type StorageRecord } from "./storage.ts";
+
+/** A message between two programs. Any other message is a client's request. */
+export interface Envelope extends AnyMessage {
+  readonly body?: unknown;
+}
+
+export interface ProgramSetup {
+  readonly nodes: readonly string[];
+  readonly settings?: object;
+}
+
+type NodeEffects = Effects<Envelope, StorageRecord>;
+
+const handlerNames = ["onMessage", "onRequest", "view"];
+
+/**
+ * When each request first arrived, on the monotonic clock. A real client sends a request over a
+ * connection, so the copies that the network makes do not reach the program, even after a restart.
+ */
+const firstArrivals = new WeakMap<object, number>();
+
+export class NodeProcess implements VirtualRuntime {
+  readonly loop = new EventLoop();
+  /** Undefined until the program has started. */
+  handlers: ProgramHandlers | undefined;
+  private readonly bundle: Bundle;
+  private readonly storage: Storage;
+  /** The callbacks of pending timers. Free slots are reused, because a trace keeps every name. */
+  private readonly timers: ((() => void) | undefined)[] = [];
+  private readonly backlog: [from: Address, message: Envelope][] = [];
+  private readonly requests = new WeakSet<object>();
+  private isLoaded = false;
+  private at = 0;
+  private monotonicAt = 0;
+  private effects: NodeEffects | undefined;
+
+  constructor(bundle: Bundle, records: readonly StorageRecord[]) {
+    this.bundle = bundle;
+    this.storage = new Storage(records);
+  }
+
+  start(self: string, setup: ProgramSetup, at: number, effects: NodeEffects): Failure | undefined {
+    const { loop, bundle } = this;
+    const { nodes, settings = {} } = setup;
+    const node: ProgramNode = {
+      self,
+      ...copyData({ nodes, peers: nodes.filter((each) => each !== self), settings }, loop.realm),
+      storage: this.storage.createInterface(loop, () => this.getEffects()),
+      send: (to, message) => this.send(to, message, nodes),
+    } as ProgramNode;
+    const require = installGlobals({
+      loop,
+      hostname: self,
+      print: (text) => this.print(text),
+      reject: (problem) => {
+        const error = new RangeError(problem);
+        // While it loads, a library may try a feature and do without it.
+        return this.isLoaded ? loop.abort("unsupported", error) : throwProbed(error);
+      },
+    });
+    const meta = { url: pathToFileURL(bundle.file).href };
+    const onLoad = (main: { default?: { default?: unknown } }): void =>
+      this.callMain(main.default?.default ?? main.default, node);
+    Object.defineProperty(loop.realm, hostName, {
+      value: Object.assign(loop, { require, meta, onLoad }),
+    });
+    const evaluate = bundle.script.runInContext(loop.realm);
+    return this.step(at, effects, () => evaluate(require, bundle.file, dirname(bundle.file)));
+  }
+
+  handle(event: Event<Envelope, StorageRecord>, effects: NodeEffects): Failure | undefined {
+    return this.step(event.at, effects, () => {
+      if (event.kind === "message") return this.receive(event.from, event.message);
+      if (event.kind !== "timer") return this.storage.onEvent(event);
+      const slot = Number(event.timer.slice(timerPrefix.length));
+      const callback = this.timers[slot];
+      this.timers[slot] = undefined;
+      callback?.();
+    });
+  }
+
+  /** Runs `task` and everything that it makes ready. Without `effects`, it can only read. */
+  step(at: number, effects: NodeEffects | undefined, task: () => void): Failure | undefined {
+    this.at = at;
+    this.monotonicAt = effects?.monotonicTime?.() ?? this.monotonicAt;
+    this.effects = effects;
+    setStepRuntime(this);
+    const failure = this.loop.run(task);
+    setStepRuntime(undefined);
+    this.effects = undefined;
+    return failure && probedErrors.has(failure.error as object)
+      ? { kind: "unsupported", error: failure.error }
+      : failure;
+  }
+
+  readView(receive: (view: unknown) => void): Failure | undefined {
+    return this.step(this.at, undefined, () => {
+      if (this.handlers?.view === undefined) this.reject("the program has no view() to read");
+      receive(this.handlers.view());
+    });
+  }
+
+  now(): number {
+    return startTime + this.at / 1_000;
+  }
+
+  monotonicNow(): number {
+    return this.monotonicAt / 1_000;
+  }
+
+  pick(count: number): number {
+    return this.getEffects().pick(count);
+  }
+
+  after(milliseconds: number, callback: () => void): () => void {
+    const freeSlot = this.timers.indexOf(undefined);
+    const slot = freeSlot === -1 ? this.timers.length : freeSlot;
+    const delay = (milliseconds * 1_000) as Duration;
+    this.getEffects().setTimer(`${timerPrefix}${slot}`, delay, delay);
+    this.timers[slot] = callback;
+    return () => {
+      if (this.timers[slot] !== callback) return;
+      this.getEffects().cancelTimer(`${timerPrefix}${slot}`);
+      this.timers[slot] = undefined;
+    };
+  }
+
+  private callMain(main: unknown, node: ProgramNode): void {
+    this.isLoaded = true;
+    if (typeof main !== "function")
+      this.reject("a program's default export must be a function, as in (node) => ({ onMessage })");
+    this.loop.whenResolved(main(node), (handlers: ProgramHandlers) => {
+      if (typeof handlers !== "object" || handlers === null)
+        this.reject("a program's function must return an object with onMessage, onRequest or view");
+      const isPlain = Object.getPrototypeOf(handlers) === this.loop.realm.Object.prototype;
+      const unknown = isPlain && Object.keys(handlers).find((key) => !handlerNames.includes(key));
+      if (unknown) this.reject(`unknown handler "${unknown}"${didYouMean(unknown, handlerNames)}`);
+      this.handlers = handlers;
+      for (const [from, message] of this.backlog.splice(0))
+        this.loop.nextTick(() => this.receive(from, message));
+    });
+  }
+
+  private receive(from: Address, message: Envelope): void {
+    const { handlers, loop } = this;
+    if (handlers === undefined) this.backlog.push([from, message]);
+    else if (!("body" in message)) this.serve(handlers, from, message as Request);
+    else if (handlers.onMessage) handlers.onMessage(from, copyData(message.body, loop.realm));
+    else this.reject(`the program has no onMessage() for the message from ${from}`);
+  }
+
+  private serve(handlers: ProgramHandlers, client: Address, request: Request): void {
+    // Check mode gives the first arrival to two processes.
+    const firstArrival = firstArrivals.get(request) ?? this.monotonicAt;
+    if (firstArrival !== this.monotonicAt || this.requests.has(request)) return;
+    firstArrivals.set(request, firstArrival);
+    this.requests.add(request);
+    const { kind } = request;
+    if (
+      handlers.onRequest === undefined ||
+      !(kind === "get" || kind === "put" || kind === "update" || kind === "delete")
+    ) {
+      const response = { kind: "rejected", request: request.request, reason: "unsupported" };
+      this.getEffects().send(client, response);
+      return;
+    }
+    this.loop.whenResolved(handlers.onRequest(copyData(request, this.loop.realm)), (result) => {
+      const response = toResponse(request, result);
+      if (typeof response === "string") this.reject(response);
+      this.getEffects().send(client, response);
+    });
+  }
+
+  private send(to: string, message: unknown, nodes: readonly string[]): void {
+    if (!nodes.includes(to))
+      throw new TypeError(`cannot send to ${JSON.stringify(to)}: expected ${nodes.join(", ")}`);
+    const { kind, type } = (message ?? {}) as { kind?: unknown; type?: unknown };
+    const name = [kind, type].find((each) => typeof each === "string" || typeof each === "number");
+    this.getEffects().send(to as Address, {
+      kind: `${name ?? "message"}`,
+      body: copyData(message),
+    });
+  }
+
+  private print(text: string): void {
+    this.loop.spend("effect");
+    for (const line of this.bundle.mapPositions(text).split("\n"))
+      this.effects?.note({ kind: "console", text: line } as AnyMessage);
+  }
+
+  private getEffects(): NodeEffects {
+    this.loop.spend("effect");
+    return this.effects ?? this.reject("view() must not send, store, set timers or use randomness");
+  }
+
+  private reject(problem: string): never {
+    return this.loop.abort("unsupported", new RangeError(problem));
+  }
+}
+
+const timerPrefix = "timeout-";
+
+/** The errors about unsupported features that a library was allowed to catch. */
+const probedErrors = new WeakSet<object>();
+
+function throwProbed(error: Error): never {
+  probedErrors.add(error);
+  throw error;
+}

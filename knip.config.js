@@ -11,6 +11,8 @@ export default {
     "scripts/browser-modules/*.js",
     "scripts/{ava-setup,check-programs,declare-tests,import-compiled,register}.js",
     "docs/your-own-code/*.js",
+    "aws/program/libraries/*.{cjs,mjs}",
+    "docs/example/liferaft-node.cjs",
     ".ci/{own-code,released-names}.js",
     "bench/{main,sdk-process,sweep-process}.ts",
     "reports/browser/{report,zoom,player,list,search,sweep,study,playground,plan-tab}.ts",
@@ -34,7 +36,7 @@ export default {
             .join(""),
   },
   ignoreExportsUsedInFile: true,
-  // The benchmark runs dynalite as a program. The others replace Node.js modules in the playground.
-  ignoreDependencies: ["dynalite", "events", "pathe", "string_decoder"],
+  // The benchmark runs dynalite as a program. The others replace Node.js modules.
+  ignoreDependencies: ["dynalite", "events", "pathe", "readable-stream", "string_decoder"],
   ignoreBinaries: ["initdb", "ip", "mysqld", "postgres", "redis-server"],
 };

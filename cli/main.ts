@@ -2,6 +2,7 @@
 /** The `quorate` executable. Connects the process to `program.ts`. */
 
 import { randomInt } from "node:crypto";
+import { isUnsupportedError } from "../sim/kernel/assert.ts";
 import { exitCode } from "./exit-code.ts";
 import { findCacheKey, loadBundledProgram } from "./program-loader.ts";
 import { createScreen } from "./terminal/screen.ts";
@@ -14,6 +15,13 @@ const err = createScreen(process.stderr);
 tuneV8(key.name);
 const bundled = loadBundledProgram(key);
 const { main } = bundled ?? (await import("./program.ts"));
+
+// A role that uses its effects from a real timer fails only after its run has ended.
+process.on("uncaughtExceptionMonitor", (error) => {
+  if (!isUnsupportedError(error)) return;
+  err.write(`quorate: ${error.message}. Any results above are invalid.\n`);
+  process.exit(exitCode.usage);
+});
 
 process.exitCode = await main(args, {
   out,

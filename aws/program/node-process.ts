@@ -3,6 +3,7 @@
 import { dirname } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Request } from "../../sim/client/operation.ts";
+import { createUnsupportedError, isUnsupportedError } from "../../sim/kernel/assert.ts";
 import type { Address, AnyMessage, Effects, Event } from "../../sim/kernel/role.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 import { didYouMean } from "../../sim/parts/nearest.ts";
@@ -70,9 +71,9 @@ export class NodeProcess implements VirtualRuntime {
       hostname: self,
       print: (text) => this.print(text),
       reject: (problem) => {
-        const error = new RangeError(problem);
         // While it loads, a library may try a feature and do without it.
-        return this.isLoaded ? loop.abort("unsupported", error) : throwProbed(error);
+        if (!this.isLoaded) throw createUnsupportedError(problem);
+        return this.reject(problem);
       },
     });
     const meta = { url: pathToFileURL(bundle.file).href };
@@ -105,7 +106,7 @@ export class NodeProcess implements VirtualRuntime {
     const failure = this.loop.run(task);
     setStepRuntime(undefined);
     this.effects = undefined;
-    return failure && probedErrors.has(failure.error as object)
+    return failure && isUnsupportedError(failure.error)
       ? { kind: "unsupported", error: failure.error }
       : failure;
   }
@@ -216,11 +217,3 @@ export class NodeProcess implements VirtualRuntime {
 }
 
 const timerPrefix = "timeout-";
-
-/** The errors about unsupported features that a library was allowed to catch. */
-const probedErrors = new WeakSet<object>();
-
-function throwProbed(error: Error): never {
-  probedErrors.add(error);
-  throw error;
-}

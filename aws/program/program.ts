@@ -5,7 +5,7 @@ import { basename, dirname, extname, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { inspect } from "node:util";
 import { describeAny } from "../../sim/client/describe.ts";
-import { InvariantViolation } from "../../sim/kernel/assert.ts";
+import { createUnsupportedError, InvariantViolation } from "../../sim/kernel/assert.ts";
 import type { Address, Role } from "../../sim/kernel/role.ts";
 import type { Deployment, Plan } from "../../sim/kernel/system.ts";
 import { place } from "../../sim/kernel/topology.ts";
@@ -41,7 +41,6 @@ const processes = new WeakMap<object, NodeProcess>();
  */
 // biome-ignore lint/suspicious/noExplicitAny: an untyped view must be readable without a cast.
 export function program<View = any>(file: string | URL): ProgramRole<View> {
-  const declaration = new Error();
   const caller = captureCallSites(2)[1]?.getFileName() ?? "./file";
   const isPath = typeof file === "string" && !file.startsWith("file:");
   if (!isPath && !String(file).startsWith("file:"))
@@ -51,7 +50,7 @@ export function program<View = any>(file: string | URL): ProgramRole<View> {
     throw new RangeError(`program(): cannot read ${path}: no such file`);
   const bundle = bundleProgram(path);
   const check = (failure: Failure | undefined): void => {
-    if (failure !== undefined) throw toError(failure, bundle, declaration);
+    if (failure !== undefined) throw toError(failure, bundle);
   };
   const readView = (process: NodeProcess): View => {
     let view: unknown;
@@ -71,7 +70,9 @@ export function program<View = any>(file: string | URL): ProgramRole<View> {
       Object.defineProperty(state, "view", {
         get() {
           if (!state.isStarting) return copyData(readView(process));
-          throw new RangeError(`${self} has no view yet: skip a node whose state.isStarting`);
+          throw createUnsupportedError(
+            `${self} has no view yet: skip a node whose state.isStarting`,
+          );
         },
       });
       processes.set(state, process);
@@ -113,14 +114,14 @@ function describe(item: Envelope | StorageRecord): string {
 }
 
 /** A bug fails the run, and an unsupported feature is an error in the user's file. */
-function toError({ kind, error }: Failure, bundle: Bundle, declaration: Error): Error {
+function toError({ kind, error }: Failure, bundle: Bundle): Error {
   const { stack, name, message } = (error ?? {}) as Partial<Error>;
   const frames = (typeof stack === "string" ? stack.split("\n") : [])
     .filter((line) => /^\s+at /.test(line) && bundle.mapPositions(line) !== line)
     .map(bundle.mapPositions);
   if (kind === "unsupported") {
-    const result = new RangeError(message);
-    result.stack = [`RangeError: ${message}`, ...frames, declaration.stack].join("\n");
+    const result = createUnsupportedError(String(message));
+    result.stack = [`RangeError: ${message}`, ...frames].join("\n");
     return result;
   }
   // Relative paths make the reason the same on every machine.

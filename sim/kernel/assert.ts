@@ -20,6 +20,15 @@ export class InvariantViolation extends Error {
   }
 }
 
+/** The `code` of an error that reports a user's role or program that cannot be simulated. */
+const unsupportedCode = "ERR_QUORATE_UNSUPPORTED";
+
+export const createUnsupportedError = (message: string): RangeError =>
+  Object.assign(new RangeError(message), { code: unsupportedCode });
+
+export const isUnsupportedError = (error: unknown): error is RangeError =>
+  (error as { readonly code?: unknown } | null | undefined)?.code === unsupportedCode;
+
 /** Returns the point in a run at which any error was thrown, or undefined if it was outside a run. */
 export const getErrorLocation = (error: unknown): ViolationLocation | undefined =>
   (error as Partial<InvariantViolation> | null | undefined)?.where;

@@ -1,4 +1,4 @@
-import { InvariantViolation } from "./assert.ts";
+import { createUnsupportedError, InvariantViolation } from "./assert.ts";
 import type { Address, AnyMessage, AnyRole, Effect, Effects, Hosting } from "./role.ts";
 import type { Duration } from "./time.ts";
 
@@ -39,7 +39,7 @@ class Pool<E> {
 }
 
 const createAsyncRoleError = (problem: string): RangeError =>
-  new RangeError(
+  createUnsupportedError(
     `${problem}. A role must be synchronous and use effects.setTimer to wait. To run code with promises or setTimeout, use program(file)`,
   );
 

@@ -4,6 +4,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { isAbsolute, relative } from "node:path";
 import { fileURLToPath } from "node:url";
+import { isUnsupportedError } from "../../../sim/kernel/assert.ts";
 import { listSourceFiles } from "./source-files.ts";
 
 /**
@@ -24,7 +25,8 @@ export function describeLoadError(
 export function describeUserCodeError(error: unknown, directory: string): string | undefined {
   if (!(error instanceof Error)) return undefined;
   const location = (error.stack ?? "").split("\n").map(parseLocation).find(isUserCode);
-  return location && formatLocatedError(location, directory, error);
+  if (location !== undefined) return formatLocatedError(location, directory, error);
+  return isUnsupportedError(error) ? error.message : undefined;
 }
 
 interface SourceLocation {
@@ -71,9 +73,15 @@ const isUserCode = (location: SourceLocation | undefined): location is SourceLoc
   !quorateFolders.some((folder) => location.file.startsWith(folder)) &&
   existsSync(location.file);
 
-const quorateFolders = ["bundles", "cli", "properties", "reports", "scenarios", "sim"].map((name) =>
-  fileURLToPath(new URL(`../../../${name}/`, import.meta.url)),
-);
+const quorateFolders = [
+  "aws/program",
+  "bundles",
+  "cli",
+  "properties",
+  "reports",
+  "scenarios",
+  "sim",
+].map((name) => fileURLToPath(new URL(`../../../${name}/`, import.meta.url)));
 
 /**
  * Locates a syntax error or a missing import. Node.js reports the line of a syntax error only when

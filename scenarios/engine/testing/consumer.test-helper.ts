@@ -25,7 +25,7 @@ export function consumer(t: ExecutionContext): Consumer {
   t.teardown(() => rmSync(directory, { recursive: true, force: true }));
   const installed = join(directory, "node_modules", "quorate");
   mkdirSync(installed, { recursive: true });
-  for (const other of ["fast-check", "@aws-sdk"]) {
+  for (const other of ["fast-check", "@aws-sdk", "@markwylde", "memdown"]) {
     symlinkSync(join(root, "node_modules", other), join(directory, "node_modules", other));
   }
   symlinkSync(root, join(installed, "source"));

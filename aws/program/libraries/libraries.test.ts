@@ -1,0 +1,23 @@
+import test from "ava";
+import { simulate } from "../../../api/index.ts";
+import { libraries } from "./systems.test-helper.ts";
+
+/** Recorded on Node 20. CI runs long tests on Node 24. */
+const fingerprints = {
+  yjs: "e60981854bc755a3",
+  scuttlebutt: "bea8f7bf428a2699",
+  tinyraft: "96dd42556bb65a8f",
+};
+
+for (const [name, create] of Object.entries(libraries)) {
+  test(`${name} runs unmodified, holds under faults and is deterministic [long]`, (t) => {
+    const scenario = create();
+    const results = [1, 2, 3].map((seed) => simulate(scenario, { seed }));
+    t.deepEqual(
+      results.map(({ verdict }) => verdict),
+      ["holds", "holds", "holds"],
+    );
+    t.is(simulate(scenario, { seed: 1, check: true }).fingerprint, results[0]!.fingerprint);
+    t.is(results[0]!.fingerprint, fingerprints[name as keyof typeof libraries]);
+  });
+}

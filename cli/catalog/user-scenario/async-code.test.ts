@@ -1,0 +1,94 @@
+/** The manual's page on asynchronous code works as documented. */
+
+import { spawnSync } from "node:child_process";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
+import { cliArguments, loaderArguments } from "../../../scripts/node-arguments.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+import { runExamples } from "../../examples.test-helper.ts";
+import { hashCode } from "../../run-store/stored-inputs.ts";
+
+const docs = new URL("../../../docs/", import.meta.url);
+const page = readFileSync(new URL("async-code.md", docs), "utf8");
+const [node, register] = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code]) => code!);
+
+function createProject(t: ExecutionContext, files: Readonly<Record<string, string>> = {}) {
+  const { directory } = consumer(t);
+  const all = { "node.mjs": node!, "register.mjs": register!, ...files };
+  for (const [name, code] of Object.entries(all)) writeFileSync(join(directory, name), code);
+  return { directory, cli: createTestCli(t).with({ directory }) };
+}
+
+test("the page's commands find the bugs of the register and of liferaft [long]", async (t) => {
+  const { directory, cli } = createProject(t);
+  for (const name of ["liferaft.mjs", "liferaft-node.cjs"])
+    copyFileSync(new URL(`example/${name}`, docs), join(directory, name));
+  t.is(await runExamples(t, cli, page, 0), 4);
+});
+
+test("a program's run has a report that replays as identical [long]", async (t) => {
+  const { cli } = createProject(t);
+  const run = await cli.type("run", "./register.mjs", "--seed", "2", "--check", "--out", "out");
+  t.is(run.code, 0, run.err);
+  const replay = await cli.type("replay", "out/report.html", "--scenario", "./register.mjs");
+  t.regex(replay.out, /identical/);
+});
+
+test("the hash of a scenario's code covers its program", (t) => {
+  const { directory } = createProject(t);
+  const before = hashCode(join(directory, "register.mjs"));
+  writeFileSync(join(directory, "node.mjs"), `${node}// changed\n`);
+  t.not(hashCode(join(directory, "register.mjs")), before);
+});
+
+const toRole = (handle: string): string => `import { place, protocol } from "quorate";
+const role = { name: "store", start: () => ({}), ${handle} };
+export default protocol({ name: "plain", deploy: ({ zones }) => ({
+  machines: [{ name: "node", zone: "a" }],
+  placements: [place({ address: "node", machine: "node", role, setup: {} })],
+  entry: Object.fromEntries(zones.map(({ name }) => [name, "node"])),
+}) });`;
+
+for (const [title, files, message] of [
+  [
+    "a program that opens a socket",
+    { "node.mjs": 'import net from "net";\nexport default () => net.createServer();' },
+    /node\.mjs:2: .*cannot use net\.createServer: sockets are not simulated/,
+  ],
+  [
+    "a role that returns a promise",
+    { "register.mjs": toRole("async handle() {}") },
+    /handle\(\) of the role "store" returned a promise/,
+  ],
+  [
+    "a program without a protocol",
+    { "register.mjs": 'import { program } from "quorate"; export default program("./node.mjs");' },
+    /exports a role: expected a protocol/,
+  ],
+] as const) {
+  test(`${title} is an error in the user's file [long]`, async (t) => {
+    const { cli } = createProject(t, files);
+    for (const args of [
+      ["run", "--seed", "1"],
+      ["fuzz", "--seeds", "1..2", "--jobs", "1"],
+    ]) {
+      const { code, out, err } = await cli.type(args[0]!, "./register.mjs", ...args.slice(1));
+      t.is(code, 254, out + err);
+      t.regex(out + err, message);
+    }
+  });
+}
+
+test("a role that uses its effects from a real timer ends the command with 254 [long]", (t) => {
+  const handle = 'handle: (state, event, effects) => void setTimeout(() => effects.mark("late"))';
+  const { directory } = createProject(t, { "late.mjs": toRole(handle) });
+  const args = [...loaderArguments, ...cliArguments, "run", "./late.mjs", "--no-report"];
+  const { status, stderr } = spawnSync(process.execPath, args, {
+    cwd: directory,
+    encoding: "utf8",
+  });
+  t.regex(stderr, /^quorate: a role used `effects` after its handler returned/);
+  t.is(status, 254);
+});

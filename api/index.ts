@@ -83,16 +83,28 @@ export type {
   Invariant,
   Property,
 } from "../properties/property.ts";
+export {
+  type MetricBounds,
+  metricWithin,
+} from "../scenarios/inputs/scenario-file/metric-within.ts";
 
 // Running and testing
 
 export type { SearchEvidence } from "../properties/evidence.ts";
+export type { MetricName } from "../properties/metrics/metric-records.ts";
+export type { Metrics } from "../properties/metrics/metric-values.ts";
 export {
   type CaseOutcome,
   describeOutcome,
   type Outcome,
 } from "../properties/outcome/outcome.ts";
-export type { CaseResult, PropertyResult, RunResult } from "../properties/result.ts";
+export type {
+  CaseResult,
+  PropertyResult,
+  RunResult,
+  SimulationResult,
+} from "../properties/result.ts";
+export type { StudyResult } from "../properties/study/base-units.ts";
 export type {
   MeanEstimate,
   MetricDistribution,
@@ -123,6 +135,11 @@ export { type CompareOptions, type Contender, compare } from "../scenarios/compa
 
 // Scenarios in YAML or JSON
 
+export { buildScenario } from "../scenarios/inputs/scenario-file/build-scenario.ts";
+export type {
+  ScenarioDescription,
+  TimelineEntry,
+} from "../scenarios/inputs/scenario-file/description-type.ts";
 export {
   type ParseScenarioOptions,
   parseScenario,

@@ -22,6 +22,7 @@ const system = main.dynamodb();
 const samples: Readonly<Record<string, readonly [option: string, ...before: unknown[]]>> = {
   adviseOnCapacity: ["maxThrottled"],
   bridge: ["sides"],
+  buildScenario: ["onNote", {}],
   cassandra: ["copies"],
   choice: ["words"],
   clockDrift: ["machine"],
@@ -53,6 +54,7 @@ const samples: Readonly<Record<string, readonly [option: string, ...before: unkn
   kill: ["machine"],
   logInvariants: ["commitIndex"],
   lostUnsyncedWrites: ["machine"],
+  metricWithin: ["max", "lost"],
   metricsAsLog: ["itemBytes", undefined],
   mongodb: ["firstPrimary"],
   networkPartition: ["groups"],

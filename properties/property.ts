@@ -9,6 +9,7 @@ import type { AnyRole } from "../sim/kernel/role.ts";
 import type { Subscription } from "../sim/kernel/subscription.ts";
 import type { SimTime } from "../sim/kernel/time.ts";
 import type { CaseFacts } from "./facts/case-facts.ts";
+import type { MetricScope } from "./metrics/metric-values.ts";
 
 export type { Move, RoleView, Step, World } from "../sim/kernel/observer.ts";
 
@@ -194,6 +195,8 @@ export type Measures = Readonly<Record<string, Measure>>;
  */
 export interface Figure extends CheckDescription {
   readonly kind: "figure";
+  /** Makes `holds` a required expectation, which no change of faults or workload drops. */
+  readonly isRequired?: true;
   readonly name: string;
   readonly statement: string;
   readonly source: string;
@@ -206,6 +209,7 @@ export interface Figure extends CheckDescription {
     > & {
       /** The acknowledged writes whose loss the run would not have shown. */
       readonly uncheckedWrites?: number;
+      readonly metricScope?: MetricScope;
     },
   ): Finding;
 }

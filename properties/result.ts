@@ -16,6 +16,7 @@ import type { Film } from "./film.ts";
 import type { SkippedCheck } from "./guarantee.ts";
 import type { LagDistribution } from "./lag-distribution.ts";
 import type { Lead } from "./lead.ts";
+import type { Metrics } from "./metrics/metric-values.ts";
 import type { MinimalRun } from "./minimal-run.ts";
 import type { Topic } from "./outcome/outcome-types.ts";
 import type { CheckDescription, FoundAnomaly, Measure, Verdict } from "./property.ts";
@@ -173,7 +174,9 @@ export interface CaseResult {
   readonly evidence?: RunEvidence;
   /** Absent in results stored before version 0.3.0. `getCaseFacts` also works on those. */
   readonly facts?: CaseFacts;
-  /** The metrics by name, in a fixed order. See `properties/metrics/measures.ts` for the list. */
+  /** Empty if the run stopped early. It is not enumerable, so a copy or a stored result lacks it. */
+  readonly metrics?: Metrics;
+  /** @deprecated Use `metrics`. These values have different units, such as "ms" and "s". */
   readonly measures: Readonly<Record<string, Measure>>;
   readonly faults: readonly FaultBand[];
   readonly settings: readonly SettingUsed[];
@@ -289,6 +292,11 @@ export interface RunResult {
   readonly bill?: Bills;
   /** The answer for a user's table. It does not affect `verdict`, which is about the checks. */
   readonly capacity?: RunCapacity;
+}
+
+/** The result of a run in this process, whose cases always have `metrics`. */
+export interface SimulationResult extends RunResult {
+  readonly cases: readonly (CaseResult & { readonly metrics: Metrics })[];
 }
 
 export interface RunSubject {

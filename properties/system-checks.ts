@@ -22,6 +22,7 @@ import type { IncidentEvidence } from "./facts/incident.ts";
 import type { FaultTargetChecks } from "./fault-target-checks.ts";
 import type { Guarantee, RunConditions, SettingValues } from "./guarantee.ts";
 import type { LagDistribution } from "./lag-distribution.ts";
+import type { TableFeature } from "./metrics/metric-record.ts";
 import type { Invariant, Measures } from "./property.ts";
 import type { ReadChecks } from "./read-checks.ts";
 import type {
@@ -71,6 +72,8 @@ export interface SystemChecks extends AnimationChecks, ReadChecks {
    * for as long as this keeps falling.
    */
   measureBacklog?(world: World): number;
+  /** The features of the system's tables, which some metrics need. Defaults to none. */
+  listTableFeatures?(world: World): readonly TableFeature[];
   /** The system's timeouts at these settings. Missing fields come from `defaultTiming`. */
   timing?(settings: SettingValues): Partial<Timing>;
   /**
@@ -82,10 +85,7 @@ export interface SystemChecks extends AnimationChecks, ReadChecks {
   drawn?(loadEnds: SimTime): readonly VisualRecorder[];
   /** Creates a recorder of the timestamps or vector clocks that resolve conflicting writes. */
   recordVersions?(loadEnds: SimTime): VersionRecorder;
-  /**
-   * Creates the usage meter for one run whose cost is requested. Omitted if the system is not
-   * billed by usage.
-   */
+  /** Creates the usage meter for one run whose cost is requested. Omitted without usage billing. */
   meter?(loadEnds: SimTime): Meter;
   /**
    * Creates a reader, for one run, of each write's position in the commit order of its item.

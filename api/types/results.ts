@@ -65,6 +65,18 @@ export type {
   SplitFacts,
   ThrottlingFacts,
 } from "../../properties/facts/table-facts.ts";
+export type { LatencyMetricName } from "../../properties/metrics/latency-records.ts";
+export type {
+  MetricRecord,
+  MetricUnit,
+  TableFeature,
+} from "../../properties/metrics/metric-record.ts";
+export type {
+  ByMetric,
+  MetricTable,
+  TimeMetricName,
+} from "../../properties/metrics/metric-records.ts";
+export type { MetricScope } from "../../properties/metrics/metric-values.ts";
 export type {
   Availability,
   OutcomeEntry,

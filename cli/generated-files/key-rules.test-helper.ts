@@ -254,6 +254,8 @@ export const keyRules: KeyRules = {
   // The `study` oracle adds this key.
   vary: { when: () => false },
   expect: { chance: 0 },
+  // The command line always gives a seed, which must override this one.
+  seed: { value: oneOf(7) },
   question: { value: oneOf("Does <b>it</b> work?") },
   $schema: { chance: 0.02, value: oneOf("scenario.schema.json") },
 };

@@ -32,6 +32,7 @@ import { recordTableChanges } from "./recorders/table-changes.ts";
 import { recordThrottling } from "./recorders/throttling-recorder.ts";
 import { watchTokens } from "./recorders/token-levels.ts";
 import { documentSize } from "./rules/document-size.ts";
+import { listTableFeatures } from "./table-features.ts";
 import { dynamodbTiming } from "./timing.ts";
 import * as pictures from "./visualization.ts";
 
@@ -40,6 +41,7 @@ export const dynamodbChecks: SystemChecks = {
   guarantees: dynamodbGuarantees,
   readFinalState,
   listIndexes,
+  listTableFeatures,
   measureBacklog,
   timing: dynamodbTiming,
   readCommits,

@@ -28,7 +28,7 @@ const lateShare = (requests: string, position: string) =>
     description: `Share of the ${position} side's ${requests} in the last quarter of a network partition that were served within the deadline.`,
   });
 
-export const availability: MetricRecords = {
+export const availability = {
   availabilityMinority: share("served in time, minority side", higher, compared, {
     description:
       "Share of requests on the minority side of a network partition that were served within the deadline, including retries.",
@@ -157,7 +157,14 @@ export const availability: MetricRecords = {
   writesAdmitted: quantity("writes admitted per second", higher),
   readsAdmitted: quantity("reads admitted per second", higher),
   admittedPerSecond: quantity("requests admitted per second", higher, perRegion),
-  writeUnitsPerSecond: quantity("WCU consumed per second", higher, needs("table"), perRegion),
+  writeUnitsPerSecond: quantity("WCU consumed per second", higher, dynamodb, {
+    description: "WCU consumed per second of the workload, excluding indexes.",
+  }),
+  readUnitsPerSecond: quantity("RCU consumed per second", higher, dynamodb),
+  peakWriteUnitsPerSecond: quantity("peak WCU consumed per second", dynamodb, {
+    description: "The most WCU consumed in one second of the run, by the time of the response.",
+  }),
+  peakReadUnitsPerSecond: quantity("peak RCU consumed per second", dynamodb),
   refusalP99: time("throttled request p99", needs("table")),
   firstThrottledAfter: time("time until throttling", higher, needs("table")),
   batches: count("batches", dynamodb),
@@ -186,4 +193,4 @@ export const availability: MetricRecords = {
   waitedForSocket: count("waits for a connection", dynamodb, zeroIfAbsent, {
     description: "Times that a request waited for a free connection in the client's pool.",
   }),
-};
+} satisfies MetricRecords;

@@ -7,6 +7,7 @@ import {
   dynamodb,
   harmful,
   higher,
+  type MetricRecord,
   type MetricRecords,
   needs,
   only,
@@ -19,23 +20,25 @@ import {
 
 const loss = { harmfulAbove: 0, shown: "if-nonzero", topic: "outcome" } as const;
 
-const sessionGuarantees = Object.entries({
+const sessionGuarantees = {
   ReadYourWrites: "read-your-writes",
   MonotonicReads: "monotonic-reads",
   WritesFollowReads: "writes-follow-reads",
   Causal: "causality",
-});
+};
 
-const sessionViolations: MetricRecords = Object.fromEntries(
-  ["strong", "eventual", "index"].flatMap((reads) =>
-    sessionGuarantees.map(([name, label]) => [
+const readTypes = ["strong", "eventual", "index"] as const;
+
+const sessionViolations = Object.fromEntries(
+  readTypes.flatMap((reads) =>
+    Object.entries(sessionGuarantees).map(([name, label]) => [
       `${reads}${name}Broken`,
       count(`${label} violations, ${reads} reads`, harmful, { states: "staleness" }),
     ]),
   ),
-);
+) as Record<`${(typeof readTypes)[number]}${keyof typeof sessionGuarantees}Broken`, MetricRecord>;
 
-export const consistency: MetricRecords = {
+export const consistency = {
   acknowledged: count("writes acknowledged", higher, {
     shown: "with-writes",
     topic: "outcome",
@@ -139,9 +142,9 @@ export const consistency: MetricRecords = {
     description: "Acknowledged writes that the final reads checked.",
   }),
   ...sessionViolations,
-};
+} satisfies MetricRecords;
 
-export const transactions: MetricRecords = {
+export const transactions = {
   cancelledShare: share("requests canceled", dynamodb, harmful, { states: "availability" }),
   ...createStatistics("lockWait", ["P50", "Max"], time("lock wait", only("relational"))),
   deadlocks: count("deadlocks", only("relational"), harmful),
@@ -182,4 +185,4 @@ export const transactions: MetricRecords = {
       description: "Cancellation rate of read transactions, divided by that of write transactions.",
     },
   ),
-};
+} satisfies MetricRecords;

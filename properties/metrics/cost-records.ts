@@ -15,7 +15,7 @@ import {
   zeroIfAbsent,
 } from "./metric-record.ts";
 
-export const cost: MetricRecords = {
+export const cost = {
   messagesPerOperation: quantity("messages per operation", compared, {
     description:
       "Messages between all machines during the workload, including background traffic, per successful operation.",
@@ -100,4 +100,4 @@ export const cost: MetricRecords = {
   readUnitsBought: count("provisioned RCU", needs("table"), {
     description: "Final provisioned RCU of the tables whose capacity changed.",
   }),
-};
+} satisfies MetricRecords;

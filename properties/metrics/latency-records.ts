@@ -20,7 +20,7 @@ interface RequestType {
   readonly hasPeriods?: true;
 }
 
-const requestTypes: Readonly<Record<string, RequestType>> = {
+const requestTypes = {
   write: { label: "write", display: { ...always, ...compared }, hasPeriods: true },
   read: { label: "read", display: compared },
   strongRead: { label: "strong read", display: always, hasPeriods: true },
@@ -29,7 +29,12 @@ const requestTypes: Readonly<Record<string, RequestType>> = {
   scan: { label: "scan" },
   transactWrite: { label: "write transaction", display: compared },
   transactGet: { label: "read transaction", scope: dynamodb },
-};
+} satisfies Readonly<Record<string, RequestType>>;
+
+export type LatencyMetricName =
+  | `${keyof typeof requestTypes}${"Latency" | "AttemptLatency" | "WaitServedOrNot"}${"P50" | "P99" | "Max"}`
+  | `${keyof typeof requestTypes}LatencyP95`
+  | `${"write" | "strongRead" | "eventualRead"}Latency${"Before" | "During" | "After"}Faults${"P50" | "P99"}`;
 
 const periods = Object.entries({
   Before: "that completed before the first fault",

@@ -4,14 +4,14 @@ import type { SystemFacts } from "../facts/case-facts.ts";
 import type { Topic } from "../outcome/outcome-types.ts";
 
 /** "count" is a whole number. A "number" is in the unit that the metric's label gives. */
-type MetricUnit = "time" | "share" | "count" | "number" | "dollars";
+export type MetricUnit = "time" | "share" | "count" | "number" | "dollars";
 
 export type TableFeature = "table" | "gsi" | "added-gsi" | "stream" | "ttl" | "regions";
 
-export interface MetricRecord {
+export interface MetricRecord<Unit extends MetricUnit = MetricUnit> {
   /** The name for readers. It includes the unit, unless that is a time, a share or a price. */
   readonly label: string;
-  readonly unit: MetricUnit;
+  readonly unit: Unit;
   /** For the manual and the schema of scenario files, if the label does not say enough. */
   readonly description?: string;
   /** The databases that report the metric. Defaults to all. */
@@ -45,8 +45,8 @@ export type MetricRecords = Readonly<Record<string, MetricRecord>>;
 export type MetricFields = Omit<MetricRecord, "label" | "unit">;
 
 const defineUnit =
-  (unit: MetricUnit) =>
-  (label: string, ...fields: readonly MetricFields[]): MetricRecord =>
+  <Unit extends MetricUnit>(unit: Unit) =>
+  (label: string, ...fields: readonly MetricFields[]): MetricRecord<Unit> =>
     Object.assign({ label, unit }, ...fields);
 
 export const time = defineUnit("time");
@@ -71,15 +71,15 @@ type Statistic = "P50" | "P95" | "P99" | "Max";
 export const statisticSuffix = /(P50|P95|P99|Max)$/;
 
 /** Creates a record for each statistic of a distribution, such as "write p99". */
-export const createStatistics = (
-  name: string,
-  statistics: readonly Statistic[],
-  record: MetricRecord,
+export const createStatistics = <Name extends string, Suffix extends Statistic>(
+  name: Name,
+  statistics: readonly Suffix[],
+  record: MetricRecord<"time">,
   fields: Partial<Record<Statistic, MetricFields>> = {},
-): MetricRecords =>
+) =>
   Object.fromEntries(
     statistics.map((statistic) => [
       name + statistic,
       { ...record, label: `${record.label} ${statistic.toLowerCase()}`, ...fields[statistic] },
     ]),
-  );
+  ) as Record<`${Name}${Suffix}`, MetricRecord<"time">>;

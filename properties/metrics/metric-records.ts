@@ -3,7 +3,7 @@
 import { availability } from "./availability-records.ts";
 import { consistency, transactions } from "./consistency-records.ts";
 import { cost } from "./cost-records.ts";
-import { latencies } from "./latency-records.ts";
+import { type LatencyMetricName, latencies } from "./latency-records.ts";
 import type { MetricRecord, MetricRecords } from "./metric-record.ts";
 import { replication, streams } from "./replication-records.ts";
 
@@ -21,3 +21,25 @@ export const metricGroups: Readonly<Record<string, MetricRecords>> = {
 export const metricRecords: ReadonlyMap<string, MetricRecord> = new Map(
   Object.values(metricGroups).flatMap((records) => Object.entries(records)),
 );
+
+export type MetricTable = typeof availability &
+  typeof consistency &
+  typeof replication &
+  typeof transactions &
+  typeof streams &
+  typeof cost;
+
+/** The metrics of docs/metrics.md, and the count of each error, such as `refusedNoLeader`. */
+export type MetricName =
+  | keyof MetricTable
+  | LatencyMetricName
+  | `${"refused" | "unanswered" | "throttledTable" | "throttledIndex"}${Capitalize<string>}`;
+
+export type TimeMetricName =
+  | LatencyMetricName
+  | keyof {
+      [Name in keyof MetricTable as MetricTable[Name]["unit"] extends "time" ? Name : never]: 0;
+    };
+
+/** One value for each metric. A Region's or tenant's metric has a prefix: `eu_west_1.served`. */
+export type ByMetric<Value> = { readonly [Name in MetricName | `${string}.${MetricName}`]?: Value };

@@ -17,7 +17,7 @@ import {
 
 const lag = { topic: "lags", states: "lag" } as const;
 
-export const replication: MetricRecords = {
+export const replication = {
   retries: count("retries", {
     shown: "if-nonzero",
     description: "Attempts after the first, except inside MongoDB's driver.",
@@ -90,9 +90,9 @@ export const replication: MetricRecords = {
   checkToAct: time("delay of the stale update", catalogOnly),
   emptyRecord: time("time without a DNS address", catalogOnly),
   causeToRepair: time("time to repair", catalogOnly),
-};
+} satisfies MetricRecords;
 
-export const streams: MetricRecords = {
+export const streams = {
   ...createStatistics(
     "streamLag",
     ["P50", "P99", "Max"],
@@ -119,4 +119,4 @@ export const streams: MetricRecords = {
   streamFunctionCalls: count("stream function calls", needs("stream"), {
     description: "Invocations of the function that consumes the stream.",
   }),
-};
+} satisfies MetricRecords;

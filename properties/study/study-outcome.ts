@@ -22,7 +22,7 @@ export function rankFindings(keyMetrics: readonly string[] = []) {
     // The other outages are defined relative to the main write outage, so they follow it.
     (topic === "outage" && metric !== "longestOutage" ? 0.5 : 0);
   const getUnit = ({ amount }: FindingCount) =>
-    ["count", "ms", "share"].indexOf(amount?.unit ?? "");
+    ["count", "ms", "µs", "share"].indexOf(amount?.unit ?? "");
   return (one: FindingCount, other: FindingCount): number =>
     rank(one) - rank(other) ||
     getUnit(other) - getUnit(one) ||

@@ -9,7 +9,7 @@ import type { DeployedTable } from "../engine/described-table.ts";
 import { resolveClientSettings } from "../engine/runner/client-settings.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { describeImplicitTable } from "../inputs/tables/implicit-table.ts";
-import { adaptTable } from "../inputs/tables/other-databases.ts";
+import { adaptTable, listPortableIndexes } from "../inputs/tables/other-databases.ts";
 import { assignClients } from "../inputs/tables/table-topology.ts";
 import type { ListedSystem, QueriedIndex } from "../systems/databases.ts";
 import type { TableDeployment } from "../systems/dynamodb/table-deployment.ts";
@@ -123,7 +123,8 @@ async function deployOtherDatabase(
   if (table === undefined || workload === undefined || isRecorded(workload))
     return { system: await listed.load(listQueriedIndexes(scenario)), deployment: {} };
   const { table: _, ...withoutTable } = workload;
-  const { system, obstacle, ...adapted } = await adaptTable(listed, table, withoutTable);
+  const loaded = await listed.load(listPortableIndexes(table));
+  const { system, obstacle, ...adapted } = adaptTable(listed, loaded, table, withoutTable);
   return { system, deployment: { topology, ...adapted }, ...(obstacle && { obstacle }) };
 }
 

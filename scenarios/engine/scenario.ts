@@ -292,6 +292,7 @@ export const holds = (property: Property): Expectation => ({
   property,
   expected: "holds",
   because: undefined,
+  ...(property?.kind === "figure" && property.isRequired && { isRequired: true }),
 });
 
 /** Expects the check to fail on at least one seed. `because` explains why. */

@@ -118,15 +118,20 @@ export const systemNames: readonly string[] = listedSystems.flatMap(({ name, ali
   ...Object.keys(aliases),
 ]);
 
+/** Applies the settings that an alias selects. */
+export function applyAlias(listed: ListedSystem, name: string, system: SystemUnderTest) {
+  if (name === listed.name) return system;
+  return system.with({ ...listed.aliasDefaults, ...listed.aliases![name]! }) as SystemUnderTest;
+}
+
 /** Finds a system by its name or an alias. For an alias, `load` applies the alias's settings. */
 export function findListedSystem(name: string): ListedSystem | undefined {
   for (const listed of listedSystems) {
     if (listed.name === name) return listed;
     if (!Object.hasOwn(listed.aliases ?? {}, name)) continue;
-    const settings = { ...listed.aliasDefaults, ...listed.aliases![name]! };
     return {
       ...listed,
-      load: async (indexes) => (await listed.load(indexes)).with(settings) as SystemUnderTest,
+      load: async (indexes) => applyAlias(listed, name, await listed.load(indexes)),
     };
   }
   return undefined;

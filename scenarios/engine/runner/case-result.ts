@@ -9,6 +9,7 @@ import { filterEffectiveFaults } from "../../../properties/generators/fault-atla
 import type { SkippedCheck } from "../../../properties/guarantee.ts";
 import { assessDurability } from "../../../properties/histories/durability.ts";
 import { countOverwrites } from "../../../properties/histories/overwrite-causes.ts";
+import { toMetrics } from "../../../properties/metrics/metric-values.ts";
 import type { CaseResult, RunEvidence } from "../../../properties/result.ts";
 import { computeStaleness } from "../../../properties/staleness/curves.ts";
 import { listQueriedIndexes } from "../../../properties/staleness/index-definition.ts";
@@ -95,6 +96,10 @@ export function inspectFinalState(
     getSystemMetrics,
     copyMetrics,
     systemFacts,
+    metricScope: {
+      system: assembled.system.name,
+      features: checks.listTableFeatures?.(world) ?? [],
+    },
   };
 }
 
@@ -128,8 +133,15 @@ export function measureHistory(
 }
 
 export function buildCaseResult(
-  { scenarioCase, assembled, simulation, observers }: SimulatedCase,
-  { checkInputs: { history }, skipped, staleCause, weakReadCause, systemFacts }: Inspection,
+  { scenarioCase, assembled, simulation, observers, stopped }: SimulatedCase,
+  {
+    checkInputs: { history },
+    skipped,
+    staleCause,
+    weakReadCause,
+    systemFacts,
+    metricScope,
+  }: Inspection,
   { measures, clientFacts, outages, staleness, sideFacts }: ReturnType<typeof measureHistory>,
   caseVerdict: CaseVerdict,
   { name, fingerprint }: Pick<CaseResult, "name" | "fingerprint">,
@@ -178,6 +190,10 @@ export function buildCaseResult(
     ...(curves.length > 0 && { staleness: curves }),
     ...(warnings.length > 0 && { warnings }),
   } satisfies CaseResult;
+  // A stopped run counts its pending requests as timeouts, and has no final reads.
+  Object.defineProperty(result, "metrics", {
+    value: stopped ? {} : toMetrics(measures, metricScope),
+  });
   const { recorders } = observers;
   // After a counter was reset, equal values no longer identify its lost updates.
   const updates = overwrites?.writes.length === measures.lostUpdates?.value && overwrites?.writes;

@@ -136,7 +136,7 @@ export function* startCase(
 
   const run = { scenarioCase, assembled, simulation, observers, stopped, workloadTraffic };
   const inspection = inspectFinalState(run, watch, options.onMeasured !== undefined);
-  const { expect, checkInputs } = inspection;
+  const { expect, checkInputs, metricScope } = inspection;
   const promises =
     options.onMeasured && selectChecks({ ...scenarioCase, expect: [] }, assembled, watch);
   const length = Math.min(assembled.phases.loadEnds, simulation.now);
@@ -149,7 +149,7 @@ export function* startCase(
   const measured = measureHistory(run, inspection, options.deadline);
   const { measures, clientFacts, sides, staleness, availability } = measured;
   const { acknowledged, readBack } = assessDurability(checkInputs.history);
-  const facts = { uncheckedWrites: acknowledged - readBack, ...clientFacts };
+  const facts = { uncheckedWrites: acknowledged - readBack, metricScope, ...clientFacts };
   if (promises)
     options.onMeasured?.({ history: checkInputs.history, expect, promises, availability });
   const earlierMetrics = (yield { measures })!;

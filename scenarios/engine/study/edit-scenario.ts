@@ -12,5 +12,7 @@ export async function editScenario(scenario: Scenario, changes: Variant["values"
   const edit = fileEditors.get(scenario);
   if (edit !== undefined) return edit(edits);
   if (Object.keys(edits).every((path) => topologyPaths.includes(path))) return scenario;
-  throw new RangeError("a path works only in a scenario as parseScenario returned it");
+  throw new RangeError(
+    "a path works only in a scenario as buildScenario or parseScenario returned it",
+  );
 }

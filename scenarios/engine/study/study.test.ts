@@ -1,4 +1,6 @@
 import test from "ava";
+import type { MetricName } from "../../../properties/metrics/metric-records.ts";
+import { seconds } from "../../../sim/kernel/time.ts";
 import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
 import { simulate } from "../testing/simulate.ts";
 import { type StudyOptions, study } from "./study.ts";
@@ -15,11 +17,22 @@ test("each point has the metrics of the edited file, and its baseline those with
   for (const [index, { values, baseline }] of points.entries()) {
     const edited = await parseScenario(baseline ? head : withCrash(values["faults.0.for"]!));
     t.deepEqual(columns[index]!.seeds, [5, 6]);
-    for (const [name, { value }] of Object.entries(
-      simulate(edited, { seed: 6 }).cases[0]!.measures,
-    ))
-      t.is(columns[index]!.metrics[name]?.[1], value, name);
+    for (const [name, value] of Object.entries(simulate(edited, { seed: 6 }).cases[0]!.metrics))
+      t.is(columns[index]!.metrics[name as MetricName]?.[1], value, name);
   }
+});
+
+test("a study has the units of a case's metrics", async (t) => {
+  const { points, outcome } = await study(await parseScenario(withCrash("2s")), { seeds: 2 });
+  const { metrics, findings } = points[0]!;
+  const { unit, min, max, interval } = metrics.longestOutage!;
+  t.is(unit, "µs");
+  for (const value of [min, max, interval!.mean]) t.true(value > seconds(1) && value < seconds(3));
+  t.like(findings![0], { metric: "longestOutage", min, amount: { value: max, unit } });
+  t.regex(outcome.label, /\b[12](\.\d+)?\ss\b/);
+  t.is(metrics.readLatencyP50?.unit, "µs");
+  // @ts-expect-error
+  t.is(metrics.longestOutge, undefined);
 });
 
 test("an unmet expectation shows in the verdict", async (t) => {
@@ -37,7 +50,7 @@ test("invalid options are rejected before the first run", async (t) => {
   await reject({ vary: { "workload.rate": ["5/s", "fast"] } }, /^with workload.rate=fast: /);
   await reject({ vary: { leaderLeese: ["1s"] } }, /leaderLease/);
   await reject({ vary: { leaderLease: "1s" as never } }, /expected lists/);
-  await reject({ vary: { duration: ["1s"] } }, /as parseScenario returned it/, { ...scenario });
+  await reject({ vary: { duration: ["1s"] } }, /parseScenario returned it/, { ...scenario });
   await reject({ seeds: [1, 1] }, /distinct seeds/);
   await reject({ baseline: true }, /has none/);
 });

@@ -1,4 +1,5 @@
 import type { Verdict } from "../../../properties/property.ts";
+import { type StudyResult, sampleInBaseUnits } from "../../../properties/study/base-units.ts";
 import { StudyCollector } from "../../../properties/study/collector.ts";
 import { sampleCases } from "../../../properties/study/sample.ts";
 import type { Study, Variant, Variation } from "../../../properties/study/study-types.ts";
@@ -21,8 +22,8 @@ import { formatValues, getFileVariation, listVariants, validateValues } from "./
 
 export interface StudyOptions extends Omit<SimulateOptions, "seed"> {
   /**
-   * The values to try for each setting, or for each path in a scenario from `parseScenario`, such as
-   * { "faults.0.for": ["5s", "20s"] }. Defaults to the file's `vary`.
+   * The values to try for each setting, or for each path in a scenario from `parseScenario` or
+   * `buildScenario`, such as { "faults.0.for": ["5s", "20s"] }. Defaults to the file's `vary`.
    */
   readonly vary?: Readonly<Record<string, readonly (string | number | boolean | object)[]>>;
   /** The number of seeds, or a list of seeds. Defaults to the file's `seeds`, or else 20. */
@@ -42,6 +43,15 @@ export interface StudyOptions extends Omit<SimulateOptions, "seed"> {
 export async function study(
   scenario: Scenario,
   options: StudyOptions = {},
+): Promise<StudyResult & { readonly verdict: Verdict }> {
+  return await runStudy(scenario, options, sampleInBaseUnits);
+}
+
+/** By default, keeps each metric in its own unit, as the commands and their pages do. */
+export async function runStudy(
+  scenario: Scenario,
+  options: StudyOptions,
+  sample: typeof sampleInBaseUnits = sampleCases,
 ): Promise<Study & { readonly verdict: Verdict }> {
   validateOptions("study", options, {
     vary: true,
@@ -76,7 +86,7 @@ export async function study(
         ...variant,
         scenario: scenario.name,
         seed: result.seed,
-        cases: sampleCases(result),
+        cases: sample(result),
       });
       done += 1;
       await options.onProgress?.(done, points.length * search.seeds.length);

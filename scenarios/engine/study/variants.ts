@@ -10,6 +10,8 @@ export interface ScenarioOrigin {
   /** The values that replaced those of the file, by path. */
   readonly edits: Variant["values"];
   readonly hasSeeds: boolean;
+  /** The default seed of a single run. */
+  readonly seed?: number;
   /** The file, and the tables that it refers to, as parsed. */
   readonly content?: {
     readonly name: string;

@@ -3,6 +3,7 @@ import { validateOptions } from "../../../sim/parts/options.ts";
 import type { Scenario } from "../scenario.ts";
 import { CheckFailure, findFailedCheck } from "./check-failure.ts";
 import { defaultShrinkBudget } from "./every-seed-holds.ts";
+import { fileFormatter, formatAsFile } from "./printed-file.ts";
 import { simulate } from "./simulate.ts";
 
 export interface GeneratedOptions {
@@ -37,22 +38,27 @@ export function everyScenarioHolds(
   });
   const { runs = 50, seed = 1, path, shrinkBudget: budget = defaultShrinkBudget } = options;
   let conclusiveRuns = 0;
-  const { counterexample, counterexamplePath, errorInstance } = fc.check(
-    fc.property(scenarios, runSeeds, (scenario, runSeed) => {
-      const result = simulate(scenario, { seed: runSeed });
-      if (result.verdict !== "unknown") conclusiveRuns += 1;
-      return findFailedCheck(scenario, result) === undefined;
-    }),
-    // Skip fast-check's shrinking. The failure is shrunk below instead, within an event budget.
-    { numRuns: runs, seed, endOnFailure: true, ...(path === undefined ? {} : { path }) },
-  );
-  if (counterexample === null) return requireConclusiveRun(conclusiveRuns, runs);
-  const [scenario, runSeed] = counterexample;
+  const property = fc.property(scenarios, runSeeds, (scenario, drawnSeed) => {
+    const result = simulate(scenario, { seed: scenario.file?.seed ?? drawnSeed });
+    if (result.verdict !== "unknown") conclusiveRuns += 1;
+    return findFailedCheck(scenario, result) === undefined;
+  });
+  // Skip fast-check's shrinking. The failure is shrunk below instead, within an event budget.
+  const search = { numRuns: runs, seed, endOnFailure: true, ...(path !== undefined && { path }) };
+  let found = fc.check(property, search);
+  if (found.counterexample === null) return requireConclusiveRun(conclusiveRuns, runs);
+  // Only fast-check can make the printed file smaller.
+  if (budget > 0 && fileFormatter in found.counterexample[0])
+    found = fc.check(property, { ...search, endOnFailure: false, path: found.counterexamplePath! });
+  const { counterexample, counterexamplePath, errorInstance } = found;
+  const [scenario, drawnSeed] = counterexample!;
+  const runSeed = scenario.file?.seed ?? drawnSeed;
   const result = simulate(scenario, { seed: runSeed });
   const broken = findFailedCheck(scenario, result);
   if (broken === undefined) throw errorInstance;
   const replay = [
     `everyScenarioHolds(scenarios, { seed: ${seed}, path: ${JSON.stringify(counterexamplePath)} })`,
+    ...[formatAsFile(scenario, runSeed) ?? []].flat(),
   ];
   const failing = { scenario, seed: runSeed, changes: {}, result, replay, budget };
   throw new CheckFailure(failing, broken);

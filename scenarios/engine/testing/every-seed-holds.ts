@@ -1,7 +1,8 @@
-import type { RunResult } from "../../../properties/result.ts";
+import type { SimulationResult } from "../../../properties/result.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
 import { resolveScenario, type Scenario } from "../scenario.ts";
 import { CheckFailure, findFailedCheck } from "./check-failure.ts";
+import { formatAsFile } from "./printed-file.ts";
 import { SeedSearch } from "./seed-search.ts";
 import {
   applyRandomFaultOption,
@@ -12,7 +13,10 @@ import {
 } from "./simulate.ts";
 
 export interface SeedOptions extends Omit<SimulateOptions, "seed"> {
-  /** The number of seeds, starting at the scenario's first, or a list of seeds. Default 10. */
+  /**
+   * The number of seeds, starting at the scenario's first, or a list of seeds. Defaults to the
+   * `seed` of a scenario file, or else to 10 seeds.
+   */
   readonly seeds?: number | readonly number[];
   /** Event budget for shrinking, or 0 to disable it. Default 5 million. */
   readonly shrinkBudget?: number;
@@ -36,9 +40,13 @@ export const defaultShrinkBudget = 5_000_000;
 export function everySeedHolds(
   scenario: Scenario,
   options: SeedOptions = {},
-): readonly RunResult[] {
+): readonly SimulationResult[] {
   validateOptions("everySeedHolds", options, seedKeys);
-  const search = new SeedSearch(scenario, options.seeds ?? 10);
+  const ownSeed = scenario.file?.seed;
+  const search = new SeedSearch(
+    scenario,
+    options.seeds ?? (ownSeed === undefined ? 10 : [ownSeed]),
+  );
   const runSeed = (seed: number) =>
     checkSeed(scenario, seed, options, formatReplayLines(scenario, seed, options));
   const results = [...search.run(runSeed)];
@@ -52,7 +60,7 @@ export function checkSeed(
   seed: number,
   options: SeedOptions,
   replay: readonly string[],
-): RunResult {
+): SimulationResult {
   const { shrinkBudget: budget = defaultShrinkBudget, seeds: _, ...runOptions } = options;
   const changes = collectSettings(options);
   const resolved = resolveScenario(source, { seed, changes });
@@ -63,9 +71,9 @@ export function checkSeed(
   throw new CheckFailure({ scenario, seed, changes, result, replay, budget }, failedCheck);
 }
 
-/** Returns the replay lines: one for a test, and a shell command that works for built-in scenarios. */
+/** Returns the replay lines: one for a test, and a shell command or a scenario file. */
 function formatReplayLines(
-  { name }: Scenario,
+  scenario: Scenario,
   seed: number,
   options: SeedOptions,
 ): readonly string[] {
@@ -80,8 +88,10 @@ function formatReplayLines(
   ];
   const setFlags = Object.entries(changes).map(([setting, text]) => ` --set ${setting}=${text}`);
   const faultFlag = randomFaults === undefined ? "" : ` --faults random:${randomFaults}`;
+  const flags = faultFlag + setFlags.join("");
   return [
     `everySeedHolds(scenario, { ${optionTexts.join(", ")} })`,
-    `npx quorate run ${name} --seed ${seed}${faultFlag}${setFlags.join("")} (built-in scenarios only)`,
+    formatAsFile(scenario, seed, flags) ??
+      `npx quorate run ${scenario.name} --seed ${seed}${flags} (built-in scenarios only)`,
   ];
 }

@@ -24,7 +24,7 @@ export class SeedSearch {
   }
 
   /** Yields each result, and keeps only the totals. */
-  *run(runSeed: (seed: number) => RunResult): Generator<RunResult> {
+  *run<Result extends RunResult>(runSeed: (seed: number) => Result): Generator<Result> {
     for (const seed of this.seeds) {
       const result = runSeed(seed);
       this.totals.add(seedOutcome(result));

@@ -1,11 +1,11 @@
-import type { RunResult } from "../../../properties/result.ts";
+import type { SimulationResult } from "../../../properties/result.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
 import { underRandomFaults } from "../overrides/under-random-faults.ts";
 import { runScenario } from "../run.ts";
 import { readScenario, type Scenario } from "../scenario.ts";
 
 export interface SimulateOptions {
-  /** The seed for all randomness. Default 1. */
+  /** The seed for all randomness. Defaults to the `seed` of a scenario file, or else 1. */
   readonly seed?: number;
   /** Setting overrides as strings, such as { leaderLease: "1s", "client.timeout": "500ms" }. */
   readonly settings?: Readonly<Record<string, string>>;
@@ -39,16 +39,16 @@ export const simulationKeys: OptionKeys<Omit<SimulateOptions, "seed">> = {
  *
  * @throws RangeError with a user-facing message for an invalid option, setting, machine or workload
  */
-export function simulate(scenario: Scenario, options: SimulateOptions = {}): RunResult {
+export function simulate(scenario: Scenario, options: SimulateOptions = {}): SimulationResult {
   validateOptions("simulate", options, { seed: true, ...simulationKeys });
-  const { seed = 1, check = false, maxEvents } = options;
+  const { seed = scenario.file?.seed ?? 1, check = false, maxEvents } = options;
   return runScenario(applyRandomFaultOption(scenario, options), {
     seed,
     settings: collectSettings(options),
     mode: check ? "check" : "fast",
     record: false,
     ...(maxEvents === undefined ? {} : { maxEvents }),
-  }).recording.result;
+  }).recording.result as SimulationResult;
 }
 
 /** Returns the setting overrides, including the bug. */

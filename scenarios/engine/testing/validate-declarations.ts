@@ -39,6 +39,7 @@ export const checkKeys: OptionKeys<SystemChecks> = {
   readCommits: true,
   readFinalState: true,
   measureBacklog: true,
+  listTableFeatures: true,
   explainStaleReads: true,
   explainWeakFinalReads: true,
   listIndexes: true,

@@ -73,10 +73,14 @@ function listEntries({ settings, client }: SettingSections) {
   ];
 }
 
+const listSettings = ({ system }: Pick<FileSystem, "system">) => [
+  ...system.settings,
+  ...describeClientSettings(system, resolveClientSettings(system, {}, {})),
+];
+
 /** Maps every name that the system accepts to Quorate's name for the setting. */
-function listSettingNames({ system }: Pick<FileSystem, "system">): ReadonlyMap<string, string> {
-  const client = describeClientSettings(system, resolveClientSettings(system, {}, {}));
-  const names = [...system.settings, ...client].flatMap(({ name, native = [] }) => {
+function listSettingNames(system: Pick<FileSystem, "system">): ReadonlyMap<string, string> {
+  const names = listSettings(system).flatMap(({ name, native = [] }) => {
     const prefix = name.startsWith(clientPrefix) ? clientPrefix : "";
     const nativeNames = native.map((each) => (each.startsWith(prefix) ? each : prefix + each));
     return [name, ...nativeNames].map((each) => [each, name] as const);
@@ -136,6 +140,9 @@ function readSections(
     const value = entry.text("a single value");
     const setting = names.get(name);
     if (setting === undefined) continue;
+    // In a file, a database's own name takes a plain number in that database's unit.
+    const { unit } = listSettings(system).find((each) => each.name === setting) ?? {};
+    if (unit === "time" && entry.isNumberFromCode) entry.duration();
     const same = found.find((each) => each.setting === setting);
     if (same !== undefined) entry.fail(`${name} and ${same.name} are the same setting`, "key");
     found.push({ entry, name, setting, value });

@@ -19,6 +19,8 @@ export type Path = readonly (string | number)[];
 
 export interface ParsedDocument {
   readonly data: unknown;
+  /** In code, a number may come from `seconds()`, so no duration may be a plain number. */
+  readonly isFromCode?: true;
   /** Returns "FILE:LINE:COLUMN" for the value at this path, or for its key. */
   locate(path: Path, part: "key" | "value"): string;
 }

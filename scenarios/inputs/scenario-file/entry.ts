@@ -36,6 +36,11 @@ export class Entry {
     return this.path.findLast((step) => typeof step === "string") ?? "scenario";
   }
 
+  /** True for a number that may have come from `seconds()`. */
+  get isNumberFromCode(): boolean {
+    return this.document.isFromCode === true && typeof this.value === "number";
+  }
+
   /** Prefixes a message with "FILE:LINE:COLUMN". */
   describe(message: string, part: "key" | "value" = "value"): string {
     return `${this.document.locate(this.path, part)}: ${message}`;

@@ -4,17 +4,14 @@ import {
   describePossibleOutage,
   ongoingOutageText,
 } from "../../../properties/histories/outage-at-most.ts";
-import {
-  findMetricRecord,
-  getMetricLabel,
-  selectMetrics,
-} from "../../../properties/metrics/metric-labels.ts";
+import { findMetricRecord, getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
 import type { MetricRecord, TableFeature } from "../../../properties/metrics/metric-record.ts";
+import { findMeasure, hasMetric, toBaseUnit } from "../../../properties/metrics/metric-values.ts";
 import { computeNines } from "../../../properties/metrics/nines.ts";
 import { countOf, measureText } from "../../../properties/number-text.ts";
 import { describeLocalOutage } from "../../../properties/outcome/fact-text.ts";
 import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
-import type { Figure, Finding, Measure, Measures } from "../../../properties/property.ts";
+import type { Figure, Finding, Measures } from "../../../properties/property.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import { type Case, type Expectation, holds } from "../../engine/scenario.ts";
@@ -38,7 +35,7 @@ export interface FileExpectation {
   forSystem(system: System, table: Case["table"]): Expectation | undefined;
 }
 
-export function readMetricBounds(entry: Entry): FileExpectation {
+export function readMetricBounds(entry: Entry): FileExpectation & { readonly check: Figure } {
   const { key } = entry;
   const dot = key.lastIndexOf(".");
   const [region, name] = dot < 0 ? [undefined, key] : [key.slice(0, dot), key.slice(dot + 1)];
@@ -67,14 +64,20 @@ export function readMetricBounds(entry: Entry): FileExpectation {
     source: "the scenario file",
     metric: name === "ninesPerMonth" ? "longestOutage" : key,
     judge(measures, _earlierCases, facts): Finding {
-      const measure = findMeasure(measures, name, metric, region);
-      if (measure === undefined)
-        return {
-          verdict: "unknown",
-          checked: 0,
-          reason: `${key} has no value: ${explainAbsence(name, measures)}`,
-        };
-      const value = measure.value * (unitSizes[measure.unit] ?? 1);
+      const scope = facts?.metricScope;
+      // The model writes "us-east-1" as "us_east_1".
+      const measure =
+        region === undefined
+          ? findMeasure(measures, name, metric, scope)
+          : (measures[key] ?? measures[key.replaceAll("-", "_")]);
+      if (measure === undefined) {
+        const cause =
+          scope && !hasMetric(scope, metric)
+            ? `this deployment of ${scope.system} does not have it`
+            : explainAbsence(name, measures);
+        return { verdict: "unknown", checked: 0, reason: `${key} has no value: ${cause}` };
+      }
+      const { value } = toBaseUnit(measure);
       // Converting units can cause a rounding error.
       const isMet = value >= atLeast * (1 - 1e-12) && value <= atMost * (1 + 1e-12);
       const reason = `measured ${measureText(measure)}, expected ${range}`;
@@ -113,6 +116,7 @@ export function readMetricBounds(entry: Entry): FileExpectation {
     },
   };
   return {
+    check,
     entry,
     name: key,
     expectsFailures: serviceMetrics.test(name) ? !!max : atLeast > 0 && isFailureMetric(name),
@@ -138,9 +142,6 @@ function isFailureMetric(name: string): boolean {
   );
 }
 
-/** Factors that convert a metric's unit to the unit of its bounds, which is µs or dollars. */
-const unitSizes: Readonly<Record<string, number>> = { ms: 1e3, s: 1e6, µ$: 1e-6 };
-
 function readBound(entry: Entry, { unit }: MetricRecord): number {
   if (unit === "time") return entry.duration();
   if (unit === "share") {
@@ -149,22 +150,6 @@ function readBound(entry: Entry, { unit }: MetricRecord): number {
   }
   const type = unit === "count" ? "integer" : "number";
   return entry.number({ type, minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
-}
-
-function findMeasure(
-  measures: Measures,
-  name: string,
-  { isZeroIfAbsent, unit }: MetricRecord,
-  region: string | undefined,
-): Measure | undefined {
-  // The model writes "us-east-1" as "us_east_1".
-  if (region !== undefined)
-    return measures[`${region}.${name}`] ?? measures[`${region.replaceAll("-", "_")}.${name}`];
-  const isZero = isZeroIfAbsent && measures.requests !== undefined;
-  return (
-    selectMetrics(measures, [name])[name] ??
-    (isZero ? { value: 0, unit: unit === "time" ? "ms" : unit } : undefined)
-  );
 }
 
 const absenceReasons: readonly (readonly [names: RegExp, reason: string])[] = [

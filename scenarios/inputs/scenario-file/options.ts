@@ -44,12 +44,15 @@ function toSchema(name: string, option: OptionRecord): object {
   return { description, anyOf: [scalar, ...forms], examples };
 }
 
-export const toOptionSchemas = <Name extends string>(
-  options: Readonly<Record<Name, OptionRecord>>,
+/** `option` exists only in the type, from which `ScenarioDescription` takes the type of the value. */
+export const toOptionSchemas = <Options extends Readonly<Record<string, OptionRecord>>>(
+  options: Options,
 ) =>
   Object.fromEntries(
     Object.entries<OptionRecord>(options).map(([name, option]) => [name, toSchema(name, option)]),
-  ) as Record<Name, object>;
+  ) as {
+    [Name in keyof Options]: { readonly description: string; readonly option?: Options[Name] };
+  };
 
 /** Validates each entry, and returns the texts that the flags of the same names would have. */
 export function readOptions(entries: OptionEntries): WorkloadFlagValues {

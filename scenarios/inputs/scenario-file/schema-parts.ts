@@ -22,7 +22,12 @@ export const duration = (description: string) =>
   ({ type: "string", description, pattern: `^\\s*${durationPattern}\\s*$` }) as const;
 
 /** A list, or a single string that stands for a list of one. */
-export const oneOrMore = (description: string, one: object, items: object, maxItems: number) =>
-  ({ description, anyOf: [one, { type: "array", items, minItems: 1, maxItems }] }) as const;
+export const oneOrMore = <const One, const Item>(
+  description: string,
+  one: One,
+  items: Item,
+  maxItems: number,
+) => ({ description, anyOf: [one, { type: "array", items, minItems: 1, maxItems }] }) as const;
 
-export const reference = (name: string) => ({ $ref: `#/definitions/${name}` }) as const;
+export const reference = <Name extends string>(name: Name) =>
+  ({ $ref: `#/definitions/${name}` }) as const;

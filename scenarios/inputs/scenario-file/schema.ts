@@ -41,21 +41,22 @@ export const zoneSchema = mapping("A zone or data center.", {
 });
 
 export const zoneNamePattern = "^[A-Za-z][A-Za-z0-9_-]{0,39}$";
-const zoneName = { type: "string", pattern: zoneNamePattern };
+const zoneName = { type: "string", pattern: zoneNamePattern } as const;
 
-const zones = (description: string) => ({
-  description,
-  anyOf: [
-    { type: "array", items: zoneName, minItems: 1, maxItems: limits.zones, uniqueItems: true },
-    {
-      type: "object",
-      propertyNames: zoneName,
-      additionalProperties: { anyOf: [...zoneSchema.properties.nodes.anyOf, reference("zone")] },
-      minProperties: 1,
-      maxProperties: limits.zones,
-    },
-  ],
-});
+const zones = (description: string) =>
+  ({
+    description,
+    anyOf: [
+      { type: "array", items: zoneName, minItems: 1, maxItems: limits.zones, uniqueItems: true },
+      {
+        type: "object",
+        propertyNames: zoneName,
+        additionalProperties: { anyOf: [...zoneSchema.properties.nodes.anyOf, reference("zone")] },
+        minProperties: 1,
+        maxProperties: limits.zones,
+      },
+    ],
+  }) as const;
 
 const roundTrip = duration("A median round-trip time.");
 
@@ -130,16 +131,17 @@ export const expectSchema = mapping(
   },
 );
 
-const settings = (description: string, section: "settings" | "client") => ({
-  description,
-  allOf: [reference(section)],
-});
+const settings = (description: string, section: "settings" | "client") =>
+  ({
+    description,
+    allOf: [reference(section)],
+  }) as const;
 
 /** The published schema adds the name of each setting. See `published-schema.test-helper.ts`. */
 export const settingsSchema = {
   type: "object",
   additionalProperties: { type: ["string", "number", "boolean"] },
-};
+} as const;
 
 const anyCase = (name: string): string =>
   name.replaceAll(/[a-z]/g, (letter) => `[${letter}${letter.toUpperCase()}]`);
@@ -149,7 +151,7 @@ const systemName = {
   description: "A system, with an optional consistency level, as in cassandra:LOCAL_QUORUM.",
   pattern: `^(${systemNames.map(anyCase).join("|")})(:.+)?$`,
   examples: systemNames,
-};
+} as const;
 
 export const levelsSchema = {
   ...mapping("Separate levels for reads and writes.", {
@@ -177,6 +179,11 @@ export const systemSchema = {
   required: ["system"],
 };
 
+export const seedSchema = integer(
+  "The seed of a single run, unless --seed gives another.",
+  0,
+  Number.MAX_SAFE_INTEGER,
+);
 export const seedCountSchema = integer("Seeds 1 to N.", 1, limits.seeds);
 export const seedRangePattern = "^(\\d{1,15})\\.\\.(\\d{1,15})$";
 
@@ -205,6 +212,7 @@ export const scenarioFileSchema = {
     settings: settings("Settings for every listed system that has them.", "settings"),
     client: settings("Client settings for every listed system that has them.", "client"),
     expect: reference("expect"),
+    seed: seedSchema,
     seeds: {
       description: "The seeds that a sweep runs. Default 100.",
       anyOf: [seedCountSchema, { type: "string", pattern: seedRangePattern, examples: ["1..100"] }],

@@ -1,4 +1,4 @@
-/** Reads `systems` and loads each listed system with its default settings. */
+/** Reads `systems` and creates each listed system with its default settings. */
 
 import type { SystemUnderTest } from "../../../properties/system-checks.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
@@ -6,7 +6,7 @@ import type { MissingFeature } from "../../engine/scenario.ts";
 import { findListedSystem, type ListedSystem, systemNames } from "../../systems/databases.ts";
 import type { TableDeployment } from "../../systems/dynamodb/table-deployment.ts";
 import { isObject } from "../parsing.ts";
-import { adaptTable } from "../tables/other-databases.ts";
+import { adaptTable, listPortableIndexes } from "../tables/other-databases.ts";
 import { type Entry, suggest } from "./entry.ts";
 import type { FileSetup } from "./file-setup.ts";
 import { limits } from "./limits.ts";
@@ -43,16 +43,41 @@ export interface FileLevel {
   readonly parts?: { readonly reads?: Entry; readonly writes?: Entry };
 }
 
+/** The code of the file's systems. The commands load only those that the file lists. */
+export interface SystemModules {
+  /** @param name in lower case, and possibly an alias */
+  createSystem(name: string, listed: ListedSystem): SystemUnderTest;
+  /** Present if the file lists dynamodb or changes a table's capacity. */
+  readonly dynamodb: typeof import("./dynamodb.ts") | undefined;
+}
+
+/** Skips invalid entries, which `readSystems` reports. */
+export async function loadSystemModules({ fields, table }: FileSetup): Promise<SystemModules> {
+  const names = [fields.systems?.value].flat().flatMap((entry) => {
+    const spec = isObject(entry) ? entry.system : entry;
+    return typeof spec === "string" ? spec.split(":")[0]!.toLowerCase() : [];
+  });
+  const systems = new Map<string, SystemUnderTest | undefined>();
+  for (const name of names.filter((each) => each !== "dynamodb"))
+    systems.set(name, await findListedSystem(name)?.load(listPortableIndexes(table)));
+  const needsDynamoDb = names.includes("dynamodb") || table.updates !== undefined;
+  return {
+    createSystem: (name) => systems.get(name)!,
+    dynamodb: needsDynamoDb ? await import("./dynamodb.ts") : undefined,
+  };
+}
+
 /** @param isSinglePartition "dynamodb" means one replication group, as it did up to version 0.2.0 */
-export async function readSystems(
+export function readSystems(
   list: Entry,
   setup: FileSetup,
+  modules: SystemModules,
   isSinglePartition = false,
-): Promise<readonly FileSystem[]> {
+): readonly FileSystem[] {
   const systems: FileSystem[] = [];
   const expectation = "a list such as [mongodb, cassandra:QUORUM]";
   for (const entry of list.oneOrMore(expectation, limits.systems)) {
-    const system = await readSystem(entry, setup, isSinglePartition);
+    const system = readSystem(entry, setup, modules, isSinglePartition);
     if (systems.some(({ heading }) => heading === system.heading))
       entry.fail(`${system.heading} is listed twice: give each entry its own label`);
     systems.push(system);
@@ -66,11 +91,12 @@ export async function readSystems(
   );
 }
 
-async function readSystem(
+function readSystem(
   entry: Entry,
   setup: FileSetup,
+  { createSystem, dynamodb }: SystemModules,
   isSinglePartition: boolean,
-): Promise<FileSystem> {
+): FileSystem {
   if (isObject(entry.value)) rejectNameAsKey(entry);
   const fields = isObject(entry.value) ? entry.fields(systemSchema) : { system: entry };
   const { settings, client, expect, consistency } = fields;
@@ -88,13 +114,12 @@ async function readSystem(
   const title = levelText === undefined ? name : `${name}:${levelText}`;
   const details = [name === listed.name ? levelText : title, label].filter(Boolean);
   const { table, load } = setup;
-  const loadDynamoDb = () => import("./dynamodb.ts");
   const built =
     name !== "dynamodb"
-      ? await adaptTable(listed, table, load.workload)
+      ? adaptTable(listed, createSystem(name, listed), table, load.workload)
       : isSinglePartition
-        ? (await loadDynamoDb()).deploySinglePartition(setup)
-        : (await loadDynamoDb()).deployFileTable(setup, spec, settings);
+        ? dynamodb!.deploySinglePartition(setup)
+        : dynamodb!.deployFileTable(setup, spec, settings);
   return {
     entry,
     name,

@@ -14,6 +14,7 @@ import type { DeployedTable } from "../../engine/described-table.ts";
 import { hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
 import { applyWorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
 import { scenario } from "../../engine/scenario.ts";
+import { isObject } from "../parsing.ts";
 import { createTableWorkload } from "../tables/table-workload.ts";
 import { parseWorkloadFlags, type WorkloadFlagValues } from "../workload/workload-flag-parser.ts";
 import type { Entry } from "./entry.ts";
@@ -78,6 +79,9 @@ export function readWorkload(
   if (outerDuration !== undefined)
     fields.length?.fail("length and duration mean the same: expected only one of them", "key");
   const options = readOptions(fields);
+  // A number is a count of distinct values, even for the TTL attribute.
+  for (const each of isObject(fields.attributes?.value) ? fields.attributes.entries("") : [])
+    if (each.key === table.expiry && each.isNumberFromCode) each.duration();
   const overrides = parseWorkloadFlags(options).load;
   const base = createBaseWorkload(table);
   const isTimed = hasOwnLength(overrides.rate);

@@ -9,7 +9,7 @@ import {
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import type { MissingFeature } from "../../engine/scenario.ts";
-import type { ListedSystem, TableFeature } from "../../systems/databases.ts";
+import type { ListedSystem, QueriedIndex, TableFeature } from "../../systems/databases.ts";
 import { listIndexQueries } from "./dynamodb-table.ts";
 
 export interface AdaptedTable {
@@ -21,17 +21,22 @@ export interface AdaptedTable {
   readonly obstacle?: string;
 }
 
-/** @param workload names no table */
-export async function adaptTable(
-  listed: ListedSystem,
-  table: DeployedTable,
-  workload: DrawnWorkload,
-): Promise<AdaptedTable> {
-  const { unsupported = [] } = listed;
-  const indexes = listIndexQueries(table).flatMap((index) =>
+export const listPortableIndexes = (table: DeployedTable): readonly QueriedIndex[] =>
+  listIndexQueries(table).flatMap((index) =>
     isPortable(index) ? [{ name: index.name, key: index.by }] : [],
   );
-  const system = await listed.load(indexes);
+
+/**
+ * @param system was loaded with the table's portable indexes
+ * @param workload names no table
+ */
+export function adaptTable(
+  listed: ListedSystem,
+  system: SystemUnderTest,
+  table: DeployedTable,
+  workload: DrawnWorkload,
+): AdaptedTable {
+  const { unsupported = [] } = listed;
   const obstacle = findObstacle(system, unsupported, table, workload);
   return {
     system,

@@ -29,10 +29,10 @@ export const switchOption = {
   examples: [true],
 };
 
-export const choiceOption = (...choices: readonly string[]) => ({
+export const choiceOption = <Choice extends string>(...choices: readonly Choice[]) => ({
   choices,
   examples: choices,
-  parse: (text: string) => choices.find((each) => each === text),
+  parse: (text: string): string | undefined => choices.find((each) => each === text),
   expected: choices.join(" or "),
 });
 

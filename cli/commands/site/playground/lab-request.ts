@@ -22,7 +22,7 @@ import { renderStudyBanner, renderStudySection } from "../../../../reports/study
 import { formatReplayCommand, runWithObservers } from "../../../../scenarios/engine/run.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/assemble.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
-import { study } from "../../../../scenarios/engine/study/study.ts";
+import { runStudy } from "../../../../scenarios/engine/study/study.ts";
 import { InputError } from "../../../../scenarios/inputs/parsing.ts";
 import { EntryError } from "../../../../scenarios/inputs/scenario-file/entry.ts";
 import { parseSeed } from "../../../options/seed.ts";
@@ -149,7 +149,7 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
 export async function runLabSeeds(state: LabState, catalog: Catalog): Promise<string> {
   const { scenario, file, entries } = await loadScenario({ state, edits: [] }, catalog);
   const changes = listChanges(state, scenario);
-  const result = await study(scenario, { seeds: 20, settings: changes });
+  const result = await runStudy(scenario, { seeds: 20, settings: changes });
   const formatReplay = (_: unknown, seed: number) =>
     `${formatReplayCommand(scenario.name, seed, changes)}${!file && entries ? " --faults faults.json" : ""}`;
   return markup`${renderStudyBanner(result)}${renderStudySection(result, formatReplay)}<h2 class="sub">Seed ${state.seed}</h2>`

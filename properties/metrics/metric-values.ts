@@ -1,0 +1,63 @@
+/** Metrics as plain numbers in base units, for the library and for bounds. */
+
+import type { Measure, Measures } from "../property.ts";
+import { selectMetrics } from "./metric-labels.ts";
+import type { MetricRecord, TableFeature } from "./metric-record.ts";
+import { type ByMetric, metricRecords } from "./metric-records.ts";
+
+/**
+ * Every duration is in microseconds, as `seconds()` and `ms()` return it. Every share is from 0 to
+ * 1, and every price is in dollars. A metric that the system or the run lacks is absent.
+ */
+export type Metrics = ByMetric<number>;
+
+/** What decides whether a case has a metric. */
+export interface MetricScope {
+  readonly system: string;
+  readonly features: readonly TableFeature[];
+}
+
+const baseUnits = new Map<string, readonly [unit: string, factor: number]>([
+  ["ms", ["µs", 1e3]],
+  ["s", ["µs", 1e6]],
+  ["µ$", ["$", 1e-6]],
+  // Only the recorders of a user's own system use these.
+  ["min", ["µs", 6e7]],
+  ["%", ["share", 0.01]],
+]);
+
+export function toBaseUnit(measure: Measure): Measure {
+  const [unit, factor] = baseUnits.get(measure.unit) ?? [];
+  if (unit === undefined) return measure;
+  // Round away floating-point error: 1.005 * 1e3 is not exactly 1005.
+  return { ...measure, value: Number((measure.value * factor!).toPrecision(15)), unit };
+}
+
+export const hasMetric = ({ system, features }: MetricScope, { systems, needs }: MetricRecord) =>
+  (systems?.includes(system) ?? true) && (needs === undefined || features.includes(needs));
+
+/** Also finds a metric that the run reports under other names, or omits while it is 0. */
+export function findMeasure(
+  measures: Measures,
+  name: string,
+  record: MetricRecord,
+  scope?: MetricScope,
+): Measure | undefined {
+  const { isZeroIfAbsent, unit } = record;
+  const isZero = isZeroIfAbsent && measures.requests && (!scope || hasMetric(scope, record));
+  return (
+    selectMetrics(measures, [name])[name] ??
+    (isZero ? { value: 0, unit: unit === "time" ? "ms" : unit } : undefined)
+  );
+}
+
+export function toMetrics(measures: Measures, scope: MetricScope): Metrics {
+  const listed = [...metricRecords].map(
+    ([name, record]) => [name, findMeasure(measures, name, record, scope)] as const,
+  );
+  return Object.fromEntries(
+    [...Object.entries(measures), ...listed].flatMap(([name, measure]) =>
+      measure && Number.isFinite(measure.value) ? [[name, toBaseUnit(measure).value]] : [],
+    ),
+  );
+}

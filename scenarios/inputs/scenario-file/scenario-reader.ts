@@ -1,0 +1,293 @@
+/** Builds a scenario from a parsed file or object. See docs/scenario-files.md. */
+
+import { leadPictures } from "../../../properties/lead.ts";
+import { getSettingValues, getSystemDriver } from "../../../properties/system-checks.ts";
+import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
+import { FaultError } from "../../../sim/faults/fault-error.ts";
+import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
+import { computeSettleTime } from "../../comparison/base-case.ts";
+import { adaptWorkload } from "../../comparison/consistency-level.ts";
+import type { FileColumn } from "../../comparison/deployments.ts";
+import { getComparisonProfile } from "../../comparison/system-profiles.ts";
+import { prepare } from "../../engine/runner/prepare.ts";
+import { type Case, type Scenario, scenario } from "../../engine/scenario.ts";
+import type { ScenarioOrigin } from "../../engine/study/variants.ts";
+import { isObject } from "../parsing.ts";
+import { assignClients } from "../tables/table-topology.ts";
+import { assignSettings, readSharedClient } from "./assignments.ts";
+import { type ConfiguredSystem, configureSystem } from "./configure-system.ts";
+import type { ParsedDocument } from "./document.ts";
+import { applyEdits, readVary } from "./edits.ts";
+import { Entry } from "./entry.ts";
+import { bindExpectations, readExpectations } from "./expectations.ts";
+import { type AssembledSystem, checkFaultEffects, rejectMissingIndexes } from "./fault-effects.ts";
+import type { FileFault } from "./faults.ts";
+import { type FileSetup, readFileSetup } from "./file-setup.ts";
+import { reportIgnoredOptions } from "./ignored-options.ts";
+import { type LayoutSetting, listDynamoTimeouts, listLayoutSettings } from "./layout.ts";
+import { limits } from "./limits.ts";
+import type { FileExpectation } from "./metric-bounds.ts";
+import { answerMetrics } from "./metrics.ts";
+import type { FileNote } from "./notes.ts";
+import { seedCountSchema, seedRangePattern, seedSchema } from "./schema.ts";
+import { type FileSystem, readSystems, type SystemModules } from "./systems.ts";
+import { readTableFields, type TableReader } from "./table.ts";
+import { reportUnusedKeys } from "./unused-keys.ts";
+
+export interface ParseScenarioOptions {
+  /** The name of the scenario, and of the file in error messages. Default "scenario.yaml". */
+  readonly name?: string;
+  /**
+   * Receives a sentence for each key that only some of the listed systems follow, and for each
+   * assumed setting that can decide an expectation. The same sentences are in the scenario's `source`.
+   */
+  readonly onNote?: (sentence: string) => void;
+  /**
+   * Parses the table file that `table` names, such as "template.yaml#Orders". `parseTable` of
+   * `quorate/tools` does that for a text. If omitted, the table must be inline.
+   */
+  readonly readTable?: TableReader;
+  /** Reads `dynamodb` as `dynamodb-partition`, to replay a run of version 0.2.0. */
+  readonly singlePartition?: boolean;
+  /** Keeps Dynamo's default timeouts at any distance, to replay a run of version 0.3.0. */
+  readonly localTimeouts?: boolean;
+}
+
+/** The text of a scenario, and its parsed form. */
+export interface ScenarioSource {
+  readonly text: string;
+  readonly document: ParsedDocument;
+  readonly options: ParseScenarioOptions;
+}
+
+export const defaultFileName = "scenario.yaml";
+
+const missingSystems = "expected a line such as systems: [mongodb, cassandra:QUORUM]";
+
+/** Reads the parts of the file that need no system's code. */
+export function openSource(source: ScenarioSource, edits: ScenarioOrigin["edits"] = {}) {
+  const { document, options } = source;
+  const file = new Entry(applyEdits(document, edits));
+  if (!isObject(file.value)) file.fail(`the file is not a scenario: ${missingSystems}`);
+  const tables: { from: string; described: ReturnType<TableReader> }[] = [];
+  const readTable: TableReader = (from) => {
+    tables.push({ from, described: options.readTable!(from) });
+    return tables.at(-1)!.described;
+  };
+  const setup = readFileSetup(file, options.readTable && readTable);
+  return { source, edits, file, tables, setup };
+}
+
+export function readScenarioSource(
+  { source, edits, file, tables, setup }: ReturnType<typeof openSource>,
+  modules: SystemModules,
+): { readonly scenario: Scenario; readonly notes: readonly FileNote[] } {
+  const { text, options } = source;
+  const { name = defaultFileName } = options;
+  const { fields, faults, layout, load } = setup;
+  const { workload, duration } = load;
+  const { topology } = layout;
+  const { picture } = fields;
+  fields.$schema?.string("a path");
+  const systemList = fields.systems ?? file.fail(`the file lists no systems: ${missingSystems}`);
+  const all = readSystems(systemList, setup, modules, options.singlePartition);
+  const layoutSettings = [
+    ...listLayoutSettings(layout, file),
+    ...(options.localTimeouts ? [] : listDynamoTimeouts(layout, file)),
+  ];
+  const systems = configureRunnable(all, setup, layoutSettings);
+  for (const { file, system } of setup.table.updates ? systems : [])
+    modules.dynamodb!.validateUpdates(setup, { ...file.deployment, system });
+  const omitted = all.flatMap(({ heading, obstacle }) =>
+    obstacle === undefined ? [] : [{ name: heading, reason: obstacle }],
+  );
+  const expectations = readExpectations(
+    fields.expect,
+    systems.map(({ system }) => system),
+  );
+  const forOthers: FileColumn["forOthers"] = {
+    layout: layoutSettings.map(({ entry: _, ...setting }) => setting),
+    hasSettings: fields.settings !== undefined,
+    table: setup.table,
+    readClient: (system) => readSharedClient(fields.client, system),
+    bindExpectations: (deployed, heading) =>
+      bindExpectations(expectations, deployed, heading, false),
+    deployTable: async () =>
+      (await import("./dynamodb.ts")).deployFileTable(setup, systemList, undefined).deployment!,
+  };
+  const cases = systems.map((each) => createCase(each, expectations, forOthers));
+  const notes = [
+    ...reportUnusedKeys(systems, layout, load),
+    ...reportIgnoredOptions(systems, setup),
+    ...systems.flatMap((each, index) => describeAssumption(each, cases[index]!)),
+    ...describeMissingLag(setup),
+  ];
+  const built = scenario({
+    name,
+    question:
+      fields.question?.line() ?? "How do the systems in this file handle its workload and faults?",
+    ...(picture && { lead: { picture: picture.oneOf(leadPictures, "the name of a picture") } }),
+    source: name,
+    file: {
+      vary: readVary(fields.vary),
+      edits,
+      hasSeeds: fields.seeds !== undefined,
+      ...(fields.seed && { seed: fields.seed.number(seedSchema) }),
+      content: { name, text, tables },
+    },
+    figures: { "–": answerMetrics },
+    topology,
+    workload,
+    faults: faults.map(({ spec }) => spec),
+    duration,
+    // The checks of convergence and recovery run only if each system gets its recovery time.
+    settle: computeSettleTime(
+      {},
+      systems.map(({ system }) => system),
+    ),
+    ...(fields.seeds && { seeds: readSeeds(fields.seeds) }),
+    cases,
+    ...(omitted.length > 0 && { omitted }),
+  });
+  rejectMissingIndexes(faults, setup.table);
+  const assembled = cases.map((each, index) =>
+    assembleCase(built, each, faults, fields.workload ?? systems[index]!.file.entry),
+  );
+  try {
+    const faultNotes = checkFaultEffects(faults, assembled, built.seeds.first);
+    return { scenario: built, notes: [...notes, ...faultNotes] };
+  } catch (error) {
+    // A role such as `leader` can be another machine with the seed's placement.
+    if (Object(fields.topology?.value).placement !== undefined) throw error;
+    const pins = { "topology.placement": "fixed", "topology.timerPhases": "fixed", ...edits };
+    const describe = () => "placement and timerPhases are fixed, or a fault would have no effect";
+    const note = { position: fields.faults!.describe("", "key"), describe };
+    try {
+      const fixed = readScenarioSource(openSource(source, pins), modules);
+      return { scenario: { ...fixed.scenario, file: built.file! }, notes: [...fixed.notes, note] };
+    } catch {
+      throw error;
+    }
+  }
+}
+
+function configureRunnable(
+  all: readonly FileSystem[],
+  setup: FileSetup,
+  layoutSettings: readonly LayoutSetting[],
+) {
+  const runnable = selectRunnable(all, setup);
+  const context = { zones: setup.layout.topology.zones, topology: setup.fields.topology };
+  const assignments = assignSettings(all, setup.fields, layoutSettings);
+  return runnable.map((each) => configureSystem(each, assignments[all.indexOf(each)]!, context));
+}
+
+const capacityKeys = /[wr]cu$|^(onDemand|updateTable|partitions|start|tableClass|pitr)$/i;
+
+/** Leaves out the systems that cannot run the workload, unless none would remain. */
+function selectRunnable(all: readonly FileSystem[], { fields, actions }: FileSetup) {
+  const runnable = all.filter(({ obstacle }) => obstacle === undefined);
+  const blocked = all.find(({ obstacle, expect }) => obstacle && (runnable.length === 0 || expect));
+  blocked?.entry.fail(`${blocked.heading} cannot run this workload: ${blocked.obstacle}`);
+  if (runnable.some(({ deployment }) => deployment !== undefined)) return runnable;
+  const [action] = actions;
+  action?.value.fail(`${action.kind} applies only to dynamodb, which systems does not list`, "key");
+  const limit = Object.values(readTableFields(fields.table)).find(({ key }) =>
+    capacityKeys.test(key),
+  );
+  limit?.fail(`${limit.key} applies only to dynamodb, which systems does not list`, "key");
+  return runnable;
+}
+
+function createCase(
+  { file, system, client, level, assignments }: ConfiguredSystem,
+  sharedExpectations: readonly FileExpectation[],
+  forOthers: FileColumn["forOthers"],
+): Case {
+  const userSettings = assignments.flatMap(({ setting, isImplied }) => (isImplied ? [] : setting));
+  const column: FileColumn = {
+    name: file.heading,
+    userSettings,
+    ...(level && { level }),
+    forOthers,
+  };
+  const { deployment, lacks = [] } = file;
+  const workload = adaptWorkload(
+    file.workload,
+    level ?? {},
+    getSystemDriver(system),
+  ) as DrawnWorkload;
+  const own = readExpectations(file.expect, [system]);
+  const expectations = [
+    ...sharedExpectations.filter(({ name }) => !own.some((each) => each.name === name)),
+    ...own,
+  ];
+  return {
+    ...(file.caseName !== undefined && { name: file.caseName }),
+    column,
+    ...deployment,
+    ...(deployment && assignClients(deployment.table, deployment.topology, workload)),
+    ...(!deployment && { workload }),
+    system,
+    ...(client && { client }),
+    ...(lacks.length > 0 && { lacks }),
+    expect: bindExpectations(expectations, { ...deployment, system }, file.heading, true),
+  };
+}
+
+/** Names an assumed setting that can decide the verdict of a check that the file lists. */
+function describeAssumption(
+  { file, system, assignments }: ConfiguredSystem,
+  { expect }: Case,
+): readonly FileNote[] {
+  const { assumption } = getComparisonProfile(system);
+  const hasOrderCheck = expect.some(({ property }) => orderChecks.includes(property.name));
+  if (assumption === undefined || !hasOrderCheck) return [];
+  const { setting, control } = assumption;
+  if (assignments.some((each) => each.setting === setting)) return [];
+  const assumed = `${setting}=${getSettingValues(system)[setting]}`;
+  const describe = (names: readonly string[]) =>
+    `${joinWithAnd(names)} ${names.length > 1 ? "assume" : "assumes"} ${assumed}, which can decide the verdict: set your own value, or ${control} for a control run`;
+  return [{ position: file.entry.describe(""), isAtSystem: true, system: file.heading, describe }];
+}
+
+const orderChecks = ["linearizable", "acknowledged-writes-survive", "no-stale-reads"];
+
+function describeMissingLag({ fields: { picture }, table }: FileSetup): readonly FileNote[] {
+  if (picture?.value !== "lag" || table.indexes.length > 0 || table.stream || table.regions)
+    return [];
+  const describe = () =>
+    "this run has no GSI, stream or second Region, so it has no lag to draw: add one, such as table: {indexes: [{partitionKey: state}]}";
+  return [{ position: picture.describe(""), describe }];
+}
+
+function readSeeds(entry: Entry): Scenario["seeds"] {
+  if (typeof entry.value === "number") return { first: 1, count: entry.number(seedCountSchema) };
+  const what = `a number of seeds up to ${limits.seeds}, or a range such as 1..100`;
+  const [, first, last] = new RegExp(seedRangePattern).exec(entry.string(what)) ?? [];
+  const count = Number(last) - Number(first) + 1;
+  return count >= 1 && count <= limits.seeds
+    ? { first: Number(first), count }
+    : entry.expected(what);
+}
+
+/** Assembles the case, which finds unknown fault targets and unsupported requests. */
+function assembleCase(
+  built: Scenario,
+  scenarioCase: Case,
+  faults: readonly FileFault[],
+  fallback: Entry,
+): AssembledSystem {
+  const heading = scenarioCase.column!.name;
+  try {
+    const options = { seed: built.seeds.first, changes: {} };
+    return {
+      heading,
+      assembled: prepare({ ...built, cases: [scenarioCase] }, options)[0]!.assembled,
+    };
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    const fault = error instanceof FaultError ? faults[error.location?.index ?? -1] : undefined;
+    return (fault?.entry ?? fallback).failWith(error, `${heading}: `);
+  }
+}

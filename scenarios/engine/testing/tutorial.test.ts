@@ -11,7 +11,7 @@ const page = ["property-testing", "fuzzing"]
 const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code = ""]) => code);
 
 test("every code block of the tutorial is a passing test [long]", (t) => {
-  t.is(blocks.length, 6);
+  t.is(blocks.length, 7);
   const { directory, run } = consumer(t);
   for (const [index, code] of blocks.entries()) {
     writeFileSync(join(directory, `block-${index}.js`), code);
@@ -20,7 +20,7 @@ test("every code block of the tutorial is a passing test [long]", (t) => {
   writeFileSync(join(directory, "all.js"), all);
   const { status, printed } = run("all.js");
   t.is(status, 0, printed);
-  t.regex(printed, /# tests 6\n/);
+  t.regex(printed, /# tests 7\n/);
   t.regex(printed, /# fail 0\n/);
 });
 
@@ -31,6 +31,6 @@ test("every arbitrary in the tutorial's table is exported", async (t) => {
   for (const name of rows) t.is(typeof api[name], "function", name);
 });
 
-test("the first property returns nothing, as the types of node:test, vitest and jest require", (t) => {
-  t.regex(blocks[0]!, /^test\("[^"]+", \(\) => void everySeedHolds\(.*\);$/m);
+test("the one-line property returns nothing, as the types of node:test, vitest and jest require", (t) => {
+  t.regex(blocks[1]!, /^test\("[^"]+", \(\) => void everySeedHolds\(.*\);$/m);
 });

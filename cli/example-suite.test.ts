@@ -1,0 +1,79 @@
+/** Tests docs/example/topics.ava.js. `.ci/package` also runs it in AVA, against the packed package. */
+
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test from "ava";
+import { parse } from "yaml";
+import { consumer } from "../scenarios/engine/testing/consumer.test-helper.ts";
+import { createTestCli } from "./commands.test-helper.ts";
+
+const read = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
+const suite = read("docs/example/topics.ava.js");
+
+test("each topic has a true and a false property, each within 15 lines with its scenarios", (t) => {
+  const topics = suite.split(/^\/\/ .*\n\n/m).slice(1);
+  t.is(topics.length, 5);
+  for (const topic of topics) {
+    const [scenarios = "", passing = "", failing = ""] = topic.trim().split("\n\n");
+    t.regex(passing, /^testProp\(/m);
+    t.regex(failing, /^testProp.failing\(/m);
+    for (const property of [passing, failing])
+      t.true(`${scenarios}\n${property}`.split("\n").length <= 15, property);
+  }
+});
+
+test("the guide opens with the start of the suite", (t) => {
+  const [, excerpt = "none"] = /```\w+\n(.*?)```/s.exec(read("docs/property-testing.md")) ?? [];
+  t.true(suite.startsWith(excerpt));
+});
+
+/** Replaces `testProp` with a function that prints the message of each false property. */
+const printFailures = `import fc from "fast-check";
+import assert from "node:assert/strict";
+const testProp = () => {};
+testProp.failing = (_, arbitraries, body) => {
+  const property = fc.property(...arbitraries, (each) => body({ is: assert.equal }, each));
+  assert.throws(() => fc.assert(property), ({ message }) => !console.log(message));
+};`;
+
+test("each false property shrinks to at most two faults, in a file on which run fails [long]", async (t) => {
+  const { directory, run } = consumer(t);
+  writeFileSync(join(directory, "suite.js"), suite.replace(/^import .*\/ava";/, printFailures));
+  const { status, printed } = run("suite.js");
+  t.is(status, 0, printed);
+  const files = printed.match(/^# Save as .*?^seed: \d+\n/gms) ?? [];
+  t.is(files.length, 5);
+  t.true(read("docs/property-testing.md").includes(files[0]!));
+  const cli = createTestCli(t);
+  for (const file of files) {
+    const { faults = [], seed } = parse(file);
+    t.true(faults.length <= 2, file);
+    writeFileSync(join(cli.directory, "scenario.yaml"), file);
+    const { code, out } = await cli.type("run", "scenario.yaml", "--json", "--no-report");
+    t.is(code, 1, file);
+    t.like(JSON.parse(out), { verdict: "broken", seed });
+  }
+});
+
+test("--seed overrides the seed of a file", async (t) => {
+  const { directory, type } = createTestCli(t);
+  const file = "systems: dynamodb-partition\nduration: 200ms\nseed: 7";
+  writeFileSync(join(directory, "scenario.yaml"), file);
+  const getSeed = async (...flags: readonly string[]) =>
+    JSON.parse((await type("run", "scenario.yaml", "--json", "--no-report", ...flags)).out).seed;
+  t.deepEqual([await getSeed(), await getSeed("--seed", "8")], [7, 8]);
+});
+
+test("the README's property passes, and fails with a bound of 1 s [long]", (t) => {
+  const [, code = ""] = /```js\n(\/\/ failover.test.mjs.*?)```/s.exec(read("README.md")) ?? [];
+  const { directory, run } = consumer(t);
+  const runCode = (text: string) => {
+    writeFileSync(
+      join(directory, "failover.js"),
+      text.replace("numRuns: 10", "numRuns: 2, seed: 1, endOnFailure: true"),
+    );
+    return run("failover.js");
+  };
+  t.regex(runCode(code).printed, /# pass 1\n/);
+  t.regex(runCode(code.replace('"4s"', '"1s"')).printed, /# Save as scenario.yaml/);
+});

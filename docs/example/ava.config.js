@@ -1,0 +1,1 @@
+export default { files: ["*.ava.js"], timeout: "5m" };

@@ -1,0 +1,91 @@
+import { fc, testProp } from "@fast-check/ava";
+import { buildScenario, seconds, simulate } from "quorate";
+
+fc.configureGlobal({ seed: 1, numRuns: 5 });
+
+/** Scenarios with the `fixed` keys of a scenario file, and a value from each of the `drawn` ones. */
+const scenarios = (fixed, drawn) =>
+  fc
+    .record({ ...drawn, seed: fc.noShrink(fc.nat()) })
+    .map((keys) => buildScenario({ workload: { rate: "10/s" }, ...fixed, ...keys }));
+
+/** Up to four of these faults, one after another. Each lasts 1 to 3 s. */
+const timelines = (...faults) =>
+  fc
+    .array(fc.tuple(fc.constantFrom(...faults), fc.integer({ min: 1, max: 3 })), { maxLength: 4 })
+    .map((list) => list.map(([fault, s], i) => ({ at: `${1 + 5 * i}s`, for: `${s}s`, ...fault })));
+
+/** The verdict is "unknown" if a check had nothing to examine, so that is a failure too. */
+function holds(t, scenario) {
+  const { verdict, sentence } = simulate(scenario);
+  t.is(verdict, "holds", sentence);
+}
+
+// Leader election
+
+const failovers = (expect) =>
+  scenarios(
+    { systems: "dynamodb", duration: "22s", expect },
+    { faults: timelines({ crash: "leader" }, { pause: "leader" }) },
+  );
+
+testProp("writes resume within 4 s of a leader's failure", [failovers()], (t, scenario) => {
+  const { metrics } = simulate(scenario).cases[0];
+  t.true(metrics.longestOutage < seconds(4));
+});
+
+const oneSecond = { metrics: { longestOutage: { max: "1s" } } };
+testProp.failing("writes resume within 1 s", [failovers(oneSecond)], holds);
+
+// Quorum writes
+
+const replicaFailures = (systems) =>
+  scenarios(
+    { systems, duration: "22s", expect: { maxOutage: "1s", holds: "acknowledged-writes-survive" } },
+    { faults: timelines({ restart: "storage-a" }, { restart: "storage-b" }) },
+  );
+
+testProp("QUORUM writes need only two replicas", [replicaFailures("cassandra:QUORUM")], holds);
+
+testProp.failing("ALL writes need only two replicas", [replicaFailures("cassandra:ALL")], holds);
+
+// Network partitions
+
+const partitions = (expect) =>
+  scenarios(
+    { systems: "dynamodb", duration: "22s", workload: { rate: "10/s", keys: 3 }, expect },
+    { faults: timelines({ isolate: "a" }, { isolate: "b" }, { isolate: "c" }) },
+  );
+
+testProp("strong reads stay linearizable", [partitions({ holds: "linearizable" })], holds);
+
+const available = { metrics: { availability: { min: "100%" } } };
+testProp.failing("both sides stay available", [partitions(available)], holds);
+
+// GSI lag
+
+const table = { indexes: [{ partitionKey: "state" }] };
+const workload = { rate: "10/s", requests: "put", items: 0 };
+const gsiLag = (indexLagMax) =>
+  scenarios(
+    { systems: "dynamodb", table, workload, duration: "22s", expect: { metrics: { indexLagMax } } },
+    { faults: timelines({ isolate: "index-leader" }, { crash: "index-leader" }) },
+  );
+
+testProp("a GSI lags by at most 5 s", [gsiLag({ max: "5s" })], holds);
+
+testProp.failing("a GSI lags by at most 500 ms", [gsiLag({ max: "500ms" })], holds);
+
+// Hot-partition throttling
+
+const rate = fc.integer({ min: 10, max: 100 }).map((perSecond) => `${perSecond}/s`);
+const hotKey = (metrics) =>
+  scenarios(
+    { systems: "dynamodb", table: { wcu: 10_000 }, duration: "6s", expect: { metrics } },
+    { workload: fc.record({ rate }).map((w) => ({ ...w, writes: 1, keys: 1, itemBytes: "50KB" })) },
+  );
+
+// A partition serves 1,000 WCU, and up to twice as much in its first second.
+testProp("a key gets at most 1,200 WCU", [hotKey({ writeUnitsPerSecond: { max: 1_200 } })], holds);
+
+testProp.failing("10,000 WCU serve a hot key", [hotKey({ throttled: { max: 0 } })], holds);

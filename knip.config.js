@@ -11,7 +11,7 @@ export default {
     "scripts/browser-modules/*.js",
     "scripts/{ava-setup,check-programs,declare-tests,import-compiled,register}.js",
     "docs/your-own-code/*.js",
-    "aws/program/libraries/*.{cjs,mjs}",
+    "docs/example/libraries/*.{cjs,mjs}",
     "docs/example/liferaft-node.cjs",
     ".ci/{own-code,released-names}.js",
     "bench/{main,sdk-process,sweep-process}.ts",

@@ -184,6 +184,7 @@ export type {
   ProgramHandlers,
   ProgramNode,
   ProgramResponse,
+  ProgramSetup,
   ProgramStorage,
 } from "../aws/program/interface.ts";
 export { type ProgramRole, type ProgramState, program } from "../aws/program/program.ts";

@@ -3,6 +3,13 @@
 import type { Get, Write } from "../../sim/client/operation.ts";
 import type { Value } from "../../sim/parts/condition.ts";
 
+/** The `setup` of a program's placement, for a protocol with its own `deploy`. */
+export interface ProgramSetup {
+  /** The addresses that the node can send to, including its own. */
+  readonly nodes: readonly string[];
+  readonly settings?: object;
+}
+
 /** The argument of a program's default export, which is called on every start of a node. */
 export interface ProgramNode<Message = unknown, Settings = Readonly<Record<string, unknown>>> {
   /** This node's address. */

@@ -13,18 +13,13 @@ import { type Bundle, hostName } from "./bundle.ts";
 import { copyData } from "./copy-data.ts";
 import { EventLoop, type Failure } from "./event-loop.ts";
 import { installGlobals } from "./globals.ts";
-import type { ProgramHandlers, ProgramNode } from "./interface.ts";
+import type { ProgramHandlers, ProgramNode, ProgramSetup } from "./interface.ts";
 import { toResponse } from "./responses.ts";
 import { Storage, type StorageRecord } from "./storage.ts";
 
 /** A message between two programs. Any other message is a client's request. */
 export interface Envelope extends AnyMessage {
   readonly body?: unknown;
-}
-
-export interface ProgramSetup {
-  readonly nodes: readonly string[];
-  readonly settings?: object;
 }
 
 type NodeEffects = Effects<Envelope, StorageRecord>;

@@ -13,7 +13,8 @@ import { captureCallSites, toPath } from "../clock/call-source.ts";
 import { type Bundle, bundleProgram } from "./bundle.ts";
 import { copyData } from "./copy-data.ts";
 import type { Failure } from "./event-loop.ts";
-import { type Envelope, NodeProcess, type ProgramSetup } from "./node-process.ts";
+import type { ProgramSetup } from "./interface.ts";
+import { type Envelope, NodeProcess } from "./node-process.ts";
 import type { StorageRecord } from "./storage.ts";
 
 /** The state of a program's role, as invariants and `statusOf` see it. */

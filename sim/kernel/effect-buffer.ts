@@ -40,7 +40,7 @@ class Pool<E> {
 
 const createAsyncRoleError = (problem: string): RangeError =>
   createUnsupportedError(
-    `${problem}. A role must be synchronous and use effects.setTimer to wait. To run code with promises or setTimeout, use program(file)`,
+    `${problem}. A role must be synchronous and use effects.setTimer to wait. To run code with promises or ordinary timers, use program(file)`,
   );
 
 /** @throws RangeError if a role's function returned a promise, whose effects would come too late */

@@ -1,6 +1,6 @@
 import test from "ava";
-import { simulate } from "../../../api/index.ts";
-import { libraries } from "./systems.test-helper.ts";
+import { simulate } from "../../api/index.ts";
+import { libraries } from "./libraries.test-helper.ts";
 
 /** Recorded on Node 20. CI runs long tests on Node 24. */
 const fingerprints = {

@@ -1,10 +1,11 @@
 /** Scenarios with random faults for npm libraries that run unmodified. */
 
 import { isDeepStrictEqual } from "node:util";
-import * as q from "../../../api/index.ts";
-import { createScenario } from "../programs.test-helper.ts";
+import * as q from "../../api/index.ts";
+import { createScenario } from "./programs.test-helper.ts";
 
-const load = (file: string) => q.program<never>(new URL(file, import.meta.url));
+const load = (file: string) =>
+  q.program<never>(new URL(`../../docs/example/libraries/${file}`, import.meta.url));
 
 const converges = (node: q.ProgramRole<{ items: object }>): q.FinalProperty => ({
   kind: "final",
@@ -19,7 +20,7 @@ const converges = (node: q.ProgramRole<{ items: object }>): q.FinalProperty => (
   },
 });
 
-const underFaults = (...kinds: q.FaultSpec["kind"][]) => ({
+const underFaults = (...kinds: q.RandomFaultKind[]) => ({
   zones: "abc",
   duration: q.seconds(2),
   settle: q.seconds(3),

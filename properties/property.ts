@@ -9,7 +9,7 @@ import type { AnyRole } from "../sim/kernel/role.ts";
 import type { Subscription } from "../sim/kernel/subscription.ts";
 import type { SimTime } from "../sim/kernel/time.ts";
 import type { CaseFacts } from "./facts/case-facts.ts";
-import type { MetricScope } from "./metrics/metric-values.ts";
+import type { MetricScope } from "./metrics/metric-scope.ts";
 
 export type { Move, RoleView, Step, World } from "../sim/kernel/observer.ts";
 

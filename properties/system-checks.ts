@@ -22,7 +22,7 @@ import type { IncidentEvidence } from "./facts/incident.ts";
 import type { FaultTargetChecks } from "./fault-target-checks.ts";
 import type { Guarantee, RunConditions, SettingValues } from "./guarantee.ts";
 import type { LagDistribution } from "./lag-distribution.ts";
-import type { TableFeature } from "./metrics/metric-record.ts";
+import type { TableFeature } from "./metrics/metric-scope.ts";
 import type { Invariant, Measures } from "./property.ts";
 import type { ReadChecks } from "./read-checks.ts";
 import type {

@@ -69,14 +69,13 @@ export type { LatencyMetricName } from "../../properties/metrics/latency-records
 export type {
   MetricRecord,
   MetricUnit,
-  TableFeature,
 } from "../../properties/metrics/metric-record.ts";
 export type {
   ByMetric,
   MetricTable,
   TimeMetricName,
 } from "../../properties/metrics/metric-records.ts";
-export type { MetricScope } from "../../properties/metrics/metric-values.ts";
+export type { MetricScope, TableFeature } from "../../properties/metrics/metric-scope.ts";
 export type {
   Availability,
   OutcomeEntry,

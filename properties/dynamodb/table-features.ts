@@ -1,5 +1,5 @@
 import { storageNode } from "../../sim/systems/dynamodb/storage-node/storage-node.ts";
-import type { TableFeature } from "../metrics/metric-record.ts";
+import type { TableFeature } from "../metrics/metric-scope.ts";
 import type { World } from "../property.ts";
 
 export function listTableFeatures(world: World): readonly TableFeature[] {

@@ -2,11 +2,10 @@
 
 import type { SystemFacts } from "../facts/case-facts.ts";
 import type { Topic } from "../outcome/outcome-types.ts";
+import type { TableFeature } from "./metric-scope.ts";
 
 /** "count" is a whole number. A "number" is in the unit that the metric's label gives. */
 export type MetricUnit = "time" | "share" | "count" | "number" | "dollars";
-
-export type TableFeature = "table" | "gsi" | "added-gsi" | "stream" | "ttl" | "regions";
 
 export interface MetricRecord<Unit extends MetricUnit = MetricUnit> {
   /** The name for readers. It includes the unit, unless that is a time, a share or a price. */

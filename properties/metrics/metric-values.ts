@@ -2,20 +2,15 @@
 
 import type { Measure, Measures } from "../property.ts";
 import { selectMetrics } from "./metric-labels.ts";
-import type { MetricRecord, TableFeature } from "./metric-record.ts";
+import type { MetricRecord } from "./metric-record.ts";
 import { type ByMetric, metricRecords } from "./metric-records.ts";
+import type { MetricScope } from "./metric-scope.ts";
 
 /**
  * Every duration is in microseconds, as `seconds()` and `ms()` return it. Every share is from 0 to
  * 1, and every price is in dollars. A metric that the system or the run lacks is absent.
  */
 export type Metrics = ByMetric<number>;
-
-/** What decides whether a case has a metric. */
-export interface MetricScope {
-  readonly system: string;
-  readonly features: readonly TableFeature[];
-}
 
 const baseUnits = new Map<string, readonly [unit: string, factor: number]>([
   ["ms", ["µs", 1e3]],

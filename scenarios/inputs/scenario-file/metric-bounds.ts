@@ -5,7 +5,8 @@ import {
   ongoingOutageText,
 } from "../../../properties/histories/outage-at-most.ts";
 import { findMetricRecord, getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
-import type { MetricRecord, TableFeature } from "../../../properties/metrics/metric-record.ts";
+import type { MetricRecord } from "../../../properties/metrics/metric-record.ts";
+import type { TableFeature } from "../../../properties/metrics/metric-scope.ts";
 import { findMeasure, hasMetric, toBaseUnit } from "../../../properties/metrics/metric-values.ts";
 import { computeNines } from "../../../properties/metrics/nines.ts";
 import { countOf, measureText } from "../../../properties/number-text.ts";

@@ -2,8 +2,9 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
-import { statisticSuffix, type TableFeature } from "../../../properties/metrics/metric-record.ts";
+import { statisticSuffix } from "../../../properties/metrics/metric-record.ts";
 import { metricGroups, metricRecords } from "../../../properties/metrics/metric-records.ts";
+import type { TableFeature } from "../../../properties/metrics/metric-scope.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
 
 const file = new URL("../../../docs/metrics.md", import.meta.url);

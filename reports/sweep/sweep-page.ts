@@ -171,9 +171,11 @@ function renderFailure(failure: FailureKind, index: number, rows: SweepView["sce
 `;
 }
 
-function renderShrunkRun({ file, replay, operations, faults }: ShrunkView): Markup {
-  const lines: readonly MarkupPart[] = [...operations, ...faults].slice(0, 60);
+function renderShrunkRun({ file, replay, operations, faults, timeline }: ShrunkView): Markup {
+  // The end of a long timeline is nearest to the failure.
+  const lines: readonly MarkupPart[] = (timeline ?? [...operations, ...faults]).slice(-60);
+  const start = (timeline?.length ?? operations.length + faults.length) - lines.length + 1;
   return markup`
 <p>The minimal failing run has ${countOf(operations.length, "operation")} and ${countOf(faults.length, "fault")}: <code>${replay}</code> (<a href="${file}">the file</a>)</p>
-<ol>${join(lines.map((line) => markup`<li>${line}</li>`))}</ol>`;
+<ol start="${start}">${join(lines.map((line) => markup`<li>${line}</li>`))}</ol>`;
 }

@@ -86,6 +86,8 @@ export interface ShrunkView {
   readonly replay: string;
   readonly operations: readonly string[];
   readonly faults: readonly string[];
+  /** What happens in the run, in order of time. Files of early versions lack it. */
+  readonly timeline?: readonly string[] | undefined;
 }
 
 export interface CoverageView {

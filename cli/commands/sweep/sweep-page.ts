@@ -112,6 +112,7 @@ function failureView(group: FailureGroup, { place, shrunk }: SweepPageContext): 
     replay: `npx quorate replay ${shellQuote(join(place, shrunkEntry[0]))}`,
     operations: shrunkEntry[1].operations.map(formatScriptOperation),
     faults: shrunkEntry[1].faults.map(({ says }) => says),
+    timeline: shrunkEntry[1].timeline,
   };
   return {
     result: kind,

@@ -1,7 +1,6 @@
 /** Selects and describes the requests in the timeline of a shrunk run. */
 
 import { formatOutcome, formatRequest } from "../../../properties/operation-text.ts";
-import type { PropertyResult } from "../../../properties/result.ts";
 import type { AnyCall } from "../../../sim/client/call.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { itemName } from "../../../sim/client/item-key.ts";
@@ -21,16 +20,16 @@ export const formatInstant = (micros: number): string => `${(micros / 1_000_000)
 const maxAttempts = 12;
 
 /**
- * Lists the attempts of the workload, and any other operation that the failure cites. The requests
- * of a batch share one entry.
+ * Lists the attempts of the workload that began by `until`, and the operations that the failure
+ * cites. The requests of a batch share one entry.
  */
 export function listRequestEntries(
   script: Script,
-  operations: readonly Operation[],
-  failure: Pick<PropertyResult, "operations" | "reason"> | undefined,
+  history: readonly Operation[],
+  cited: readonly Operation[],
+  until: number,
 ): TimelineEntry[] {
-  const named = [...(failure?.reason ?? "").matchAll(/\br(\d+)\b/g)].map(([, id]) => Number(id));
-  const cited = new Set<number>(named.length > 0 ? named : failure?.operations);
+  const operations = history.filter((each) => each.invoked <= until || cited.includes(each));
   const lastAttempts = new Map(operations.map((each) => [each.retryOf ?? each.request, each]));
   const isShort = operations.filter(({ phase }) => phase === "load").length <= maxAttempts;
   const calls = new Map(
@@ -40,7 +39,7 @@ export function listRequestEntries(
   for (const each of operations) {
     const { request, retryOf, phase, batch = request } = each;
     const isEnd = retryOf === undefined || lastAttempts.get(retryOf) === each;
-    if (cited.has(request) || (phase === "load" && (isShort || isEnd)))
+    if (cited.includes(each) || (phase === "load" && (isShort || isEnd)))
       groups.set(batch, [...(groups.get(batch) ?? []), each]);
   }
   return [...groups.values()].map((group) => {

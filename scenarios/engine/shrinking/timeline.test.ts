@@ -1,10 +1,12 @@
 import test from "ava";
 import type { AnyCall } from "../../../sim/client/call.ts";
+import type { Operation } from "../../../sim/client/history.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { slowDisk } from "../../../sim/faults/slow-disk.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import leaderCrash from "../../catalog/failover/leader-crash.ts";
 import { abd } from "./abd.test-helper.ts";
+import { findFailureMoment } from "./failure-moment.ts";
 import { formatCall } from "./operation-text.ts";
 import { listRequestEntries } from "./request-entries.ts";
 import type { Script } from "./script.ts";
@@ -99,11 +101,13 @@ const attempt = (request: number, more: object = {}) => ({
   ...more,
 });
 
-const listTexts = (operations: readonly object[], reason: string): string[] =>
-  listRequestEntries({ operations: [] } as never, operations as never, {
-    operations: [],
-    reason,
-  }).map(({ text }) => text);
+function listTexts(attempts: readonly object[], reason: string): string[] {
+  const operations = attempts as readonly Operation[];
+  const result = { kind: "history", reason, operations: [] };
+  const { cited } = findFailureMoment(result as never, undefined, { operations } as never);
+  const entries = listRequestEntries({ operations: [] } as never, operations, cited, ms(1));
+  return entries.map(({ text }) => text);
+}
 
 test("of many attempts, the first, the last and the cited ones are listed", (t) => {
   const retries = Array.from({ length: 20 }, (_, index) =>

@@ -7,6 +7,7 @@
 import type { StatusInterval } from "../../../properties/diagram-data.ts";
 import { applyDisplayNames } from "../../../properties/display-names.ts";
 import { countOf } from "../../../properties/number-text.ts";
+import type { HistoryProperty } from "../../../properties/property.ts";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
 import { leaseOver, recordStatuses } from "../../../properties/recorders/status-recorder.ts";
 import { getSystemChecks, getSystemDriver } from "../../../properties/system-checks.ts";
@@ -14,6 +15,7 @@ import { formatExactDuration, formatFaultInterval } from "../../../sim/faults/fa
 import { describeFault, type FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { runWithObservers } from "../run.ts";
+import { findFailureMoment } from "./failure-moment.ts";
 import { describeFaultMoment } from "./fault-moment.ts";
 import { formatInstant, listRequestEntries, type TimelineEntry } from "./request-entries.ts";
 import type { Script } from "./script.ts";
@@ -27,6 +29,13 @@ export function describeTimeline(
   isNecessary: (faultIndex: number) => boolean,
 ): string[] {
   const { operations, statuses, failure, end, cases } = observeScript(target, script);
+  // A check may report any time, but it cannot have failed before a fault that it needs.
+  const { at = end, cited = [] } = failure ?? {};
+  const failedAt = script.faults.some(({ from }, index) => from > at && isNecessary(index))
+    ? end
+    : at;
+  const ending = failure?.needsFinalState ? " on the nodes' final state" : " at the end of the run";
+  const failureText = `the check fails${failedAt === failure?.at ? "" : ending}`;
   const entries: TimelineEntry[] = [
     ...script.faults.map((fault, index) => ({
       at: fault.from,
@@ -35,9 +44,9 @@ export function describeTimeline(
         ...describeFaultMoment(target, script, index),
       ].join(", "),
     })),
-    ...listStatusEntries(selectChanges(target, script, statuses, failure?.at ?? end)),
-    ...listRequestEntries(script, operations, failure),
-    ...(failure?.at === undefined ? [] : [{ at: failure.at, text: "the check fails" }]),
+    ...listStatusEntries(selectChanges(target, script, statuses, failedAt)),
+    ...listRequestEntries(script, operations, cited, failedAt),
+    ...(failure === undefined ? [] : [{ at: failedAt, text: failureText }]),
   ].sort((one, other) => one.at - other.at);
   const width = formatInstant(entries.at(-1)?.at ?? 0).length;
   return entries.map(
@@ -47,6 +56,7 @@ export function describeTimeline(
 
 function observeScript(target: ShrinkTarget, script: Script) {
   const { scenario, chosen, property } = target;
+  const { guarantees = [] } = getSystemChecks(chosen.system);
   let history: ReturnType<typeof recordHistory> | undefined;
   let statuses: ReturnType<typeof recordStatuses> | undefined;
   const { recording } = runWithObservers(
@@ -60,10 +70,14 @@ function observeScript(target: ShrinkTarget, script: Script) {
     },
   );
   const { properties, virtualTime: end } = recording.result.cases[0]!;
+  const found = properties.find((each) => isTargetFailure(each, property));
+  const check = [...chosen.expect, ...guarantees]
+    .map((each) => each.property)
+    .find((each): each is HistoryProperty => each.name === property && each.kind === "history");
   return {
     operations: history!.history().operations,
     statuses: statuses!.statuses(end),
-    failure: properties.find((each) => isTargetFailure(each, property)),
+    failure: found && findFailureMoment(found, check, history!.history()),
     end,
     cases: recording.cases,
   };

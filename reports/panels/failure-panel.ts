@@ -45,7 +45,7 @@ function renderMinimalRun(run: MinimalRun, check: string, caseLabel: string): Ma
     ...requests.map((text) => [necessary, "request", text] as const),
   ];
   const hidden = rows.length - maxRows;
-  return markup`<p class="finding"><b>${formatRunSize(requests.length, faults.length)} reproduce the failure.</b> The original run had ${formatRunSize(original.operations, original.faults)} before ${check} failed in ${caseLabel}. ${isMinimal ? "The check passes if any one of them is removed" : "A smaller run may exist, because the search ended early"}; ${countOf(runs, "smaller run was", "smaller runs were")} tried.</p>
+  return markup`<p class="finding"><b>${formatRunSize(requests.length, faults.length)} reproduce the failure.</b> The search began with ${formatRunSize(original.operations, original.faults)}, with which ${check} failed in ${caseLabel}. ${isMinimal ? "The check passes if any one of them is removed" : "A smaller run may exist, because the search ended early"}; ${countOf(runs, "smaller run was", "smaller runs were")} tried.</p>
 <div class="wide" tabindex="0">${renderHtmlTable({
     columns: [
       { head: "Necessary", cell: ([isNecessary]) => isNecessary },

@@ -17,13 +17,18 @@ import type { Assembled } from "../runner/assemble.ts";
 import { toSimulationOptions } from "../runner/simulation-options.ts";
 import type { Script, ScriptClient, ScriptOperation } from "./script.ts";
 
-/** Records the requests sent in the first `length` of the workload. */
+/**
+ * Records the requests sent in the first `length` of the workload.
+ *
+ * @param maxEvents if given, the script ends where this limit or an assertion stops the run
+ */
 export function recordScript(
   assembled: Assembled,
   seed: number,
   zones: Script["zones"],
   length: Duration,
   settle: Duration,
+  maxEvents?: number,
 ): Script {
   const operations: ScriptOperation[] = [];
   const simulation = createSimulation({
@@ -31,6 +36,7 @@ export function recordScript(
     ...toSimulationOptions(assembled),
     mode: "fast",
     observers: [createRequestObserver(assembled, operations)],
+    ...(maxEvents !== undefined && { maxEvents }),
   });
   try {
     simulation.runUntil(at(length));
@@ -38,14 +44,15 @@ export function recordScript(
     // If a protocol assertion fails, the requests recorded so far are the ones that caused it.
     if (!(error instanceof InvariantViolation)) throw error;
   }
+  const end = maxEvents === undefined ? length : (Math.min(length, simulation.now + 1) as Duration);
   return {
     zones,
     tenants: assembled.clientGroups.flatMap(({ tenant, clients }) =>
       tenant === undefined ? [] : [{ name: tenant, zones: countClientsByZone(clients) }],
     ),
     operations: operations.sort((one, other) => one.at - other.at),
-    faults: truncateFaults(assembled.schedule, length),
-    length,
+    faults: truncateFaults(assembled.schedule, end),
+    length: end,
     settle,
   };
 }

@@ -21,8 +21,8 @@ export class ShrinkSearch {
    * then do so too.
    */
   private readonly needsBug: boolean;
-  /** How long a trial continues after the failure. */
-  private readonly margin: number;
+  /** Returns the time at which a trial can stop, given the latest failure. */
+  private readonly getStopTime: (failure: FailingScript) => number;
   /**
    * Set once a complete run has contradicted a shortened trial. From then on, every trial is
    * confirmed.
@@ -36,20 +36,15 @@ export class ShrinkSearch {
     this.target = target;
     this.trials = trials;
     this.needsBug = needsBug;
-    // Use the shortest margin with which the original failure still appears.
-    this.margin =
-      [ms(200), seconds(2)].find((margin) =>
-        trials.breach(base.script, { stopAt: getFailureTime(base) + margin }),
-      ) ?? Number.POSITIVE_INFINITY;
+    this.getStopTime =
+      stopRules.find((rule) => trials.breach(base.script, { stopAt: rule(base) })) ??
+      (() => Number.POSITIVE_INFINITY);
   }
 
   apply(passes: readonly ShrinkPass[]): void {
     let latest = this.best;
     const trials = this.wrapTrials((script, options) => {
-      const failure = this.runTrial(script, {
-        stopAt: getFailureTime(latest) + this.margin,
-        ...options,
-      });
+      const failure = this.runTrial(script, { stopAt: this.getStopTime(latest), ...options });
       latest = failure ?? latest;
       return failure;
     });
@@ -133,6 +128,14 @@ function getFailureTime({ script, found }: FailingScript): number {
   const isAtEnd = kind === "final" || at === undefined;
   return isAtEnd ? script.length + script.settle : Math.max(script.length, at);
 }
+
+/** The first rule with which the original failure still appears is used. */
+const stopRules: readonly ((failure: FailingScript) => number)[] = [
+  (failure) => getFailureTime(failure) + ms(200),
+  (failure) => getFailureTime(failure) + seconds(2),
+  // The failure may need the final reads, but not their whole time limit.
+  ({ script }) => script.length + script.settle + ms(200),
+];
 
 export const failsWithoutBug = (script: Script, trials: Trials): boolean =>
   trials.breach(script, { withoutBug: true, ignoresBudget: true }) !== undefined;

@@ -61,7 +61,7 @@ export const unpinEach: ShrinkPass = (failure, _target, trials) => {
  * Limits how finely the pins are divided. A failure that needs more pins than this is not explained
  * by them, so more trials would be wasted.
  */
-const maxChunks = 32;
+const maxChunks = 64;
 
 /** Looks for a seed with which the check fails without any pins. */
 export const reseed: ShrinkPass = (failure, _target, trials) => {
@@ -73,3 +73,19 @@ export const reseed: ShrinkPass = (failure, _target, trials) => {
 };
 
 const seedsToTry = 6;
+
+/**
+ * Removes faults whose only effect another seed also has, such as deciding which node wins the
+ * first election. A run with few faults is not worth the trials.
+ */
+export const removeFaultsByReseeding: ShrinkPass = (failure, _target, trials) => {
+  const reduction = new Reduction(failure, trials);
+  const { draws } = failure.script;
+  for (const fault of failure.script.faults) {
+    const faults = reduction.script.faults.filter((each) => each !== fault);
+    if (draws === undefined || faults.length < 3) break;
+    for (let seed = 1; seed <= seedsToTry; seed += 1)
+      if (reduction.attempt({ faults, draws: { ...draws, seed } })) break;
+  }
+  return reduction.best;
+};

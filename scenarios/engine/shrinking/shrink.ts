@@ -6,11 +6,18 @@
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Assembled } from "../runner/assemble.ts";
 import { prepare } from "../runner/prepare.ts";
+import { mergeFaults, replaceChains } from "./merge-faults.ts";
 import { pinDraws } from "./pin-draws.ts";
 import type { ShrinkPass } from "./reduction.ts";
 import { recordScript } from "./script-recorder.ts";
 import { failsWithoutBug, ShrinkSearch } from "./search.ts";
-import { reseed, unpinEach, unpinGroups, unpinUnused } from "./shrink-draws.ts";
+import {
+  removeFaultsByReseeding,
+  reseed,
+  unpinEach,
+  unpinGroups,
+  unpinUnused,
+} from "./shrink-draws.ts";
 import { removeFaults, shrinkFaults } from "./shrink-faults.ts";
 import { keepMentioned, shrinkOperations } from "./shrink-operations.ts";
 import { endEarlier, shrinkTime } from "./shrink-time.ts";
@@ -24,7 +31,7 @@ import {
 } from "./trial.ts";
 
 export interface ShrinkResult extends FailingScript {
-  /** The original size. Requests after the failure are not counted. */
+  /** The size of the original run, or of as much of it as the budget allows to count. */
   readonly before: RunSize;
   readonly runs: number;
   /**
@@ -71,16 +78,24 @@ export function shrink(
   minimize(search, trials);
   const isMinimal = !trials.spent;
   search.apply([unpinUnused]);
-  const before = {
-    ...measureRunSize(recorded.failure),
-    faults: assembled.schedule.length,
-    length: assembled.phases.loadEnds,
-  };
+  const { script, result } = recorded.failure;
+  const { loadEnds } = assembled.phases;
+  const original =
+    script.length === loadEnds
+      ? script
+      : recordScript(
+          assembled,
+          seed,
+          script.zones,
+          loadEnds,
+          script.settle,
+          result.events + budget,
+        );
   const isUnrelatedToBug =
     hasInjectedBug(target) && !recorded.needsBug && failsWithoutBug(search.best.script, trials);
   return {
     ...search.best,
-    before,
+    before: measureRunSize({ script: original }),
     runs: trials.runs,
     isMinimal,
     ...(isUnrelatedToBug && { failsWithoutBug: true }),
@@ -88,32 +103,48 @@ export function shrink(
 }
 
 /**
- * Runs the shrinking passes until none makes progress. Cheap passes that remove a lot come first,
- * because they make every later trial cheaper.
+ * Runs the shrinking passes until none makes progress. Passes that take few trials come first,
+ * because they make every later trial cheaper. Longer faults and default draws depend less on exact
+ * timing, so they let other passes remove more.
  */
 function minimize(search: ShrinkSearch, trials: Trials): void {
   const maxCoarseChunks = 16;
   const shrinkCoarsely: ShrinkPass = (...args) => shrinkOperations(...args, maxCoarseChunks);
+  const unpin = [unpinUnused, unpinGroups, reseed];
+  const reduceFaults = [endEarlier, mergeFaults, removeFaults];
   search.apply([
-    repeat([keepMentioned, endEarlier, removeFaults, shrinkCoarsely, unpinUnused, unpinGroups]),
+    repeat([keepMentioned, ...reduceFaults, ...unpin, shrinkCoarsely, replaceChains], 0.9),
   ]);
   do {
     search.apply([
-      repeat([shrinkOperations, removeFaults, endEarlier, unpinUnused, unpinGroups, reseed]),
-      repeat([unpinEach, shrinkTopology, shrinkFaults, shrinkTime, shrinkOperations]),
+      repeat([...unpin, shrinkOperations, ...reduceFaults, replaceChains]),
+      repeat([
+        unpinEach,
+        removeFaultsByReseeding,
+        replaceChains,
+        shrinkTopology,
+        shrinkFaults,
+        shrinkTime,
+        shrinkOperations,
+      ]),
     ]);
   } while (removeOneFault(search, trials));
 }
 
-/** Repeats passes while they make progress: what one removes may unblock another. */
+/**
+ * Repeats passes, because what one removes may unblock another. It stops after a round that removes
+ * no fault and leaves at least `share` of the requests.
+ */
 const repeat =
-  (passes: readonly ShrinkPass[]): ShrinkPass =>
+  (passes: readonly ShrinkPass[], share = 1): ShrinkPass =>
   (failure, target, trials) => {
     let best = failure;
-    let previousSize = Number.POSITIVE_INFINITY;
-    while (countElements(best) < previousSize && !trials.spent) {
-      previousSize = countElements(best);
+    while (!trials.spent) {
+      const { faults, operations } = best.script;
       for (const pass of passes) best = pass(best, target, trials);
+      const { faults: faultsLeft, operations: operationsLeft } = best.script;
+      if (faultsLeft.length === faults.length && operationsLeft.length >= share * operations.length)
+        break;
     }
     return best;
   };
@@ -174,6 +205,3 @@ export function measureRunSize({ script }: Pick<FailingScript, "script">): RunSi
     length: script.length,
   };
 }
-
-const countElements = ({ script }: FailingScript): number =>
-  script.operations.length + script.faults.length;

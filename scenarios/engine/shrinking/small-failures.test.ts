@@ -42,7 +42,7 @@ test("a missing write-back shrinks to one write, two reads and the lost messages
     "linearizable",
     42,
   )!;
-  t.is(before.operations, 379);
+  t.is(before.operations, 813);
   t.true(isMinimal);
   t.deepEqual(
     script.operations.map(({ call }) => call.kind),

@@ -101,6 +101,7 @@ export class EventLoop {
   run(task: () => void): Failure | undefined {
     running = this;
     this.budget = stepBudget;
+    this.failure = undefined;
     try {
       this.call(task);
       do {
@@ -111,6 +112,7 @@ export class EventLoop {
       this.findUnhandledRejections();
     } finally {
       running = undefined;
+      this.ticks.length = 0;
     }
     return this.failure;
   }

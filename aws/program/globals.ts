@@ -115,6 +115,7 @@ export function installGlobals(environment: Environment): (name: string) => unkn
     crypto: { ...randomFunctions, webcrypto, subtle, pseudoRandomBytes: random.randomBytes },
     module: { createRequire: () => require },
     os: { hostname: () => environment.hostname, platform: () => "linux", EOL: "\n" },
+    worker_threads: { isMainThread: true, threadId: 0, parentPort: null, workerData: null },
     tty: { isatty: () => false },
     util: {
       promisify: createPromisify(loop),
@@ -191,6 +192,8 @@ function createProcess({ loop, print }: Environment): object {
     hrtime,
     uptime: () => performanceNow() / 1_000,
     cwd: () => "/",
+    listeners: () => [],
+    memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 }),
     exit: (code = 0) => loop.abort("uncaught exception", new Error(`process.exit(${code})`)),
   };
   return process;

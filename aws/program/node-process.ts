@@ -36,6 +36,8 @@ export class NodeProcess implements VirtualRuntime {
   readonly loop = new EventLoop();
   /** Undefined until the program has started. */
   handlers: ProgramHandlers | undefined;
+  /** The result of `view()` since the last step. */
+  view: { readonly isStarting: false; readonly view: unknown } | undefined;
   private readonly bundle: Bundle;
   private readonly storage: Storage;
   /** The callbacks of pending timers. Free slots are reused, because a trace keeps every name. */
@@ -93,8 +95,13 @@ export class NodeProcess implements VirtualRuntime {
   }
 
   /** Runs `task` and everything that it makes ready. Without `effects`, it can only read. */
-  step(at: number, effects: NodeEffects | undefined, task: () => void): Failure | undefined {
+  private step(
+    at: number,
+    effects: NodeEffects | undefined,
+    task: () => void,
+  ): Failure | undefined {
     this.at = at;
+    this.view = undefined;
     this.monotonicAt = effects?.monotonicTime?.() ?? this.monotonicAt;
     this.effects = effects;
     setStepRuntime(this);
@@ -106,11 +113,14 @@ export class NodeProcess implements VirtualRuntime {
       : failure;
   }
 
-  readView(receive: (view: unknown) => void): Failure | undefined {
-    return this.step(this.at, undefined, () => {
+  /** Sets `view`, unless it is current. A bug in `view()` is an error in the test. */
+  updateView(): Failure | undefined {
+    if (this.view !== undefined) return undefined;
+    const failure = this.step(this.at, undefined, () => {
       if (this.handlers?.view === undefined) this.reject("the program has no view() to read");
-      receive(this.handlers.view());
+      this.view = { isStarting: false, view: this.handlers.view() };
     });
+    return failure && { kind: "unsupported", error: failure.error };
   }
 
   now(): number {

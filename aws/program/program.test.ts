@@ -187,6 +187,21 @@ test("logInvariants skip a starting node, and check it afterward", (t) => {
   t.is(findFailure(scenario)?.name, "election-safety");
 });
 
+test("a view can still be read after its node has failed", (t) => {
+  const node = writeProgram(
+    t,
+    "export default () => (setTimeout(() => null.x, 5), { view: () => ({ term: 1 }) });",
+  );
+  const invariants = q.logInvariants({
+    role: node as q.ProgramRole<{ term: number }>,
+    term: ({ view }) => view.term,
+    isLeader: () => true,
+    log: () => [],
+    commitIndex: () => 0,
+  });
+  t.is(findFailure(createScenario(node, {}, { checks: { invariants } }))?.name, "assertions");
+});
+
 const failures = {
   'void (async function save() { await null;\nthrow new Error("lost"); })();':
     /^unhandled rejection: Error: lost, at save \(node\.mjs:4\)/,

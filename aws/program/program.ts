@@ -53,10 +53,9 @@ export function program<View = any>(file: string | URL): ProgramRole<View> {
   const check = (failure: Failure | undefined): void => {
     if (failure !== undefined) throw toError(failure, bundle);
   };
-  const readView = (process: NodeProcess): View => {
-    let view: unknown;
-    check(process.readView((result) => (view = result)));
-    return view as View;
+  const readState = (process: NodeProcess): ProgramState<View> => {
+    check(process.updateView());
+    return process.view as ProgramState<View>;
   };
   const role: ProgramRole<View> = {
     name: basename(path, extname(path)),
@@ -70,7 +69,7 @@ export function program<View = any>(file: string | URL): ProgramRole<View> {
       // A copy can be compared with other nodes' views, whose objects have other prototypes.
       Object.defineProperty(state, "view", {
         get() {
-          if (!state.isStarting) return copyData(readView(process));
+          if (!state.isStarting) return copyData(readState(process).view);
           throw createUnsupportedError(
             `${self} has no view yet: skip a node whose state.isStarting`,
           );
@@ -81,8 +80,7 @@ export function program<View = any>(file: string | URL): ProgramRole<View> {
       return state as ProgramState<View>;
     },
     handle: (state, event, effects) => check(processes.get(state)!.handle(event, effects)),
-    readOpaqueState: (state) =>
-      state.isStarting ? undefined : { isStarting: false, view: readView(processes.get(state)!) },
+    readOpaqueState: (state) => (state.isStarting ? undefined : readState(processes.get(state)!)),
     describe,
     deploy({ zones }, settings = {}) {
       const machines = zones.flatMap(({ name: zone, machines: count }) =>

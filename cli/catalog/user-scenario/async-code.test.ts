@@ -37,9 +37,9 @@ test("a program's run has a report that replays as identical [long]", async (t) 
 });
 
 test("the hash of a scenario's code covers its program", (t) => {
-  const { directory } = createProject(t);
+  const { directory } = createProject(t, { "node.mjs": 'import "./log";', "log.ts": "" });
   const before = hashCode(join(directory, "register.mjs"));
-  writeFileSync(join(directory, "node.mjs"), `${node}// changed\n`);
+  writeFileSync(join(directory, "log.ts"), "// changed");
   t.not(hashCode(join(directory, "register.mjs")), before);
 });
 

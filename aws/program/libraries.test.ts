@@ -4,8 +4,8 @@ import { libraries } from "./libraries.test-helper.ts";
 
 /** Recorded on Node 20. CI runs long tests on Node 24. */
 const fingerprints = {
-  yjs: "e60981854bc755a3",
-  scuttlebutt: "bea8f7bf428a2699",
+  yjs: "eff6c3a6d1ad3171",
+  scuttlebutt: "b4ffdd93befd6d9a",
   tinyraft: "96dd42556bb65a8f",
 };
 

@@ -6,6 +6,7 @@ import type { Request } from "../../sim/client/operation.ts";
 import { createUnsupportedError, isUnsupportedError } from "../../sim/kernel/assert.ts";
 import type { Address, AnyMessage, Effects, Event } from "../../sim/kernel/role.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
+import { avalanche } from "../../sim/kernel/trace/fingerprint.ts";
 import { didYouMean } from "../../sim/parts/nearest.ts";
 import { startTime } from "../clock/date.ts";
 import { setStepRuntime, type VirtualRuntime } from "../clock/process-context.ts";
@@ -44,6 +45,9 @@ export class NodeProcess implements VirtualRuntime {
   private readonly timers: ((() => void) | undefined)[] = [];
   private readonly backlog: [from: Address, message: Envelope][] = [];
   private readonly requests = new WeakSet<object>();
+  private readonly draws = [0, 0];
+  /** The number of random values in this step. */
+  private picks = 0;
   private isLoaded = false;
   private at = 0;
   private monotonicAt = 0;
@@ -102,6 +106,7 @@ export class NodeProcess implements VirtualRuntime {
   ): Failure | undefined {
     this.at = at;
     this.view = undefined;
+    this.picks = 0;
     this.monotonicAt = effects?.monotonicTime?.() ?? this.monotonicAt;
     this.effects = effects;
     setStepRuntime(this);
@@ -131,8 +136,14 @@ export class NodeProcess implements VirtualRuntime {
     return this.monotonicAt / 1_000;
   }
 
+  /** A step expands at most two draws, because a shrunk run lists every draw and a UUID needs 16. */
   pick(count: number): number {
-    return this.getEffects().pick(count);
+    const effects = this.getEffects();
+    const { draws } = this;
+    const index = this.picks++;
+    if (index < 2) draws[index] = effects.pick(2 ** 32);
+    const word = index < 2 ? draws[index]! : avalanche(avalanche(draws[0]! + index) ^ draws[1]!);
+    return Math.floor(((word >>> 0) / 2 ** 32) * count);
   }
 
   after(milliseconds: number, callback: () => void): () => void {

@@ -108,7 +108,8 @@ const inspectOptions = { breakLength: Infinity, compact: true, depth: 4, maxArra
 function describe(item: Envelope | StorageRecord): string {
   if (!("body" in item || "entries" in item)) return describeAny(item);
   const data = "entries" in item ? Object.fromEntries(item.entries) : item.body;
-  const text = inspect(data, inspectOptions);
+  const { kind, ...fields } = Object(data);
+  const text = inspect(kind === item.kind ? fields : data, inspectOptions);
   return `${item.kind} ${text.length > 160 ? `${text.slice(0, 159)}…` : text}`;
 }
 

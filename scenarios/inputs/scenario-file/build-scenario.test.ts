@@ -36,7 +36,7 @@ test("an object gives the same run as its file, on every system [long]", async (
   t.deepEqual(simulate(buildScenario(description)).cases, simulate(file).cases);
 });
 
-test("an object has the errors of a file, at a path instead of a line", async (t) => {
+test("an object has the errors of a file, at a path instead of a line [long]", async (t) => {
   for (const [text] of [...malformedFiles, ...inconsistentFiles]) {
     // Only a file may give this duration as a number.
     if (/gc_grace_seconds: \d/.test(text)) continue;

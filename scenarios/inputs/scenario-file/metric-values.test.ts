@@ -105,7 +105,7 @@ test("the metrics of real runs are in base units, and the measures keep theirs [
   for (const unit of ["µs", "ms", "s", "share", "$", "µ$"]) t.true(seen.has(unit), unit);
 });
 
-test("a count is 0 only if the system has it", (t) => {
+test("a count is 0 only if the system has it [long]", (t) => {
   const list = (description: Partial<ScenarioDescription>) => {
     const { requestsThrottled, refusedByIndex, streamDiscarded, expiredItems } =
       measure(description);

@@ -11,7 +11,7 @@ import { splitSystemSuffix } from "../options/system-flag.ts";
 import { toUsageError, UsageError } from "../usage-error.ts";
 import { loadUserScenario } from "./user-scenario/load.ts";
 import type { LoadOptions } from "./user-scenario/load-data-file.ts";
-import { isDataFile, isFile } from "./user-scenario/path.ts";
+import { filePath, isDataFile, isFile } from "./user-scenario/path.ts";
 
 /**
  * Loads every scenario of the catalog, in order of name.
@@ -78,6 +78,16 @@ export async function findScenario(
       ? `expected one of the ${counted(allNames.length, "scenario")} that \`quorate list\` shows`
       : `did you mean ${nearestName}? \`quorate list\` shows all ${allNames.length}`;
   throw new UsageError(`unknown scenario "${name}": ${hint}`);
+}
+
+/** Returns the key `seed` of a YAML or JSON file, and undefined for any other scenario. */
+export async function readFileSeed(
+  { scenarios, directory }: Io,
+  name: string,
+  changes: Readonly<Record<string, string>>,
+): Promise<number | undefined> {
+  if (!isDataFile(name)) return undefined;
+  return (await findScenario({ scenarios, directory }, filePath(name), { changes })).file?.seed;
 }
 
 async function portToSystem(scenario: Scenario, system: string): Promise<Scenario> {

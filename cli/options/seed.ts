@@ -28,9 +28,13 @@ export interface ChosenSeed {
   readonly seedFrom: "given" | "drawn" | "QUORATE_SEED";
 }
 
-/** Returns the seed from the command line, else from the environment, else a random one. */
-export function chooseSeed(io: Io, seedFlag: string | undefined): ChosenSeed {
+export const seedHelp =
+  "the random seed: a number or a commit hash; default a scenario file's seed, else $QUORATE_SEED, else random";
+
+/** Returns the seed from the command line, the scenario file or the environment, else a random one. */
+export function chooseSeed(io: Io, seedFlag: string | undefined, fileSeed?: number): ChosenSeed {
   if (seedFlag !== undefined) return { seed: parseSeed(seedFlag, "--seed"), seedFrom: "given" };
+  if (fileSeed !== undefined) return { seed: fileSeed, seedFrom: "given" };
   const { QUORATE_SEED: text } = io.environment;
   if (text === undefined || text === "") return { seed: io.drawSeed(), seedFrom: "drawn" };
   return { seed: parseSeed(text, "QUORATE_SEED"), seedFrom: "QUORATE_SEED" };

@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { Option } from "commander";
 import { tryParseJson } from "../../../scenarios/inputs/parsing.ts";
-import { findScenario } from "../../catalog/catalog.ts";
+import { findScenario, readFileSeed } from "../../catalog/catalog.ts";
 import { isDataFile } from "../../catalog/user-scenario/path.ts";
 import { readScenarioText } from "../../catalog/user-scenario/scenario-text.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
@@ -63,7 +63,10 @@ export const adviseCommand: CommandFactory = (io, done) =>
       )
       .option("--scale <factor>", "multiply the request rate of the workload file")
       .option("--prices <file>", "use the prices in this JSON file instead of those of us-east-1")
-      .option("--seed <n>", "the seed of every plan; default $QUORATE_SEED, else 1")
+      .option(
+        "--seed <n>",
+        "the seed of every plan; default a scenario file's seed, else $QUORATE_SEED, else 1",
+      )
       .addOption(sdkOption())
       .option("--set <name=value>", "change a setting; may be repeated", collect)
       .option("--json", "print only one JSON document on standard output")
@@ -141,16 +144,18 @@ async function readAdviceRequest(
   const overrides = readTableAndWorkload(io, flags);
   const run = source === undefined ? undefined : readStoredRunFile(io, source);
   if (run === undefined) {
-    const { seed, seedFrom } = chooseSeed(io, flags.seed);
     const [scenario, workload] =
       source !== undefined && isScenarioFile(io, source) ? [source] : ["my-table", source];
+    const changes = parseChanges([...sdkSetting(flags), ...(flags.set ?? [])]);
+    const fileSeed = await readFileSeed(io, scenario, changes);
+    const { seed, seedFrom } = chooseSeed(io, flags.seed, fileSeed);
     const scale = parseScale({ ...flags, ...(workload !== undefined && { workload }) });
     const input = workload === undefined ? undefined : readInput(io, workload, scale, overrides);
     const parameters: RunParameters = {
       scenario,
       seed: seedFrom === "drawn" ? 1 : seed,
       mode: "fast",
-      changes: parseChanges([...sdkSetting(flags), ...(flags.set ?? [])]),
+      changes,
       ...overrides,
       ...(input && { workload: input.source }),
     };

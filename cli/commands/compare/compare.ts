@@ -3,6 +3,7 @@ import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
+import { seedHelp } from "../../options/seed.ts";
 import { collect } from "../../options/settings.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import { getOutputWidth, table } from "../../terminal/terminal.ts";
@@ -45,10 +46,7 @@ const withCompareOptions = (command: Command): Command =>
       "change a setting of every database that has it, or of one, such as cassandra.hints=off; may be repeated",
       collect,
     )
-    .option(
-      "--seed <n>",
-      "the random seed: a number or a commit hash; default $QUORATE_SEED, else random",
-    )
+    .option("--seed <n>", seedHelp)
     .addOption(
       new Option(
         "--seeds <a..b>",

@@ -12,7 +12,7 @@ import { databaseNames, listedSystems } from "../../../scenarios/systems/databas
 import { at } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/counted.ts";
 import { parseDuration } from "../../../sim/parts/duration-text.ts";
-import { findScenario } from "../../catalog/catalog.ts";
+import { findScenario, readFileSeed } from "../../catalog/catalog.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import type { Io } from "../../io.ts";
 import {
@@ -86,7 +86,7 @@ export async function readComparison(
   const faults = readFaultFlags(io, flags);
   const chosen =
     seeds === undefined
-      ? chooseSeed(io, flags.seed)
+      ? chooseSeed(io, flags.seed, await readFileSeed(io, name, parseChanges(flags.set)))
       : { seed: seeds.first, seedFrom: "given" as const };
   const request = await loadComparison(io, { name, flags, load, faults, seeds, chosen });
   if (faults.schedule !== undefined) {

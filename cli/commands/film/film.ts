@@ -15,6 +15,7 @@ import { type CommandFactory, createCommand, formatExamples } from "../../comman
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import type { FaultFlags } from "../../options/fault-flags.ts";
+import { seedHelp } from "../../options/seed.ts";
 import { collect, parseChanges } from "../../options/settings.ts";
 import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
 import { type LoadFlags, withLoadFlags } from "../../options/workload/load-flags.ts";
@@ -51,10 +52,7 @@ export const filmCommand: CommandFactory = (io, done) =>
         "<scenario>",
         "a scenario name from `quorate list`, a scenario file, or a run's folder or report",
       )
-      .option(
-        "--seed <n>",
-        "the random seed: a number or a commit hash; default $QUORATE_SEED, else random",
-      )
+      .option("--seed <n>", seedHelp)
       .option("--case <name>", "the case to animate; default the headline's")
       .option("--incident <id>", "the incident to animate, such as outage-2; default the main one")
       .option("--set <name=value>", "change a setting; may be repeated", collect)

@@ -15,13 +15,16 @@ export const createPlanCommand = (io: Io, outputOptions: readonly Option[] = [])
   )
     .optionsGroup("Options:")
     .option("--workload <file>", "CloudWatch metrics, a request log, or preset:<name>")
-    .option("--scale <x>", "multiply the file's request rate by x; default 1")
+    .option(
+      "--scale <x>",
+      "multiply the file's request rate by x; default a scenario file's seed, else 1",
+    )
     .addOption(maxThrottledOption())
     .addOption(maxCostOption())
     .option("--prices <file>", "a file with a Region's prices; default us-east-1")
     .option("--set <name=value>", "change a setting; may be repeated", collect)
     .addOption(sdkOption())
-    .option("--seed <n>", "the random seed; default 1");
+    .option("--seed <n>", "the random seed; default a scenario file's seed, else 1");
   for (const option of outputOptions) command.addOption(option);
   return withLoadFlags(command);
 };

@@ -54,7 +54,7 @@ export interface PlanRequest {
 export function readPlanRequest(io: Io, flags: PlanFlags, scenario?: Scenario): PlanRequest {
   const targets = readTargets(flags);
   const changes = parseChanges([...sdkSetting(flags), ...(flags.set ?? [])]);
-  const { seed } = chooseSeed(io, flags.seed ?? "1");
+  const { seed } = chooseSeed(io, flags.seed, scenario?.file?.seed ?? 1);
   const scale = parseScale(flags);
   const overrides = readTableAndWorkload(io, flags);
   const table = overrides.table?.described;

@@ -90,7 +90,7 @@ export function readRequest(io: Io, scenario: Scenario, flags: RunFlags): RunReq
   const seeds = flags.seeds === undefined ? undefined : parseSeedRange(flags.seeds);
   const { seed, seedFrom } =
     seeds === undefined
-      ? chooseSeed(io, flags.seed ?? scenario.file?.seed?.toString())
+      ? chooseSeed(io, flags.seed, scenario.file?.seed)
       : { seed: seeds.first, seedFrom: "given" as const };
   const maxEvents = flags.maxEvents === undefined ? undefined : parseLimit(flags.maxEvents);
   const pct = flags.pct === undefined ? undefined : parseDepth(flags.pct);

@@ -5,6 +5,7 @@ import type { ExitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { maxCostOption, maxThrottledOption } from "../../options/capacity-targets.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
+import { seedHelp } from "../../options/seed.ts";
 import { collect, parseChanges } from "../../options/settings.ts";
 import { systemOption, withSystemSuffix } from "../../options/system-flag.ts";
 import { isStudy, withVaryFlags } from "../../options/vary.ts";
@@ -37,10 +38,7 @@ const withRunOptions = (command: Command): Command =>
 const withMainOptions = (command: Command): Command =>
   command
     .optionsGroup("Options:")
-    .option(
-      "--seed <n>",
-      "the random seed: a number or a commit hash; default $QUORATE_SEED, else random",
-    )
+    .option("--seed <n>", seedHelp)
     .addOption(
       new Option(
         "--seeds <a..b>",

@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import { linearizableInTheLog } from "../../../properties/histories/linearizable-in-the-log.ts";
 import { quoteCheckLabel } from "../../../properties/lead.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare.ts";
-import { findScenario } from "../../catalog/catalog.ts";
+import { findScenario, readFileSeed } from "../../catalog/catalog.ts";
 import { isCodeFile } from "../../catalog/user-scenario/path.ts";
 import {
   type CommandFactory,
@@ -59,7 +59,7 @@ export const shrinkCommand: CommandFactory = (io, done) =>
     )
     .addHelpText("after", examples)
     .action(async (name: string, flags: Flags, command: Command) =>
-      done(await shrinkRun(io, readTask(io, name, flags, command), flags)),
+      done(await shrinkRun(io, await readTask(io, name, flags, command), flags)),
     );
 
 const withShrinkOptions = (command: Command): Command =>
@@ -104,14 +104,15 @@ const examples = formatExamples(
 
 type Task = Omit<WorkerTask, "scenarios">;
 
-function readTask(io: Io, name: string, flags: Flags, command: Command): Task {
+async function readTask(io: Io, name: string, flags: Flags, command: Command): Promise<Task> {
   const allowed = ["case", "property", "out", "json", "quiet", "color"];
   const stored = readStoredArgument(io, command, allowed);
   if (stored === undefined) {
+    const sharedOptions = readSharedOptions(io, flags);
     return {
       scenario: withSystemSuffix(name, flags),
-      sharedOptions: readSharedOptions(io, flags),
-      seed: chooseSeed(io, flags.seed).seed,
+      sharedOptions,
+      seed: chooseSeed(io, flags.seed, await readFileSeed(io, name, sharedOptions.changes)).seed,
       directory: io.directory,
     };
   }

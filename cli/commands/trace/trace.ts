@@ -13,6 +13,7 @@ import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import type { FaultFlags } from "../../options/fault-flags.ts";
 import { type SdkFlag, sdkOption } from "../../options/sdk-flag.ts";
+import { seedHelp } from "../../options/seed.ts";
 import { collect, parseChanges } from "../../options/settings.ts";
 import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
 import { parseTime } from "../../options/time-flag.ts";
@@ -57,10 +58,7 @@ export const traceCommand: CommandFactory = (io, done) =>
         "a name from `quorate list`, fuzz:<system>, a scenario or protocol file, or a run's folder or report",
       )
       .optionsGroup("Options:")
-      .option(
-        "--seed <n>",
-        "the random seed: decimal, 0x… or a commit hash; default $QUORATE_SEED, else random",
-      )
+      .option("--seed <n>", seedHelp)
       .option("--request <r>", "show only the events of this request, such as r42")
       .option("--role <name>", "show only the events of this role, such as storage-a")
       .option("--from <time>", "start at this simulated time, such as 9.9s")

@@ -82,6 +82,12 @@ function drawFault(
   const entry: FileData = { at: `${at}s` };
   for (const [index, name] of listEntryFields(kind).entries()) {
     const { unit, whenAbsent } = fields[name]!;
+    if (name === "message") {
+      // Each database has its own kinds, and a kind that is never sent is rejected.
+      if (hasOnlySystems(file, "dynamodb") && draw.chance(0.3))
+        entry.message = draw.pick(["append", "append-ack"]);
+      continue;
+    }
     if (index > 0 && whenAbsent.kind !== "refused" && draw.chance(0.6)) continue;
     entry[index === 0 ? action : name] =
       name === "machine"

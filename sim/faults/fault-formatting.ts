@@ -51,6 +51,13 @@ export const formatAffectedMessages = (
     ? unit
     : `${unit} between ${name(...between[0])} and ${name(...between[1])}`;
 
+/** Like `formatAffectedMessages`, for a fault that may be limited to one kind of message. */
+export const formatSelectedMessages = (
+  { between, message }: { readonly between?: Between; readonly message?: string },
+  name?: NamePlaces,
+  unit?: string,
+): string => formatAffectedMessages(between, name, message ? `"${message}" messages` : unit);
+
 /** Example: "zone c was partitioned from zones a and b". */
 export function summarizePartition(
   groups: readonly (readonly Place[])[],

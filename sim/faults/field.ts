@@ -157,3 +157,13 @@ const isName = (value: unknown): value is string => typeof value === "string" &&
 
 const isPlaces = (value: unknown): value is readonly Place[] =>
   Array.isArray(value) && value.length > 0 && value.every(isName);
+
+export const messageKind: Field<string> = {
+  ...defineField(
+    "kind of message",
+    "limits the fault to messages of this kind, as `trace` prints it",
+    isName,
+    'a kind of message, such as "append"',
+  ),
+  whenAbsent: { kind: "left-out", means: "every message" },
+};

@@ -22,6 +22,15 @@ export function isOnLinks(between: Between | undefined, from: Endpoint, to: Endp
   );
 }
 
+/** True if a fault applies to a message of this kind on this link. */
+export const affectsMessage = (
+  spec: Pick<NetworkFaultSpec, "between" | "message">,
+  from: Endpoint,
+  to: Endpoint,
+  message: string | undefined,
+): boolean =>
+  (spec.message === undefined || spec.message === message) && isOnLinks(spec.between, from, to);
+
 /**
  * Returns the index of an endpoint's group, or -1. A machine that is listed by name overrides the
  * group of its zone, so one machine can be separated from the rest of its zone.
@@ -46,7 +55,11 @@ export function assertPlacesExist(world: FaultActions, places: readonly Place[])
   for (const place of places) if (world.machinesIn(place).length === 0) world.zoneOf(place);
 }
 
-type NetworkFaultSpec = FaultInterval & { readonly kind: string; readonly between?: Between };
+interface NetworkFaultSpec extends FaultInterval {
+  readonly kind: string;
+  readonly between?: Between;
+  readonly message?: string;
+}
 
 /** Returns the name, times and target of a fault that filters the messages of these places. */
 export const targetPlaces = (
@@ -64,7 +77,11 @@ export const targetPlaces = (
 
 /** Like `targetPlaces`, for the links in `spec.between`. */
 export const targetLinks = (spec: NetworkFaultSpec): Fault =>
-  targetPlaces(spec, spec.between?.flat() ?? [], formatLinks(spec.between));
+  targetPlaces(
+    spec,
+    spec.between?.flat() ?? [],
+    `${spec.message === undefined ? "" : `${spec.message} on `}${formatLinks(spec.between)}`,
+  );
 
 const resolution = 1_000_000;
 

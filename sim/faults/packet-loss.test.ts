@@ -1,6 +1,7 @@
 import test from "ava";
 import { packetLoss } from "./packet-loss.ts";
 import { faultWindow, lostByPhase, runPingCluster, sent } from "./ping.test-helper.ts";
+import { describeFault } from "./schedule.ts";
 
 test("about the given fraction is lost during the fault, and nothing before or after", (t) => {
   const [before, during, after] = lostByPhase(runPingCluster([packetLoss(faultWindow)]).messages);
@@ -21,4 +22,17 @@ test("an invalid fraction is rejected", (t) => {
     instanceOf: RangeError,
     message: 'packet-loss: "share" is 20; expected a fraction from 0.000001 to 1, such as 0.2.',
   });
+});
+
+test("with a kind of message, only that kind is lost", (t) => {
+  const countLost = (message: string) =>
+    lostByPhase(runPingCluster([packetLoss({ share: 1, message, ...faultWindow })]).messages);
+  t.deepEqual(countLost("count"), [0, 1800, 0]);
+  t.deepEqual(countLost("append"), [0, 0, 0]);
+  t.is(
+    describeFault(
+      packetLoss({ share: 1, message: "count", between: [["a"], ["b"]], ...faultWindow }),
+    ),
+    '100 % of "count" messages between a and b lost from 301.5 ms to 601.5 ms',
+  );
 });

@@ -1,19 +1,20 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
 import {
-  formatAffectedMessages,
   formatExactPercent,
   formatFaultInterval,
+  formatSelectedMessages,
 } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
-import { type Between, between, fractionField } from "./field.ts";
-import { drawFaultChance, isOnLinks, targetLinks } from "./link.ts";
+import { type Between, between, fractionField, messageKind } from "./field.ts";
+import { affectsMessage, drawFaultChance, targetLinks } from "./link.ts";
 import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface PacketLoss {
   readonly kind: "packet-loss";
   readonly share: number;
   readonly between?: Between;
+  readonly message?: string;
   readonly from: Duration;
   readonly until: Duration;
 }
@@ -29,14 +30,14 @@ export const packetLoss = (
 
 export const packetLossFault = (spec: PacketLoss): Fault => ({
   ...targetLinks(spec),
-  filter(from, to, verdict, random) {
-    if (isOnLinks(spec.between, from, to) && drawFaultChance(spec.share, random))
+  filter(from, to, verdict, random, _now, message) {
+    if (affectsMessage(spec, from, to, message) && drawFaultChance(spec.share, random))
       verdict.drop = true;
   },
 });
 
 export const describePacketLoss = (spec: PacketLoss): string =>
-  `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between, undefined, "packets")} lost ${formatFaultInterval(spec)}`;
+  `${formatExactPercent(spec.share)} of ${formatSelectedMessages(spec, undefined, "packets")} lost ${formatFaultInterval(spec)}`;
 
 export const packetLossKind: FaultKind<PacketLoss> = {
   kind: "packet-loss",
@@ -48,6 +49,7 @@ export const packetLossKind: FaultKind<PacketLoss> = {
       source: "Jepsen",
     }),
     between,
+    message: messageKind,
     ...intervalFields,
   },
   clash: checkInterval,
@@ -57,5 +59,5 @@ export const packetLossKind: FaultKind<PacketLoss> = {
   pluralLabel: "periods of packet loss",
   describe: describePacketLoss,
   summarize: (spec, name) =>
-    `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between, name, "packets")} were lost`,
+    `${formatExactPercent(spec.share)} of ${formatSelectedMessages(spec, name, "packets")} were lost`,
 };

@@ -1,14 +1,21 @@
 import type { Fault } from "../kernel/fault.ts";
 import { type Duration, ms } from "../kernel/time.ts";
 import {
-  formatAffectedMessages,
   formatExactDuration,
   formatExactPercent,
   formatFaultInterval,
+  formatSelectedMessages,
 } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
-import { type Between, between, durationField, flagField, fractionField } from "./field.ts";
-import { drawFaultChance, isOnLinks, targetLinks } from "./link.ts";
+import {
+  type Between,
+  between,
+  durationField,
+  flagField,
+  fractionField,
+  messageKind,
+} from "./field.ts";
+import { affectsMessage, drawFaultChance, targetLinks } from "./link.ts";
 import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Reordering {
@@ -17,6 +24,7 @@ export interface Reordering {
   readonly delay: Duration;
   readonly acrossRestarts?: boolean;
   readonly between?: Between;
+  readonly message?: string;
   readonly from: Duration;
   readonly until: Duration;
 }
@@ -36,8 +44,8 @@ export const reordering = (
 
 export const reorderingFault = (spec: Reordering): Fault => ({
   ...targetLinks(spec),
-  filter(from, to, verdict, random) {
-    if (!isOnLinks(spec.between, from, to) || !drawFaultChance(spec.share, random)) return;
+  filter(from, to, verdict, random, _now, message) {
+    if (!affectsMessage(spec, from, to, message) || !drawFaultChance(spec.share, random)) return;
     verdict.delay = (verdict.delay + 1 + random.below(spec.delay)) as Duration;
     verdict.unordered = true;
     if (spec.acrossRestarts) verdict.acrossRestarts = true;
@@ -45,7 +53,7 @@ export const reorderingFault = (spec: Reordering): Fault => ({
 });
 
 export const describeReordering = (spec: Reordering): string =>
-  `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between)} delayed by up to ` +
+  `${formatExactPercent(spec.share)} of ${formatSelectedMessages(spec)} delayed by up to ` +
   `${formatExactDuration(spec.delay)} and reordered${spec.acrossRestarts ? ", even across restarts," : ""} ${formatFaultInterval(spec)}`;
 
 export const reorderingKind: FaultKind<Reordering> = {
@@ -68,6 +76,7 @@ export const reorderingKind: FaultKind<Reordering> = {
       whenAbsent: { kind: "left-out", means: "a restart loses the messages in flight" },
     },
     between,
+    message: messageKind,
     ...intervalFields,
   },
   clash: checkInterval,
@@ -77,5 +86,5 @@ export const reorderingKind: FaultKind<Reordering> = {
   pluralLabel: "periods of reordered messages",
   describe: describeReordering,
   summarize: (spec, name) =>
-    `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between, name)} were delayed and reordered`,
+    `${formatExactPercent(spec.share)} of ${formatSelectedMessages(spec, name)} were delayed and reordered`,
 };

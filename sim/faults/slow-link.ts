@@ -1,13 +1,13 @@
 import type { Fault } from "../kernel/fault.ts";
 import { type Duration, ms } from "../kernel/time.ts";
 import {
-  formatAffectedMessages,
   formatExactDuration,
   formatFaultInterval,
+  formatSelectedMessages,
 } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
-import { type Between, between, durationField } from "./field.ts";
-import { isOnLinks, targetLinks } from "./link.ts";
+import { type Between, between, durationField, messageKind } from "./field.ts";
+import { affectsMessage, targetLinks } from "./link.ts";
 import { type FaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface SlowLink {
@@ -15,6 +15,7 @@ export interface SlowLink {
   readonly delay: Duration;
   readonly jitter: Duration;
   readonly between?: Between;
+  readonly message?: string;
   readonly from: Duration;
   readonly until: Duration;
 }
@@ -40,15 +41,16 @@ export const slowLink = (
 
 export const slowLinkFault = (spec: SlowLink): Fault => ({
   ...targetLinks(spec),
-  filter(from, to, verdict, random) {
-    if (!isOnLinks(spec.between, from, to)) return;
+  filter(from, to, verdict, random, _now, message) {
+    if (!affectsMessage(spec, from, to, message)) return;
     const added = spec.delay - spec.jitter + random.below(2 * spec.jitter + 1);
     verdict.delay = (verdict.delay + added) as Duration;
+    if (spec.message !== undefined) verdict.unordered = true;
   },
 });
 
 export const describeSlowLink = (spec: SlowLink): string =>
-  `${formatAffectedMessages(spec.between)} delayed by ${formatExactDuration(spec.delay)} ± ${formatExactDuration(spec.jitter)} ` +
+  `${formatSelectedMessages(spec)} delayed by ${formatExactDuration(spec.delay)} ± ${formatExactDuration(spec.jitter)} ` +
   formatFaultInterval(spec);
 
 export const slowLinkKind: FaultKind<SlowLink> = {
@@ -67,6 +69,7 @@ export const slowLinkKind: FaultKind<SlowLink> = {
       default: { value: ms(10), source: jepsenSource },
     }),
     between,
+    message: messageKind,
     ...intervalFields,
   },
   clash: (spec) => checkInterval(spec) ?? checkJitter(spec),
@@ -76,5 +79,5 @@ export const slowLinkKind: FaultKind<SlowLink> = {
   pluralLabel: "slow links",
   describe: describeSlowLink,
   summarize: (spec, name) =>
-    `${formatAffectedMessages(spec.between, name)} were delayed by ${formatExactDuration(spec.delay)}`,
+    `${formatSelectedMessages(spec, name)} were delayed by ${formatExactDuration(spec.delay)}`,
 };

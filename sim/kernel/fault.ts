@@ -85,7 +85,7 @@ export interface Fault {
   end?(world: FaultActions): void;
   /**
    * Called for every message sent while the fault is active. It updates `verdict` with the fault's
-   * effect.
+   * effect. `message` is the message's kind, and is absent for the end of a connection.
    */
   filter?(
     from: Endpoint,
@@ -93,6 +93,7 @@ export interface Fault {
     verdict: DeliveryVerdict,
     random: RandomStream,
     now: SimTime,
+    message?: string,
   ): void;
   /** @deprecated Use `filter`. */
   judge?: Fault["filter"];

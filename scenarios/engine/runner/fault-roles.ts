@@ -18,6 +18,8 @@ import { type NamedPlaces, RoleProbe } from "./role-probe.ts";
 
 export interface FaultContext extends PlacesInput {
   readonly loadEnds: Duration;
+  /** Limits the runs that are made to choose faults. */
+  readonly maxEvents?: number | undefined;
 }
 
 /** The fault of the scenario from which one or more faults of a run were derived. */

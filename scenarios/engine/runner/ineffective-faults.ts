@@ -7,8 +7,10 @@ import { formatExactDuration } from "../../../sim/faults/fault-formatting.ts";
 import { findGroupIndex, isInPlaces, isOnLinks } from "../../../sim/faults/link.ts";
 import { type FaultSpec, getFaultEnd } from "../../../sim/faults/schedule.ts";
 import type { Endpoint, Fault } from "../../../sim/kernel/fault.ts";
+import { suggestNearest } from "../../../sim/parts/nearest.ts";
 import type { Assembled } from "./assemble.ts";
 import { isClientClockFault } from "./fault-roles.ts";
+import { probeMessageKinds } from "./message-kind-probe.ts";
 import { RoleProbe } from "./role-probe.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
 
@@ -19,6 +21,7 @@ export function findIneffectiveFaults(
 ): ReadonlyMap<number, string> {
   const { schedule, origins } = assembled;
   const nonLeaderStepDowns = listStepDownsOfNonLeaders(assembled, seed);
+  const unsentKinds = explainUnsentKinds(assembled, seed);
   const reasons = new Map<number, string>();
   const effective = new Set<number>();
   for (const [position, spec] of schedule.entries()) {
@@ -26,7 +29,7 @@ export function findIneffectiveFaults(
     const reason =
       "machine" in spec
         ? explainMachineFault(spec, assembled, nonLeaderStepDowns)
-        : explainZoneOrNetworkFault(spec, assembled);
+        : (explainZoneOrNetworkFault(spec, assembled) ?? unsentKinds.get(spec));
     if (reason === undefined) effective.add(index);
     else if (!reasons.has(index)) reasons.set(index, reason);
   }
@@ -149,6 +152,24 @@ function affectsLink(
     default:
       return isOnLinks(spec.between, from, to);
   }
+}
+
+/** Finds the faults whose kind of message is not sent between any two machines during the workload. */
+function explainUnsentKinds(assembled: Assembled, seed: number): ReadonlyMap<FaultSpec, string> {
+  const sent = new Set<string>();
+  let unsent = assembled.schedule.flatMap((spec) =>
+    "message" in spec ? { spec, message: spec.message } : [],
+  );
+  if (unsent.length === 0) return new Map();
+  const simulation = toSimulationOptions(assembled);
+  probeMessageKinds({ simulation, seed, loadEnds: assembled.phases.loadEnds }, (kind) => {
+    sent.add(kind);
+    unsent = unsent.filter(({ message }) => message !== kind);
+    return unsent.length === 0;
+  });
+  const explain = (kind = "") =>
+    `no message of the kind "${kind}" is sent; ${suggestNearest(kind, [...sent])}`;
+  return new Map(unsent.map(({ spec, message }) => [spec, explain(message)]));
 }
 
 function listStepDownsOfNonLeaders(assembled: Assembled, seed: number): ReadonlySet<FaultSpec> {

@@ -53,7 +53,13 @@ export function tagMessages() {
   return { observer, dropped, retriesDenied, read };
 }
 
-export type FaultFinder = (from: string, to: string, sentAt: number, at: number) => number;
+export type FaultFinder = (
+  from: string,
+  to: string,
+  kind: string,
+  sentAt: number,
+  at: number,
+) => number;
 
 /** A fault that affects only some packets fails one of these trials, and is not blamed. */
 const trials = 16;
@@ -69,10 +75,10 @@ export function createFaultFinder(
     placements.map(({ address, machine }) => [address, { machine, zone: zones.get(machine)! }]),
   );
   const random = createStreams(0)("fault attribution");
-  function blocks(fault: Fault, from: Endpoint, to: Endpoint, now: number): boolean {
+  function blocks(fault: Fault, from: Endpoint, to: Endpoint, kind: string, now: number): boolean {
     for (let trial = 0; trial < trials; trial++) {
       const verdict = { drop: false, delay: us(0), copies: 0, unordered: false };
-      fault.filter?.(from, to, verdict, random, now as SimTime);
+      fault.filter?.(from, to, verdict, random, now as SimTime, kind);
       if (!verdict.drop && verdict.delay === 0) return false;
     }
     return true;
@@ -82,13 +88,13 @@ export function createFaultFinder(
     const band = similar.find(({ about }) => about === fault.about) ?? similar[0];
     return band === undefined ? [] : [{ fault, band }];
   });
-  return (sender, receiver, sentAt, at) => {
+  return (sender, receiver, kind, sentAt, at) => {
     const [from, to] = [sender, receiver].map((id) => places.get(id) ?? world.at(id as Address));
     const found = candidates.find(({ fault, band }) => {
       if (!from || !to || at < band.from || sentAt >= band.until) return false;
       if (band.family === "kill" || band.family === "pause")
         return fault.machines.includes(to.machine) || fault.zones.includes(to.zone);
-      return sentAt >= band.from && blocks(fault, from, to, sentAt);
+      return sentAt >= band.from && blocks(fault, from, to, kind, sentAt);
     });
     return found === undefined ? -1 : bands.indexOf(found.band);
   };

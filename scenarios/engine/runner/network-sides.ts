@@ -103,7 +103,7 @@ export const listPartitions = (schedule: readonly FaultSpec[], loadEnds: number)
   schedule
     .map(
       (spec): FaultSpec =>
-        spec.kind === "clog" && spec.between && !findDuplicatePlace(spec.between)
+        spec.kind === "clog" && !spec.message && spec.between && !findDuplicatePlace(spec.between)
           ? { kind: "cut", groups: spec.between, from: spec.from, until: spec.until }
           : spec,
     )

@@ -163,7 +163,10 @@ class PathExtractor {
     const isAffected =
       kind === "dropped" ||
       (isMessage && at - start >= minFaultDelay && !isConnectionNotice(trace.labels[label]));
-    const fault = isAffected ? findFault(trace.roles[peer]!, trace.roles[role]!, start, at) : -1;
+    const { roles, labels } = trace;
+    const fault = isAffected
+      ? findFault(roles[peer]!, roles[role]!, labels[label]!, start, at)
+      : -1;
     const from = isMessage ? peer : role;
     if (isListed) {
       const hop = this.findHop(kind, from, role, label, 0, fault);

@@ -31,6 +31,7 @@ for (const [faults, reason] of [
   [["at: 1s, slow-disk: routers"], /router-a-1 has no disk/],
   [["at: 1s, partition: [leader, storage-a]"], /all of its machines are on one side/],
   [["at: 1s, packet-loss: 5%, between: [leader, storage-a]"], /on one side/],
+  [["at: 1s, clog: all, message: apend"], /kind "apend" is sent; the nearest is "append"/],
   [["at: 1s, clock-jump: clients-a, by: 1s"], /does not use its clients' clocks/],
   [["at: 1s, step-down: follower"], /storage-b-1 is not a leader at 1 s/],
   [["at: 1s, crash: index-leader"], /has no index: expected leader, or a line such as table:/],
@@ -50,6 +51,7 @@ for (const faults of [
   ["at: 1s, torn-write: storage-a, for: 5s", crash],
   ["at: 1s, crash: router-a", "at: 2s, crash: routers"],
   ["at: 1s, step-down: storage-a"],
+  ["at: 1s, packet-loss: 100%, message: append, between: [leader, follower], for: 1s"],
 ]) {
   test(`accepts ${faults.join(" and then ")}`, async (t) => {
     t.deepEqual((await parse(faults)).notes, []);
@@ -61,6 +63,12 @@ test("an entry that affects only some systems or targets gets a note", async (t)
   t.regex(skew.notes.join(), /f\.yaml:5:\d+: dynamodb: the clock-jump fault has no effect/i);
   const list = await parse([crash, "at: 2s, crash: [storage-a, storage-b], for: 1s"]);
   t.regex(list.notes.join(), /f\.yaml:6:.* storage-a-1 is already down/);
+});
+
+test("a fault on a kind of message that its links do not carry gets a warning", async (t) => {
+  const entry = "at: 1s, clog: [clients-a, routers], message: append, for: 1s";
+  const { warnings } = runFirst((await parse([entry], "dynamodb", "duration: 3s")).scenario);
+  t.regex(String(warnings), /had no effect, because no such message was sent: "append" messages/);
 });
 
 test("a restart ends a crash that has no end [long]", async (t) => {

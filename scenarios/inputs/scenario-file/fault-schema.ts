@@ -44,6 +44,7 @@ const schemaByUnit: Readonly<Record<string, object>> = {
   },
   factor: { type: "number", exclusiveMinimum: 1 },
   "true or false": { type: "boolean" },
+  "kind of message": { type: "string", minLength: 1 },
   name: reference("target"),
   places: reference("targets"),
   "groups of places": groups,

@@ -31,7 +31,7 @@ const maxBackoffDoublings = 10;
 /** The operations that connections need from the network below them. */
 export interface Wire {
   /** Returns the active faults' decision about one packet. It is valid until the next call. */
-  applyFaults(link: Link): DeliveryVerdict;
+  applyFaults(link: Link, message?: string): DeliveryVerdict;
   findReverseLink(link: Link): Link;
   /** Schedules a message's arrival and returns the event's slot. */
   queue(link: Link, arrival: number, message: unknown, flags: number): number;
@@ -145,7 +145,7 @@ export class Connections {
     const { link } = socket;
     const { machine } = link.to;
     if (!machine.hasPower || !link.to.present) return false;
-    const { drop, reset, delay } = this.wire.applyFaults(link);
+    const { drop, reset, delay } = this.wire.applyFaults(link, segment.message.kind);
     if (drop) return false;
     if (reset) {
       this.reset(socket);

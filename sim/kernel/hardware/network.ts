@@ -208,7 +208,7 @@ export class Network implements Wire {
 
   /** Sends a datagram after applying the active faults to it. */
   private sendFiltered(link: Link, baseArrival: number, message: AnyMessage): void {
-    const verdict = this.applyFaults(link);
+    const verdict = this.applyFaults(link, message.kind);
     if (verdict.drop || verdict.reset) {
       this.drop(link.from, link.to.address, message, this.run.now, this.run.current);
       return;
@@ -223,7 +223,7 @@ export class Network implements Wire {
     for (let copy = 0; copy < verdict.copies; copy++) this.copy(link, arrival, message);
   }
 
-  applyFaults({ from, to }: Link): DeliveryVerdict {
+  applyFaults({ from, to }: Link, message?: string): DeliveryVerdict {
     const { verdict } = this;
     verdict.drop = false;
     verdict.delay = 0 as Duration;
@@ -234,7 +234,7 @@ export class Network implements Wire {
     verdict.acrossRestarts = false;
     const [sender, receiver] = [from.machine.endpoint, to.machine.endpoint];
     for (const { fault, random } of this.filters) {
-      if (fault.filter) fault.filter(sender, receiver, verdict, random, this.run.now);
+      if (fault.filter) fault.filter(sender, receiver, verdict, random, this.run.now, message);
       else fault.judge?.(sender, receiver, verdict, random, this.run.now);
     }
     return verdict;

@@ -2,7 +2,7 @@ import { topologyPaths } from "../../scenarios/engine/overrides/topology-changes
 import { estimateRunSize, type RunSize } from "../../scenarios/engine/run-size.ts";
 import { describeClientSettings } from "../../scenarios/engine/runner/client-settings.ts";
 import { prepare } from "../../scenarios/engine/runner/prepare.ts";
-import type { Scenario } from "../../scenarios/engine/scenario.ts";
+import { mapScenario, type Scenario } from "../../scenarios/engine/scenario.ts";
 import { isPath, omitEdits, pathRoots } from "../../scenarios/engine/study/variants.ts";
 import { optionsByPath, toFlagName } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
@@ -131,6 +131,13 @@ interface CachedPreview {
 /** A command needs the same preview several times, and assembling a large table is slow. */
 const lastPreviews = new WeakMap<Scenario, CachedPreview>();
 
+/** Choosing these faults takes a run, and a preview does not depend on them. */
+function withoutProbedFaults(scenario: Scenario): Scenario {
+  const { swarm } = scenario;
+  if (swarm?.triggered !== "also" && swarm?.triggered !== "only") return scenario;
+  return { ...scenario, swarm: { ...swarm, triggered: "never" } };
+}
+
 /** Describes the cases of a scenario without running them. */
 export function previewCases(
   scenario: Scenario,
@@ -141,16 +148,18 @@ export function previewCases(
   const last = lastPreviews.get(scenario);
   if (last?.changes === text && last.workload === workload) return last.cases;
   const options = { changes, seed: scenario.seeds.first, ...(workload && { workload }) };
-  const cases = prepare(scenario, options).map(({ name, assembled }) => ({
-    name,
-    settings: [
-      ...assembled.system.settings,
-      ...describeClientSettings(assembled.system, assembled.clientSettings),
-    ],
-    loadEnds: assembled.phases.loadEnds,
-    size: estimateRunSize(assembled),
-    faultWarnings: assembled.faultWarnings ?? [],
-  }));
+  const cases = prepare(mapScenario(scenario, withoutProbedFaults), options).map(
+    ({ name, assembled }) => ({
+      name,
+      settings: [
+        ...assembled.system.settings,
+        ...describeClientSettings(assembled.system, assembled.clientSettings),
+      ],
+      loadEnds: assembled.phases.loadEnds,
+      size: estimateRunSize(assembled),
+      faultWarnings: assembled.faultWarnings ?? [],
+    }),
+  );
   lastPreviews.set(scenario, { changes: text, workload, cases });
   return cases;
 }

@@ -177,7 +177,7 @@ function drawOutage(
   )();
 }
 
-const listReplicas = ({ targets: { storage, servers } }: FaultContext): readonly string[] =>
+export const listReplicas = ({ targets: { storage, servers } }: FaultContext): readonly string[] =>
   storage.length > 0 ? storage : servers;
 
 /** Draws a length between 50% and 100% of a randomly chosen multiple of the failover time. */
@@ -185,7 +185,7 @@ const drawLength = ({ random, timing }: FaultContext, multiples: readonly number
   (timing.failover * pick(random, multiples) * drawInteger(random, 50, 100)) / 100;
 
 /** Returns the interval in whole milliseconds. It is truncated at `end` and lasts at least 1 ms. */
-function toInterval({ end }: FaultContext, from: number, length: number): FaultInterval {
+export function toInterval({ end }: FaultContext, from: number, length: number): FaultInterval {
   const start = Math.floor(from / 1_000);
   const stop = Math.floor(Math.min(from + length, end) / 1_000);
   return { from: ms(start), until: ms(Math.max(start + 1, stop)) };

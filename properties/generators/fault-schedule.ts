@@ -14,6 +14,7 @@ import {
   randomFaultKinds,
 } from "./fault-parameters.ts";
 import { findFaultTargets, type Machine } from "./fault-targets.ts";
+import { drawMessageFaults } from "./message-faults.ts";
 import { selectSafeFaults } from "./safe-faults.ts";
 
 export interface ScheduleOptions {
@@ -50,6 +51,8 @@ export interface ScheduleOptions {
   readonly planned?: readonly FaultSpec[];
   /** Draw about one fault per failover time, and bursts of related faults, as `fuzz` does. */
   readonly dense?: boolean;
+  /** Set by `byMessageKind`: the faults drop or delay these messages, and restart machines meanwhile. */
+  readonly traffic?: { readonly messages: readonly string[]; readonly hasDatagrams: boolean };
 }
 
 /** A schedule without an effective fault is drawn again, each time at a higher intensity. */
@@ -71,7 +74,7 @@ const shortRun = { below: seconds(8), compressedFrom: seconds(20) };
  * dropped. Throws a RangeError if the intensity is out of range.
  */
 export function drawSchedule(options: ScheduleOptions): FaultSpec[] {
-  const { random, machines, destructive = false, dense = false, planned = [] } = options;
+  const { random, machines, destructive = false, dense = false, planned = [], traffic } = options;
   const targets = findFaultTargets(machines, options.zones);
   const skewableMachines = options.wildClocks === true ? drawMinority(targets.storage, random) : [];
   const timing = { ...defaultTiming, ...options.timing };
@@ -82,7 +85,7 @@ export function drawSchedule(options: ScheduleOptions): FaultSpec[] {
     destructive,
     timing,
     planned,
-    quiet: dense ? 0 : quiet * scale.gaps,
+    quiet: dense || traffic ? 0 : quiet * scale.gaps,
   };
   let intensity = validateIntensity(options);
   for (let draws = 0; draws < redraw.maxAttempts && kinds.length > 0; draws += 1) {
@@ -95,7 +98,11 @@ export function drawSchedule(options: ScheduleOptions): FaultSpec[] {
       intensity,
       end: computeHealDeadline(options),
     };
-    const drawnFaults = dense ? drawDenseFaults(context) : drawCandidates(context, scale);
+    const drawnFaults = traffic
+      ? drawMessageFaults(context, traffic)
+      : dense
+        ? drawDenseFaults(context)
+        : drawCandidates(context, scale);
     const schedule = selectSafeFaults(
       destructive ? drawnFaults : drawnFaults.map(withHonestFlushes),
       targets,

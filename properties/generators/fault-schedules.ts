@@ -14,7 +14,7 @@ import { scheduleKeys } from "./schedule-keys.ts";
  * shrinking starts.
  */
 export function faultSchedules(
-  options: Omit<ScheduleOptions, "random">,
+  options: Omit<ScheduleOptions, "random" | "traffic">,
 ): fc.Arbitrary<FaultSpec[]> {
   validateOptions("faultSchedules", options, {
     ...scheduleKeys,

@@ -4,7 +4,7 @@ import type { ScheduleOptions } from "./fault-schedule.ts";
 
 /** The options of random faults that do not describe the run. */
 export const scheduleKeys: OptionKeys<
-  Omit<ScheduleOptions, "random" | "machines" | "zones" | "duration" | "planned">
+  Omit<ScheduleOptions, "random" | "machines" | "zones" | "duration" | "planned" | "traffic">
 > = {
   intensity: true,
   kinds: true,

@@ -194,10 +194,10 @@ export const stepFaults: Readonly<Record<StepKind, readonly StepFault[]>> = {
 export const provocations = [restartAfter, isolateAfter, replayMessages, undefined];
 
 /** Stops a machine in one of the allowed ways. Half of the crashes also damage its unflushed writes. */
-function stopMachine(
+export function stopMachine(
   machine: string,
   interval: FaultInterval,
-  { random, kinds, targets }: StepFaultContext,
+  { random, kinds, targets }: FaultContext,
 ): readonly FaultSpec[] {
   const allowed = (["crash", "crash", "crash", "kill", "restart"] as const).filter((kind) =>
     kinds.includes(kind),

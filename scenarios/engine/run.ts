@@ -153,6 +153,9 @@ export function planRun(
     configHash,
     start(index) {
       const { chosen, name, assembled } = cases[index]!;
+      // The user's limit may be above the budget of a generated run.
+      if ((options.maxEvents ?? 0) > (assembled.eventBudget ?? 0))
+        assembled.eventBudget = undefined;
       return startCase(chosen, name, assembled, {
         seed: options.seed,
         mode: options.mode,

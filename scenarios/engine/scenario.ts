@@ -154,6 +154,8 @@ export interface Scenario {
     readonly intensity: number;
     /** Times faults by the roles' steps: "also" as well as by the clock, or "only". Default "never". */
     readonly triggered?: "never" | "also" | "only";
+    /** The faults that are timed by the clock drop or delay single kinds of message, among restarts. */
+    readonly byMessageKind?: boolean;
   } & Pick<ScheduleOptions, "kinds" | "dense" | "timing" | "tail" | "wildClocks" | "destructive">;
   /** @deprecated Use `randomFaults`. */
   readonly swarm?: NonNullable<Scenario["randomFaults"]>;
@@ -180,6 +182,13 @@ export interface Scenario {
    * most popular ones.
    */
   readonly readsBackWrites?: true;
+  /** Set by `fuzz`: the run stops after this many events, unless the user gives another limit. */
+  readonly eventBudget?: number;
+  /**
+   * Set by `fuzz`: `settle` may be shorter than the system's recovery time, within which a failed
+   * final read is repeated. The run ends with its last final read.
+   */
+  readonly hasEarlyFinalReads?: true;
   /** Set in shrunk scenarios: creates the source of the run's random values. */
   readonly draws?: () => DrawSource;
   readonly seeds: { readonly first: number; readonly count: number };

@@ -10,6 +10,7 @@ import {
 import type { Verdict } from "../../properties/property.ts";
 import type { PropertyResult, RunResult } from "../../properties/result.ts";
 import { worstVerdict } from "./runner/case-verdict.ts";
+import { staysWithinEventBudget } from "./runner/early-stop.ts";
 
 export interface CaseCheck {
   readonly case: string;
@@ -37,6 +38,8 @@ export interface SearchVerdict {
   readonly evidence: SearchEvidence;
   /** The number of unknown runs that faults blocked and that the verdict ignores. */
   readonly blocked: number;
+  /** The number of unknown runs that `fuzz` stopped at their event budget and that the verdict ignores. */
+  readonly overBudget: number;
   /** The number of other unknown runs. */
   readonly undecided: number;
   /** The checks that were expected to fail, and failed on no seed. */
@@ -80,6 +83,7 @@ export class SearchTotals {
   private readonly evidence = new EvidenceTotals();
   private readonly verdicts = { holds: 0, broken: 0, unknown: 0 };
   private readonly byScenario = new Map<string, { runs: number; blocked: number }>();
+  private overBudget = 0;
   /** The expected failures that did not occur on at least one seed, by check. */
   private readonly idle = new Map<string, ScenarioCheck>();
   /** The expected failures that occurred on at least one seed. */
@@ -92,6 +96,7 @@ export class SearchTotals {
     const counts = this.byScenario.get(scenario) ?? { runs: 0, blocked: 0 };
     counts.runs += 1;
     if (isBlockedByFaults(outcome)) counts.blocked += 1;
+    if (isOverBudget(outcome)) this.overBudget += 1;
     this.byScenario.set(scenario, counts);
     const id = (check: CaseCheck): string => JSON.stringify([scenario, check.case, check.property]);
     for (const check of outcome.idle) this.idle.set(id(check), { scenario, ...check });
@@ -102,9 +107,11 @@ export class SearchTotals {
     const { holds, broken, unknown } = this.verdicts;
     const evidence = this.evidence.summarize();
     const blocked = this.countToleratedRuns();
-    const undecided = unknown - blocked;
+    // A protocol that often has a message storm is not tested, so at most 5% of the runs are ignored.
+    const overBudget = 20 * this.overBudget <= holds + broken + unknown ? this.overBudget : 0;
+    const undecided = unknown - blocked - overBudget;
     const idle = [...this.idle].filter(([id]) => !this.occurred.has(id)).map(([, check]) => check);
-    const details = { evidence, blocked, undecided, idle, emptyReason: undefined };
+    const details = { evidence, blocked, overBudget, undecided, idle, emptyReason: undefined };
     if (broken > 0) return { ...details, verdict: "broken" };
     if (holds === 0 || undecided > 0 || idle.length > 0) return { ...details, verdict: "unknown" };
     const emptyReason = explainEmptySearch(evidence);
@@ -127,6 +134,9 @@ export function decideSearch(outcomes: readonly SeedOutcome[]): SearchVerdict {
   for (const outcome of outcomes) totals.add(outcome);
   return totals.decide();
 }
+
+const isOverBudget = ({ verdict, unknown }: SeedOutcome): boolean =>
+  verdict === "unknown" && unknown.some(({ property }) => property === staysWithinEventBudget.name);
 
 /**
  * True if the run had faults and its only undecided check is "system-checked", which means that the

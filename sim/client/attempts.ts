@@ -26,7 +26,12 @@ import {
   toAttemptOutcome,
 } from "./fact-builders.ts";
 import type { RetryDenied } from "./facts.ts";
-import { getNextFinalReadItem, mayRetryAt, rememberWrittenItems } from "./final-reads.ts";
+import {
+  getNextFinalReadItem,
+  isEarlyFinalRead,
+  mayRetryAt,
+  rememberWrittenItems,
+} from "./final-reads.ts";
 import { planFirstStep, planFollowUp } from "./follow-up.ts";
 import { beginTransaction, onSessionResponse } from "./interactive.ts";
 import { itemName, toItemKey } from "./item-key.ts";
@@ -162,6 +167,8 @@ function onError(
 ): void {
   const { driver, settings } = state.setup;
   const errorClass = classifyError(error.reason, driver.retries);
+  if (isEarlyFinalRead(state.setup, logicalRequest, at))
+    return retryOrGiveUp(state, logicalRequest, "transient", true, at, effects);
   // The final reads belong to the checker, so they do not depend on what a driver would retry.
   if (logicalRequest.phase === "audit" && driver.retries?.defaults && errorClass !== "final") {
     const retry = { ...logicalRequest, attempt: logicalRequest.attempt + 1 };
@@ -232,11 +239,15 @@ function retryOrGiveUp(
   effects: ClientEffects,
 ): void {
   const { settings } = state.setup;
+  const timer = getRetryTimer(logicalRequest);
+  if (isEarlyFinalRead(state.setup, logicalRequest, at)) {
+    const again = createRequest(logicalRequest, logicalRequest.call);
+    return sendAfterBackoff(state, timer, again, finalReadBackoff, effects);
+  }
   const nextAttempt = logicalRequest.attempt + 1;
   const retriesAllowed = logicalRequest.phase === "audit" || mayRetryAt(state.setup, at);
   const shouldRetry = settings.retries && retriesAllowed && nextAttempt < settings.attempts;
   const quotaSpent = shouldRetry && isRepeatable ? spendQuota(state, errorClass) : undefined;
-  const timer = getRetryTimer(logicalRequest);
   if (quotaSpent !== undefined) {
     const retry = { ...logicalRequest, attempt: nextAttempt, paid: quotaSpent };
     const backoff = computeBackoffRange(settings, errorClass, logicalRequest.attempt);

@@ -39,6 +39,8 @@ export interface ClientSetup {
    */
   readonly auditAt: Duration;
   readonly auditKeys: readonly ItemKey[];
+  /** If the final reads start before the system must have recovered, the time by which it must. */
+  readonly recoveredAt?: Duration;
   /**
    * If set, requests that began during the workload go on with their retries and pages until this
    * time, and the client's final reads wait for them. By default, paging ends with the workload and

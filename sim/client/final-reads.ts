@@ -3,12 +3,19 @@
 import type { LocalTime } from "../kernel/time.ts";
 import type { AnyCall } from "./call.ts";
 import { listCallItems } from "./call-items.ts";
-import type { ClientSetup, ClientState } from "./client-state.ts";
+import type { ClientSetup, ClientState, LogicalRequest } from "./client-state.ts";
 import { type ItemKey, itemName } from "./item-key.ts";
 
 /** True while requests of the workload may be retried. */
 export const mayRetryAt = ({ workload, auditAt, drainEnds }: ClientSetup, at: LocalTime): boolean =>
   workload.retries && at < (drainEnds ?? auditAt);
+
+/** True if a failed final read may have been sent before the system had to serve it. */
+export const isEarlyFinalRead = (
+  { recoveredAt, settings }: ClientSetup,
+  { phase }: LogicalRequest,
+  at: LocalTime,
+): boolean => phase === "audit" && recoveredAt !== undefined && at < recoveredAt + settings.timeout;
 
 /** True if the client has a request that is in flight, queued or waiting for a retry. */
 export const isBusy = ({ pending, waiting, queued, batches }: Readonly<ClientState>): boolean =>

@@ -26,10 +26,13 @@ export interface EngineParts {
   readonly faults: FaultDriver;
   readonly machineFaults: MachineFaults;
   readonly maxEvents: number;
+  readonly eventBudget: number;
 }
 
 /** This many events at one instant indicate a zero-length timer that keeps resetting itself. */
 const maxEventsPerInstant = 1 << 18;
+
+export class BudgetExceeded extends InvariantViolation {}
 
 export class Engine {
   private readonly parts: EngineParts;
@@ -40,7 +43,7 @@ export class Engine {
 
   constructor(parts: EngineParts) {
     this.parts = parts;
-    this.nextLimitCheck = Math.min(parts.maxEvents, maxEventsPerInstant);
+    this.nextLimitCheck = Math.min(parts.maxEvents, parts.eventBudget, maxEventsPerInstant);
   }
 
   /** Processes all events up to and including `until`, and advances the clock to that time. */
@@ -98,19 +101,26 @@ export class Engine {
    * last check.
    */
   private checkLimits(): void {
-    const { run, maxEvents } = this.parts;
+    const { run, maxEvents, eventBudget } = this.parts;
     if (run.events > maxEvents) {
       throw new InvariantViolation(
         `the run exceeded the limit of ${maxEvents} events at ${run.now} µs`,
       );
     }
-    if (run.now === this.lastLimitCheckAt) {
+    const excess = run.events - eventBudget;
+    if (excess > 0 && run.pending.queue.nextTime() > run.now) {
+      throw new BudgetExceeded(
+        `the run exceeded its budget of ${eventBudget} events at ${run.now} µs; --max-events raises it`,
+      );
+    }
+    if (excess > 0 && excess <= maxEventsPerInstant) return;
+    if (excess > 0 || run.now === this.lastLimitCheckAt) {
       throw new InvariantViolation(
         `virtual time is stuck at ${run.now} µs after more than ${maxEventsPerInstant} events`,
       );
     }
     this.lastLimitCheckAt = run.now;
-    this.nextLimitCheck = Math.min(maxEvents, run.events + maxEventsPerInstant);
+    this.nextLimitCheck = Math.min(maxEvents, eventBudget, run.events + maxEventsPerInstant);
   }
 
   private handle(slot: number): void {

@@ -39,6 +39,11 @@ export interface SimulationOptions {
    * Defaults to no limit.
    */
   readonly maxEvents?: number;
+  /**
+   * Like `maxEvents`, but the current instant is finished first, so that a loop in which no time
+   * passes is still reported as such.
+   */
+  readonly eventBudget?: number | undefined;
   /** The number of recent check-mode events whose state changes are kept. Defaults to 0. */
   readonly keepPatches?: number;
 }

@@ -120,6 +120,7 @@ function assemble(options: SimulationOptions, run: Run, registry: RoleRegistry):
     faults,
     machineFaults,
     maxEvents: options.maxEvents ?? Number.POSITIVE_INFINITY,
+    eventBudget: options.eventBudget ?? Number.POSITIVE_INFINITY,
   });
   return createFacade(engine, run, world, registry, { checker, network });
 }

@@ -14,7 +14,7 @@ import {
 } from "../../../properties/outcome/fact-text.ts";
 import type { CaseResult, RunCapacity, RunRecording } from "../../../properties/result.ts";
 import { type PlanOptions, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
-import { finishesWithinEventLimit } from "../../../scenarios/engine/runner/case-verdict.ts";
+import { finishesWithinEventLimit } from "../../../scenarios/engine/runner/early-stop.ts";
 import { chooseLead } from "../../../scenarios/engine/runner/lead.ts";
 import type { Case } from "../../../scenarios/engine/scenario.ts";
 import { InputError } from "../../../scenarios/inputs/parsing.ts";

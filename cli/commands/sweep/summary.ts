@@ -123,7 +123,7 @@ function countVerdicts(lines: readonly SeedLine[]): Counts {
 
 function describeVerdict(
   { runs, broken, unknown }: Counts,
-  { verdict, blocked, idle: [unfailedControl] }: SearchVerdict,
+  { verdict, blocked, overBudget, idle: [unfailedControl] }: SearchVerdict,
   crashes: readonly string[],
   noun: RunNoun,
 ): string {
@@ -131,8 +131,12 @@ function describeVerdict(
   const among = (count: number | "any") => `${noun === "run" ? "in" : "on"} ${count}`;
   if (runs === 0) return "no runs were performed.";
   if (broken > 0) return `a check failed ${among(broken)} of ${total}.`;
-  if (verdict === "holds" && blocked > 0)
-    return `no check failed ${among("any")} of ${total}; faults left nothing to check ${among(blocked)}.`;
+  const gaps = [
+    blocked > 0 ? `; faults left nothing to check ${among(blocked)}` : "",
+    overBudget > 0 ? `; the event budget ended the checks early ${among(overBudget)}` : "",
+  ].join("");
+  if (verdict === "holds" && gaps !== "")
+    return `no check failed ${among("any")} of ${total}${gaps}.`;
   if (crashes.length > 0)
     return `${crashes.length} of ${total} threw an exception; the first was ${crashes[0]}`;
   if (unknown > 0) return `a check was undecided ${among(unknown)} of ${total}.`;

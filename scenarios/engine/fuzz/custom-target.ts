@@ -3,7 +3,7 @@
  * triggered fault starts at a step of a role, instead of at a random time.
  */
 
-import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
+import { oneIn, pick } from "../../../properties/generators/draw.ts";
 import { computeHealDeadline } from "../../../properties/generators/fault-schedule.ts";
 import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../../properties/histories/linearizable.ts";
@@ -27,6 +27,8 @@ import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { System, Zone } from "../../../sim/kernel/system.ts";
 import { type Duration, ms, seconds, toSeconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/region.ts";
+import { mapWorkloads } from "../overrides/map-workloads.ts";
+import { isValidForPrefix } from "../overrides/shorten-scenario.ts";
 import {
   type Case,
   type Expectation,
@@ -35,9 +37,10 @@ import {
   type Scenario,
   scenario,
 } from "../scenario.ts";
+import { type Calibration, calibrate } from "./calibration.ts";
 import { drawNetwork } from "./draw-network.ts";
-import { estimateFailoverTimes } from "./estimate-failover.ts";
-import type { FuzzGenerator } from "./fuzz-scenario.ts";
+import { defaultEventBudget, type FuzzGenerator } from "./fuzz-scenario.ts";
+import { drawRunShape, largeRun, type RunShape } from "./run-shape.ts";
 
 export type CustomTarget = System | Scenario | FuzzGenerator;
 
@@ -57,9 +60,10 @@ export function customGenerator(
   createGenerator = createCaseGenerator,
 ): FuzzGenerator {
   if (typeof target === "function") {
-    return (random, transport) => {
+    return (random, transport, variationStream) => {
       const run = target(random, transport);
       return {
+        ...(variationStream && { eventBudget: defaultEventBudget }),
         ...run,
         system: withFlushTime(run.system),
         expect: withDefaultChecks({ expect: [], ...run }),
@@ -74,27 +78,41 @@ export function customGenerator(
     );
   }
   const generators = cases.map((chosen) => createGenerator(template, chosen));
-  return (random) => pick(random, generators)(random);
+  return (random, ...streams) => pick(random, generators)(random, ...streams);
 }
 
 function createCaseGenerator(template: Template, chosen: Case): FuzzGenerator {
   const { topology, client, swarm, settle } = template;
   const { system, workload = template.workload, tenants = template.tenants ?? [] } = chosen;
   const workloadCount = tenants.length + (workload === undefined ? 0 : 1);
-  let failoverTimes: readonly Duration[] | undefined;
-  return (random) => {
-    failoverTimes ??= listFailoverTimes(template, chosen);
-    const failover = pick(random, failoverTimes);
-    const triggered = swarm?.triggered ?? pick(random, triggerModes);
-    // Triggered faults come in bursts, and the system needs time to serve requests between them.
-    const failoverCount =
-      triggered === "only" ? drawInteger(random, 12, 32) : drawInteger(random, 2, 8);
-    const busyTime = (failover * failoverCount) as Duration;
-    const requests = pick(random, [100, 200, 400]) / workloadCount;
-    const busyArrivals = drawArrivals(requests, busyTime, random);
-    // The final reads cannot show that writes are stuck, so half of the runs keep sending a few
+  const declaredFailover = getDeclaredFailover(template, chosen);
+  const allowsMessageFaults =
+    swarm?.kinds?.some((kind) => kind === "cut" || kind === "reordering") ?? true;
+  const { recovery } = getSystemTiming(system);
+  const readsEarly = allowsEarlyFinalReads(chosen);
+  let calibration: Calibration | undefined;
+  return (random, _transport, variationStream) => {
+    calibration ??= calibrateCase(template, chosen, variationStream !== undefined);
+    const shape = variationStream === undefined ? largeRun : drawRunShape(variationStream);
+    const failover = pick(
+      random,
+      declaredFailover === undefined ? calibration.failoverTimes : [declaredFailover],
+    );
+    const modes = shape.faultModes.filter(
+      (each) => allowsMessageFaults || each !== "by-message-kind",
+    );
+    const mode = swarm?.triggered ?? pick(random, modes);
+    const faultTiming =
+      mode === "by-message-kind"
+        ? { triggered: "never" as const, byMessageKind: true }
+        : { triggered: mode };
+    const busyTime = (failover *
+      shape.drawLength(random, mode, calibration.hasHeartbeats)) as Duration;
+    const requests = pick(random, shape.requests) / workloadCount;
+    const busyArrivals = drawArrivals(requests, busyTime, shape, random);
+    // The final reads cannot show that writes are stuck, so some runs keep sending a few
     // requests and require writes to succeed again by a deadline.
-    const deadline = oneIn(random, 2) ? busyTime + getSystemTiming(system).recovery : undefined;
+    const deadline = oneIn(random, shape.deadlineOdds) ? busyTime + recovery : undefined;
     const duration = (deadline === undefined ? busyTime : deadline + seconds(3)) as Duration;
     // The last part of the workload has no random faults.
     const tail = (duration - computeHealDeadline({ ...swarm, duration: busyTime })) as Duration;
@@ -108,16 +126,34 @@ function createCaseGenerator(template: Template, chosen: Case): FuzzGenerator {
         zones: drawUnevenClients(topology.zones, random),
         ...drawNetwork(random),
       },
-      ...(workload && { workload: drawVariant(workload, arrivals, random) }),
+      ...(workload && { workload: drawVariant(workload, arrivals, shape, random) }),
       tenants: tenants.map(({ from: _from, until: _until, rates: _rates, ...tenant }) => ({
         ...tenant,
-        workload: drawVariant(tenant.workload, arrivals, random),
+        workload: drawVariant(tenant.workload, arrivals, shape, random),
       })),
       client: { ...client, ...chosen.client },
-      swarm: { ...swarm, intensity: 1, triggered, tail, timing: { ...swarm?.timing, failover } },
+      swarm: {
+        ...swarm,
+        intensity: 1,
+        ...faultTiming,
+        tail,
+        timing: { ...swarm?.timing, failover },
+      },
       faults: drawLateDuplicates(random, swarm, failover, (duration - tail) as Duration),
       duration,
+      ...(variationStream &&
+        readsEarly && {
+          hasEarlyFinalReads: true,
+          settle: Math.min(recovery, shape.settle * failover) as Duration,
+        }),
       ...(settle && { settle }),
+      ...(variationStream && {
+        eventBudget: computeEventBudget(
+          calibration,
+          duration + (settle ?? recovery),
+          2 * requests * workloadCount,
+        ),
+      }),
     };
   };
 }
@@ -136,29 +172,63 @@ function drawLateDuplicates(
   return [duplication({ share: 0.1, delay, from: ms(0), until })];
 }
 
-/** Whether a run has no triggered faults, some, or only those. Repeated entries are likelier. */
-const triggerModes = ["never", "also", "only", "only", "only", "only", "only", "only"] as const;
-
-function listFailoverTimes({ swarm, ...template }: Template, chosen: Case): readonly Duration[] {
-  const { system } = chosen;
-  const declared =
-    swarm?.timing?.failover ?? getSystemChecks(system).timing?.(getSettingValues(system)).failover;
-  if (declared !== undefined) return [declared];
-  const { topology, workload, tenants, client } = template;
-  return estimateFailoverTimes(
-    scenario({
-      name: system.name,
-      question: "Which timers does the protocol set?",
-      topology: { ...topology, ...region },
-      ...(workload && { workload }),
-      ...(tenants && { tenants }),
-      ...(client && { client }),
-      faults: [],
-      duration: seconds(3),
-      cases: [{ ...chosen, faults: [] }],
-    }),
+/**
+ * A linearizable store must answer a read correctly at any time. Any check of convergence needs the
+ * whole recovery time.
+ */
+function allowsEarlyFinalReads(chosen: Case): boolean {
+  const checks = withDefaultChecks(chosen).map(({ property }) => property);
+  return (
+    getSystemChecks(chosen.system).guarantees === undefined &&
+    checks.includes(linearizable) &&
+    checks.every(
+      (each) =>
+        each.kind === "invariant" || each === recoversAfterHealing || isValidForPrefix(each),
+    )
   );
 }
+
+function getDeclaredFailover({ swarm }: Template, { system }: Case): Duration | undefined {
+  return (
+    swarm?.timing?.failover ?? getSystemChecks(system).timing?.(getSettingValues(system)).failover
+  );
+}
+
+/** The request rate of the calibration, which is too low to overload a protocol. */
+const calibrationRate = 10;
+
+/** @param isLight false for the calibration of version 0.3.0, which used the template's own load */
+function calibrateCase(template: Template, chosen: Case, isLight: boolean): Calibration {
+  const { topology, workload, tenants, client } = template;
+  const written = scenario({
+    name: chosen.system.name,
+    question: "Which timers does the protocol set?",
+    topology: { ...topology, ...region },
+    ...(workload && { workload }),
+    ...(tenants && { tenants }),
+    ...(client && { client }),
+    duration: seconds(3),
+    cases: [{ ...chosen, faults: [] }],
+  });
+  if (!isLight) return calibrate(written, 200_000);
+  const arrivals = poisson({ perSecond: calibrationRate });
+  const lighten = (each: Workload) => (isRecorded(each) ? each : { ...each, arrivals });
+  const cases = written.cases.map((each) => mapWorkloads(each, lighten));
+  return calibrate({ ...mapWorkloads(written, lighten), cases }, minEventBudget);
+}
+
+const minEventBudget = 20_000;
+
+/**
+ * Allows several times the events that the run would have without faults. The calibration cannot
+ * tell idle events from those of requests, so all of them count as both.
+ */
+const computeEventBudget = ({ eventsPerSecond }: Calibration, length: number, requests: number) =>
+  Math.min(
+    defaultEventBudget,
+    minEventBudget +
+      Math.ceil(3 * eventsPerSecond * (length / seconds(1) + requests / calibrationRate)),
+  );
 
 /** One zone may have most of the clients, so that its isolated leader gets the longest log. */
 function drawUnevenClients(zones: readonly Zone[], random: RandomStream): readonly Zone[] {
@@ -220,16 +290,13 @@ export function withDefaultChecks(
   ];
 }
 
-const burstCount = 20;
-
-/** Most runs send their requests in short bursts. Evenly spread requests would rarely overlap. */
-function drawArrivals(requests: number, duration: Duration, random: RandomStream) {
-  const burstFactor = pick(random, [1, 1, 10, 50, 200]);
+function drawArrivals(requests: number, duration: Duration, shape: RunShape, random: RandomStream) {
+  const burstFactor = pick(random, shape.burstFactors);
   const perSecond = (burstFactor * requests) / toSeconds(duration);
   if (burstFactor === 1) return { perSecond, rates: [{ from: ms(0), perSecond }] };
-  const period = Math.floor(duration / burstCount);
+  const period = Math.floor(duration / shape.bursts);
   const length = Math.ceil(period / burstFactor);
-  const rates = Array.from({ length: burstCount }, (_, index) => [
+  const rates = Array.from({ length: shape.bursts }, (_, index) => [
     { from: (index * period) as Duration, perSecond },
     { from: (index * period + length) as Duration, perSecond: 0 },
   ]);
@@ -237,7 +304,12 @@ function drawArrivals(requests: number, duration: Duration, random: RandomStream
 }
 
 /** Directs the same request types at a new number of keys, in new proportions. */
-function drawVariant(workload: Workload, arrivals: OpenArrivals, random: RandomStream): Workload {
+function drawVariant(
+  workload: Workload,
+  arrivals: OpenArrivals,
+  shape: RunShape,
+  random: RandomStream,
+): Workload {
   if (isRecorded(workload)) return workload;
   const weights = Object.entries(workload.mix).map(([kind, weight]) => [
     kind,
@@ -249,10 +321,6 @@ function drawVariant(workload: Workload, arrivals: OpenArrivals, random: RandomS
     ...workload,
     arrivals,
     mix: createMix(Object.fromEntries(weights)),
-    // Half of the runs use many keys, because a lost write to a busy key is soon overwritten and goes
-    // unnoticed.
-    keys: needsOwnKeys
-      ? workload.keys
-      : uniformKeys({ keys: pick(random, [2, 4, 24, 120, 120, 120]) }),
+    keys: needsOwnKeys ? workload.keys : uniformKeys({ keys: pick(random, shape.keys) }),
   };
 }

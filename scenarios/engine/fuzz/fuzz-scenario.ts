@@ -13,7 +13,9 @@ import { fuzzPrefix } from "./prefix.ts";
 /** One generated run. Random faults are added to `faults`, and the system's guarantees to `expect`. */
 export interface FuzzRun
   extends Pick<Scenario, "topology" | "workload" | "tenants" | "client" | "duration">,
-    Partial<Pick<Scenario, "faults" | "settle" | "finalReads">>,
+    Partial<
+      Pick<Scenario, "faults" | "settle" | "finalReads" | "eventBudget" | "hasEarlyFinalReads">
+    >,
     Pick<Case, "system">,
     Partial<Pick<Case, "expect">> {
   /** Overrides for the random faults. */
@@ -33,6 +35,9 @@ export type FuzzGenerator = (
   transport?: Transport,
   variationStream?: RandomStream,
 ) => FuzzRun;
+
+/** The event budget of a run whose generator has no estimate of its own. */
+export const defaultEventBudget = 2_000_000;
 
 /** How many runs a seed may draw to find one that accepts the user's settings. */
 const maxDraws = 50;
@@ -57,7 +62,7 @@ export function fuzzScenario(target: string, generator: FuzzGenerator): Scenario
 }
 
 /**
- * Leaves enough time to recover with the user's settings.
+ * Leaves enough time to recover, and enough events, with the user's settings.
  *
  * @throws RangeError if the drawn system rejects one of them
  */
@@ -73,6 +78,7 @@ export function fitToSettings(
   return {
     ...drawn,
     settle: Math.max(drawn.settle!, getSystemTiming(system).recovery) as Duration,
+    ...(drawn.eventBudget && { eventBudget: 10 * drawn.eventBudget }),
   };
 }
 

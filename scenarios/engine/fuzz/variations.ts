@@ -9,7 +9,7 @@ import { stepDown } from "../../../sim/faults/step-down.ts";
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import { us } from "../../../sim/kernel/time.ts";
 import { mapWorkloads } from "../overrides/map-workloads.ts";
-import type { FuzzGenerator, FuzzRun } from "./fuzz-scenario.ts";
+import { defaultEventBudget, type FuzzGenerator, type FuzzRun } from "./fuzz-scenario.ts";
 
 /** Returns the run itself for most seeds. */
 export type Variation = (run: FuzzRun, random: RandomStream) => FuzzRun;
@@ -20,9 +20,9 @@ export const withVariations =
   (random, transport, variationStream) => {
     const run = generator(random, transport);
     if (variationStream === undefined) return run;
-    return [...variations, addOptimisticLocking, addInitialItems].reduce(
+    return [...variations, addOptimisticLocking, addInitialItems].reduce<FuzzRun>(
       (varied, vary) => vary(varied, variationStream),
-      run,
+      { eventBudget: defaultEventBudget, ...run },
     );
   };
 

@@ -93,6 +93,7 @@ export interface Assembled {
   readonly faultWarnings?: readonly string[];
   readonly faults: readonly Fault[];
   readonly phases: Phases;
+  eventBudget?: number | undefined;
 }
 
 /**
@@ -114,7 +115,7 @@ export function assemble(
   options: AssemblyOptions,
 ): Assembled {
   const scenario = withCaseSetup(shared, scenarioCase);
-  const { topology, draws } = scenario;
+  const { topology, draws, eventBudget } = scenario;
   const { zones, regions } = topology;
   const { clientSettings: settings, system, seed } = options;
   const driver = getSystemDriver(system);
@@ -163,7 +164,16 @@ export function assemble(
 
   const simulation = toSimulationOptions({ deployment, network, placements, faults: [], draws });
   const zoneNames = zones.map(({ name }) => name);
-  const faultContext = { system, zones: zoneNames, regions, workloads, loadEnds, seed, simulation };
+  const faultContext = {
+    system,
+    zones: zoneNames,
+    regions,
+    workloads,
+    loadEnds,
+    seed,
+    simulation,
+    maxEvents: eventBudget,
+  };
   return {
     system,
     clientSettings: settings,
@@ -174,6 +184,7 @@ export function assemble(
     draws,
     regions,
     phases,
+    eventBudget,
     ...planFaults(scenario, scenarioCase, faultContext, servers),
   };
 }
@@ -211,11 +222,18 @@ function planPhases(
   // The scenario's settle time was chosen for its own faults. Random faults that the user has added
   // may need the system's full recovery time.
   const { recovery } = getSystemTiming(system);
-  const minSettle = hasRandomFaults(scenario) && modified?.faults ? recovery : 0;
-  const auditAt = (loadEnds + Math.max(scenario.settle ?? defaultSettle, minSettle)) as Duration;
-  const end = (auditAt + (scenario.finalReads ?? defaultFinalReadsTimeout)) as Duration;
+  const { settle = defaultSettle, finalReads = defaultFinalReadsTimeout } = scenario;
+  const { hasEarlyFinalReads } = scenario;
+  const needsRecovery = hasEarlyFinalReads || (hasRandomFaults(scenario) && modified?.faults);
+  const settledAt = (loadEnds + Math.max(settle, needsRecovery ? recovery : 0)) as Duration;
   const drainEnds = scenario.drain && ((loadEnds + scenario.drain) as Duration);
-  return { loadEnds, auditAt, end, ...(drainEnds && { drainEnds }) };
+  return {
+    loadEnds,
+    auditAt: hasEarlyFinalReads ? ((loadEnds + settle) as Duration) : settledAt,
+    end: (settledAt + finalReads) as Duration,
+    ...(drainEnds && { drainEnds }),
+    ...(hasEarlyFinalReads && { recoveredAt: settledAt }),
+  };
 }
 
 function planFaults(
@@ -237,7 +255,9 @@ function planFaults(
     faultWarnings: listRandomFaultWarnings(scenario, servers),
     // Random partitions often block nothing, so only those of a scenario file are reported.
     faults: schedule.map((spec) =>
-      column && !isRandom ? watchPartition(createRunFault(spec), spec) : createRunFault(spec),
+      (column || "message" in spec) && !isRandom
+        ? watchPartition(createRunFault(spec), spec)
+        : createRunFault(spec),
     ),
   };
 }

@@ -22,7 +22,6 @@ import type {
   Sometimes,
   Verdict,
 } from "../../../properties/property.ts";
-import { stripKeyHashes } from "../../../properties/recorders/readable-keys.ts";
 import type { PropertyResult } from "../../../properties/result.ts";
 import type { History, Operation } from "../../../sim/client/history.ts";
 import { isServed, mayWrite } from "../../../sim/client/request-classes.ts";
@@ -31,6 +30,7 @@ import type { World } from "../../../sim/kernel/observer.ts";
 import { isValidForPrefix } from "../overrides/shorten-scenario.ts";
 import type { Case, Expectation } from "../scenario.ts";
 import { orderByCause, toPropertyResult } from "./check-result.ts";
+import { reportEarlyStop } from "./early-stop.ts";
 
 export interface CaseEvidence {
   readonly invariants: readonly { readonly invariant: Invariant; readonly finding: Finding }[];
@@ -97,7 +97,7 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
       return toPropertyResult(invariant, finding, expected, expectedReason);
     });
   const rows = [
-    ...reportEarlyStop(evidence),
+    ...reportEarlyStop(evidence.stopped, evidence.cutShort),
     ...scenarioCase.expect.flatMap((expectation) => evaluateExpectation(expectation, evidence)),
     ...guarantees,
     ...invariants,
@@ -273,15 +273,6 @@ function evaluateFinishedRun(property: Property, evidence: CaseEvidence): Findin
   }
 }
 
-export const finishesWithinEventLimit: Property = {
-  kind: "sometimes",
-  name: "runs to its end",
-  statement: "The run finishes within the event limit.",
-  source: "the run's event limit",
-  mark: "",
-  times: 1,
-};
-
 /**
  * A mark that is not reached gives "unknown" rather than "broken", because the run did not exercise
  * what it is meant to test.
@@ -293,35 +284,4 @@ function evaluateCoverageMark({ mark, times }: Sometimes, { marks }: CaseEvidenc
     checked,
     reason: `reached ${checked} ${checked === 1 ? "time" : "times"}, expected at least ${times}`,
   };
-}
-
-/** A failed assertion or the event limit ends the run, and is reported as a separate result row. */
-function reportEarlyStop({ stopped, cutShort }: CaseEvidence): PropertyResult[] {
-  if (stopped === undefined) return [];
-  if (cutShort) {
-    const finding: Finding = { verdict: "unknown", checked: 0, reason: stopped.message };
-    return [toPropertyResult(finishesWithinEventLimit, finding, "holds", undefined)];
-  }
-  const { where } = stopped;
-  const location =
-    where === undefined ? "" : ` (${where.role}, event ${where.event}: ${where.doing})`;
-  return [
-    {
-      name: "assertions",
-      label: "protocol assertions hold",
-      aspect: "other",
-      violation: "a protocol assertion failed",
-      kind: "invariant",
-      statement: "No assertion in the protocol's own code fails.",
-      source: "assertions in the protocol code",
-      expected: "holds",
-      because: undefined,
-      verdict: "broken",
-      checked: 1,
-      reason: stripKeyHashes(`${stopped.message}${location}`),
-      at: where?.time,
-      operations: [],
-      order: [],
-    },
-  ];
 }

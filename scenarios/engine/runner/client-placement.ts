@@ -140,7 +140,7 @@ export function createClientMachines(clientGroups: readonly ClientGroup[]): Mach
 export function placeClients(
   clientGroups: readonly ClientGroup[],
   { entry, stored = [] }: Deployment,
-  { auditAt, drainEnds }: Phases,
+  { auditAt, drainEnds, recoveredAt }: Phases,
   driver: Driver,
   readsBackWrites = false,
 ): Placement[] {
@@ -164,6 +164,7 @@ export function placeClients(
         loadBegins: from,
         loadEnds: until,
         auditAt,
+        ...(recoveredAt && { recoveredAt }),
         ...(drainEnds && { drainEnds }),
         ...(readsBackWrites &&
           keys.length * clientGroups.length >= maxFinalReads && { readsBackWrites }),

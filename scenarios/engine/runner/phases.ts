@@ -12,4 +12,9 @@ export interface Phases {
   readonly end: Duration;
   /** If set, unfinished requests can delay the final reads, and so the end, up to this time. */
   readonly drainEnds?: Duration;
+  /**
+   * If set, a final read that fails before this time is repeated, and the run does not wait for `end`
+   * once all final reads have finished.
+   */
+  readonly recoveredAt?: Duration;
 }

@@ -19,6 +19,7 @@ import type { Duration } from "../../../sim/kernel/time.ts";
 import { suggestNearest } from "../../../sim/parts/nearest.ts";
 import type { Scenario } from "../scenario.ts";
 import { type FaultContext, type FaultOrigin, resolveFaultTargets } from "./fault-roles.ts";
+import { probeMessageKinds } from "./message-kind-probe.ts";
 import { findTriggeredFaults } from "./triggered-fault-probe.ts";
 
 const triggerModes = ["never", "also", "only"];
@@ -51,6 +52,7 @@ export function addRandomFaults(
       timing: getSystemTiming(context.system),
       ...(context.simulation.network.connections && { kinds: connectionFaultKinds }),
       ...(resolved && { planned: [...resolved.keys()] }),
+      ...(swarm?.byMessageKind && mode !== "only" && observeTraffic(context)),
     },
   );
   const origins =
@@ -71,6 +73,21 @@ export function addRandomFaults(
   return { origins: new Map([...origins, ...added]), drawnCount: timed.length + triggered.length };
 }
 
+/** Lists the kinds that servers send to each other, until 100 messages in a row bring no new one. */
+function observeTraffic(context: FaultContext): Pick<ScheduleOptions, "traffic"> {
+  const servers = new Set(findFaultTargets(context.simulation.machines, []).servers);
+  const kinds = new Set<string>();
+  let repeats = 0;
+  probeMessageKinds(context, (kind, from, to) => {
+    if (!servers.has(from.machine) || !servers.has(to.machine)) return false;
+    repeats = kinds.has(kind) ? repeats + 1 : 0;
+    kinds.add(kind);
+    return repeats === 100;
+  });
+  const hasDatagrams = context.simulation.network.connections === undefined;
+  return kinds.size === 0 ? {} : { traffic: { messages: [...kinds], hasDatagrams } };
+}
+
 /**
  * @param machines the system's machines, excluding client machines
  * @param duration the length of the workload
@@ -80,7 +97,7 @@ export function drawRandomFaults(
   { machines }: Pick<Deployment, "machines">,
   duration: Duration,
   seed: number,
-  context: Pick<ScheduleOptions, "timing" | "planned" | "kinds"> = {},
+  context: Pick<ScheduleOptions, "timing" | "planned" | "kinds" | "traffic"> = {},
 ): readonly FaultSpec[] {
   const options = {
     machines,

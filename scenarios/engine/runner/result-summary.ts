@@ -16,7 +16,8 @@ import type { Measure, PropertyResult } from "../../../properties/result.ts";
 import type { Headline } from "../../../properties/system-checks.ts";
 import { withPlainSpaces } from "./answer.ts";
 import type { CaseVerdict } from "./case-verdict.ts";
-import { expectationVerdict, finishesWithinEventLimit } from "./case-verdict.ts";
+import { expectationVerdict } from "./case-verdict.ts";
+import { finishesWithinEventLimit } from "./early-stop.ts";
 
 /** Some reasons already end in a period. */
 const endSentence = (text: string): string => (text.endsWith(".") ? text : `${text}.`);

@@ -113,6 +113,7 @@ export function* startCase(
     observers: [...observers.all, ...(options.observers ?? [])],
     ...(scratch && { scratch }),
     ...(maxEvents !== undefined && { maxEvents }),
+    eventBudget: assembled.eventBudget,
   });
   const names = listDisplayNames(assembled);
   // The preloaded items can be large, so they are kept only if their storage must be billed.

@@ -9,7 +9,7 @@ import type {
   FinalReadsCommand,
   LogicalRequest,
 } from "../../../sim/client/client-state.ts";
-import { isBusy } from "../../../sim/client/final-reads.ts";
+import { getNextFinalReadItem, isBusy } from "../../../sim/client/final-reads.ts";
 import type { Simulation } from "../../../sim/kernel/simulation.ts";
 import { after, at, type Duration, ms } from "../../../sim/kernel/time.ts";
 import type { GuaranteeWatch } from "./guarantee-watch.ts";
@@ -53,7 +53,14 @@ export function finishRun(
     ending.postponedUntil = simulation.now;
     tellClients(simulation, { kind: "start-final-reads" });
   }
-  runUntil(simulation, (ending.postponedUntil ?? auditAt) + end - auditAt);
+  const readsEnd = (ending.postponedUntil ?? auditAt) + end - auditAt;
+  if (phases.recoveredAt === undefined) runUntil(simulation, readsEnd);
+  else {
+    // Even a trial of the shrinker must wait, or it would take an early failed read for a violation.
+    const limit = Math.max(readsEnd, 2 * phases.recoveredAt - phases.loadEnds);
+    do runUntil(simulation, Math.min(limit, simulation.now + ms(100)));
+    while (simulation.now < limit && !listClientStates(simulation).every(hasFinished));
+  }
   quiesce(simulation);
   if (watch.isQuiet()) return;
   pollUntil(simulation, () => watch.isQuiet());
@@ -136,5 +143,8 @@ export function quiesce(simulation: Simulation): void {
 const listClientStates = ({ world }: Simulation) => world.playing(client).map(({ state }) => state);
 
 const isWorkloadRequest = ({ phase }: LogicalRequest): boolean => phase === "load";
+
+const hasFinished = (state: Readonly<ClientState>): boolean =>
+  !isBusy(state) && getNextFinalReadItem(state) === undefined;
 
 const hasStartedFinalReads = ({ audited }: Readonly<ClientState>): boolean => audited > 0;

@@ -2,8 +2,8 @@ import test from "ava";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, ms, seconds } from "../../../sim/kernel/time.ts";
+import { calibrate } from "../fuzz/calibration.ts";
 import { customGenerator } from "../fuzz/custom-target.ts";
-import { estimateFailoverTimes } from "../fuzz/estimate-failover.ts";
 import { fuzzScenario } from "../fuzz/fuzz-scenario.ts";
 import { createCoverageGuide } from "../guided-search/guide.ts";
 import type { Scenario } from "../scenario.ts";
@@ -67,7 +67,7 @@ test("an unknown mode is rejected, and so is a guided search", async (t) => {
 
 test("the failover time is estimated from the election timeout, not the heartbeat", async (t) => {
   const { swarm: _, ...scenario } = await createRaftScenario(t);
-  t.deepEqual(estimateFailoverTimes(scenario), [ms(300)]);
+  t.deepEqual(calibrate(scenario, 20_000).failoverTimes, [ms(300)]);
 });
 
 test("disk faults that no machine can get are reported", async (t) => {

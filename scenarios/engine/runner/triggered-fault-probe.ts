@@ -47,7 +47,7 @@ export function findTriggeredFaults(
     seed,
     mode: "fast",
     faults: planned.map(createRunFault),
-    maxEvents,
+    maxEvents: context.maxEvents ?? maxEvents,
     triggerFaults(role, move) {
       const { machine } = move.who;
       const step = servers.has(machine) ? classifier.classify(role, move) : undefined;

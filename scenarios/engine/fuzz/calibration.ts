@@ -1,9 +1,9 @@
-/** Estimates the failover time of a protocol that declares none, from the timers of its roles. */
+/** Observes a user's protocol without faults, to scale the faults and the event budget to it. */
 
 import { defaultTiming } from "../../../properties/timing.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
-import { createSimulation } from "../../../sim/kernel/simulation.ts";
-import { at, type Duration, ms } from "../../../sim/kernel/time.ts";
+import { createSimulation, type Simulation } from "../../../sim/kernel/simulation.ts";
+import { at, type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { prepare } from "../runner/prepare.ts";
 import { toSimulationOptions } from "../runner/simulation-options.ts";
 import { listSystemRoles } from "../runner/system-roles.ts";
@@ -12,20 +12,29 @@ import type { Scenario } from "../scenario.ts";
 /** A failure detector that polls typically waits for a few missed periods. */
 const periodsPerFailover = 4;
 
+export interface Calibration {
+  readonly failoverTimes: readonly Duration[];
+  readonly eventsPerSecond: number;
+  /** True if timers regularly make the roles send messages. */
+  readonly hasHeartbeats: boolean;
+}
+
 /**
- * Returns plausible failover times, after observing the scenario's first case without faults. A timer
- * that is reset or canceled before it fires is a timeout. Without any, the periodic timers decide.
+ * Runs the scenario's first case and derives plausible failover times from its timers. A timer that
+ * is reset or canceled before it fires is a timeout. Without any, the periodic timers decide.
  */
-export function estimateFailoverTimes(scenario: Scenario): readonly Duration[] {
+export function calibrate(scenario: Scenario, maxEvents: number): Calibration {
   const { assembled } = prepare(scenario, { seed: 1, changes: {} })[0]!;
   const roles = listSystemRoles(assembled.deployment);
   const pending = new Map<string, number>();
   const [timeouts, periods] = [new Set<number>(), new Set<number>()];
+  let timerSends = 0;
   const observer: Observer = {
     watches: roles,
     onStep(step) {
       const { who: actor, event, effects } = roles.flatMap((role) => step.by(role) ?? [])[0]!;
       if (event?.kind === "timer") pending.delete(`${actor.address} ${event.timer}`);
+      if (event?.kind === "timer" && effects.some(({ kind }) => kind === "send")) timerSends += 1;
       for (const effect of effects) {
         if (effect.kind !== "set-timer" && effect.kind !== "cancel-timer") continue;
         const key = `${actor.address} ${effect.timer}`;
@@ -37,11 +46,11 @@ export function estimateFailoverTimes(scenario: Scenario): readonly Duration[] {
       }
     },
   };
-  const options = { ...toSimulationOptions(assembled), seed: 1, maxEvents: 200_000 };
+  const options = { ...toSimulationOptions(assembled), seed: 1, maxEvents };
+  let simulation: Simulation | undefined;
   try {
-    createSimulation({ ...options, mode: "fast", observers: [observer] }).runUntil(
-      at(scenario.duration),
-    );
+    simulation = createSimulation({ ...options, mode: "fast", observers: [observer] });
+    simulation.runUntil(at(scenario.duration));
   } catch {
     // The search reports the protocol's error.
   }
@@ -50,5 +59,9 @@ export function estimateFailoverTimes(scenario: Scenario): readonly Duration[] {
   const times = [...timeouts].filter(isPlausible);
   // A short timeout may only pace retransmissions, so the longest period is a candidate too.
   if (longest > periodsPerFailover * Math.max(0, ...times)) times.push(longest);
-  return (times.length > 0 ? times : [defaultTiming.failover]) as Duration[];
+  return {
+    failoverTimes: (times.length > 0 ? times : [defaultTiming.failover]) as Duration[],
+    hasHeartbeats: timerSends >= 5,
+    eventsPerSecond: simulation?.now ? (simulation.events * seconds(1)) / simulation.now : 0,
+  };
 }

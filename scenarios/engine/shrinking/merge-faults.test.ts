@@ -1,5 +1,6 @@
 import test from "ava";
 import { CheckFailure, everySeedHolds, holds, linearizable } from "../../../api/index.ts";
+import { clog } from "../../../sim/faults/clog.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { networkPartition } from "../../../sim/faults/cut.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
@@ -46,6 +47,13 @@ test("equal faults are merged if they are adjacent or overlap, and keep the firs
     applyPass(mergeFaults, faults, () => false),
     faults,
   );
+});
+
+test("faults on different kinds of message are not merged", (t) => {
+  const hold = (message: string, from: number, until: number) =>
+    clog({ message, ...during(from, until) });
+  const faults = [hold("vote", 10, 20), hold("append", 20, 30), hold("append", 30, 40)];
+  t.deepEqual(applyPass(mergeFaults, faults), [faults[0], hold("append", 20, 40)]);
 });
 
 test("a chain is replaced by the one longer fault with which the check still fails", (t) => {

@@ -2,6 +2,7 @@ import test from "ava";
 import { transactionsSerializable } from "../../../properties/histories/transactions-serializable.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { closedLoop } from "../../../sim/client/workload/workload.ts";
+import { crash } from "../../../sim/faults/crash.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import leaderCrash from "../../catalog/failover/leader-crash.ts";
@@ -55,7 +56,11 @@ test("hundreds of operations and a long partition shrink to a few operations and
   t.true(fault?.kind === "cut" && fault.until - fault.from < seconds(3));
 });
 
-const short = { ...leaderCrash, duration: seconds(2) };
+const short = {
+  ...leaderCrash,
+  faults: [crash({ machine: "storage-a", from: seconds(1), until: seconds(2) })],
+  duration: seconds(2),
+};
 const early: ShrinkTarget = {
   scenario: short,
   chosen: short.cases[0]!,

@@ -35,8 +35,8 @@ for (const [name, content, error] of [
   ["a.yaml", "systems:\n  - mongo\n", 'a.yaml:2:5: unknown system "mongo": did you mean mongodb?'],
   [
     "a.json",
-    '{\n  "systems": ["dynamo"],\n  "seed": 1\n}',
-    'a.json:3:3: unknown key "seed": did you mean seeds?',
+    '{\n  "systems": ["dynamo"],\n  "seedss": 1\n}',
+    'a.json:3:3: unknown key "seedss": did you mean seeds?',
   ],
   ["a.json", "[]", "a.json is a list, not a scenario: pass a list of faults as --faults a.json"],
   [

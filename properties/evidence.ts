@@ -156,7 +156,7 @@ const describeWrites = ({
     : [
         [
           "writes",
-          `${countText(writesAcknowledged)} acknowledged, ${countText(writesReadBack)} of them checked for loss`,
+          `${countText(writesAcknowledged)} acknowledged, ${countText(writesReadBack)} of them covered by final reads`,
         ],
       ];
 

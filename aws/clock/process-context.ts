@@ -18,10 +18,7 @@ export interface VirtualRuntime {
   /** Returns a random integer in [0, count), derived from the seed. */
   pick(count: number): number;
   /** Present if the process has its own event loop, as a node of `program()` does. */
-  readonly loop?: {
-    readonly Promise: PromiseConstructor;
-    nextTick(callback: (...args: never[]) => void, ...args: unknown[]): void;
-  };
+  readonly loop?: { readonly Promise: PromiseConstructor };
 }
 
 /** A simulated process's access to the simulation. */

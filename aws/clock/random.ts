@@ -41,9 +41,6 @@ function generateUuid(context: VirtualRuntime): string {
 
 type Callback<Result> = (error: null, result: Result) => void;
 
-const callSoon = <Result>(done: Callback<Result>, result: Result): void =>
-  (currentRuntime()?.loop ?? process).nextTick(done, null, result);
-
 export const random = {
   random(): number {
     const context = currentRuntime();
@@ -63,7 +60,7 @@ export const random = {
     const bytes = Buffer.alloc(size);
     fill(context, bytes);
     if (done === undefined) return bytes;
-    callSoon(done, bytes);
+    process.nextTick(done, null, bytes);
     return undefined;
   },
   randomInt(...args: readonly unknown[]): number | undefined {
@@ -75,7 +72,7 @@ export const random = {
     const [min, end] = secondBound === undefined ? [0, firstBound] : [firstBound, secondBound];
     const value = min + context.pick(end - min);
     if (done === undefined) return value;
-    callSoon(done, value);
+    process.nextTick(done, null, value);
     return undefined;
   },
   randomFillSync<View extends NodeJS.ArrayBufferView>(
@@ -101,7 +98,7 @@ export const random = {
       Reflect.apply(originals.randomFill, crypto, [view, ...args]);
       return;
     }
-    callSoon(done as never, random.randomFillSync(view, ...(args.slice(0, -1) as number[])));
+    process.nextTick(done, null, random.randomFillSync(view, ...(args.slice(0, -1) as number[])));
   },
   getRandomValues<View extends NodeJS.ArrayBufferView>(view: View): View {
     trackRandomPool(view);

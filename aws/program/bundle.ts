@@ -1,7 +1,8 @@
 /** Compiles a program and its dependencies into one script, which every start of a node evaluates. */
 
 import { builtinModules, createRequire, SourceMap } from "node:module";
-import { dirname, resolve } from "node:path";
+import { dirname, extname, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
 import { Script } from "node:vm";
 import type { Function as FunctionNode, Node } from "acorn";
 import type { BuildFailure, BuildOptions, Message } from "esbuild";
@@ -48,7 +49,13 @@ function listAliases(): Record<string, string> {
 /** @throws RangeError with the position of a syntax error or a missing import */
 export function bundleProgram(file: string): Bundle {
   const directory = dirname(file);
-  const contents = `import * as main from ${JSON.stringify(file)}; ${hostName}.onLoad(main);`;
+  // The extension is .ts in a checkout and .js in the build.
+  const additions = fileURLToPath(
+    new URL(`events-additions${extname(import.meta.url)}`, import.meta.url),
+  );
+  const contents = `import ${JSON.stringify(additions)};
+    import * as main from ${JSON.stringify(file)};
+    ${hostName}.onLoad(main);`;
   const [map, code] = build(directory, {
     stdin: { contents, resolveDir: directory },
     absWorkingDir: directory,

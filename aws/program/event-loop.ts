@@ -20,7 +20,8 @@ const costs = { callback: 100, effect: 200 } as const;
 const emptyScript = new Script("");
 
 /**
- * A promise callback joins the queue of the context that compiled it, so these functions are text.
+ * A promise callback joins the queue of the context that compiled it, so these functions are text,
+ * and `then` wraps a callback from outside, as in `catch(console.error)`.
  * Both `await` and `then` read a promise's constructor, which shows that the promise is handled.
  */
 const preludeScript = new Script(`(handled, spend) => {
@@ -42,8 +43,13 @@ const preludeScript = new Script(`(handled, spend) => {
       Object.defineProperty(this, "constructor", { value, writable: true, configurable: true });
     },
   });
+  const { isPrototypeOf } = Object.prototype;
+  const adopt = (call) =>
+    typeof call !== "function" || isPrototypeOf.call(Function.prototype, call)
+      ? call
+      : (value) => call(value);
   Native.prototype.then = function (onValue, onError) {
-    const next = then.call(this, onValue, onError);
+    const next = then.call(this, adopt(onValue), adopt(onError));
     handled.add(this);
     return next;
   };
@@ -53,7 +59,7 @@ const preludeScript = new Script(`(handled, spend) => {
       : resolve.call(this, value);
   };
   return {
-    whenResolved: (value, call) => resolve.call(Native, value).then((result) => call(result)),
+    whenResolved: (value, call) => resolve.call(Native, value).then(call),
     whenRejected: (promise, call) =>
       handled.add(withoutHandling(() => then.call(promise, undefined, (error) => call(error)))),
   };
@@ -102,6 +108,9 @@ export class EventLoop {
     running = this;
     this.budget = stepBudget;
     this.failure = undefined;
+    // Node's own modules, such as EventTarget, also schedule ticks.
+    const { nextTick } = process;
+    process.nextTick = this.nextTick as typeof nextTick;
     try {
       this.call(task);
       do {
@@ -112,6 +121,7 @@ export class EventLoop {
       this.findUnhandledRejections();
     } finally {
       running = undefined;
+      process.nextTick = nextTick;
       this.ticks.length = 0;
     }
     return this.failure;
@@ -151,16 +161,17 @@ export class EventLoop {
 
   /** `await` wraps a foreign thenable in a promise with a parent, and at once derives another. */
   private onInit(promise: object, parent: object | undefined): void {
+    if (!(promise instanceof this.Promise)) {
+      const text = "a program cannot wait for a promise of a Node.js module, which uses real time";
+      this.failure ??= { kind: "unsupported", error: new RangeError(text) };
+    }
     if (parent !== undefined && parent === this.lastChild) this.handled.add(parent);
     this.lastChild = parent && promise;
   }
 
   private onSettled(promise: object): void {
     this.budget -= costs.callback;
-    if (!(promise instanceof this.Promise)) {
-      const text = "a program cannot wait for a promise of a Node.js module, which uses real time";
-      this.failure ??= { kind: "unsupported", error: new RangeError(text) };
-    } else if (!this.handled.has(promise)) this.settled.push(promise);
+    if (promise instanceof this.Promise && !this.handled.has(promise)) this.settled.push(promise);
   }
 
   private findUnhandledRejections(): void {

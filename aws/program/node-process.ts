@@ -39,6 +39,8 @@ export class NodeProcess implements VirtualRuntime {
   handlers: ProgramHandlers | undefined;
   /** The result of `view()` since the last step. */
   view: { readonly isStarting: false; readonly view: unknown } | undefined;
+  /** The console output of the current step. */
+  readonly printed: string[] = [];
   private readonly bundle: Bundle;
   private readonly storage: Storage;
   /** The callbacks of pending timers. Free slots are reused, because a trace keeps every name. */
@@ -107,12 +109,20 @@ export class NodeProcess implements VirtualRuntime {
     this.at = at;
     this.view = undefined;
     this.picks = 0;
+    this.printed.length = 0;
     this.monotonicAt = effects?.monotonicTime?.() ?? this.monotonicAt;
     this.effects = effects;
     setStepRuntime(this);
     const failure = this.loop.run(task);
     setStepRuntime(undefined);
     this.effects = undefined;
+    const isStuck =
+      this.handlers === undefined && this.storage.isIdle && !this.timers.some(Boolean);
+    if (failure === undefined && isStuck) {
+      const text =
+        "the program's function never returns its handlers, and it gets no message before that";
+      return { kind: "unsupported", error: new RangeError(text) };
+    }
     return failure && isUnsupportedError(failure.error)
       ? { kind: "unsupported", error: failure.error }
       : failure;
@@ -218,8 +228,10 @@ export class NodeProcess implements VirtualRuntime {
 
   private print(text: string): void {
     this.loop.spend("effect");
-    for (const line of this.bundle.mapPositions(text).split("\n"))
+    for (const line of this.bundle.mapPositions(text).split("\n")) {
+      this.printed.push(line);
       this.effects?.note({ kind: "console", text: line } as AnyMessage);
+    }
   }
 
   private getEffects(): NodeEffects {

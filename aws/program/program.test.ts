@@ -18,10 +18,10 @@ const store = (write: string): string => `export default ({ storage }) => ({
 const durable = [q.holds(q.linearizable), q.holds(q.acknowledgedWritesSurvive)];
 
 test("callbacks run in the same order as in Node.js", (t) => {
-  const imports = `import { EventEmitter, once } from "node:events";
+  const imports = `import { EventEmitter, on, once } from "node:events";
     import { Readable } from "node:stream";
     import { setTimeout as sleep } from "node:timers/promises";
-    import { promisify } from "node:util";`;
+    import { callbackify, promisify } from "node:util";`;
   const body = `await sleep(1);
     await new Promise((resolve) => setTimeout(() => {
       setTimeout(() => resolve(console.log("timer")), 2);
@@ -35,6 +35,13 @@ test("callbacks run in the same order as in Node.js", (t) => {
     const emitter = new EventEmitter();
     setImmediate(() => emitter.emit("go", 7));
     console.log(await once(emitter, "go"), await promisify((done) => done(null, 8))());
+    await Promise.reject("host callback").catch(console.log);
+    console.log(await promisify(callbackify(async () => 9))());
+    const alive = setInterval(() => emitter.emit("tick", 1), 40);
+    await once(emitter, "never", { signal: AbortSignal.timeout(1) }).catch(({ code }) => console.log(code));
+    for await (const args of on(emitter, "tick")) { console.log(args); break; }
+    clearInterval(alive);
+    console.log(emitter.eventNames());
     console.log(await promisify(setTimeout)(1, "promisified"), node.send instanceof Function);`;
   const real = spawnSync(
     process.execPath,
@@ -42,7 +49,7 @@ test("callbacks run in the same order as in Node.js", (t) => {
     { encoding: "utf8", env: {} },
   );
   const lines = readConsole(createScenario(writeProgram(t, atStart(body, imports))));
-  t.is(lines.length, 12);
+  t.is(lines.length, 17);
   t.deepEqual(lines, real.stdout.trim().split("\n"));
 });
 
@@ -212,6 +219,10 @@ const failures = {
     /^unhandled rejection: Error: mine/,
   "setTimeout(() => null.x, 5);": /^uncaught exception: TypeError: .*node\.mjs:3.*timer timeout-0/,
   "queueMicrotask(() => null.x);": /^uncaught exception: TypeError/,
+  'const target = new EventTarget(); target.addEventListener("x", () => null.x); target.dispatchEvent(new Event("x"));':
+    /^uncaught exception: TypeError/,
+  "await node.storage.batch([{ type: 'put' }]);":
+    /storage\.batch needs a list of \[key, value\] pairs/,
   "process.exit(1);": /^uncaught exception: Error: process\.exit\(1\)/,
   'node.send("node-z", {});': /cannot send to "node-z": expected node-a/,
   'node.send("node-a", { done() {} });': /cannot send, store or copy a function/,
@@ -264,6 +275,7 @@ const unsupported = {
     /cannot use crypto\.generateKeyPairSync/,
   [atStart("await assert.rejects(async () => null.x);", 'import assert from "assert";')]:
     /cannot wait for a promise of a Node\.js module/,
+  [atStart("await new Promise(() => {});")]: /never returns its handlers/,
   "export const main = () => ({});": /default export must be a function/,
   "export default () => ({ onMesage() {} });": /unknown handler "onMesage".*onMessage/,
   "export default () => ({ onRequest: () => 5 });":

@@ -50,11 +50,13 @@ export function program<View = any>(file: string | URL): ProgramRole<View> {
   if (!statSync(path, { throwIfNoEntry: false })?.isFile())
     throw new RangeError(`program(): cannot read ${path}: no such file`);
   const bundle = bundleProgram(path);
-  const check = (failure: Failure | undefined): void => {
-    if (failure !== undefined) throw toError(failure, bundle);
+  // The effects of a failed step are discarded, so its error carries the console output.
+  const check = ({ printed }: NodeProcess, failure: Failure | undefined): void => {
+    if (failure !== undefined)
+      throw Object.assign(toError(failure, bundle), { printed: [...printed] });
   };
   const readState = (process: NodeProcess): ProgramState<View> => {
-    check(process.updateView());
+    check(process, process.updateView());
     return process.view as ProgramState<View>;
   };
   const role: ProgramRole<View> = {
@@ -76,10 +78,13 @@ export function program<View = any>(file: string | URL): ProgramRole<View> {
         },
       });
       processes.set(state, process);
-      check(process.start(self, setup, at, effects));
+      check(process, process.start(self, setup, at, effects));
       return state as ProgramState<View>;
     },
-    handle: (state, event, effects) => check(processes.get(state)!.handle(event, effects)),
+    handle(state, event, effects) {
+      const process = processes.get(state)!;
+      check(process, process.handle(event, effects));
+    },
     readOpaqueState: (state) => (state.isStarting ? undefined : readState(processes.get(state)!)),
     describe,
     deploy({ zones }, settings = {}) {

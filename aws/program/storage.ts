@@ -21,6 +21,10 @@ export class Storage {
     for (const record of records) this.apply(record);
   }
 
+  get isIdle(): boolean {
+    return this.pendingWrites.length + this.pendingReads.size === 0;
+  }
+
   createInterface(
     loop: EventLoop,
     getEffects: () => Effects<AnyMessage, StorageRecord>,
@@ -35,7 +39,10 @@ export class Storage {
       });
     const batch: ProgramStorage["batch"] = (changes) =>
       new loop.Promise((resolve) => {
-        const entries = [...changes].map(([key, value]) => [validateKey(key), value] as const);
+        const pairs = Symbol.iterator in Object(changes) ? [...changes] : undefined;
+        if (!pairs?.every(Array.isArray))
+          throw new TypeError("storage.batch needs a list of [key, value] pairs, or a Map");
+        const entries = pairs.map(([key, value]) => [validateKey(key), value] as const);
         getEffects().persist({ kind: "write", entries: copyData(entries) });
         this.pendingWrites.push(resolve);
       });

@@ -13,6 +13,8 @@ export interface ViolationLocation {
 /** Signals a bug in a protocol or in the kernel, never a normal outcome of the simulation. */
 export class InvariantViolation extends Error {
   where: ViolationLocation | undefined;
+  /** What a program wrote to its console in the step that failed. */
+  declare printed?: readonly string[];
 
   constructor(message: string) {
     super(message);

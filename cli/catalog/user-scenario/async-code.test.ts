@@ -36,6 +36,18 @@ test("a program's run has a report that replays as identical [long]", async (t) 
   t.regex(replay.out, /identical/);
 });
 
+test("the trace of a shrunk file ends with the console output of the failing step [long]", async (t) => {
+  const failing = `export default () => ({
+    onRequest({ kind }) { console.log("got", kind); return kind === "put" ? null.x : { value: undefined }; },
+  });`;
+  const { cli } = createProject(t, { "node.mjs": failing });
+  await cli.type("shrink", "./register.mjs", "--seed", "1", "--out", "least.json");
+  const { code, out, err } = await cli.type("trace", "least.json");
+  t.is(code, 0, err);
+  t.regex(out, /fails on put r\d+ .*\n# +console: got put\n# +uncaught exception: .*node\.mjs:2/);
+  t.is((await cli.type("trace", "least.json", "--seed", "2")).code, 254);
+});
+
 test("the hash of a scenario's code covers its program", (t) => {
   const { directory } = createProject(t, { "node.mjs": 'import "./log";', "log.ts": "" });
   const before = hashCode(join(directory, "register.mjs"));
@@ -61,6 +73,11 @@ for (const [title, files, message] of [
     "a role that returns a promise",
     { "register.mjs": toRole("async handle() {}") },
     /handle\(\) of the role "store" returned a promise/,
+  ],
+  [
+    "a program in place of its protocol",
+    { "register.mjs": node! },
+    /give the file that calls program\("\.\/register\.mjs"\)/,
   ],
   [
     "a program without a protocol",

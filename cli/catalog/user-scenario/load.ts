@@ -5,6 +5,7 @@ import { createRequire } from "node:module";
 import { dirname, extname, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { CustomTarget } from "../../../scenarios/engine/fuzz/custom-target.ts";
+import type { FuzzGenerator } from "../../../scenarios/engine/fuzz/fuzz-scenario.ts";
 import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
 import { validateAnswer, validateLead } from "../../../scenarios/engine/runner/lead.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare.ts";
@@ -59,12 +60,25 @@ function findTarget(directory: string, path: string, module: UserModule): Custom
       `${path} exports a role: expected a protocol, as in \`export default protocol({ name, deploy })\``,
     );
   }
-  if (typeof exported === "function" || isProtocol(exported)) return exported as CustomTarget;
+  if (typeof exported === "function") return validateGenerator(path, exported as FuzzGenerator);
+  if (isProtocol(exported)) return exported;
   const input = exported as ScenarioInput;
   const reason = findScenarioShapeError({ faults: [], ...input }, module);
   if (reason !== undefined) throw new UsageError(`${path} ${reason}`);
   return { ...validateUserScenario(directory, path, () => scenario(input)), name: path };
 }
+
+/** The file of a program also exports a function, and is easily given in place of its protocol. */
+const validateGenerator =
+  (path: string, generate: FuzzGenerator): FuzzGenerator =>
+  (...args) => {
+    const run = generate(...args);
+    if (isProtocol(run?.system)) return run;
+    Promise.resolve(run).catch(() => {});
+    throw new RangeError(
+      `its function must return a run with a \`system\`. If it starts a node, give the file that calls program("${path}") instead`,
+    );
+  };
 
 const isProtocol = (value: unknown): value is System =>
   isObject(value) && "deploy" in value && !("handle" in value);

@@ -36,6 +36,13 @@ export function readStoredArgument(
   }
   const { file, text } = readInputFile(io, name);
   const stored = parseRunFile(text, displayPath(io, file));
+  rejectRunOptions(command, allowed);
+  return { ...stored, file, flags };
+}
+
+/** @throws UsageError for an option that is not allowed with a stored run */
+export function rejectRunOptions(command: Command, allowed: readonly string[]): void {
+  const [name] = command.args;
   for (const option of command.options) {
     const key = option.attributeName();
     if (command.getOptionValueSource(key) !== "cli" || ["scenario", ...allowed].includes(key))
@@ -44,7 +51,6 @@ export function readStoredArgument(
       `${option.long} cannot be combined with ${name}: a stored run has its own seed, settings, workload and faults`,
     );
   }
-  return { ...stored, file, flags };
 }
 
 function isStoredRun(io: Io, name: string): boolean {

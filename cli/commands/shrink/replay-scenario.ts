@@ -104,6 +104,11 @@ export const describeFileTimeline = (baseScenario: Scenario, file: ScenarioFile)
     (index) => file.faults[index]!.necessary,
   );
 
+export function toScriptedScenario(baseScenario: Scenario, file: ScenarioFile): Scenario {
+  const { scenario, chosen, property } = findTarget(baseScenario, file);
+  return withRangeErrorsAsUsage(() => scriptedScenario(scenario, chosen, toScript(file), property));
+}
+
 function findTarget(baseScenario: Scenario, file: ScenarioFile): ShrinkTarget {
   const { seed, changes, breaks, table, load } = file;
   const scenario = applyScenarioOptions(resolveScenario(baseScenario, file), {

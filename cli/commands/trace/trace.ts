@@ -1,10 +1,12 @@
-import { basename } from "node:path";
+import { existsSync } from "node:fs";
+import { basename, resolve } from "node:path";
 import type { Command } from "commander";
 import { toDisplayName } from "../../../properties/display-names.ts";
 import { traceScenario } from "../../../scenarios/engine/run.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
+import { InvariantViolation } from "../../../sim/kernel/assert.ts";
 import { formatTraceRecord } from "../../../sim/kernel/trace/trace-text.ts";
 import { didYouMean } from "../../../sim/parts/nearest.ts";
 import { findScenario } from "../../catalog/catalog.ts";
@@ -20,16 +22,21 @@ import { parseTime } from "../../options/time-flag.ts";
 import { type LoadFlags, withLoadFlags } from "../../options/workload/load-flags.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
+import { readInputFile } from "../../run-store/store.ts";
 import { printable } from "../../terminal/printable.ts";
 import { UsageError } from "../../usage-error.ts";
 import { readStoredLabels, selectCase } from "../export/content.ts";
 import { loadStoredRequest, repeatExactly } from "../replay/replay-run.ts";
 import {
   readStoredArgument,
+  rejectRunOptions,
   type StoredArgument,
   scenarioOption,
 } from "../replay/stored-argument.ts";
+import { loadStoredScenario } from "../replay/stored-version.ts";
 import { type RunRequest, readRequest } from "../run/run-request.ts";
+import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.ts";
+import { toScriptedScenario } from "../shrink/replay-scenario.ts";
 import { findEventFile, readStoredEvents } from "./stored-events.ts";
 
 interface Flags extends FaultFlags, LoadFlags, SdkFlag, SystemFlag {
@@ -46,7 +53,10 @@ interface Flags extends FaultFlags, LoadFlags, SdkFlag, SystemFlag {
   readonly until?: string;
 }
 
-type TraceRequest = Pick<RunRequest, "scenario" | "parameters" | "input">;
+type TraceRequest = Pick<RunRequest, "scenario"> & {
+  readonly parameters: Pick<Selection, "seed" | "changes">;
+  readonly input?: RunRequest["input"];
+};
 type Selection = Parameters<typeof traceScenario>[1];
 
 /** `quorate trace`: prints the events of a run and the effects that each role requested. */
@@ -55,7 +65,7 @@ export const traceCommand: CommandFactory = (io, done) =>
     createCommand(io, "trace", "show the events of a run in order")
       .argument(
         "<scenario>",
-        "a name from `quorate list`, fuzz:<system>, a scenario or protocol file, or a run's folder or report",
+        "a name from `quorate list`, fuzz:<system>, a scenario or protocol file, a run's folder or report, or a shrunk scenario",
       )
       .optionsGroup("Options:")
       .option("--seed <n>", seedHelp)
@@ -94,6 +104,7 @@ export const traceCommand: CommandFactory = (io, done) =>
     )
     .action(async (name: string, flags: Flags, command: Command) => {
       const allowed = ["case", "request", "role", "from", "until", "workload"];
+      if (await traceShrunkFile(io, command, flags)) return done(exitCode.holds);
       const stored = readStoredArgument(io, command, allowed);
       if (stored !== undefined) {
         await traceStoredRun(io, stored, flags);
@@ -110,6 +121,26 @@ export const traceCommand: CommandFactory = (io, done) =>
       printTrace(io, runRequest.scenario, readSelection(runRequest, flags));
       done(exitCode.holds);
     });
+
+/** Returns false if the argument is not a shrunk scenario. */
+async function traceShrunkFile(io: Io, command: Command, flags: Flags): Promise<boolean> {
+  const [name = ""] = command.args;
+  if (!/\.json$/i.test(name) || !existsSync(resolve(io.directory, name))) return false;
+  const { file, text } = readInputFile(io, name);
+  if (!isScenarioFile(text)) return false;
+  rejectRunOptions(command, ["request", "role", "from", "until"]);
+  const shrunk = parseScenarioFile(text, name);
+  const base = await loadStoredScenario(io, shrunk, {
+    file,
+    flags: command.opts(),
+    followsPaths: true,
+  });
+  const scenario = toScriptedScenario(base, shrunk);
+  const selection = readSelection({ scenario, parameters: shrunk }, flags);
+  const { endsAsPlanned } = getReleaseAdapter(shrunk).runOptions;
+  printTrace(io, scenario, { ...selection, endsAsPlanned });
+  return true;
+}
 
 async function traceStoredRun(io: Io, stored: StoredArgument, flags: Flags): Promise<void> {
   let request: TraceRequest;
@@ -177,6 +208,13 @@ function printLines(
     });
   } catch (error) {
     if (error instanceof OutputClosedError) return;
+    if (error instanceof InvariantViolation && error.printed !== undefined) {
+      const { time = 0, role, doing } = error.where ?? {};
+      output.write(printable(`# at ${(time / 1_000).toFixed(3)} ms, ${role} fails on ${doing}`));
+      for (const line of error.printed) output.write(printable(`#   console: ${line}`));
+      output.write(printable(`#   ${error.message}`));
+      return output.flush();
+    }
     // The events before the error explain it.
     output.flush();
     if (error instanceof UsageError) throw error;

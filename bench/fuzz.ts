@@ -73,6 +73,9 @@ const formatCpu = (cpu: number): string =>
   `${cpu.toFixed(1)} CPU s (${Math.round(cpu / baseline)} times node -e 0)`;
 const print = (line: string): boolean => process.stdout.write(`${line}\n`);
 
+/** The time includes the searches that missed their bug. */
+const total = { bugs: 0, found: 0, cpu: 0 };
+
 async function searchForBugs(system: string): Promise<void> {
   const bugs = await loadSystemBugs(system);
   const times: number[] = [];
@@ -86,6 +89,9 @@ async function searchForBugs(system: string): Promise<void> {
     );
     const isFound = verdict === "broken" && cpu <= cpuSecondsPerBug;
     if (isFound) times.push(cpu);
+    total.bugs += 1;
+    total.found += Number(isFound);
+    total.cpu += cpu;
     print(
       `${system}/${bug.name}: ${isFound ? groups[0]!.property : "MISSED"}, ${runs} runs, ${formatCpu(cpu)}`,
     );
@@ -126,3 +132,4 @@ for (const system of select(systems)) {
   if (select(modes).includes("bugs")) await searchForBugs(system);
   if (select(modes).includes("clean")) searchWithoutBug(system);
 }
+if (total.bugs > 0) print(`total: found ${total.found} of ${total.bugs} in ${formatCpu(total.cpu)}`);

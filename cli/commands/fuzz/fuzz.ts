@@ -61,6 +61,8 @@ export const fuzzCommand: CommandFactory = (io, done) => {
       const summary = await runSweep(io, {
         ...request,
         isOpenEnded: flags.seeds === undefined,
+        // A user's handler may never return, and --max-events may raise the event budget.
+        hasShortRuns: !isFile(system) && flags.maxEvents === undefined,
       });
       done(sweepExitCode(summary));
     });

@@ -46,7 +46,7 @@ export async function runSweep(
   const inputs = { sharedOptions: plan.manner, ...request.inputs };
   // Connect first, so that nothing is written if the Redis server is unreachable.
   const workers = await (redis === undefined
-    ? openLocalWorkers(io, inputs, jobs)
+    ? openLocalWorkers(io, inputs, jobs, request.hasShortRuns)
     : openRedisWorkers(io, redis, plan));
   try {
     const folder = await openFolderIfWanted(io, request);

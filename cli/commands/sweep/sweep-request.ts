@@ -65,6 +65,8 @@ export interface SweepRequest {
   readonly budget: number | undefined;
   /** True if the time budget decides how many seeds run. The plan is then only an upper bound. */
   readonly isOpenEnded?: boolean;
+  /** Every run is known to end soon, so a signal can wait for it. */
+  readonly hasShortRuns?: boolean;
   readonly inputs?: Omit<SweepInputs, "sharedOptions">;
   readonly flags: SweepFlags;
 }

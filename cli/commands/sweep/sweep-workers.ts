@@ -34,8 +34,12 @@ export async function openLocalWorkers(
   io: TaskIo,
   inputs: SweepInputs,
   jobs: number,
+  hasShortRuns = false,
 ): Promise<SweepWorkers> {
-  const pool = jobs === 1 && !io.receivesSignals ? undefined : await openPool(jobs);
+  // A single worker only keeps the main thread free for signals, and costs as much as several runs.
+  const { receivesSignals, ...withoutSignals } = io;
+  const runIo: TaskIo = jobs === 1 && hasShortRuns ? withoutSignals : io;
+  let pool = jobs === 1 && !runIo.receivesSignals ? undefined : await openPool(jobs);
   const shared = { ...inputs, scenarios: io.scenarios.href, directory: io.directory };
   return {
     async runAll(orders, { shouldStart, onResult }, interruption) {
@@ -50,10 +54,13 @@ export async function openLocalWorkers(
         isUnordered: !inputs.isCampaign,
         shouldStart: (index: number) => shouldStart(orders[index]!),
       } as const;
-      for await (const line of runTasks(io, { jobs, isAutomatic: false }, tasks, pool))
+      for await (const line of runTasks(runIo, { jobs, isAutomatic: false }, tasks, pool))
         onResult(line);
     },
-    shrink: (order) => (pool?.shrink ?? shrinkUnit)({ ...order, ...shared }),
+    async shrink(order) {
+      if (receivesSignals) pool ??= await openPool(jobs);
+      return (pool?.shrink ?? shrinkUnit)({ ...order, ...shared });
+    },
     close: async () => pool?.destroy(),
   };
 }

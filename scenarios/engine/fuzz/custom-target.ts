@@ -39,7 +39,7 @@ import {
 } from "../scenario.ts";
 import { type Calibration, calibrate } from "./calibration.ts";
 import { drawNetwork } from "./draw-network.ts";
-import { defaultEventBudget, type FuzzGenerator } from "./fuzz-scenario.ts";
+import type { FuzzGenerator } from "./fuzz-scenario.ts";
 import { drawRunShape, largeRun, type RunShape } from "./run-shape.ts";
 
 export type CustomTarget = System | Scenario | FuzzGenerator;
@@ -63,7 +63,7 @@ export function customGenerator(
     return (random, transport, variationStream) => {
       const run = target(random, transport);
       return {
-        ...(variationStream && { eventBudget: defaultEventBudget }),
+        ...(variationStream && { eventBudget: maxEventBudget }),
         ...run,
         system: withFlushTime(run.system),
         expect: withDefaultChecks({ expect: [], ...run }),
@@ -218,6 +218,8 @@ function calibrateCase(template: Template, chosen: Case, isLight: boolean): Cali
 }
 
 const minEventBudget = 20_000;
+/** Also the budget of a run from the user's generator, whose size is not known. */
+const maxEventBudget = 1_000_000;
 
 /**
  * Allows several times the events that the run would have without faults. The calibration cannot
@@ -225,7 +227,7 @@ const minEventBudget = 20_000;
  */
 const computeEventBudget = ({ eventsPerSecond }: Calibration, length: number, requests: number) =>
   Math.min(
-    defaultEventBudget,
+    maxEventBudget,
     minEventBudget +
       Math.ceil(3 * eventsPerSecond * (length / seconds(1) + requests / calibrationRate)),
   );

@@ -36,9 +36,6 @@ export type FuzzGenerator = (
   variationStream?: RandomStream,
 ) => FuzzRun;
 
-/** The event budget of a run whose generator has no estimate of its own. */
-export const defaultEventBudget = 2_000_000;
-
 /** How many runs a seed may draw to find one that accepts the user's settings. */
 const maxDraws = 50;
 

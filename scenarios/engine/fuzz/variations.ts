@@ -9,10 +9,13 @@ import { stepDown } from "../../../sim/faults/step-down.ts";
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import { us } from "../../../sim/kernel/time.ts";
 import { mapWorkloads } from "../overrides/map-workloads.ts";
-import { defaultEventBudget, type FuzzGenerator, type FuzzRun } from "./fuzz-scenario.ts";
+import type { FuzzGenerator, FuzzRun } from "./fuzz-scenario.ts";
 
 /** Returns the run itself for most seeds. */
 export type Variation = (run: FuzzRun, random: RandomStream) => FuzzRun;
+
+/** A run of a database typically has 10,000 events, but a bug can cause a message storm. */
+const eventBudget = 250_000;
 
 /** Applies a database's own variations, and then those that suit all databases. */
 export const withVariations =
@@ -22,7 +25,7 @@ export const withVariations =
     if (variationStream === undefined) return run;
     return [...variations, addOptimisticLocking, addInitialItems].reduce<FuzzRun>(
       (varied, vary) => vary(varied, variationStream),
-      { eventBudget: defaultEventBudget, ...run },
+      { eventBudget, ...run },
     );
   };
 

@@ -51,6 +51,6 @@ test("a client's request is replayed after the server's restart [long]", (t) => 
   const { message } = t.throws(() => fuzz(createProtocol(false), options), {
     instanceOf: CheckFailure,
   });
-  t.regex(message, /linearizable|durable/);
+  t.regex(message, /linearizable|acknowledged-writes-survive/);
   t.is(fuzz(createProtocol(true), options).runs, 100);
 });

@@ -132,4 +132,5 @@ for (const system of select(systems)) {
   if (select(modes).includes("bugs")) await searchForBugs(system);
   if (select(modes).includes("clean")) searchWithoutBug(system);
 }
-if (total.bugs > 0) print(`total: found ${total.found} of ${total.bugs} in ${formatCpu(total.cpu)}`);
+if (total.bugs > 0)
+  print(`total: found ${total.found} of ${total.bugs} in ${formatCpu(total.cpu)}`);

@@ -59,3 +59,18 @@ test("a user's scenario gets the network and the keys that version 0.2.0 drew", 
     });
   }
 });
+
+test("a user's scenario gets the large runs of version 0.3.0, without an event budget", (t) => {
+  const { generate } = fuzzer030.createScenario(
+    "mine",
+    fuzzer030.createCustomGenerator(leaderCrash),
+  );
+  for (const [index, duration] of [
+    48000000, 51000000, 52000000, 28000000, 32000000, 75000000,
+  ].entries())
+    t.like(generate!(index + 1, {}), {
+      duration,
+      eventBudget: undefined,
+      hasEarlyFinalReads: undefined,
+    });
+});

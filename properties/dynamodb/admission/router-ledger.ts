@@ -102,12 +102,15 @@ export function advanceLedger(ledger: RouterLedger, at: number, config: Admissio
   }
   const isRenewalDue = tokenFallback === "last-share" && at - ledger.grantedAt >= tokenInterval;
   if (!isRenewalDue || !isServerUnresponsive(ledger, at, config)) return;
+  // Only the first renewal forgives a debt. Otherwise each would admit one request of any size.
+  const hasRenewed = ledger.grantedAt > ledger.unansweredSince!;
   ledger.grantedAt = at;
   ledger.expiresAt = at + tokenInterval;
   for (const balance of balances) {
-    const { spent, share } = balance;
+    const { spent, spendingLimit, share } = balance;
+    const debt = hasRenewed ? Math.max(0, spent - spendingLimit) : 0;
     balance.spendingLimit =
-      spent + (share === undefined ? tokenCredit : (share * tokenInterval) / 1_000_000);
+      spent - debt + (share === undefined ? tokenCredit : (share * tokenInterval) / 1_000_000);
   }
 }
 

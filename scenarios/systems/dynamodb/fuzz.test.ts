@@ -50,3 +50,7 @@ for (const [bug, check] of [
     t.true(seeds(200).some(finds));
   });
 }
+
+test("a router that keeps its debt while admission control is unreachable passes [long]", (t) => {
+  t.is(run(1102).verdict, "holds");
+});

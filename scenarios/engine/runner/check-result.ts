@@ -59,11 +59,11 @@ const isUnexpectedFailure = ({ expected, verdict }: PropertyResult): boolean =>
 /** Moves unexpected failures to the front, starting with the one nearest to the cause. */
 export function orderByCause(rows: readonly PropertyResult[]): readonly PropertyResult[] {
   const time = ({ at = Number.MAX_SAFE_INTEGER }: PropertyResult): number => at;
+  // An assertion ends the run, so it cannot have caused a violation in the history.
+  const distance = ({ name, kind }: PropertyResult): number =>
+    distanceFromCause[name === "assertions" ? "final" : kind];
   const failures = rows
     .filter(isUnexpectedFailure)
-    .sort(
-      (one, other) =>
-        distanceFromCause[one.kind] - distanceFromCause[other.kind] || time(one) - time(other),
-    );
+    .sort((one, other) => distance(one) - distance(other) || time(one) - time(other));
   return [...failures, ...rows.filter((row) => !isUnexpectedFailure(row))];
 }

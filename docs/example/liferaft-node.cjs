@@ -3,13 +3,25 @@ const Raft = require("@markwylde/liferaft");
 const Log = require("@markwylde/liferaft/log");
 const memdown = require("memdown");
 
+// The library also crashes when it looks up an entry that it has removed. This log ignores that
+// second bug, which would end most runs before a client notices the lost write.
+const neverResolve = () => new Promise(() => {});
+class ForgivingLog extends Log {
+  get(index) {
+    return super.get(index).catch(neverResolve);
+  }
+  commit(index) {
+    return super.commit(index).catch(neverResolve);
+  }
+}
+
 module.exports = ({ self, peers, send }) => {
   class Node extends Raft {
     write(packet) {
       send(this.address, { kind: packet.type, packet });
     }
   }
-  const raft = new Node(self, { Log, adapter: memdown });
+  const raft = new Node(self, { Log: ForgivingLog, adapter: memdown });
   raft.on("error", () => {});
   for (const peer of peers) raft.join(peer);
 

@@ -97,14 +97,20 @@ const sortByKey = <Value>(map: ReadonlyMap<string, Value>): [string, Value][] =>
   [...map].sort(([one], [other]) => (one < other ? -1 : 1));
 
 /**
- * Returns a message if a search with faults acknowledged no write in any run, or undefined
+ * Returns a message if a search with faults acknowledged or read back no write, or undefined
  * otherwise. Faults may block the whole workload of one seed, but if that happens on every seed,
  * the search has tested nothing.
  */
 export function explainEmptySearch(evidence: SearchEvidence): string | undefined {
   if (evidence.runsWithFaults === 0) return undefined;
   const isEmpty = evidence.writesAttempted > 0 && evidence.writesAcknowledged === 0;
-  return isEmpty ? `no write was acknowledged in ${countOf(evidence.runs, "run")}.` : undefined;
+  if (isEmpty) return `no write was acknowledged in ${countOf(evidence.runs, "run")}.`;
+  const isDurability = ({ name }: { readonly name: string }) =>
+    name === "acknowledged-writes-survive";
+  const isUnchecked = evidence.skipped.some(isDurability) && !evidence.checks.some(isDurability);
+  return isUnchecked && evidence.writesAcknowledged > 0 && evidence.writesReadBack === 0
+    ? "the final reads covered no acknowledged write: use fewer keys, or set readsBackWrites in the scenario."
+    : undefined;
 }
 
 /** Labeled lines for a terminal or a page. */

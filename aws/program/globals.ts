@@ -2,6 +2,7 @@
 
 import { createRequire, isBuiltin } from "node:module";
 import util from "node:util";
+import { createUnsupportedError } from "../../sim/kernel/assert.ts";
 import { createTemporalNow, createVirtualDate, hrtime, performanceNow } from "../clock/date.ts";
 import { random } from "../clock/random.ts";
 import { scheduler, timeout, timerPromises } from "../clock/timer-promises.ts";
@@ -129,8 +130,9 @@ export function installGlobals(environment: Environment): (name: string) => unkn
     if (name.endsWith(".node")) forbid(`the native add-on ${name}`, "it is not simulated")();
     if (name === "quorate") reject('a program can import only types from "quorate"');
     if (!(name in modules) && !isBuiltin(specifier)) {
-      const text = `Cannot find module '${specifier}'. It is not installed, or its name is not a literal in an import or require`;
-      throw Object.assign(new realm.Error(text), { code: "MODULE_NOT_FOUND" });
+      const text = `Cannot find module '${specifier}'. It is not installed, or it is loaded by a computed name, which a program cannot do. Native add-ons and WebAssembly files are loaded that way`;
+      const cause = createUnsupportedError(text);
+      throw Object.assign(new realm.Error(text, { cause }), { code: "MODULE_NOT_FOUND" });
     }
     const allowed = pureFunctions[name.split("/")[0]!];
     modules[name] ??= restrict(loadBuiltin(specifier), overrides[name] ?? {}, (key, real) =>

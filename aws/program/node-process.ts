@@ -123,7 +123,8 @@ export class NodeProcess implements VirtualRuntime {
         "the program's function never returns its handlers, and it gets no message before that";
       return { kind: "unsupported", error: new RangeError(text) };
     }
-    return failure && isUnsupportedError(failure.error)
+    const cause = (failure?.error as Error | undefined)?.cause;
+    return failure && (isUnsupportedError(failure.error) || isUnsupportedError(cause))
       ? { kind: "unsupported", error: failure.error }
       : failure;
   }

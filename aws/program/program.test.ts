@@ -147,6 +147,28 @@ test("fuzzing finds a response that does not wait for storage, and passes one th
   t.throws(() => q.fuzz(toScenario("void"), { seeds: 100 }), { instanceOf: q.CheckFailure });
 });
 
+test("the final reads find a lost write among a million keys", (t) => {
+  const workload = q.openLoop({
+    arrivals: q.poisson({ perSecond: 20 }),
+    writes: 1,
+    keys: q.uniformKeys({ keys: 1_000_000 }),
+  });
+  const node = writeProgram(
+    t,
+    "export default () => ({ onRequest: () => ({ value: undefined }) });",
+  );
+  const scenario = createScenario(node, { workload }, {}, [q.holds(q.acknowledgedWritesSurvive)]);
+  t.is(findFailure(scenario)?.name, "acknowledged-writes-survive");
+});
+
+test("a violation is reported before a later exception", (t) => {
+  const node = writeProgram(
+    t,
+    "export default () => (setTimeout(() => null.x, 900), { onRequest: () => ({ value: undefined }) });",
+  );
+  t.is(findFailure(createScenario(node, {}, {}, [q.holds(q.linearizable)]))?.name, "linearizable");
+});
+
 test("a duplicated request reaches the program once, also in check mode", (t) => {
   const faults = [q.duplication({ share: 1, delay: q.ms(200), from: q.ms(0), until: q.ms(900) })];
   const scenario = createScenario(writeProgram(t, store("await")), { faults }, {}, durable);
@@ -276,6 +298,7 @@ const unsupported = {
   [atStart("await assert.rejects(async () => null.x);", 'import assert from "assert";')]:
     /cannot wait for a promise of a Node\.js module/,
   [atStart("await new Promise(() => {});")]: /never returns its handlers/,
+  [atStart('require(node.self);')]: /Cannot find module 'node-a'/,
   "export const main = () => ({});": /default export must be a function/,
   "export default () => ({ onMesage() {} });": /unknown handler "onMesage".*onMessage/,
   "export default () => ({ onRequest: () => 5 });":

@@ -9,6 +9,7 @@ import { createUnsupportedError, InvariantViolation } from "../../sim/kernel/ass
 import type { Address, Role } from "../../sim/kernel/role.ts";
 import type { Deployment, Plan } from "../../sim/kernel/system.ts";
 import { place } from "../../sim/kernel/topology.ts";
+import { defaultFlushTime } from "../../sim/parts/region.ts";
 import { captureCallSites, toPath } from "../clock/call-source.ts";
 import { type Bundle, bundleProgram } from "./bundle.ts";
 import { copyData } from "./copy-data.ts";
@@ -92,6 +93,7 @@ export function program<View = any>(file: string | URL): ProgramRole<View> {
         Array.from({ length: count }, (_, index) => ({
           name: index === 0 ? `node-${zone}` : `node-${zone}-${index + 1}`,
           zone,
+          flush: defaultFlushTime,
         })),
       );
       const nodes = machines.map(({ name }) => name as Address);

@@ -12,3 +12,6 @@ export const region = {
   acrossZones: lognormal({ median: ms(0.4), p99: ms(0.8) }),
   bandwidth: 1_250_000_000,
 };
+
+/** The time that a disk takes to flush a write, on the machines of a user's protocol. */
+export const defaultFlushTime = lognormal({ median: ms(0.5), p99: ms(3) });

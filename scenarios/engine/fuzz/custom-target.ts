@@ -22,11 +22,10 @@ import { createMix } from "../../../sim/client/workload/mix.ts";
 import { isRecorded, openLoop, type Workload } from "../../../sim/client/workload/workload.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
-import { lognormal } from "../../../sim/kernel/random/distribution.ts";
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { System, Zone } from "../../../sim/kernel/system.ts";
 import { type Duration, ms, seconds, toSeconds } from "../../../sim/kernel/time.ts";
-import { region } from "../../../sim/parts/region.ts";
+import { defaultFlushTime, region } from "../../../sim/parts/region.ts";
 import { mapWorkloads } from "../overrides/map-workloads.ts";
 import { isValidForPrefix } from "../overrides/shorten-scenario.ts";
 import {
@@ -239,8 +238,6 @@ function drawUnevenClients(zones: readonly Zone[], random: RandomStream): readon
     zone === busyZone && zone.clients ? { ...zone, clients: 4 * zone.clients } : zone,
   );
 }
-
-const defaultFlushTime = lognormal({ median: ms(0.5), p99: ms(3) });
 
 /**
  * Gives a default flush time to every machine that has none. A disk without one writes instantly,

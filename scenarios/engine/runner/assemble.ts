@@ -155,9 +155,12 @@ export function assemble(
     timerPhases === "random" ? { hasRandomUptime: true as const, ...machine } : machine,
   );
   const deployment = { ...servers, machines };
+  // Stored runs of roles read the most popular items. No release has run a program.
+  const readsBackWrites =
+    scenario.readsBackWrites ?? servers.placements.some(({ role }) => role.readOpaqueState);
   const placements = [
     ...servers.placements,
-    ...placeClients(clientGroups, servers, phases, driver, scenario.readsBackWrites),
+    ...placeClients(clientGroups, servers, phases, driver, readsBackWrites),
   ];
   const network = buildNetworkSpec(topology, deployment);
   validateExpectations(scenarioCase.expect);

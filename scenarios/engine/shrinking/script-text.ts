@@ -52,7 +52,7 @@ function describeValue({ kind, subject, value }: Draw, faults: readonly ScriptFa
       // The numbers in a timer's name are stored as "N".
       return `${kind} ${subject.replaceAll(/-N\b/g, "")} takes ${value / 1_000} ms`;
     case "choice":
-      return `${subject} picks ${value}`;
+      return `${subject} draws the random number ${value}`;
     case "crash":
       return `${subject} keeps ${countOf(value, "unflushed write")} in the crash`;
     case "fault":

@@ -89,9 +89,9 @@ function formatReplayLines(
   const setFlags = Object.entries(changes).map(([setting, text]) => ` --set ${setting}=${text}`);
   const faultFlag = randomFaults === undefined ? "" : ` --faults random:${randomFaults}`;
   const flags = faultFlag + setFlags.join("");
+  const command = `npx quorate run ${scenario.name} --seed ${seed}${flags} (built-in scenarios only)`;
   return [
     `everySeedHolds(scenario, { ${optionTexts.join(", ")} })`,
-    formatAsFile(scenario, seed, flags) ??
-      `npx quorate run ${scenario.name} --seed ${seed}${flags} (built-in scenarios only)`,
+    ...[formatAsFile(scenario, seed, flags) ?? (scenario.file ? [] : command)].flat(),
   ];
 }

@@ -298,7 +298,7 @@ const unsupported = {
   [atStart("await assert.rejects(async () => null.x);", 'import assert from "assert";')]:
     /cannot wait for a promise of a Node\.js module/,
   [atStart("await new Promise(() => {});")]: /never returns its handlers/,
-  [atStart('require(node.self);')]: /Cannot find module 'node-a'/,
+  [atStart("require(node.self);")]: /Cannot find module 'node-a'/,
   "export const main = () => ({});": /default export must be a function/,
   "export default () => ({ onMesage() {} });": /unknown handler "onMesage".*onMessage/,
   "export default () => ({ onRequest: () => 5 });":

@@ -17,6 +17,7 @@ import type { Simulation } from "../../../../sim/kernel/simulation.ts";
 import { isEventCode, type Trace, traceCodes } from "../../../../sim/kernel/trace/trace.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import { createFaultFinder, type FaultFinder, type MessageTags } from "./message-tags.ts";
+import { noEntry, PathEvents } from "./path-events.ts";
 
 /** The number of attempts of a case whose paths are recorded. */
 const maxTracedAttempts = 6_000;
@@ -40,24 +41,14 @@ interface PathInputs {
 }
 
 interface Path {
+  readonly index: number;
   readonly attempt: Operation;
   readonly hops: number[];
   readonly lengths: number[];
-  readonly events: PathEvent[];
   readonly hasPriority: boolean;
   untagged: number;
   /** The events of other requests that have the same ID. */
   foreignEvents?: Set<number | undefined>;
-}
-
-interface PathEvent {
-  readonly path: Path;
-  readonly step: number;
-  readonly role: number;
-  readonly number: number;
-  readonly at: number;
-  /** The number of steps since the last message that carried the request's ID. */
-  readonly depth: number;
 }
 
 const hopKinds: Readonly<Record<number, Hop["kind"]>> = {
@@ -111,9 +102,16 @@ class PathExtractor {
   private readonly inputs: PathInputs;
   private readonly groups: readonly (MessageGroup | undefined)[];
   private readonly hopIndexes = new Map<string | number, number>();
-  private readonly pathEvents = new Map<number, PathEvent>();
+  private readonly pathsByIndex: Path[] = [];
+  private readonly events: PathEvents;
+  private stepCount = 0;
   /** A ring buffer of the latest events, because a long trace is not in memory. */
-  private readonly recent: { times: Float64Array; codes: Uint8Array; labels: Uint16Array };
+  private readonly recent: {
+    times: Float64Array;
+    codes: Uint8Array;
+    labels: Uint16Array;
+    entries: Int32Array;
+  };
   private readonly closeUps: { from: number; until: number; left: number }[];
   private membershipLeft = maxMessages.membership;
   private eventCount = 0;
@@ -129,19 +127,21 @@ class PathExtractor {
     }));
     const size = Math.min(maxRecentEvents, inputs.trace.length);
     const [codes, labels] = [new Uint8Array(size), new Uint16Array(size)];
-    this.recent = { times: new Float64Array(size), codes, labels };
+    this.recent = { times: new Float64Array(size), codes, labels, entries: new Int32Array(size) };
+    this.events = new PathEvents(inputs.attempts.length);
     for (const [rank, attempt] of inputs.attempts.entries()) {
       // The attempts of a batch share its path.
       const { request, batch = request } = attempt;
       const path = this.paths.get(batch) ?? {
+        index: rank,
         attempt,
         hops: [],
         lengths: [],
-        events: [],
         hasPriority: rank < priorityAttempts,
         untagged: 0,
       };
       this.paths.set(batch, path).set(request, path);
+      this.pathsByIndex.push(path);
     }
   }
 
@@ -154,12 +154,14 @@ class PathExtractor {
     const tag =
       kind === "dropped" ? tags.dropped[this.dropCount++]! : (tags.read(event ?? 0) ?? -1);
     const isTagged = isMessage && tag >= 0;
-    const origin = this.pathEvents.get(cause);
-    const path = isTagged ? this.paths.get(tag) : this.inheritPath(origin, label);
+    const { events, recent } = this;
     const isListed = isMessage && this.takeMessageSlot(at, label);
+    const age = this.eventCount - cause;
+    if (age <= 0 || age > maxRecentEvents) return;
+    const origin = recent.entries[cause % maxRecentEvents]!;
+    const path = isTagged ? this.paths.get(tag) : this.inheritPath(origin, label);
     if (path === undefined && !isListed) return;
-    const start = origin?.at ?? this.findTime(cause);
-    if (start === undefined) return;
+    const start = recent.times[cause % maxRecentEvents]!;
     const isAffected =
       kind === "dropped" ||
       (isMessage && at - start >= minFaultDelay && !isConnectionNotice(trace.labels[label]));
@@ -175,20 +177,22 @@ class PathExtractor {
       );
     }
     if (path === undefined) return;
-    if (isTagged && origin?.path !== path && !this.isOwnMessage(path, from, role, cause, start)) {
+    const isContinued = origin !== noEntry && events.path(origin) === path.index;
+    if (isTagged && !isContinued && !this.isOwnMessage(path, from, role, cause, start)) {
       path.foreignEvents = (path.foreignEvents ?? new Set<number | undefined>()).add(event);
       return;
     }
-    if (path.hops.length === 0 && !path.hasPriority && this.pathEvents.size > maxSteps) return;
+    if (path.hops.length === 0 && !path.hasPriority && this.stepCount > maxSteps) return;
     if (!isTagged && isMessage) path.untagged++;
-    const parent = origin?.path === path ? origin.step : this.addWait(path, from, cause, start);
+    const parent = isContinued ? events.step(origin) : this.addWait(path, from, cause, start);
     const step = path.hops.length;
     path.hops.push(this.findHop(kind, from, role, label, step - parent, fault));
     path.lengths.push(at - start);
     if (event === undefined) return;
-    const added = { path, step, role, number: event, at, depth: isTagged ? 0 : origin!.depth + 1 };
-    path.events.push(added);
-    this.pathEvents.set(event, added);
+    const depth = isTagged ? 0 : events.depth(origin) + 1;
+    const added = { path: path.index, step, role, event, depth };
+    recent.entries[event % maxRecentEvents] = events.add(added, at);
+    this.stepCount++;
   };
 
   /** Internal clients, such as replicators, number their own requests, so an ID alone proves nothing. */
@@ -199,7 +203,10 @@ class PathExtractor {
     if (roles[from] === process || roles[to] === process) return true;
     const isOpen = sentAt <= completed;
     if (path.foreignEvents && (!isOpen || path.foreignEvents.has(cause))) return false;
-    return path.events.some(({ role, depth }) => role === from && (isOpen || depth === 0));
+    const { events } = this;
+    const isSender = (entry: number) =>
+      events.role(entry) === from && (isOpen || events.depth(entry) === 0);
+    return events.findLast(path.index, isSender) !== noEntry;
   }
 
   private rememberEvent(at: number, code: number, label: number): number {
@@ -207,19 +214,17 @@ class PathExtractor {
     this.recent.times[slot] = at;
     this.recent.codes[slot] = code;
     this.recent.labels[slot] = label;
+    this.recent.entries[slot] = noEntry;
     return this.eventCount++;
   }
 
-  private findTime(event: number): number | undefined {
-    const age = this.eventCount - event;
-    return age > 0 && age <= maxRecentEvents
-      ? this.recent.times[event % maxRecentEvents]
-      : undefined;
-  }
-
-  private inheritPath(origin: PathEvent | undefined, label: number): Path | undefined {
-    if (origin === undefined || this.groups[label] === "background") return undefined;
-    const { path, depth, role, at } = origin;
+  private inheritPath(origin: number, label: number): Path | undefined {
+    if (origin === noEntry || this.groups[label] === "background") return undefined;
+    const { events } = this;
+    const path = this.pathsByIndex[events.path(origin)]!;
+    const depth = events.depth(origin);
+    const role = events.role(origin);
+    const at = events.time(origin);
     const { process, completed = at } = path.attempt;
     const isNear = depth < untaggedLimits.depth && path.untagged < untaggedLimits.messages;
     const isRelated = this.inputs.trace.roles[role] !== process && (at <= completed || depth === 0);
@@ -234,10 +239,15 @@ class PathExtractor {
 
   /** An event outside the path moved the request on, so it had waited. Returns the wait's step. */
   private addWait(path: Path, role: number, event: number, at: number): number {
-    const previous =
-      path.events.findLast((each) => each.role === role && each.number <= event) ??
-      path.events.findLast((each) => each.number <= event);
-    const { step: parent = -1, at: start = path.attempt.invoked } = previous ?? {};
+    const { events } = this;
+    const isEarlier = (entry: number) => events.event(entry) <= event;
+    const own = events.findLast(
+      path.index,
+      (each) => events.role(each) === role && isEarlier(each),
+    );
+    const previous = own === noEntry ? events.findLast(path.index, isEarlier) : own;
+    const parent = previous === noEntry ? -1 : events.step(previous);
+    const start = previous === noEntry ? path.attempt.invoked : events.time(previous);
     if (start === at) return parent;
     const slot = event % maxRecentEvents;
     const code = this.recent.codes[slot]!;
@@ -253,9 +263,7 @@ class PathExtractor {
     const step = path.hops.length;
     path.hops.push(this.findHop("wait", role, role, label, step - parent, -1));
     path.lengths.push(at - start);
-    // A dropped message is recorded long after the event that sent it.
-    const position = path.events.findLastIndex((each) => each.number <= event) + 1;
-    path.events.splice(position, 0, { path, step, role, number: event, at, depth: 0 });
+    events.add({ path: path.index, step, role, event, depth: 0 }, at);
     return step;
   }
 

@@ -27,7 +27,7 @@ const maxRequestsBetween = 20_000;
 const maxPropagationWait = 1_000_000;
 
 export function planRoutineStoryline(run: ObservedRun): Storyline | undefined {
-  const chosen = findWriteAndRead(run.load, run.faults[0]);
+  const chosen = chooseRoutineRequests(run);
   const storyline = chosen && planRequests(run, chosen);
   if (!chosen || !storyline || run.propagatesWrites === false) return storyline;
   const until = chosen.subject.invoked + maxPropagationWait;
@@ -90,8 +90,19 @@ function findMissedPut(read: Operation, writes: readonly Operation[]): Operation
   );
 }
 
-/** A long run animates early requests, because its start is recorded in detail. */
+/** A long run animates early requests, because its start is recorded in detail (`first-pass.ts`). */
 const maxSkippedRequests = 2_000;
+const earlyRecords = 45_000;
+
+function chooseRoutineRequests({ load, faults, trace }: ObservedRun): StorySelection | undefined {
+  const chosen = findWriteAndRead(load, faults[0]);
+  if (chosen === undefined || faults.length > 0 || trace.length <= earlyRecords) return chosen;
+  const [earlyEnd] = trace.row(earlyRecords);
+  const isEarly = ({ completed }: Operation) => completed !== undefined && completed < earlyEnd;
+  if (chosen.operations.every(isEarly)) return chosen;
+  const early = findWriteAndRead(load.filter(isEarly), undefined);
+  return early && isWrite(early.subject) === isWrite(chosen.subject) ? early : chosen;
+}
 
 /** Finds a write and the next read of the same item, preferably during the first fault. */
 function findWriteAndRead(

@@ -1,4 +1,6 @@
 import test from "ava";
+import { poisson } from "../../../../sim/client/workload/arrivals.ts";
+import type { DrawnWorkload } from "../../../../sim/client/workload/workload.ts";
 import type { Observer } from "../../../../sim/kernel/observer.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import riak from "../../../catalog/consistency/last-write-wins-in-riak.ts";
@@ -24,6 +26,19 @@ const lateOutage: Scenario = {
     until: seconds(19.9),
   })),
 };
+
+const idleTable: Scenario = {
+  ...myTable,
+  workload: { ...(myTable.workload as DrawnWorkload), arrivals: poisson({ perSecond: 1 }) },
+  duration: seconds(900),
+};
+
+test("the animation of a long idle run needs no second simulation [long]", (t) => {
+  const { first, second } = recordBothWays(idleTable, 1);
+  t.is(first.simulations, 1);
+  t.deepEqual(first.film!.steps, second.film!.steps);
+  t.deepEqual(first.film!.copies, second.film!.copies);
+});
 
 const cases: readonly (readonly [string, Scenario, number, index?: number])[] = [
   ["a short run without faults", { ...healthyDay, duration: ms(300), settle: seconds(1) }, 7],

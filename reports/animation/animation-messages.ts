@@ -48,7 +48,7 @@ export function drawMessageArrows(
     const text = formatMessageLabel(message);
     const key = JSON.stringify([message.from, message.to, text]);
     const halfWidth = measureText(text, { size: 12 }) / 2 + 3;
-    const boxes = labelShifts
+    const boxes = (labeled.has(key) ? [] : labelShifts)
       .flatMap((shift) =>
         labelFractions.map((fraction) => placeLabel(curve, fraction, halfWidth, shift)),
       )

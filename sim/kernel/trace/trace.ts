@@ -90,6 +90,8 @@ export class Trace {
   private fetched: { readonly number: number; readonly chunk: Chunk } | undefined;
   private events = 0;
   private readonly scratch: Scratch | undefined;
+  /** The last argument and result of `eventsBefore`, whose callers mostly move forward. */
+  private lastCount: readonly [index: number, events: number] = [0, 0];
 
   /** A long trace spills to `scratch`. Without it, the whole trace stays in memory. */
   constructor(roles: readonly string[], labels: readonly string[], scratch?: Scratch) {
@@ -133,8 +135,11 @@ export class Trace {
     if (index >= this.length) return this.events;
     const chunkIndex = Math.floor(index / chunkLength);
     const { kind } = this.chunks[chunkIndex] ?? this.fetch(chunkIndex);
-    let events = this.firstEvents[chunkIndex]!;
-    for (let at = 0; at < index % chunkLength; at++) if (isEventCode(kind[at]!)) events++;
+    const start = chunkIndex * chunkLength;
+    let [at, events] = this.lastCount;
+    if (at < start || at > index) [at, events] = [start, this.firstEvents[chunkIndex]!];
+    for (; at < index; at++) if (isEventCode(kind[at - start]!)) events++;
+    this.lastCount = [index, events];
     return events;
   }
 

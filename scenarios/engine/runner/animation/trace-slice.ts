@@ -12,14 +12,13 @@ const maxRecords = 100_000;
 
 export function readTraceSlice(trace: Trace, from: number, until: number): TraceSlice {
   const records: TraceRecord[] = [];
+  const byEvent = new Map<number, TraceRecord>();
   for (const record of trace.records(trace.indexAt(from))) {
     if (record.time > until || records.length >= maxRecords) break;
     records.push(record);
+    if (record.event !== undefined) byEvent.set(record.event, record);
   }
-  const events = records.flatMap((record) =>
-    record.event === undefined ? [] : [[record.event, record] as const],
-  );
-  return { records, byEvent: new Map(events) };
+  return { records, byEvent };
 }
 
 const isTimerOrStart = ({ kind }: TraceRecord): boolean => kind === "timer" || kind === "start";

@@ -47,10 +47,10 @@ function buildItemRequest(
   if (call.kind !== "get") {
     const write = buildWrite(call, id, value, condition);
     const { consistency, requires, returnsOld } = call;
-    const withRequires = requires === undefined ? write : { ...write, requires };
+    const withRequires = requires === undefined ? write : { requires, ...write };
     const withReturnsOld =
-      returnsOld === undefined ? withRequires : { ...withRequires, returnsOld };
-    return consistency === undefined ? withReturnsOld : { ...withReturnsOld, consistency };
+      returnsOld === undefined ? withRequires : { returnsOld, ...withRequires };
+    return consistency === undefined ? withReturnsOld : { consistency, ...withReturnsOld };
   }
   return { kind: "get", request: id, key: call.key, consistency: call.consistency };
 }
@@ -65,11 +65,11 @@ function buildWrite(
   switch (call.kind) {
     case "put": {
       const put = { kind: "put", request: id, key, value, bytes, condition } as const;
-      return call.attributes === undefined ? put : { ...put, attributes: call.attributes };
+      return call.attributes === undefined ? put : { attributes: call.attributes, ...put };
     }
     case "update": {
       const update = { kind: "update", request: id, key, add: call.add, bytes, condition } as const;
-      return call.sets === undefined ? update : { ...update, sets: call.sets };
+      return call.sets === undefined ? update : { sets: call.sets, ...update };
     }
     case "delete":
       return { kind: "delete", request: id, key, condition };

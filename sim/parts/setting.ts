@@ -226,17 +226,19 @@ export const listDisplayedSettings = (
   prefix = "",
   scope?: AliasScope,
 ): DisplayedSetting[] =>
-  Object.entries(table).map(([name, setting]) => ({
-    ...identifySetting(name, setting.format(values[name]), prefix, scope),
-    unit: setting.unit,
-    isDefault: values[name] === setting.default,
-    meaning: setting.meaning + describeChoices(setting),
-    source: setting.source,
-    ...(setting.native === undefined ? {} : { native: listNativeNames(setting) }),
-  }));
+  Object.entries(table).map(([name, setting]) =>
+    Object.assign(identifySetting(name, setting.format(values[name]), prefix, scope), {
+      unit: setting.unit,
+      isDefault: values[name] === setting.default,
+      meaning: setting.meaning + describeChoices(setting),
+      source: setting.source,
+      ...(setting.native === undefined ? {} : { native: listNativeNames(setting) }),
+    }),
+  );
 
 /** Lists a choice's values, unless its description has them all or they are too many to read. */
 function describeChoices({ meaning, words = [] }: { meaning: string; words?: readonly string[] }) {
+  if (words.length === 0) return "";
   const mentioned = new Set(meaning.split(/[^\w+-]+/));
   if (words.length > 12 || words.every((word) => mentioned.has(word))) return "";
   return ` Values: ${words.join(", ")}.`;
@@ -261,12 +263,11 @@ export const toStandardSettings = (settings: readonly DisplayedSetting[]): Stand
   settings.map(({ standardName, standardValue, ...setting }) =>
     standardName === undefined
       ? setting
-      : {
-          ...setting,
+      : Object.assign(setting, {
           name: standardName,
           value: standardValue ?? setting.value,
           alias: setting.name,
-        },
+        }),
   );
 
 /** Whether `wanted` is the setting's standard name, its released name or a native name. */

@@ -50,7 +50,7 @@ export function withAttributes(
   if (call.kind === "update") return withIndexKeys(call, choices);
   if (call.kind !== "put") return call;
   const attributes = drawAttributes(call, choices, u32, at);
-  return { ...call, attributes, bytes: call.bytes + attributeBytes(attributes) };
+  return Object.assign({}, call, { attributes, bytes: call.bytes + attributeBytes(attributes) });
 }
 
 /**

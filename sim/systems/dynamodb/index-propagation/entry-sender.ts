@@ -53,8 +53,8 @@ function send(state: ReplicaState, slot: number, effects: ReplicaEffects): void 
   const request = createInternalRequestId(state.self, state.ownRequests);
   pendingWrite.request = request;
   propagating.slotByRequest.set(request, slot);
-  const baseWrite = { kind: "index-write", request, key, table, value, bytes, source } as const;
-  const write = { ...baseWrite, extras: attributes ? { attributes } : {} };
+  const extras = attributes ? { attributes } : {};
+  const write = { kind: "index-write", request, key, table, value, bytes, source, extras } as const;
   effects.send(router, expired === undefined ? write : { expired, ...write }, bytes);
   const { gsiAttemptTimeout } = setup.config;
   effects.setTimer(formatTimerName(slot), gsiAttemptTimeout, gsiAttemptTimeout);

@@ -161,16 +161,16 @@ function sendChange(
   if (before !== undefined && (after === undefined || change === "key")) {
     const keepsOldEntry = buggy(state, "old-entry-stays") && after !== undefined;
     const key = buildIndexEntryKey(queue.index, before, item);
-    if (!keepsOldEntry) entries.push({ ...sharedFields, key, value: undefined, bytes: 0 });
+    if (!keepsOldEntry) entries.push({ key, value: undefined, bytes: 0, ...sharedFields });
     else confirmEntry(queue, source);
   }
   if (after !== undefined) {
     const { value, bytes } = after;
     entries.push({
-      ...sharedFields,
       key: buildIndexEntryKey(queue.index, after, item),
       value,
       bytes,
+      ...sharedFields,
       ...projectAttributes(queue.index, record),
     });
   }

@@ -37,8 +37,6 @@ function listV8Flags(command: string, version: string): readonly string[] {
           "--ticks-before-optimization=1",
           "--no-turbo-loop-peeling",
           "--no-parallel-scavenge",
-          // A run soon needs the largest young generation, and each smaller size costs collections.
-          ...(command === "run" ? ["--semi-space-growth-factor=16"] : []),
         ]
       : []),
     ...(version.startsWith("13.6.") ? ["--invocation-count-for-turbofan=100000"] : []),

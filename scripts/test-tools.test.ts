@@ -1,4 +1,7 @@
 import { spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
 import test from "ava";
 import { root } from "./paths.js";
 import { isAvailable } from "./requirements.js";
@@ -79,4 +82,19 @@ test("the compiler rewrites imports but not strings that look like them", async 
 
 test("stack traces name the TypeScript source", (t) => {
   t.regex(new Error("here").stack!, /test-tools\.test\.ts:\d+/);
+});
+
+test("the build removes compiled files only if their source is gone", (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "quorate-"));
+  t.teardown(() => rmSync(folder, { recursive: true }));
+  for (const path of ["package.json", "scripts/paths.js", "scripts/remove-stale-output.js"])
+    cpSync(new URL(path, root), join(folder, path));
+  const outputs = ["data.json", "gone.d.ts", "gone.js", "kept.d.ts", "kept.js"];
+  for (const path of ["sim/parts/kept.ts", ...outputs.map((name) => `dist/sim/parts/${name}`)]) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), "");
+  }
+  t.is(runWithoutPrograms(join(folder, "scripts/remove-stale-output.js")).status, 0);
+  const remaining = readdirSync(join(folder, "dist/sim/parts")).sort();
+  t.deepEqual(remaining, ["data.json", "kept.d.ts", "kept.js"]);
 });

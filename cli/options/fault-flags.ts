@@ -121,7 +121,7 @@ export function validateUserSchedule(
     );
   }
   rejectIneffectiveFaults(schedule, () =>
-    prepare(scenario, options).map(({ assembled }) =>
+    prepare(scenario, { ...options, roles: "for-validation" }).map(({ assembled }) =>
       findIneffectiveFaults(assembled, options.seed),
     ),
   );

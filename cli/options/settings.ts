@@ -2,7 +2,7 @@ import { topologyPaths } from "../../scenarios/engine/overrides/topology-changes
 import { estimateRunSize, type RunSize } from "../../scenarios/engine/run-size.ts";
 import { listAllSettings } from "../../scenarios/engine/runner/prepare/client-settings.ts";
 import { prepare } from "../../scenarios/engine/runner/prepare/prepare.ts";
-import { mapScenario, type Scenario } from "../../scenarios/engine/scenario.ts";
+import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { isPath, omitEdits, pathRoots } from "../../scenarios/engine/study/variants.ts";
 import { optionsByPath, toFlagName } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
@@ -136,13 +136,6 @@ interface CachedPreview {
 /** A command needs the same preview several times, and assembling a large table is slow. */
 const previews = new WeakMap<Scenario, Map<string, CachedPreview>>();
 
-/** Choosing these faults takes a run, and a preview does not depend on them. */
-function withoutProbedFaults(scenario: Scenario): Scenario {
-  const { swarm } = scenario;
-  if (swarm?.triggered !== "also" && swarm?.triggered !== "only") return scenario;
-  return { ...scenario, swarm: { ...swarm, triggered: "never" } };
-}
-
 /** Describes the cases of a scenario without running them. */
 export function previewCases(
   scenario: Scenario,
@@ -153,23 +146,14 @@ export function previewCases(
   const byChanges = previews.get(scenario) ?? new Map<string, CachedPreview>();
   const known = byChanges.get(text);
   if (known !== undefined && known.workload === workload) return known.cases;
-  // A scenario's own fault targets were validated when it was loaded.
-  const defersRoles = text === "{}" && !workload && !scenario.cases.some((each) => each.modified);
-  const options = {
-    changes,
-    seed: scenario.seeds.first,
-    defersRoles,
-    ...(workload && { workload }),
-  };
-  const cases = prepare(mapScenario(scenario, withoutProbedFaults), options).map(
-    ({ name, assembled }) => ({
-      name,
-      settings: listAllSettings(assembled.system, assembled.clientSettings),
-      loadEnds: assembled.phases.loadEnds,
-      size: estimateRunSize(assembled),
-      faultWarnings: assembled.faultWarnings ?? [],
-    }),
-  );
+  const options = { changes, seed: scenario.seeds.first, ...(workload && { workload }) };
+  const cases = prepare(scenario, { ...options, roles: "initial" }).map(({ name, assembled }) => ({
+    name,
+    settings: listAllSettings(assembled.system, assembled.clientSettings),
+    loadEnds: assembled.phases.loadEnds,
+    size: estimateRunSize(assembled),
+    faultWarnings: assembled.faultWarnings ?? [],
+  }));
   previews.set(scenario, byChanges.set(text, { workload, cases }));
   return cases;
 }

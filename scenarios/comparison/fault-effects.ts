@@ -36,7 +36,7 @@ function checkColumn(scenario: Scenario, column: Column, seed: number): Map<numb
     return specs.map((spec) => ({ spec, index }));
   });
   const columnCase = { ...createColumnCase(column), faults: translated.map(({ spec }) => spec) };
-  const options = { seed, changes: column.clientChanges };
+  const options = { seed, changes: column.clientChanges, roles: "for-validation" } as const;
   const { assembled } = prepare({ ...scenario, duration, cases: [columnCase] }, options)[0]!;
   for (const [position, reason] of findIneffectiveFaults(assembled, seed))
     reasons.set(translated[position]!.index, reason);

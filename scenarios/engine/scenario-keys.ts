@@ -120,6 +120,7 @@ export const scenarioKeys = {
   guidedFaults: false,
   eventBudget: false,
   hasEarlyFinalReads: false,
+  endsAfterFinalReads: false,
   draws: false,
   swarm: "randomFaults",
 } as const;

@@ -194,6 +194,8 @@ export interface Scenario {
    * final read is repeated. The run ends with its last final read.
    */
   readonly hasEarlyFinalReads?: true;
+  /** Set by `fuzz`: the run does not use the rest of `finalReads` once the reads have finished. */
+  readonly endsAfterFinalReads?: boolean;
   /** Set in shrunk scenarios: creates the source of the run's random values. */
   readonly draws?: () => DrawSource;
   readonly seeds: { readonly first: number; readonly count: number };

@@ -75,9 +75,11 @@ function withEarlierSettings(scenario: Scenario): Scenario {
 const release030: ReleaseAdapter = {
   ...current,
   fileOptions: { localTimeouts: true },
+  runOptions: { probesRoles: true },
   adaptScenario: (scenario) => ({
     ...withEarlierSettings(withEarlierWorkloads(withSharedSettleTime(scenario))),
     readsBackWrites: scenario.readsBackWrites ?? false,
+    endsAfterFinalReads: false,
     topology: {
       ...scenario.topology,
       warmStart: false,

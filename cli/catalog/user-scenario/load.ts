@@ -109,7 +109,7 @@ export function validateUserScenario(
     const built = build();
     validateLead(built);
     validateAnswer(built);
-    prepare(built, { seed: built.seeds.first, changes: {} });
+    prepare(built, { seed: built.seeds.first, changes: {}, roles: "initial" });
     return built;
   } catch (error) {
     throw new UsageError(

@@ -85,7 +85,7 @@ export interface RunRequest {
  */
 export function readRequest(io: Io, scenario: Scenario, flags: RunFlags): RunRequest {
   const changes = parseChanges([...sdkSetting(flags), ...(flags.set ?? [])]);
-  checkChanges(scenario, changes);
+  if (Object.keys(changes).length > 0) checkChanges(scenario, changes);
   const seeds = flags.seeds === undefined ? undefined : parseSeedRange(flags.seeds);
   const { seed, seedFrom } =
     seeds === undefined

@@ -96,6 +96,7 @@ export function createDrawnScenario(
     faults: [],
     settle: recovery,
     finalReads: recovery,
+    endsAfterFinalReads: true,
     swarm: {
       intensity: 1,
       dense: true,

@@ -17,7 +17,7 @@ export function validatePoint(
   values: Variant["values"],
 ): boolean {
   const changes = { ...fixed, ...values };
-  const cases = prepare(scenario, { seed: scenario.seeds.first, changes }).map(
+  const cases = prepare(scenario, { seed: scenario.seeds.first, changes, roles: "initial" }).map(
     (each) => each.assembled,
   );
   const settings = cases.flatMap(({ system, clientSettings }) =>

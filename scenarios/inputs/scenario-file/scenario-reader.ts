@@ -281,7 +281,7 @@ function assembleCase(
 ): AssembledSystem {
   const heading = scenarioCase.column!.name;
   try {
-    const options = { seed: built.seeds.first, changes: {} };
+    const options = { seed: built.seeds.first, changes: {}, roles: "for-validation" } as const;
     // Random faults differ by seed, so they cannot make an entry of the timeline invalid.
     const { swarm: _, ...planned } = built;
     return {

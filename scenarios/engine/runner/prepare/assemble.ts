@@ -3,16 +3,11 @@
  */
 
 import type { Property } from "../../../../properties/property.ts";
-import {
-  getSystemChecks,
-  getSystemDriver,
-  getSystemTiming,
-} from "../../../../properties/system-checks.ts";
+import { getSystemChecks, getSystemDriver } from "../../../../properties/system-checks.ts";
 import { itemName } from "../../../../sim/client/item-key.ts";
 import { listPreloadedItems } from "../../../../sim/client/request-log/initial-table-state.ts";
 import type { ClientSettings } from "../../../../sim/client/settings.ts";
 import {
-  isRecorded,
   type Workload,
   withDefaultTable,
   withIndexKeysOf,
@@ -21,13 +16,12 @@ import {
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import type { Fault } from "../../../../sim/kernel/fault.ts";
 import type { Deployment, System } from "../../../../sim/kernel/system.ts";
-import { type Duration, seconds } from "../../../../sim/kernel/time.ts";
+import type { Duration } from "../../../../sim/kernel/time.ts";
 import type { NetworkSpec, Placement } from "../../../../sim/kernel/topology.ts";
 import { suggestNearest } from "../../../../sim/parts/nearest.ts";
 import { drawPlacement } from "../../placement.ts";
 import {
   type Case,
-  defaultSettle,
   type Expectation,
   type Scenario,
   type Tenant,
@@ -40,11 +34,16 @@ import {
   createClientMachines,
   placeClients,
 } from "./client-placement.ts";
-import { createRunFault, type FaultContext, type FaultOrigin } from "./fault-roles.ts";
+import {
+  createRunFault,
+  type FaultContext,
+  type FaultOrigin,
+  type RoleResolution,
+} from "./fault-roles.ts";
 import { type LateTargets, planLateTargets } from "./late-targets.ts";
 import { buildNetworkSpec } from "./network-spec.ts";
-import type { Phases } from "./phases.ts";
-import { addRandomFaults, listRandomFaultWarnings } from "./random-faults.ts";
+import { type Phases, planPhases } from "./phases.ts";
+import { addRandomFaults, hasRandomFaults, listRandomFaultWarnings } from "./random-faults.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
 import { watchPartition } from "./unused-partitions.ts";
 import { validateWorkloadSupport } from "./workload-support.ts";
@@ -105,18 +104,12 @@ export interface Assembled {
   eventBudget?: number | undefined;
 }
 
-/**
- * Time limit for the final reads. Each takes a few ms, so only an unresponsive system reaches it.
- */
-const defaultFinalReadsTimeout = seconds(5);
-
 export interface AssemblyOptions {
   readonly seed: number;
   readonly system: System;
   readonly clientSettings: ClientSettings;
   readonly workload: Workload | undefined;
-  /** Leaves roles such as "leader" to `startCase`, which must be the first to run the case. */
-  readonly defersRoles?: boolean | undefined;
+  readonly roles?: RoleResolution | undefined;
 }
 
 /** @throws RangeError with a user-facing message if the workloads are incompatible */
@@ -191,6 +184,7 @@ export function assemble(
     seed,
     simulation,
     maxEvents: eventBudget,
+    roles: options.roles,
   };
   return {
     system,
@@ -204,7 +198,7 @@ export function assemble(
     operations: [...(membership ?? []), ...(regionRouting?.switches ?? [])],
     phases,
     eventBudget,
-    ...planFaults(scenario, scenarioCase, faultContext, servers, options),
+    ...planFaults(scenario, scenarioCase, faultContext, servers),
   };
 }
 
@@ -225,42 +219,11 @@ function replaceWorkload(original: Workload | undefined, replacement: Workload |
   return withIndexKeysOf(original, withInitialItemsOf(original, onTable));
 }
 
-/** Random faults come from `swarm`, from random scheduling priorities or from a guided search. */
-const hasRandomFaults = ({ swarm, priorities, guidedFaults }: Scenario): boolean =>
-  (swarm ?? priorities ?? guidedFaults) !== undefined;
-
-function planPhases(
-  scenario: Scenario,
-  { duration = scenario.duration, modified }: Case,
-  workload: Workload | undefined,
-  system: System,
-): Phases {
-  const isRequestLog =
-    workload !== undefined && isRecorded(workload) && workload.arrivals.log.calls === undefined;
-  const loadEnds = isRequestLog ? computeRecordedLength(workload) : duration;
-  // The scenario's settle time was chosen for its own faults. Random faults that the user has added
-  // may need the system's full recovery time.
-  const { recovery } = getSystemTiming(system);
-  const { settle = defaultSettle, finalReads = defaultFinalReadsTimeout } = scenario;
-  const { hasEarlyFinalReads } = scenario;
-  const needsRecovery = hasEarlyFinalReads || (hasRandomFaults(scenario) && modified?.faults);
-  const settledAt = (loadEnds + Math.max(settle, needsRecovery ? recovery : 0)) as Duration;
-  const drainEnds = scenario.drain && ((loadEnds + scenario.drain) as Duration);
-  return {
-    loadEnds,
-    auditAt: hasEarlyFinalReads ? ((loadEnds + settle) as Duration) : settledAt,
-    end: (settledAt + finalReads) as Duration,
-    ...(drainEnds && { drainEnds }),
-    ...(hasEarlyFinalReads && { recoveredAt: settledAt }),
-  };
-}
-
 function planFaults(
   scenario: Scenario,
   { faults: planned = scenario.faults, modified, column }: Case,
   context: FaultContext,
   servers: Deployment,
-  { defersRoles }: AssemblyOptions,
 ) {
   const isRandom = hasRandomFaults(scenario);
   // Random partitions often block nothing, so only those of a scenario file are reported.
@@ -268,7 +231,7 @@ function planFaults(
     (column || "message" in spec) && !isRandom
       ? watchPartition(createRunFault(spec), spec)
       : createRunFault(spec);
-  const late = defersRoles && !isRandom && planLateTargets(planned, context, createFault);
+  const late = !isRandom && planLateTargets(planned, context, createFault);
   if (late) return late;
   // If the user has modified the case, the random faults are drawn with knowledge of the planned
   // ones. A scenario that combines planned and random faults itself gets every fault that is drawn.
@@ -297,16 +260,6 @@ function rejectReplacementWithTenants(
   throw new RangeError(
     `${name} has tenants with their own workloads, which cannot be replaced: use a scenario such as request-log-replay`,
   );
-}
-
-/** A recording without a length lasts until its last request, after time scaling, plus one second. */
-function computeRecordedLength(
-  workload: Extract<Workload, { arrivals: { kind: "recorded" } }>,
-): Duration {
-  const { log, scale } = workload.arrivals;
-  if (log.length !== undefined) return Math.ceil(log.length / scale) as Duration;
-  const last = log.times[log.times.length - 1] ?? 0;
-  return (Math.ceil(last / scale) + seconds(1)) as Duration;
 }
 
 /**

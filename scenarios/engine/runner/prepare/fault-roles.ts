@@ -17,7 +17,17 @@ import type { Duration } from "../../../../sim/kernel/time.ts";
 import { FaultPlaces, type PlacesInput } from "./fault-places.ts";
 import { type NamedPlaces, type RoleFinder, startProbe } from "./role-finder.ts";
 
+/**
+ * Ways to avoid the probe, which is the default.
+ *
+ * - `in-run` leaves the roles to `startCase`, which must be the first to run the case.
+ * - `initial` takes the machines that have the roles at the start. The case must not be run.
+ * - `for-validation` is `initial`, unless the effect of a fault depends on which machine it hits.
+ */
+export type RoleResolution = "in-run" | "initial" | "for-validation";
+
 export interface FaultContext extends PlacesInput {
+  readonly roles?: RoleResolution | undefined;
   readonly loadEnds: Duration;
   /** Limits the runs that are made to choose faults. */
   readonly maxEvents?: number | undefined;
@@ -50,10 +60,42 @@ export function resolveFaultTargets(
   firstIndex = 0,
 ): ReadonlyMap<FaultSpec, FaultOrigin> {
   const places = new FaultPlaces(context);
-  let faults = resolveFixedNames(schedule, places, context, firstIndex);
-  while (faults.some((fault) => hasRoleTarget(fault, places)))
-    faults = resolveRoles(faults, places, context);
-  return new Map(faults.map(({ spec, origin }) => [endWithWorkload(spec, context), origin]));
+  const written = resolveFixedNames(schedule, places, context, firstIndex);
+  const resolveUntil = (probeEnd: number) => {
+    let faults = written;
+    while (faults.some((fault) => hasRoleTarget(fault, places)))
+      faults = resolveRoles(faults, places, context, probeEnd);
+    return new Map(faults.map(({ spec, origin }) => [endWithWorkload(spec, context), origin]));
+  };
+  const { roles, loadEnds } = context;
+  try {
+    if (roles === "initial" || (roles === "for-validation" && !dependsOnMachines(written, places)))
+      return resolveUntil(0);
+  } catch (error) {
+    // The role may exist by the time of its fault, like the leader of a GSI that is added later.
+    if (!(error instanceof FaultError)) throw error;
+  }
+  return resolveUntil(loadEnds);
+}
+
+/** These have an effect only on a leader, or on a machine that also crashes. */
+const conditionalKinds = ["step-down", "torn-write", "lost-unsynced-writes"];
+
+/** Whether `findIneffectiveFaults` could give another result if a role were another machine. */
+function dependsOnMachines(faults: readonly DerivedFault[], places: FaultPlaces): boolean {
+  const specs = faults.map(({ spec }) => spec);
+  const overlap = (one: FaultSpec, other: FaultSpec): boolean =>
+    one !== other && one.from <= getFaultEnd(other) && other.from <= getFaultEnd(one);
+  return (
+    specs.some((spec) => "message" in spec || conditionalKinds.includes(spec.kind)) ||
+    faults.some(
+      (fault) =>
+        hasRoleTarget(fault, places) &&
+        (listFaultTargets(fault.spec).filter((name) => !otherZonesNames.includes(name)).length >
+          1 ||
+          specs.some((other) => overlap(fault.spec, other))),
+    )
+  );
 }
 
 /** Validates the faults, and resolves those that name no role. */
@@ -88,31 +130,38 @@ function resolveRoles(
   faults: readonly DerivedFault[],
   places: FaultPlaces,
   context: FaultContext,
+  probeEnd: number,
 ): readonly DerivedFault[] {
   let resolved = faults;
   let isProbeOutdated = false;
   const pending = new Set(faults.filter((fault) => hasRoleTarget(fault, places)));
-  const resolve = (fault: DerivedFault): FaultSpec | undefined => {
-    if (isProbeOutdated) return undefined;
-    pending.delete(fault);
+  const resolve = (fault: DerivedFault): Fault | undefined => {
+    if (isProbeOutdated || !pending.delete(fault)) return undefined;
     const replacements = replaceNames(fault, places, context, probe.finder);
     const replaced = resolved.flatMap((each) => (each === fault ? replacements : [each]));
     resolved = mergeRestarts(replaced, places);
     isProbeOutdated = replacements.length > 1 || resolved.length < replaced.length;
-    return replacements[0]!.spec;
+    return createRunFault(replacements[0]!.spec);
   };
   const probe = startProbe(
     context,
-    faults.map((fault) => {
+    faults.map((fault, index) => {
       const spec = endWithWorkload(fault.spec, context);
-      return pending.has(fault) ? deferFault(spec, () => resolve(fault)) : createRunFault(spec);
+      return pending.has(fault) ? createPlaceholder(spec, index) : createRunFault(spec);
     }),
+    (index) => resolve(faults[index]!),
   );
   const lastStart = Math.max(...[...pending].map(({ spec }) => spec.from));
-  probe.runUntil(Math.min(context.loadEnds, lastStart), () => isProbeOutdated);
+  probe.runUntil(Math.min(probeEnd, lastStart), () => isProbeOutdated);
   // The run ended before these faults started.
   for (const fault of [...pending]) resolve(fault);
   return resolved;
+}
+
+/** Holds the place of a fault in a run, with a trace label of its own, until its roles are known. */
+export function createPlaceholder(spec: FaultSpec, index: number): Fault {
+  const { name, about, from, until } = createFault(spec);
+  return { name, about: `${about} (fault ${index + 1})`, from, until, machines: [], zones: [] };
 }
 
 /** Merges an open-ended crash and a later restart of the same machine into one crash that ends. */
@@ -246,25 +295,4 @@ function withDriversAsClients(fault: Fault, spec: FaultSpec): Fault {
 function findPairedMachine(machine: string): string | undefined {
   const [, kind, zone] = /^(clients|driver)-(.+)$/.exec(machine) ?? [];
   return kind && `${kind === "driver" ? "clients" : "driver"}-${zone}`;
-}
-
-/** Creates a fault whose targets are chosen when it begins. */
-function deferFault(spec: FaultSpec, resolve: () => FaultSpec | undefined): Fault {
-  const { name, about: target, from, until } = createFault(spec);
-  let actual: Fault | undefined;
-  return {
-    name,
-    about: target,
-    from,
-    until,
-    machines: [],
-    zones: [],
-    begin(world) {
-      const resolved = resolve();
-      actual = resolved && createRunFault(resolved);
-      actual?.begin?.(world);
-    },
-    end: (world) => actual?.end?.(world),
-    filter: (...message) => actual?.filter?.(...message),
-  };
 }

@@ -6,7 +6,7 @@
 import { formatExactDuration } from "../../../../sim/faults/fault-formatting.ts";
 import { findGroupIndex, isInPlaces, isOnLinks } from "../../../../sim/faults/link.ts";
 import { type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
-import type { Endpoint, Fault } from "../../../../sim/kernel/fault.ts";
+import type { Endpoint } from "../../../../sim/kernel/fault.ts";
 import { suggestNearest } from "../../../../sim/parts/nearest.ts";
 import type { Assembled } from "./assemble.ts";
 import { isClientClockFault } from "./fault-roles.ts";
@@ -183,19 +183,13 @@ function listStepDownsOfNonLeaders(assembled: Assembled, seed: number): Readonly
   const found = new Set<FaultSpec>();
   const times = schedule.flatMap(({ kind, from }) => (kind === "step-down" ? [from] : []));
   if (times.length === 0) return found;
-  const watch = (fault: Fault, spec: FaultSpec): Fault =>
-    spec.kind !== "step-down"
-      ? fault
-      : {
-          ...fault,
-          begin(world) {
-            if (!probe.finder.isLeader(spec.machine)) found.add(spec);
-            fault.begin?.(world);
-          },
-        };
   const probe = startProbe(
     { system, seed, simulation: toSimulationOptions(assembled), workloads: [] },
-    faults.map((fault, index) => watch(fault, schedule[index]!)),
+    faults,
+    (index): undefined => {
+      const spec = schedule[index]!;
+      if (spec.kind === "step-down" && !probe.finder.isLeader(spec.machine)) found.add(spec);
+    },
   );
   probe.runUntil(Math.min(phases.loadEnds, Math.max(...times)), () => false);
   return found;

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import test from "ava";
+import { listFaultTargets } from "../../../../sim/faults/unknown-targets.ts";
 import { cassandra } from "../../../systems/cassandra.ts";
 import { dynamodb } from "../../../systems/dynamodb.ts";
 import { mongodb } from "../../../systems/mongodb.ts";
@@ -8,6 +9,7 @@ import type { Scenario } from "../../scenario.ts";
 import { onSystem, onTable } from "../fault-timeline.test-helper.ts";
 import { resultOnly, runCase } from "../run-case.ts";
 import { computeConfigHash } from "./config-hash.ts";
+import type { RoleResolution } from "./fault-roles.ts";
 import { prepare } from "./prepare.ts";
 
 const options = { seed: 3, changes: {}, mode: "fast", record: true } as const;
@@ -31,6 +33,8 @@ const sources = {
     onTable([{ at: "2s", restart: "index-leader" }, ...duringElection.slice(1)], { indexes }),
   "MongoDB [long]": () => onSystem(duringElection, mongodb()),
   "Cassandra [long]": () => onSystem(duringElection, cassandra()),
+  "two successive leaders": () =>
+    onSystem([duringElection[0]!, { at: "4s", crash: "leader", for: "500ms" }], dynamodb()),
   "a partition before its first election": () =>
     onSystem([{ at: "0s", isolate: "leader-zone", for: "1s" }], dynamodb(), 2),
 };
@@ -59,12 +63,40 @@ test("a run that stops before its fault still names a machine", (t) => {
   t.regex((plan.cases[0]!.assembled.schedule[0] as { machine: string }).machine, /^storage-/);
 });
 
-test("a probe is used if a role decides how many distinct faults there are", (t) => {
-  const crash = (target: string, at = "1s") => ({ at, crash: target });
+test("a probe is used if a role decides how many faults there are", (t) => {
+  const crash = (target: string) => ({ at: "1s", crash: target });
   for (const timeline of [
     [crash("followers")],
-    [crash("leader"), crash("leader", "3s")],
     [crash("leader"), { at: "2s", restart: "storage-a" }],
   ])
     t.true(needsProbe(onSystem(timeline, dynamodb())), JSON.stringify(timeline));
+});
+
+test("validation simulates up to the faults only if their effect depends on their machines", (t) => {
+  const listTargets = (first: object, roles?: RoleResolution) => {
+    const source = onSystem([first, { at: "4500ms", pause: "leader", for: "100ms" }], dynamodb());
+    const { schedule } = prepare(source, { ...options, ...(roles && { roles }) })[0]!.assembled;
+    return schedule.flatMap(listFaultTargets);
+  };
+  const shortCrash = { at: "500ms", crash: "leader", for: "3500ms" };
+  const [initial, successor] = listTargets(shortCrash);
+  t.not(initial, successor);
+  t.deepEqual(listTargets(shortCrash, "for-validation"), [initial, initial]);
+  const openCrash = { at: "500ms", crash: "leader" };
+  t.deepEqual(listTargets(openCrash, "initial"), [initial, initial]);
+  for (const first of [openCrash, { at: "500ms", "step-down": "leader" }]) {
+    const targets = listTargets(first, "for-validation");
+    t.deepEqual(targets, listTargets(first));
+    t.not(targets[0], targets[1]);
+  }
+});
+
+test("a run of an earlier release gives equal faults one trace label", (t) => {
+  const pause = (at: string) => ({ at, pause: "leader", for: "10ms" });
+  const source = onSystem([pause("1s"), pause("1500ms")], dynamodb(), 2);
+  const countLabels = (probesRoles: boolean) =>
+    runScenario(source, { ...options, probesRoles }).traces[0]!.labels.filter((label) =>
+      label.startsWith("pause storage-"),
+    ).length;
+  t.deepEqual([countLabels(true), countLabels(false)], [1, 2]);
 });

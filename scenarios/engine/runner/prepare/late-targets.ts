@@ -14,6 +14,7 @@ import type { Simulation } from "../../../../sim/kernel/simulation.ts";
 import type { SimTime } from "../../../../sim/kernel/time.ts";
 import { FaultPlaces } from "./fault-places.ts";
 import {
+  createPlaceholder,
   type DerivedFault,
   endWithWorkload,
   type FaultContext,
@@ -43,6 +44,7 @@ export function planLateTargets(
   context: FaultContext,
   createFault: (spec: FaultSpec) => Fault,
 ) {
+  if (context.roles !== "in-run") return undefined;
   const places = new FaultPlaces(context);
   const derived = resolveFixedNames(planned, places, context);
   const pending = new Set(derived.filter((fault) => hasRoleTarget(fault, places)));
@@ -50,11 +52,8 @@ export function planLateTargets(
     return undefined;
   const schedule = derived.map(({ spec }) => endWithWorkload(spec, context));
   const origins = new Map(schedule.map((spec, index) => [spec, derived[index]!.origin]));
-  // The kernel rejects a fault that names an unknown machine.
   const faults = schedule.map((spec, index) =>
-    pending.has(derived[index]!)
-      ? { ...createFault(spec), machines: [], zones: [] }
-      : createFault(spec),
+    pending.has(derived[index]!) ? createPlaceholder(spec, index) : createFault(spec),
   );
   let finder: RoleFinder | undefined = new RoleFinder(context);
 
@@ -71,9 +70,11 @@ export function planLateTargets(
     return (faults[index] = createFault(schedule[index]));
   }
 
-  const { watches = [] } = finder.observer;
+  const { onStep, ...selection } = finder.observer;
   const lateTargets: LateTargets = {
-    observer: { watches, onStep: (step, world) => finder?.observer.onStep?.(step, world) },
+    observer: onStep
+      ? { ...selection, onStep: (step, world) => finder && onStep(step, world) }
+      : {},
     replaceFault,
     follow: (simulation, until) => finder?.follow(simulation, until, () => finder === undefined),
     finish() {
@@ -84,8 +85,8 @@ export function planLateTargets(
 }
 
 /**
- * The kernel numbers the faults, their random streams and their distinct labels before the run. A
- * role must therefore not split a fault, merge it with a restart, or make it equal to another.
+ * The kernel numbers the faults and their random streams before the run. A role must therefore not
+ * split a fault or merge it with a restart.
  */
 function canWait(
   { spec }: DerivedFault,
@@ -101,6 +102,6 @@ function canWait(
   return (
     spec.from < loadEnds &&
     !maySplit &&
-    !others.some((each) => each.kind === spec.kind || mayMerge(spec, each) || mayMerge(each, spec))
+    !others.some((each) => mayMerge(spec, each) || mayMerge(each, spec))
   );
 }

@@ -11,6 +11,7 @@ import { applyTopologyChanges } from "../../overrides/topology-changes.ts";
 import { type Case, resolveScenario, type Scenario } from "../../scenario.ts";
 import { type Assembled, assemble } from "./assemble.ts";
 import { resolveClientSettings } from "./client-settings.ts";
+import type { RoleResolution } from "./fault-roles.ts";
 import { derivePeakSettings } from "./previous-peak.ts";
 
 export interface PrepareOptions {
@@ -22,8 +23,7 @@ export interface PrepareOptions {
   readonly changes: Readonly<Record<string, string>>;
   /** Replaces the scenario's workload. */
   readonly workload?: Workload;
-  /** See `AssemblyOptions`. */
-  readonly defersRoles?: boolean;
+  readonly roles?: RoleResolution;
 }
 
 export interface PreparedCase {
@@ -35,7 +35,7 @@ export interface PreparedCase {
 /** Returns every case, ready to run. */
 export function prepare(
   source: Scenario,
-  { seed, changes, workload, defersRoles }: PrepareOptions,
+  { seed, changes, workload, roles }: PrepareOptions,
 ): readonly PreparedCase[] {
   const resolved = resolveScenario(source, { seed, changes });
   const { scenario, settings } = applyTopologyChanges(resolved, changes);
@@ -55,7 +55,7 @@ export function prepare(
       { client: mergeClientChanges(scenario.client, chosen.client) },
       clientChanges,
     );
-    const options = { seed, system, clientSettings, workload, defersRoles };
+    const options = { seed, system, clientSettings, workload, roles };
     const name = formatCaseName({ ...chosen, system });
     return { chosen, name, assembled: assemble(scenario, chosen, options) };
   });

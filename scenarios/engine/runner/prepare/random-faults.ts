@@ -28,6 +28,10 @@ import { findTriggeredFaults } from "./triggered-fault-probe.ts";
 
 const triggerModes = ["never", "also", "only"];
 
+/** Random faults come from `swarm`, from random scheduling priorities or from a guided search. */
+export const hasRandomFaults = ({ swarm, priorities, guidedFaults }: Scenario): boolean =>
+  (swarm ?? priorities ?? guidedFaults) !== undefined;
+
 /**
  * Returns all the faults of a run, and how many of them were drawn.
  *
@@ -41,8 +45,10 @@ export function addRandomFaults(
   options: Pick<Deployment, "machines"> & { readonly avoidsPlanned: boolean },
 ): { readonly origins: ReadonlyMap<FaultSpec, FaultOrigin>; readonly drawnCount: number } {
   const { swarm, ...withoutSwarm } = scenario;
-  const { triggered: mode = "never", messageFaults: form } = swarm ?? {};
-  validateWord("triggered", mode, triggerModes);
+  const { triggered: requested = "never", messageFaults: form } = swarm ?? {};
+  validateWord("triggered", requested, triggerModes);
+  // Choosing triggered faults takes a run.
+  const mode = context.roles === "initial" ? "never" : requested;
   if (form !== undefined) validateWord("messageFaults", form, messageFaultForms);
   const resolved = options.avoidsPlanned ? resolveFaultTargets(planned, context) : undefined;
   const timed = drawRandomFaults(

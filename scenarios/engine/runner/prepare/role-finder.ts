@@ -11,11 +11,13 @@ import type {
 import { findFaultTargets } from "../../../../properties/generators/fault-targets.ts";
 import { getSystemChecks, type SystemChecks } from "../../../../properties/system-checks.ts";
 import type { Workload } from "../../../../sim/client/workload/workload.ts";
+import { FaultError } from "../../../../sim/faults/fault-error.ts";
 import type { RoleName } from "../../../../sim/faults/role-names.ts";
 import type { Fault } from "../../../../sim/kernel/fault.ts";
 import type { Observer } from "../../../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../../../sim/kernel/role.ts";
 import { createSimulation, type Simulation } from "../../../../sim/kernel/simulation.ts";
+import type { SimulationOptions } from "../../../../sim/kernel/simulation-options.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import { type Duration, ms, type SimTime, seconds } from "../../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../../sim/parts/duration-text.ts";
@@ -51,33 +53,28 @@ const samplingInterval = ms(50);
 const firstElectionLimit = seconds(60);
 
 /** Starts a simulation without checks. */
-export function startProbe(input: FinderInput, faults: readonly Fault[]) {
+export function startProbe(
+  input: FinderInput,
+  faults: readonly Fault[],
+  replaceFault: SimulationOptions["replaceFault"] = () => undefined,
+) {
   const finder = new RoleFinder(input);
-  let faultError: unknown;
   const simulation = createSimulation({
     ...input.simulation,
     seed: input.seed,
     mode: "fast",
     observers: [finder.observer],
-    faults: faults.map((fault) => ({
-      ...fault,
-      begin(world) {
-        try {
-          fault.begin?.(world);
-        } catch (error) {
-          faultError ??= error;
-        }
-      },
-    })),
+    faults,
+    replaceFault,
   });
-  /** @throws the error of a fault that could not begin */
+  /** @throws FaultError if a role cannot be resolved */
   function runUntil(end: number, isDone: () => boolean): void {
     try {
-      finder.follow(simulation, end, () => faultError !== undefined || isDone());
-    } catch {
-      // A role has thrown an error, which the real run reports.
+      finder.follow(simulation, end, isDone);
+    } catch (error) {
+      // The real run reports any other error.
+      if (error instanceof FaultError) throw error;
     }
-    if (faultError !== undefined) throw faultError;
   }
   return { finder, runUntil };
 }

@@ -136,3 +136,16 @@ test("local-index-reads checks its queries and convergence [long]", (t) => {
     t.true(properties.find(({ name }) => name === "queries-agree")!.checked > 100);
   }
 });
+
+test("a run can end with its final reads, but still waits for its guarantees", (t) => {
+  const getEnd = (endsAfterFinalReads: boolean, convergenceTime = 0) => {
+    const guarantees = [convergesAt(convergenceTime)];
+    const changes = { finalReads: seconds(4), endsAfterFinalReads };
+    const result = simulate(createScenario({ guarantees }, changes));
+    t.is(result.verdict, "holds");
+    return result.virtualTime;
+  };
+  t.is(getEnd(false), ms(5_100));
+  t.is(getEnd(true), ms(1_190));
+  t.true(getEnd(true, seconds(3)) >= seconds(3));
+});

@@ -54,10 +54,10 @@ export function finishRun(
     tellClients(simulation, { kind: "start-final-reads" });
   }
   const readsEnd = (ending.postponedUntil ?? auditAt) + end - auditAt;
-  if (phases.recoveredAt === undefined) runUntil(simulation, readsEnd);
+  if (!phases.endsAfterReads && phases.recoveredAt === undefined) runUntil(simulation, readsEnd);
   else {
     // Even a trial of the shrinker must wait, or it would take an early failed read for a violation.
-    const limit = Math.max(readsEnd, 2 * phases.recoveredAt - phases.loadEnds);
+    const limit = Math.max(readsEnd, 2 * (phases.recoveredAt ?? 0) - phases.loadEnds);
     do runUntil(simulation, Math.min(limit, simulation.now + ms(100)));
     while (simulation.now < limit && !listClientStates(simulation).every(hasFinished));
   }

@@ -24,12 +24,12 @@ export async function main(args: readonly string[], io: Io): Promise<ExitCode> {
     return await dispatch(args, io);
   } catch (error) {
     if (error instanceof CommanderError) return exitCode.holds; // The user requested help or the version.
+    const cause = error instanceof OwnCrash ? error.cause : error;
     // With some seeds, a role in a fault can stand for no machine.
-    if (error instanceof UsageError || error instanceof FaultError) {
-      io.err.write(`quorate: ${withoutPasswords(error.message)}\n`);
+    if (error instanceof UsageError || cause instanceof FaultError) {
+      io.err.write(`quorate: ${withoutPasswords((error as Error).message)}\n`);
       return exitCode.usage;
     }
-    const cause = error instanceof OwnCrash ? error.cause : error;
     const userError =
       describeUserCodeError(cause, io.directory) ??
       (isSystemError(cause) ? formatSystemError(cause) : undefined);

@@ -158,3 +158,30 @@ export default protocol({ name: "p", timing: { failover: ms(100) }, deploy: ({ z
     t.regex(out, /node +starts/);
   }
 });
+
+test("a role that no machine has when its fault begins is an input error [long]", async (t) => {
+  const losesItsIndex = `import { crash, ms, underTest } from "quorate";
+    function trackPartitions([{ machine }]) {
+      let now = 0;
+      return {
+        observer: { onStep: (_, world) => void (now = world.now) },
+        listIndexes: () => (now < ms(200) ? ["by-state"] : []),
+        listPartitions: () => [{ leader: machine, members: [machine] }],
+      };
+    }
+    ${mine}`
+    .replace(
+      "dynamodb()",
+      "underTest(dynamodb(), { invariants: [], faultTargets: { trackPartitions } })",
+    )
+    .replace(
+      "faults: []",
+      'faults: [crash({ machine: "index-leader", from: ms(900), until: ms(950) })]',
+    );
+  const { type } = createProject(t, { "mine.mjs": losesItsIndex });
+  for (const seeds of ["--seed=1", "--seeds=1..2"]) {
+    const { code, err } = await type("run", "./mine.mjs", seeds, "--jobs=1");
+    t.is(code, 254, err);
+    t.regex(err, /^quorate: .*refers to "index-leader", but the table has no GSI at 900 ?ms/);
+  }
+});

@@ -81,7 +81,7 @@ export default catalogScenario({
     bandwidth: 1_250_000_000,
   },
   workload: openLoop({
-    arrivals: poisson({ perSecond: 60 }),
+    arrivals: poisson({ perSecond: 20 }),
     writes: 0.5,
     keys: uniformKeys({ keys: 300 }),
   }),

@@ -140,11 +140,17 @@ export function compareWithRecording(
       ...(isVerified || run.configHash === configHash
         ? []
         : [
-            `the scenario or its settings have changed: the configuration hash was ${run.configHash} and is now ${configHash}`,
+            `${describeConfigChange(run)}: the configuration hash was ${run.configHash} and is now ${configHash}`,
           ]),
     ],
   };
 }
+
+/** The hash covers every setting, including those that a later version has added. */
+const describeConfigChange = ({ version }: RunFile): string =>
+  version === readVersion().number
+    ? "the scenario or its settings have changed"
+    : "the scenario has changed, or this version has other settings";
 
 /** The outcome of a run that this version cannot run at all. */
 export const describeUnrepeatedRun = (

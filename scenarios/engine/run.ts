@@ -142,7 +142,10 @@ export function planRun(
 ): RunPlan {
   validateOptions("runScenario", options, optionKeys);
   const input = { ...options, changes: options.settings ?? options.changes ?? {} };
-  const cases = prepare(scenario, { ...input, ...(!options.probesRoles && { roles: "in-run" }) });
+  const cases = prepare(scenario, {
+    ...input,
+    roles: options.probesRoles ? "as-released" : "in-run",
+  });
   const configHash = computeConfigHash(scenario, cases);
   const skipsMetrics =
     options.skipsMetrics === true &&

@@ -27,13 +27,21 @@ export class FaultDriver {
   private readonly network: Network;
   private readonly machineFaults: MachineFaults;
   private readonly faults: ScheduledFault[] = [];
-  replace: SimulationOptions["replaceFault"];
+  private readonly replace: SimulationOptions["replaceFault"];
+  private readonly labelsEachFault: boolean;
 
-  constructor(run: Run, network: Network, machineFaults: MachineFaults, faults: readonly Fault[]) {
+  constructor(
+    run: Run,
+    network: Network,
+    machineFaults: MachineFaults,
+    options: Pick<SimulationOptions, "faults" | "replaceFault" | "labelsEachFault">,
+  ) {
     this.run = run;
     this.network = network;
     this.machineFaults = machineFaults;
-    for (const fault of faults) this.add(fault);
+    this.replace = options.replaceFault;
+    this.labelsEachFault = options.labelsEachFault === true;
+    for (const fault of options.faults) this.add(fault);
   }
 
   /** Schedules a fault. It starts immediately if its start time has passed. */
@@ -41,9 +49,10 @@ export class FaultDriver {
     const { pending, now, recorder, streams, draws } = this.run;
     const index = this.faults.length;
     const stream = streams(`fault/${index}/${fault.name}`);
+    const text = `${fault.name} ${fault.about}`;
     this.faults.push({
       fault,
-      label: recorder.labels.of(`${fault.name} ${fault.about}`),
+      label: this.labelsEachFault ? recorder.labels.add(text) : recorder.labels.of(text),
       random: draws?.faultStream(index, stream) ?? stream,
       begins: pending.add(Math.max(now, fault.from), eventKinds.faultBegins, index, noCause),
       ends: Number.isFinite(fault.until)

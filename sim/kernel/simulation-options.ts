@@ -22,6 +22,8 @@ export interface SimulationOptions {
    * times but other targets, which takes its place.
    */
   readonly replaceFault?: (index: number) => Fault | undefined;
+  /** Equal faults do not share a trace label, so the fingerprint is the same with `replaceFault`. */
+  readonly labelsEachFault?: boolean | undefined;
   /**
    * Called after each handler, before its effects are applied. The faults that it returns are added
    * to the run. One that begins now must not stop or pause a machine, and applies to these effects.

@@ -99,9 +99,8 @@ function assemble(options: SimulationOptions, run: Run, registry: RoleRegistry):
     starter.machine(machine, cause);
     run.current = cause;
   });
-  const faults = new FaultDriver(run, network, machineFaults, options.faults);
-  const { triggerFaults, replaceFault } = options;
-  faults.replace = replaceFault;
+  const faults = new FaultDriver(run, network, machineFaults, options);
+  const { triggerFaults } = options;
   dispatcher.beforeEffects =
     triggerFaults &&
     ((role, step) => {

@@ -14,7 +14,8 @@ export class Labels {
     return existing === undefined ? this.add(name) : existing;
   }
 
-  private add(name: string): number {
+  /** Assigns a new ID, even if the name already has one. */
+  add(name: string): number {
     if (this.names.length >= overflowId) {
       this.names[overflowId] = "(other)";
       return overflowId;

@@ -98,6 +98,7 @@ export interface Assembled {
   readonly randomFaults?: number;
   readonly faultWarnings?: readonly string[];
   readonly faults: readonly Fault[];
+  readonly labelsEachFault?: boolean;
   /** Present if the schedule names roles until the run has resolved them. */
   readonly lateTargets?: LateTargets;
   readonly phases: Phases;
@@ -198,6 +199,8 @@ export function assemble(
     operations: [...(membership ?? []), ...(regionRouting?.switches ?? [])],
     phases,
     eventBudget,
+    // Only a run without random faults resolves roles itself.
+    labelsEachFault: options.roles !== "as-released" && !hasRandomFaults(scenario),
     ...planFaults(scenario, scenarioCase, faultContext, servers),
   };
 }

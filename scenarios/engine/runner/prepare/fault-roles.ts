@@ -18,13 +18,14 @@ import { FaultPlaces, type PlacesInput } from "./fault-places.ts";
 import { type NamedPlaces, type RoleFinder, startProbe } from "./role-finder.ts";
 
 /**
- * Ways to avoid the probe, which is the default.
+ * By default, a probe resolves the roles.
  *
  * - `in-run` leaves the roles to `startCase`, which must be the first to run the case.
  * - `initial` takes the machines that have the roles at the start. The case must not be run.
  * - `for-validation` is `initial`, unless the effect of a fault depends on which machine it hits.
+ * - `as-released` uses a probe and gives equal faults one trace label, as up to version 0.3.0.
  */
-export type RoleResolution = "in-run" | "initial" | "for-validation";
+export type RoleResolution = "in-run" | "initial" | "for-validation" | "as-released";
 
 export interface FaultContext extends PlacesInput {
   readonly roles?: RoleResolution | undefined;
@@ -145,9 +146,9 @@ function resolveRoles(
   };
   const probe = startProbe(
     context,
-    faults.map((fault, index) => {
+    faults.map((fault) => {
       const spec = endWithWorkload(fault.spec, context);
-      return pending.has(fault) ? createPlaceholder(spec, index) : createRunFault(spec);
+      return pending.has(fault) ? createPlaceholder(spec) : createRunFault(spec);
     }),
     (index) => resolve(faults[index]!),
   );
@@ -158,10 +159,10 @@ function resolveRoles(
   return resolved;
 }
 
-/** Holds the place of a fault in a run, with a trace label of its own, until its roles are known. */
-export function createPlaceholder(spec: FaultSpec, index: number): Fault {
+/** Holds the place of a fault in a run, until its roles are known. */
+export function createPlaceholder(spec: FaultSpec): Fault {
   const { name, about, from, until } = createFault(spec);
-  return { name, about: `${about} (fault ${index + 1})`, from, until, machines: [], zones: [] };
+  return { name, about, from, until, machines: [], zones: [] };
 }
 
 /** Merges an open-ended crash and a later restart of the same machine into one crash that ends. */

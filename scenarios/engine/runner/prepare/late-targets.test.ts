@@ -100,3 +100,12 @@ test("a run of an earlier release gives equal faults one trace label", (t) => {
     ).length;
   t.deepEqual([countLabels(true), countLabels(false)], [1, 2]);
 });
+
+test("a role that gives the same machine twice has the fingerprint of that machine's name", (t) => {
+  const run = (target: string) => {
+    const timeline = ["1s", "1500ms"].map((at) => ({ at, pause: target, for: "10ms" }));
+    return runScenario(onSystem(timeline, dynamodb(), 2), { ...options, record: false });
+  };
+  const { fingerprint, cases } = run("leader").recording.result;
+  t.is(run(cases[0]!.faults[0]!.about).recording.result.fingerprint, fingerprint);
+});

@@ -53,7 +53,7 @@ export function planLateTargets(
   const schedule = derived.map(({ spec }) => endWithWorkload(spec, context));
   const origins = new Map(schedule.map((spec, index) => [spec, derived[index]!.origin]));
   const faults = schedule.map((spec, index) =>
-    pending.has(derived[index]!) ? createPlaceholder(spec, index) : createFault(spec),
+    pending.has(derived[index]!) ? createPlaceholder(spec) : createFault(spec),
   );
   let finder: RoleFinder | undefined = new RoleFinder(context);
 

@@ -3,7 +3,10 @@
 import type { SimulationOptions } from "../../../../sim/kernel/simulation-options.ts";
 import type { Deployment } from "../../../../sim/kernel/system.ts";
 
-type AssembledParts = Pick<SimulationOptions, "network" | "placements" | "faults" | "draws"> & {
+type AssembledParts = Pick<
+  SimulationOptions,
+  "network" | "placements" | "faults" | "draws" | "labelsEachFault"
+> & {
   readonly deployment: Deployment;
 };
 
@@ -13,14 +16,16 @@ export const toSimulationOptions = ({
   placements,
   faults,
   draws,
+  labelsEachFault,
 }: AssembledParts): Pick<
   SimulationOptions,
-  "machines" | "network" | "placements" | "faults" | "hostable" | "draws"
+  "machines" | "network" | "placements" | "faults" | "hostable" | "draws" | "labelsEachFault"
 > => ({
   machines: deployment.machines,
   network,
   placements,
   faults,
   draws,
+  labelsEachFault,
   hostable: deployment.hostable ?? [],
 });

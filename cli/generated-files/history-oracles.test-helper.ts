@@ -52,15 +52,14 @@ const flushInvariants = [
   "mongodb-votes-are-binding",
 ];
 
-/** A replaced leader whose clock steps back into its lease serves again, without the later commits. */
-const leaseInvariants = ["lease-exclusion", "leader-has-all-committed"];
-
 /** True if an earlier fault violates an assumption that the real system makes too. */
 function isBrokenByAssumption({ name, at = 0 }: CaseRun["properties"][number], { file }: CaseRun) {
   const faults: FileData[] = file.faults ?? [];
   const earlier = faults.filter((fault) => Number.parseFloat(fault.at) * 1e6 <= at);
   // Leases assume a bounded clock error, which a step of whole seconds exceeds.
-  if (leaseInvariants.includes(name)) return earlier.some(({ by }) => /\ds$/.test(by));
+  if (name === "lease-exclusion") return earlier.some(({ by }) => /\ds$/.test(by));
+  // A replaced leader whose clock steps back into its lease serves again, without the later commits.
+  if (name === "leader-has-all-committed") return earlier.some(({ by }) => /^-\d+s$/.test(by));
   return flushInvariants.includes(name) && earlier.some(({ confirmedToo }) => confirmedToo);
 }
 

@@ -4,7 +4,6 @@ import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import { createFaultStep, listActiveFaults } from "./fault-step.ts";
 import { buildRequestStep, describeOperationKind } from "./request-step.ts";
 import {
-  type DescribedFault,
   getOperationItem,
   type ObservedRun,
   type PlannedStep,
@@ -91,41 +90,33 @@ function findMissedPut(read: Operation, writes: readonly Operation[]): Operation
 }
 
 /** A long run animates early requests, because its start is recorded in detail (`first-pass.ts`). */
-const maxSkippedRequests = 2_000;
 const earlyRecords = 45_000;
 
-function chooseRoutineRequests({ load, faults, trace }: ObservedRun): StorySelection | undefined {
-  const chosen = findWriteAndRead(load, faults[0]);
-  if (chosen === undefined || faults.length > 0 || trace.length <= earlyRecords) return chosen;
-  const [earlyEnd] = trace.row(earlyRecords);
-  const isEarly = ({ completed }: Operation) => completed !== undefined && completed < earlyEnd;
-  if (chosen.operations.every(isEarly)) return chosen;
-  const early = findWriteAndRead(load.filter(isEarly), undefined);
-  return early && isWrite(early.subject) === isWrite(chosen.subject) ? early : chosen;
-}
-
 /** Finds a write and the next read of the same item, preferably during the first fault. */
-function findWriteAndRead(
-  requests: readonly Operation[],
-  fault: DescribedFault | undefined,
-): StorySelection | undefined {
+function chooseRoutineRequests({ load, faults, trace }: ObservedRun): StorySelection | undefined {
+  const [fault] = faults;
   const isDuringFault = ({ invoked }: Operation, index: number): boolean =>
     index < maxRequestsBetween &&
     fault !== undefined &&
     invoked >= fault.from &&
     invoked < fault.until;
-  const done = requests.filter(({ outcome, attempt }) => outcome === "ok" && attempt === 0);
+  const [earlyEnd] =
+    trace.length > earlyRecords ? trace.row(earlyRecords) : [Number.POSITIVE_INFINITY];
+  const isEarly = ({ completed }: Operation): boolean => completed! < earlyEnd;
+  const done = load.filter(({ outcome, attempt }) => outcome === "ok" && attempt === 0);
   const firstAffected = done.findIndex(isDuringFault);
-  const skipped =
-    firstAffected >= 0 ? firstAffected : Math.min(Math.floor(done.length / 2), maxSkippedRequests);
-  const later = done.filter((_, index) => index >= skipped);
+  const later = done.slice(
+    firstAffected >= 0 ? firstAffected : Math.floor(done.filter(isEarly).length / 2),
+  );
   const write = later.find(isWrite) ?? later[0];
   if (write === undefined) return undefined;
+  const needsEarlyRead = firstAffected < 0 && isEarly(write);
   const read = later.find(
     (each, index) =>
       index < maxRequestsBetween &&
       each.kind === "get" &&
       each.invoked > write.completed! &&
+      (!needsEarlyRead || isEarly(each)) &&
       targetsItem(getOperationItem(write))(each),
   );
   const operations = [write, ...(read === undefined ? [] : [read])];

@@ -191,7 +191,7 @@ export interface Scenario {
   readonly eventBudget?: number;
   /**
    * Set by `fuzz`: `settle` may be shorter than the system's recovery time, within which a failed
-   * final read is repeated. The run ends with its last final read.
+   * final read is repeated. Implies `endsAfterFinalReads`.
    */
   readonly hasEarlyFinalReads?: true;
   /** Set by `fuzz`: the run does not use the rest of `finalReads` once the reads have finished. */

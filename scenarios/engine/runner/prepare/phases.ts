@@ -19,7 +19,7 @@ export interface Phases {
   readonly drainEnds?: Duration;
   /** If set, the run does not wait for `end` once all final reads have finished. */
   readonly endsAfterReads?: true;
-  /** Like `endsAfterReads`, and a final read that fails before this time is repeated. */
+  /** If set, a final read that fails before this time is repeated. */
   readonly recoveredAt?: Duration;
 }
 
@@ -51,7 +51,7 @@ export function planPhases(
     end: (settledAt + finalReads) as Duration,
     ...(drainEnds && { drainEnds }),
     ...(hasEarlyFinalReads && { recoveredAt: settledAt }),
-    ...(!hasEarlyFinalReads && scenario.endsAfterFinalReads && { endsAfterReads: true }),
+    ...((hasEarlyFinalReads || scenario.endsAfterFinalReads) && { endsAfterReads: true }),
   };
 }
 

@@ -54,7 +54,7 @@ export function finishRun(
     tellClients(simulation, { kind: "start-final-reads" });
   }
   const readsEnd = (ending.postponedUntil ?? auditAt) + end - auditAt;
-  if (!phases.endsAfterReads && phases.recoveredAt === undefined) runUntil(simulation, readsEnd);
+  if (!phases.endsAfterReads) runUntil(simulation, readsEnd);
   else {
     // Even a trial of the shrinker must wait, or it would take an early failed read for a violation.
     const limit = Math.max(readsEnd, 2 * (phases.recoveredAt ?? 0) - phases.loadEnds);

@@ -55,8 +55,8 @@ export interface RunOptions {
   readonly hashStates?: boolean;
   /** Does not wait until the system is quiet, which replays a run of a version before 0.3.0. */
   readonly endsAsPlanned?: boolean;
-  /** Resolves roles before the run, as up to 0.3.0. Two equal faults then share a trace label. */
-  readonly probesRoles?: boolean;
+  /** As up to 0.3.0, resolves roles before the run and gives equal faults one trace label. */
+  readonly plansFaultsAsReleased?: boolean;
   /** Records only the times of `windows`, which can save a second run. Reports need no more. */
   readonly skipsWindows?: boolean;
   /** Leaves metrics and facts out of an unrecorded run, unless one of its checks reads a metric. */
@@ -77,7 +77,7 @@ const optionKeys: OptionKeys<RunOptions> = {
   usage: true,
   hashStates: true,
   endsAsPlanned: false,
-  probesRoles: false,
+  plansFaultsAsReleased: false,
   skipsWindows: false,
   skipsMetrics: false,
   changes: "settings",
@@ -144,7 +144,7 @@ export function planRun(
   const input = { ...options, changes: options.settings ?? options.changes ?? {} };
   const cases = prepare(scenario, {
     ...input,
-    roles: options.probesRoles ? "as-released" : "in-run",
+    roles: options.plansFaultsAsReleased ? "as-released" : "in-run",
   });
   const configHash = computeConfigHash(scenario, cases);
   const skipsMetrics =

@@ -75,7 +75,7 @@ function withEarlierSettings(scenario: Scenario): Scenario {
 const release030: ReleaseAdapter = {
   ...current,
   fileOptions: { localTimeouts: true },
-  runOptions: { probesRoles: true },
+  runOptions: { plansFaultsAsReleased: true },
   adaptScenario: (scenario) => ({
     ...withEarlierSettings(withEarlierWorkloads(withSharedSettleTime(scenario))),
     readsBackWrites: scenario.readsBackWrites ?? false,

@@ -199,8 +199,7 @@ export function assemble(
     operations: [...(membership ?? []), ...(regionRouting?.switches ?? [])],
     phases,
     eventBudget,
-    // Only a run without random faults resolves roles itself.
-    labelsEachFault: options.roles !== "as-released" && !hasRandomFaults(scenario),
+    labelsEachFault: options.roles !== "as-released",
     ...planFaults(scenario, scenarioCase, faultContext, servers),
   };
 }

@@ -94,8 +94,8 @@ test("validation simulates up to the faults only if their effect depends on thei
 test("a run of an earlier release gives equal faults one trace label", (t) => {
   const pause = (at: string) => ({ at, pause: "leader", for: "10ms" });
   const source = onSystem([pause("1s"), pause("1500ms")], dynamodb(), 2);
-  const countLabels = (probesRoles: boolean) =>
-    runScenario(source, { ...options, probesRoles }).traces[0]!.labels.filter((label) =>
+  const countLabels = (plansFaultsAsReleased: boolean) =>
+    runScenario(source, { ...options, plansFaultsAsReleased }).traces[0]!.labels.filter((label) =>
       label.startsWith("pause storage-"),
     ).length;
   t.deepEqual([countLabels(true), countLabels(false)], [1, 2]);

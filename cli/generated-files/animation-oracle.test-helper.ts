@@ -32,7 +32,7 @@ export function* checkAnimation(
   if (outage?.phases && !scope.side && about !== "fail-over") yield `no takeover: ${id}`;
   const says = (pattern: RegExp) =>
     steps.some(({ name, text }) => pattern.test(`${name}: ${text}`));
-  if (kind === "lag" && !isLowerBound && !says(/^write reaches|^consumer lags/))
+  if (kind === "lag" && !isLowerBound && !says(/^write reaches|^write is replaced|^consumer lags/))
     yield `no arrival: ${id}`;
   if (kind === "violation" && !steps.some(({ isWrong }) => isWrong)) yield `no violation: ${id}`;
   if (/^Why .* delayed/.test(film.title) && !says(/waits|Throttled/)) yield `no reason: ${id}`;

@@ -40,8 +40,8 @@ export function buildPropagationSteps(
     });
     const all = selectUpdate(outgoing, write, run);
     const last = all.findLast(({ to, fate }) => fate !== "dropped" && getStore(to) !== undefined);
-    const show = ({ update }: RecordedMessage, after: number) => {
-      const sent = all.filter((each) => each.update!.attempt === update!.attempt);
+    const show = ({ update }: RecordedMessage, after: number, among = all) => {
+      const sent = among.filter((each) => each.update!.attempt === update!.attempt);
       // A router may try the same replicas dozens of times during an election.
       const messages = sent.filter(
         (each) =>
@@ -66,6 +66,20 @@ export function buildPropagationSteps(
       const text = `The update cannot reach ${run.getMachine(lost[0].to)}, so it must be sent again.`;
       steps.push({ name: "update is blocked", text, ...show(lost[0], 500) });
     }
+    // A replicator does not send a write if another Region's write follows it in the same batch.
+    const incoming = carried.filter(
+      ({ update, arrivedAt }) =>
+        getRegion(update!.table) !== "" &&
+        update!.table === write.item?.table &&
+        arrivedAt > (write.completed ?? write.invoked),
+    );
+    const replacement =
+      all.length === 0 && !rival && incoming.find((each) => isApplied(each, copies));
+    if (replacement) {
+      const text = `${run.getMachine(replacement.to)} receives a later write from another Region, which replaces the item before this write has been sent${destination && ` to ${destination}`}.`;
+      const shown = { ...show(replacement, applyTime, incoming), at: replacement.arrivedAt };
+      return [{ name: "write is replaced", text, ...shown, ...(isKey && { isKey }) }];
+    }
     if (last === undefined) return steps;
     const shown = { ...show(last, applyTime), at: last.arrivedAt, ...(isKey && { isKey }) };
     const receiver = run.getMachine(last.to);
@@ -80,31 +94,42 @@ export function buildPropagationSteps(
       return [...steps, { name: `write reaches ${target}`, text, ...shown }];
     }
     const value = String(last.update!.value ?? "nothing");
-    const held = copies.filter(
-      ({ role, at }) => role === last.to && at <= last.arrivedAt + maxCommitTime,
-    );
-    const before = held.findLast(({ at }) => at <= last.arrivedAt)?.text;
-    const isApplied = held.some(({ at, text }) => at > last.arrivedAt && text === value);
+    const before = copies.findLast(
+      ({ role, at }) => role === last.to && at <= last.arrivedAt,
+    )?.text;
+    const wins = isApplied(last, copies);
     const [name, result] =
       before === value
         ? [
             "equal values meet",
             "It already has this value from its own Region. Only the later write counts, because changes are not merged",
           ]
-        : isApplied
+        : wins
           ? [
               "later write wins",
               `It replaces ${formatValue(before)}, because the later timestamp wins`,
             ]
           : ["earlier write loses", `It keeps ${formatValue(before)}, which has a later timestamp`];
     const text = `${receiver} receives the other Region's value, ${formatValue(value)}, ${delay} after ${write.process} wrote. ${result}.${describeLaterWrites(write, shown.until, run)}`;
-    return [{ name, text, ...shown, ...(isApplied && before !== value && { isWrong: true }) }];
+    return [{ name, text, ...shown, ...(wins && before !== value && { isWrong: true }) }];
   });
   // An update that is sent after one Region has lost is no longer part of the conflict.
   arrivals.sort((one, other) => one.from - other.from);
   const decision = arrivals.find(({ isWrong }) => isWrong);
   return arrivals.filter(({ from }) => decision === undefined || from <= decision.until);
 }
+
+const isApplied = (
+  { to, arrivedAt, update }: RecordedMessage,
+  copies: AnimationRecorder["copies"],
+): boolean =>
+  copies.some(
+    ({ role, at, text }) =>
+      role === to &&
+      at > arrivedAt &&
+      at <= arrivedAt + maxCommitTime &&
+      text === String(update!.value ?? "nothing"),
+  );
 
 const getRegion = (table = ""): string => table.slice(0, table.indexOf(":") + 1);
 

@@ -261,7 +261,7 @@ export function countMinThrottledDemand(attempts: readonly Attempt[], access: st
   let [units, length] = [0, 0];
   for (const [index, gap] of gaps.entries()) {
     if (gap === 0 || gap > Math.max(1e6, 20 * median)) continue;
-    units += gap * countMinDemand(attempts, access, times[index]!, times[index + 1]! - 1);
+    units += gap * countMinDemand(attempts, access, times[index]!, times[index + 1]!);
     length += gap;
   }
   return length === 0 ? Number.POSITIVE_INFINITY : units / length;
@@ -277,7 +277,7 @@ export function countMinDemand(
   let total = 0;
   for (const [first] of listRequests(attempts)) {
     const { invoked, range, parts, units, outcome } = first!;
-    if (invoked < from || invoked > until || range?.index) continue;
+    if (invoked < from || invoked >= until || range?.index) continue;
     if (isWrite(first!) !== (access === "write")) continue;
     const price = ({ bytes = 1 }: Access) => Math.ceil(bytes / 1_024);
     if (outcome === "ok" && units) total += units;

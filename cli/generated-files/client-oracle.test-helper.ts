@@ -6,6 +6,7 @@
 import type { CaseResult, RunResult } from "../../properties/result.ts";
 import { type FileData, hasOnlySystems, listRegions } from "./file-data.test-helper.ts";
 import type { FileRun } from "./file-run.test-helper.ts";
+import { isBrokenByAssumption } from "./history-oracles.test-helper.ts";
 
 interface Variant {
   readonly changes: FileData;
@@ -86,7 +87,9 @@ export async function* checkClients({
   if (changed.fingerprint === result.fingerprint && changed.verdict === "holds")
     yield `no effect: ${keys}`;
   for (const each of changed.cases) {
-    const broken = each.properties.find(({ verdict }) => verdict === "broken");
+    const broken = each.properties.find(
+      (it) => it.verdict === "broken" && !isBrokenByAssumption(it, file),
+    );
     if (broken) yield `${broken.name}: ${broken.reason} with ${keys} (${each.name})`;
     const complaint = check((name) => each.measures[name]?.value ?? 0, each);
     if (complaint) yield `${complaint} with ${keys} (${each.name})`;

@@ -33,7 +33,7 @@ function* checkVerdict(run: CaseRun) {
   if (run.verdict === "unknown" && !relevant.some(isServed)) return;
   if (run.verdict === "holds") return;
   const candidates = run.properties.filter(({ verdict }) => verdict === run.verdict);
-  const failed = candidates.find((each) => !isBrokenByAssumption(each, run));
+  const failed = candidates.find((each) => !isBrokenByAssumption(each, run.file));
   if (failed !== undefined || candidates.length === 0)
     yield `${run.verdict} ${failed?.name ?? ""}: ${failed?.reason ?? run.sentence}`;
 }
@@ -53,7 +53,10 @@ const flushInvariants = [
 ];
 
 /** True if an earlier fault violates an assumption that the real system makes too. */
-function isBrokenByAssumption({ name, at = 0 }: CaseRun["properties"][number], { file }: CaseRun) {
+export function isBrokenByAssumption(
+  { name, at = 0 }: CaseRun["properties"][number],
+  file: FileData,
+) {
   const faults: FileData[] = file.faults ?? [];
   const earlier = faults.filter((fault) => Number.parseFloat(fault.at) * 1e6 <= at);
   // Leases assume a bounded clock error, which a step of whole seconds exceeds.

@@ -12,6 +12,7 @@ import {
   type FileData,
   getValue,
   listPaths,
+  listRequests,
   listSystems,
   removePath,
 } from "./file-data.test-helper.ts";
@@ -126,7 +127,8 @@ function mayHaveNoEffect(file: FileData, path: readonly (string | number)[]): bo
         Object.keys(value!).sort().join() === "get,put"
       );
     case "items":
-      return value === (file.table ? 100 : 0);
+      // An increment treats a missing counter as 0, which is also the value of a preloaded one.
+      return value === (file.table ? 100 : 0) || listRequests(file).join() === "add-one";
     default:
       return ["all", "standard", "off"].includes(`${value}`);
   }

@@ -37,7 +37,10 @@ export function measureProcess(
     { encoding: "utf8", cwd },
   );
   const [, cpuMs, kilobytes] = /^usage ([\d.]+) (\d+)$/m.exec(stderr) ?? [];
-  if (status !== 0 || cpuMs === undefined) throw new Error(`the child process failed: ${stderr}`);
+  if (status !== 0 || cpuMs === undefined)
+    throw new Error(
+      `the child process failed with exit code ${status}: ${args.join(" ")}\n${stderr}`,
+    );
   const wallMs = performance.now() - started;
   return { cpuMs: Number(cpuMs), wallMs, megabytes: Number(kilobytes) / 1_024 };
 }

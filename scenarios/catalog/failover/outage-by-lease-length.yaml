@@ -4,6 +4,8 @@
 # (up to 0.1 s) and elect a leader (up to 0.1 s). That takes 0.75 to 1.45 s, or 0.3 s more after a split vote.
 #
 # The upper bounds add 0.3 s in case both routers have just retried the failed leader, and 0.1 s for the next request.
+# A router's connection to the failed leader times out about every 2 s. That can end such a retry early and cause another,
+# so the leases of 4 s and 10 s get 0.5 s more.
 # The lower bounds subtract 0.1 s, because an outage begins only with the first write that has to wait.
 # The outage of a long lease must exceed the upper bound of the next shorter one.
 question: How does the length of the leader lease affect failover time?
@@ -48,7 +50,7 @@ cases:
       metrics:
         longestOutage:
           min: 3400ms
-          max: 4400ms
+          max: 4900ms
           because: With a 4 s lease, the outage lasts until both the old lease has expired and a new leader is elected.
           source: ATC '22, §6.2
       events: { election-won: 2 }
@@ -57,11 +59,11 @@ cases:
   - name: lease of 10 s
     settings: { leaderLease: 10s }
     expect:
-      maxOutage: 4.4s
+      maxOutage: 4.9s
       metrics:
         longestOutage:
           min: 9400ms
-          max: 10400ms
+          max: 10900ms
           because: With a 10 s lease, the outage lasts until both the old lease has expired and a new leader is elected.
           source: ATC '22, §6.2
       events: { election-won: 2 }

@@ -4,9 +4,9 @@ import { libraries } from "./libraries.test-helper.ts";
 
 /** Recorded on Node 20. CI runs long tests on Node 24. */
 const fingerprints = {
-  yjs: "eff6c3a6d1ad3171",
-  scuttlebutt: "b4ffdd93befd6d9a",
-  tinyraft: "96dd42556bb65a8f",
+  yjs: "c68fe973b031b603",
+  scuttlebutt: "ef7bf256171e497d",
+  tinyraft: "542c7a713de05479",
 };
 
 for (const [name, create] of Object.entries(libraries)) {

@@ -72,7 +72,7 @@ const summarize = ({ cases }: Pick<RunResult, "cases">) =>
 async function* checkKeyEffect(run: FileRun): Complaints {
   const { file, seed, rerun } = run;
   const paths = listPaths({ table: file.table, workload: file.workload }).filter(
-    (path) => path.length === (path[1] === "indexes" ? 4 : 2) && !mayHaveNoEffect(file, path),
+    (path) => path.length === (path[1] === "indexes" ? 4 : 2) && !mayHaveNoEffect(run, path),
   );
   const path = pickBySeed(paths, seed);
   if (path === undefined || new RegExp(`note: .*\\b${path.at(-1)}\\b`).test(run.err)) return;
@@ -99,7 +99,22 @@ async function* checkKeyEffect(run: FileRun): Complaints {
     yield `${path.filter((step) => typeof step === "string").join(".")}: the key changes nothing`;
 }
 
-function mayHaveNoEffect(file: FileData, path: readonly (string | number)[]): boolean {
+/** An increment treats a missing counter as 0, which is also the value of a preloaded one. */
+function incrementsEveryCounter({ file, cases }: FileRun): boolean {
+  const counters = Number(`${file.workload.keys}`.split(":").at(-1));
+  return (
+    listRequests(file).join() === "add-one" &&
+    cases.every(({ attempts }) => {
+      const increments = attempts.filter(
+        ({ kind, outcome }) => kind === "update" && outcome === "ok",
+      );
+      return new Set(increments.map(({ key }) => key)).size === counters;
+    })
+  );
+}
+
+function mayHaveNoEffect(run: FileRun, path: readonly (string | number)[]): boolean {
+  const { file } = run;
   const value: unknown = getValue(file, path);
   switch (path.at(-1)) {
     // Without these, a run is many times longer. `checkExpectation` passes them as flags.
@@ -127,8 +142,7 @@ function mayHaveNoEffect(file: FileData, path: readonly (string | number)[]): bo
         Object.keys(value!).sort().join() === "get,put"
       );
     case "items":
-      // An increment treats a missing counter as 0, which is also the value of a preloaded one.
-      return value === (file.table ? 100 : 0) || listRequests(file).join() === "add-one";
+      return value === (file.table ? 100 : 0) || incrementsEveryCounter(run);
     default:
       return ["all", "standard", "off"].includes(`${value}`);
   }

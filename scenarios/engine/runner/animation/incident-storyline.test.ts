@@ -157,3 +157,24 @@ duration: 40s`;
     /^writes unavailable for .* majority side and unavailable or rolled back/,
   );
 });
+
+test("a write that another Region's write replaces is never shown to arrive [long]", async (t) => {
+  const file = `systems: [dynamodb]
+table: { regions: [us-east-1, us-west-2, us-east-2], wcu: 400 }
+topology: { clientFailover: { afterFailures: 3, failBackAfter: 3s }, routers: 2, timerPhases: random, placement: random }
+workload: { rate: 30/s, keys: 30, batch: 2 }
+faults: [{ at: 2s, outage: us-east-2, for: 5s }, { at: 3s, switch-region: us-east-1 }]
+settings: { leadershipTransfer: false }
+duration: 9s`;
+  const { film, films, operations } = await record(file, 170031);
+  const { steps } = films?.["lag-1"] ?? film!;
+  const { text, messages } = steps.find(({ name }) => name === "write is replaced")!;
+  t.regex(text, /^storage-us_east_1-.* from another Region, .* has been sent to us-east-2\.$/);
+  const [, key, value] = /(key-\d+)=(\d+)$/.exec(messages.at(-1)!.text)!;
+  const delayed = operations.find(({ request }) => request === steps[0]!.requests[0])!;
+  const later = operations.find(({ argument }) => argument === Number(value))!;
+  t.deepEqual([delayed.item!.key, later.item!.key], [key, key]);
+  t.not(later.item!.table, delayed.item!.table);
+  t.true(later.invoked > delayed.invoked);
+  t.false(steps.some(({ name }) => name.startsWith("write reaches")));
+});

@@ -9,6 +9,7 @@ import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import leaderCrash from "../../catalog/failover/leader-crash.generated.ts";
 import aRecordedDay from "../../catalog/general/request-log-replay.generated.ts";
 import { readRequestLog } from "../../inputs/request-log/read-log.ts";
+import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
 import { runScenario } from "../run.ts";
 import { csvLog, jsonLog, twitterLog } from "./recorded-logs.test-helper.ts";
 
@@ -43,4 +44,15 @@ test("external storage gives the same result for a run with a crash, retries and
   const long = runScenario(leaderCrash, { ...given, scratch }).recording.result;
   t.deepEqual(long, runScenario(leaderCrash, given).recording.result);
   t.true(scratch.taken > 0);
+});
+
+test("external storage gives the same request paths [long]", async (t) => {
+  const scenario = await parseScenario(
+    "systems: [dynamodb]\nworkload: { rate: 2000/s, keys: 1000 }\nduration: 8s",
+  );
+  const recordWith = (storage = {}) =>
+    runScenario(scenario, { ...given, record: true, ...storage }).recording.cases[0]!;
+  const { result, paths } = recordWith();
+  t.true(result.events > 200_000);
+  t.deepEqual(recordWith({ scratch: scratchInMemory(70_000) }).paths, paths);
 });

@@ -20,6 +20,7 @@ import { findTurningPoints } from "../../../../properties/turning-points.ts";
 import type { History } from "../../../../sim/client/history.ts";
 import { findGroupIndex } from "../../../../sim/faults/link.ts";
 import type { Observer } from "../../../../sim/kernel/observer.ts";
+import type { Scratch } from "../../../../sim/kernel/scratch.ts";
 import type { Simulation } from "../../../../sim/kernel/simulation.ts";
 import { at } from "../../../../sim/kernel/time.ts";
 import { planCaseAnimations } from "../animation/case-animations.ts";
@@ -46,13 +47,18 @@ export interface FinishedCase
   readonly staleAges: Parameters<typeof summarizeLags>[1];
 }
 
+export interface RecordingOptions {
+  readonly seed: number;
+  readonly scratch: Scratch | undefined;
+  readonly skipsWindows?: boolean | undefined;
+}
+
 /** @param recorders the system's recorders, which every run has */
 export function startRecording(
   assembled: Assembled,
   recorders: readonly Recorder[],
-  seed: number,
   monitor: InvariantMonitor,
-  skipsWindows = false,
+  { seed, scratch, skipsWindows }: RecordingOptions,
 ) {
   const { system, phases } = assembled;
   const checks = getSystemChecks(system);
@@ -60,7 +66,7 @@ export function startRecording(
   const statuses = recordStatuses(system, assembled.deployment, firstPass.onStatus);
   const chartRecorders = checks.drawn?.(at(phases.loadEnds)) ?? [];
   const examples = recordExamples(assembled);
-  const tags = tagMessages();
+  const tags = tagMessages(scratch);
   const observers = [
     tags.observer,
     statuses.observer,

@@ -6,6 +6,7 @@ import type { Endpoint, Fault } from "../../../../sim/kernel/fault.ts";
 import type { Observer, World } from "../../../../sim/kernel/observer.ts";
 import { createStreams } from "../../../../sim/kernel/random/random.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
+import type { Scratch } from "../../../../sim/kernel/scratch.ts";
 import { type SimTime, us } from "../../../../sim/kernel/time.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 
@@ -20,9 +21,12 @@ export type MessageTags = ReturnType<typeof tagMessages>;
 
 const chunkLength = 65_536;
 
-/** Records the request ID that each message carries, or -1. */
-export function tagMessages() {
-  const chunks: Int32Array[] = [];
+/** Records the request ID that each message carries, or -1. A long run spills them to `scratch`. */
+export function tagMessages(scratch?: Scratch) {
+  /** A spilled chunk is replaced by its offset in `scratch`. */
+  const chunks: (Int32Array | number | undefined)[] = [];
+  let last = new Int32Array(0);
+  let fetched: { readonly offset: number; readonly ids: Int32Array } | undefined;
   /** In the order of the trace. */
   const dropped: number[] = [];
   /** Each statement of an interactive transaction has its own ID, which the history lacks. */
@@ -43,13 +47,26 @@ export function tagMessages() {
       if (transactions.size > 0) id = transactions.get(id) ?? id;
       if (event === undefined) dropped.push(id);
       else if (id >= 0) {
-        const chunk = Math.floor(event / chunkLength);
-        chunks[chunk] ??= new Int32Array(chunkLength).fill(-1);
-        chunks[chunk][event % chunkLength] = id;
+        if (event >= chunks.length * chunkLength) startChunk(Math.floor(event / chunkLength));
+        last[event % chunkLength] = id;
       }
     },
   };
-  const read = (event: number) => chunks[Math.floor(event / chunkLength)]?.[event % chunkLength];
+  function startChunk(index: number): void {
+    if (scratch !== undefined && chunks.length * chunkLength > scratch.held)
+      chunks[chunks.length - 1] = scratch.append(new Uint8Array(last.buffer));
+    else last = new Int32Array(chunkLength);
+    chunks[index] = last.fill(-1);
+  }
+  function read(event: number): number {
+    const chunk = chunks[Math.floor(event / chunkLength)];
+    if (typeof chunk !== "number") return chunk?.[event % chunkLength] ?? -1;
+    if (fetched?.offset !== chunk) {
+      fetched = { offset: chunk, ids: fetched?.ids ?? new Int32Array(chunkLength) };
+      scratch!.read(chunk, new Uint8Array(fetched.ids.buffer));
+    }
+    return fetched.ids[event % chunkLength]!;
+  }
   return { observer, dropped, retriesDenied, read };
 }
 

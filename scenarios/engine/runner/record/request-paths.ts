@@ -152,8 +152,8 @@ class PathExtractor {
     const { tags, findFault, trace } = this.inputs;
     const isMessage = kind === "message" || kind === "dropped";
     const tag =
-      kind === "dropped" ? tags.dropped[this.dropCount++]! : (tags.read(event ?? 0) ?? -1);
-    const isTagged = isMessage && tag >= 0;
+      kind === "dropped" ? tags.dropped[this.dropCount++]! : isMessage ? tags.read(event!) : -1;
+    const isTagged = tag >= 0;
     const { events, recent } = this;
     const isListed = isMessage && this.takeMessageSlot(at, label);
     const age = this.eventCount - cause;

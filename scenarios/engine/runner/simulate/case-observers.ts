@@ -22,17 +22,14 @@ import { recordTopologyFacts } from "../evaluate/topology-facts.ts";
 import { recordUnsentRequests } from "../evaluate/unsent-requests.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import { listSystemRoles } from "../prepare/system-roles.ts";
-import { startRecording } from "../record/case-recording.ts";
+import { type RecordingOptions, startRecording } from "../record/case-recording.ts";
 import { recordFingerprint } from "./case-fingerprint.ts";
 export type CaseObservers = ReturnType<typeof observeCase>;
 
 export function observeCase(
   { expect }: Case,
   assembled: Assembled,
-  options: {
-    readonly seed: number;
-    readonly scratch: Scratch | undefined;
-    readonly skipsWindows?: boolean | undefined;
+  options: RecordingOptions & {
     readonly skipsMetrics?: boolean;
   } & Readonly<Record<"record" | "coverage" | "usage", boolean>>,
   getWorld: () => World,
@@ -49,7 +46,7 @@ export function observeCase(
   const coverage = options.coverage ? recordCoverage(roles, checks.member) : undefined;
   const meter = options.usage ? checks.meter?.(loadEnds) : undefined;
   const report = options.record
-    ? startRecording(assembled, recorders, options.seed, monitor, options.skipsWindows)
+    ? startRecording(assembled, recorders, monitor, options)
     : undefined;
   const unsent = recordUnsentRequests(assembled.clientGroups);
   const topology = recordTopologyFacts(assembled);

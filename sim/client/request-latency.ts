@@ -82,26 +82,28 @@ export interface CallerRequest extends Pick<Operation, "invoked" | "completed" |
  * `computeCallerLatencies`.
  */
 export function groupAttemptsByRequest(attempts: readonly Operation[]): readonly CallerRequest[] {
-  if (attempts.every(({ retryOf }) => retryOf === undefined)) return [...attempts];
-  const requests = new Map<RequestId, CallerRequest>();
-  const firstAttempts = new Map<RequestId, Operation>();
+  const retried = new Set<RequestId>();
+  for (const { retryOf } of attempts) if (retryOf !== undefined) retried.add(retryOf);
+  const requests: CallerRequest[] = [];
+  // Only retried requests are indexed, because a long run has millions of others.
+  const indexes = new Map<RequestId, number>();
   for (const attempt of attempts) {
-    const { request, retryOf, completed } = attempt;
-    const earlier = retryOf === undefined ? undefined : requests.get(retryOf);
-    if (retryOf === undefined || earlier === undefined) {
-      const firstAttemptId = retryOf ?? request;
-      requests.set(firstAttemptId, attempt);
-      firstAttempts.set(firstAttemptId, attempt);
+    const firstAttemptId = attempt.retryOf ?? attempt.request;
+    const index = attempt.retryOf === undefined ? undefined : indexes.get(firstAttemptId);
+    if (index === undefined) {
+      if (retried.has(firstAttemptId)) indexes.set(firstAttemptId, requests.length);
+      requests.push(attempt);
       continue;
     }
-    requests.set(retryOf, {
+    const earlier = requests[index]!;
+    requests[index] = {
       invoked: earlier.invoked,
-      completed: completed ?? earlier.completed,
+      completed: attempt.completed ?? earlier.completed,
       outcome: getClientOutcome(attempt),
-      attempts: [...(earlier.attempts ?? [firstAttempts.get(retryOf)!]), attempt],
-    });
+      attempts: [...(earlier.attempts ?? [earlier as Operation]), attempt],
+    };
   }
-  return [...requests.values()];
+  return requests;
 }
 
 export interface SentRequest {

@@ -8,7 +8,7 @@ import { checkFile, oracleNames } from "./check-file.test-helper.ts";
 import { type FileRun, runFile } from "./file-run.test-helper.ts";
 import { rerunOracles } from "./rerun-oracles.test-helper.ts";
 
-const singleRunOracles = oracleNames.filter((name) => !(name in rerunOracles));
+const usualOracles = [...oracleNames.filter((name) => !(name in rerunOracles)), "animations"];
 const folder = new URL("regressions/", import.meta.url);
 
 for (const name of readdirSync(folder)) {
@@ -17,7 +17,7 @@ for (const name of readdirSync(folder)) {
     // The defects were found with these values. A newer file can set them to `random`.
     file.topology = { timerPhases: "fixed", placement: "fixed", ...file.topology };
     const seed = Number(name.split(".")[1]);
-    const oracles = name.startsWith("attributes") ? ["key-effect"] : singleRunOracles;
+    const oracles = name.startsWith("attributes") ? ["key-effect"] : usualOracles;
     t.deepEqual(await checkFile(createTestCli(t), file, seed, oracles), { failures: [] });
   });
 }

@@ -103,7 +103,10 @@ function findOutage(
   outages: readonly ScopedOutage[],
   attempt: Operation,
 ) {
-  const { invoked, completed = Number.POSITIVE_INFINITY, process } = attempt;
+  const { invoked, process } = attempt;
+  // A client that has stopped is no longer waiting for the database.
+  const completed =
+    attempt.completed ?? scopes.findClientStop?.(process, invoked) ?? Number.POSITIVE_INFINITY;
   const place = scopes.clientPlaces?.get(process);
   const isIsolated = isOnMinoritySide(scopes, attempt);
   // Writes only sample the ends of an outage, so a failure just outside them is part of it.

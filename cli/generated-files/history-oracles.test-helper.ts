@@ -105,7 +105,19 @@ function* checkOutage({ attempts, measures, facts, faults, loadEnds }: CaseRun) 
   const reported = 1e3 * Math.max(longestOutage?.value ?? 0, minorityOutage?.value ?? 0);
   const { from, length } = findLongestStall(attempts, loadEnds);
   // Each side of a partition has its own outage, which starts with its own first failed write.
-  const periods = [facts.outage, facts.minorityOutage].flatMap((it) => it ?? []);
+  // The longest outage of the other clients may be at another time.
+  const overlapping = facts.incidents?.find(
+    ({ outage, scope }) =>
+      outage &&
+      scope.access === "write" &&
+      !scope.side &&
+      !scope.places &&
+      outage.from < from + length &&
+      outage.until > from,
+  );
+  const periods = [overlapping?.outage ?? facts.outage, facts.minorityOutage].flatMap(
+    (it) => it ?? [],
+  );
   const covered = periods.reduce(
     (sum, it) => sum + Math.max(0, Math.min(it.until, from + length) - Math.max(it.from, from)),
     0,

@@ -39,7 +39,7 @@ const withSharedSettleTime = (scenario: Scenario): Scenario =>
     : scenario;
 
 function withEarlierWorkloads(scenario: Scenario): Scenario {
-  const disable = (workload: Workload) => ({
+  const disable = ({ hotKey: _, ...workload }: Workload & { readonly hotKey?: string }) => ({
     ...workload,
     optimisticLocking: false,
     ...(workload.attributes && {

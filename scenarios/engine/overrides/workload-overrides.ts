@@ -167,7 +167,7 @@ function overrideWorkload(
   const { batch = workload.batch, requests } = overrides;
   const mix = requests === undefined ? workload.mix : createMix(requests.mix);
   const finalMix = writes === undefined ? mix : withWrites(mix, writes);
-  const keys = overrideKeys(chooseDefaultKeys(workload, finalMix, overrides), overrides);
+  const keys = overrideKeys(chooseDefaultKeys(workload, finalMix, overrides), overrides, workload);
   rejectUnusedConditions(overrides, finalMix, batch);
   const arrivals = rate === undefined ? workload.arrivals : buildArrivals(rate, duration);
   const itemsPerArrival = rate === undefined ? (workload.batch ?? 1) : 1;
@@ -213,10 +213,16 @@ function chooseDefaultKeys(
   return requests && isInsertOnly && isPreloaded && keys.kind === "zipf" ? latest(keys) : keys;
 }
 
-/** Replaces the keys and the number of their shards independently. */
-function overrideKeys(current: KeyChoice, overrides: WorkloadOverrides): KeyChoice {
+/** Replaces the keys and the number of their shards independently. A named hot key keeps its name. */
+function overrideKeys(
+  current: KeyChoice,
+  overrides: WorkloadOverrides,
+  { hotKey }: DrawnWorkload,
+): KeyChoice {
   const own = current.kind === "sharded" ? current : undefined;
-  const { keys = own?.keys ?? current, shards = own?.into } = overrides;
+  const { keys: chosen = own?.keys ?? current, shards = own?.into } = overrides;
+  const isNamed = hotKey !== undefined && chosen.kind === "hot-spot" && chosen.of.length === 1;
+  const keys = isNamed ? { ...chosen, of: [hotKey] } : chosen;
   return shards === undefined ? keys : sharded({ into: shards, keys });
 }
 

@@ -110,6 +110,7 @@ export function applyFileOnlyKeys(workload: DrawnWorkload, fields: WorkloadField
     ...(strongReads && { reads: { strong: strongReads.share() } }),
     ...(writeLevel && { writeConsistency: writeLevel.string("a level such as w:1") }),
     ...(hotKey && {
+      hotKey: hotKey.line(),
       keys:
         keys.kind === "sharded"
           ? { ...keys, keys: nameHotKey(keys.keys, hotKey) }

@@ -26,6 +26,8 @@ export interface DrawnWorkload {
   /** Consistency level of single-item writes. Defaults to the system's default. */
   readonly writeConsistency?: Consistency;
   readonly keys: KeyChoice;
+  /** The name that the hot key keeps if `--keys` gives another hot-spot distribution. */
+  readonly hotKey?: string;
   readonly valueBytes: number;
   /** Size of a key on the wire and on disk. Defaults to the length of its name. */
   readonly keyBytes?: number;
@@ -182,6 +184,7 @@ const loadKeys: OptionKeys<Load> = { writes: true, ...generatedWorkloadKeys };
 export const workloadKeys: OptionKeys<Workload> = {
   ...generatedWorkloadKeys,
   arrivals: true,
+  hotKey: false,
   original: false,
   reservedIds: false,
 };

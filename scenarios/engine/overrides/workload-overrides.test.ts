@@ -1,0 +1,21 @@
+import test from "ava";
+import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
+import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
+import { readKeys } from "../../inputs/workload/option-values.ts";
+import { getReleaseAdapter } from "../../releases/adapters.ts";
+import type { Scenario } from "../scenario.ts";
+import { applyWorkloadOverrides } from "./workload-overrides.ts";
+
+test("--keys keeps the name of a file's hot key, except in a replay of 0.3.0", async (t) => {
+  const file = await parseScenario(
+    "systems: [dynamo]\nworkload: {keys: hot:0.9:30, hotKey: today}",
+  );
+  const override = (scenario: Scenario, keys: string) => {
+    const { cases, workload } = applyWorkloadOverrides(scenario, { keys: readKeys(keys)! });
+    return ((cases[0]!.workload ?? workload) as DrawnWorkload).keys;
+  };
+  t.like(override(file, "hot:0.5:10"), { share: 0.5, of: ["today"] });
+  t.deepEqual(override(file, "10"), readKeys("10"));
+  const released = getReleaseAdapter({ version: "0.3.0" }).adaptScenario(file);
+  t.like(override(released, "hot:0.5:10"), { of: ["hot-key"] });
+});

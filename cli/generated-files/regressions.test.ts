@@ -17,7 +17,7 @@ for (const name of readdirSync(folder)) {
     // The defects were found with these values. A newer file can set them to `random`.
     file.topology = { timerPhases: "fixed", placement: "fixed", ...file.topology };
     const seed = Number(name.split(".")[1]);
-    const oracles = name.startsWith("attributes") ? ["key-effect"] : usualOracles;
+    const oracles = /^(attributes|every-counter)/.test(name) ? ["key-effect"] : usualOracles;
     t.deepEqual(await checkFile(createTestCli(t), file, seed, oracles), { failures: [] });
   });
 }

@@ -5,11 +5,14 @@ import { join } from "node:path";
 import { toStandardMetric } from "../../properties/metrics/metric-aliases.ts";
 import type { RunResult } from "../../properties/result.ts";
 import type { StudyPoint } from "../../properties/study/study-types.ts";
+import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { listPreloadedItems } from "../../sim/client/request-log/initial-table-state.ts";
 import { createPersistentTestCli } from "../commands.test-helper.ts";
 import { checkAnimations } from "./animation-oracle.test-helper.ts";
 import { checkClients } from "./client-oracle.test-helper.ts";
 import {
   type FileData,
+  formatFile,
   getValue,
   listPaths,
   listRequests,
@@ -72,7 +75,7 @@ const summarize = ({ cases }: Pick<RunResult, "cases">) =>
 async function* checkKeyEffect(run: FileRun): Complaints {
   const { file, seed, rerun } = run;
   const paths = listPaths({ table: file.table, workload: file.workload }).filter(
-    (path) => path.length === (path[1] === "indexes" ? 4 : 2) && !mayHaveNoEffect(run, path),
+    (path) => path.length === (path[1] === "indexes" ? 4 : 2) && !mayHaveNoEffect(file, path),
   );
   const path = pickBySeed(paths, seed);
   if (path === undefined || new RegExp(`note: .*\\b${path.at(-1)}\\b`).test(run.err)) return;
@@ -93,6 +96,13 @@ async function* checkKeyEffect(run: FileRun): Complaints {
   if (code === 254) return;
   if (code > 2) return yield `crash: without ${path.join(".")}, ${err}`;
   if (summarize(JSON.parse(out)) !== summarize(run.result)) return;
+  if (
+    path.at(-1) === "items" &&
+    listRequests(file).join() === "add-one" &&
+    (await incrementsEveryCounter(file, run)) &&
+    (await incrementsEveryCounter(changed, run))
+  )
+    return;
   const printed = await rerun("run", changed);
   const normalize = (text: string) => text.replace(/^report .*\n|:\d+:\d+/gm, "");
   if (normalize(printed.out + printed.err) === normalize(run.out + run.err))
@@ -100,21 +110,20 @@ async function* checkKeyEffect(run: FileRun): Complaints {
 }
 
 /** An increment treats a missing counter as 0, which is also the value of a preloaded one. */
-function incrementsEveryCounter({ file, cases }: FileRun): boolean {
-  const counters = Number(`${file.workload.keys}`.split(":").at(-1));
-  return (
-    listRequests(file).join() === "add-one" &&
-    cases.every(({ attempts }) => {
-      const increments = attempts.filter(
-        ({ kind, outcome }) => kind === "update" && outcome === "ok",
-      );
-      return new Set(increments.map(({ key }) => key)).size === counters;
-    })
-  );
+async function incrementsEveryCounter(file: FileData, { cases }: FileRun): Promise<boolean> {
+  const scenario = await parseScenario(formatFile(file));
+  const getName = ({ key, sort }: { key: unknown; sort?: unknown }) => `${key}/${sort}`;
+  return cases.every(({ attempts }, index) => {
+    const increments = attempts.filter(
+      ({ kind, outcome }) => kind === "update" && outcome === "ok",
+    );
+    const names = new Set(increments.map((each) => getName(each.item ?? each)));
+    const preloaded = listPreloadedItems(scenario.cases[index]!.workload ?? scenario.workload);
+    return preloaded.every((each) => names.has(getName(each)));
+  });
 }
 
-function mayHaveNoEffect(run: FileRun, path: readonly (string | number)[]): boolean {
-  const { file } = run;
+function mayHaveNoEffect(file: FileData, path: readonly (string | number)[]): boolean {
   const value: unknown = getValue(file, path);
   switch (path.at(-1)) {
     // Without these, a run is many times longer. `checkExpectation` passes them as flags.
@@ -142,7 +151,7 @@ function mayHaveNoEffect(run: FileRun, path: readonly (string | number)[]): bool
         Object.keys(value!).sort().join() === "get,put"
       );
     case "items":
-      return value === (file.table ? 100 : 0) || incrementsEveryCounter(run);
+      return value === (file.table ? 100 : 0);
     default:
       return ["all", "standard", "off"].includes(`${value}`);
   }

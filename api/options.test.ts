@@ -171,7 +171,12 @@ test("a spread of one of our own values is accepted", (t) => {
   t.deepEqual(main.zipf({ ...keys }), keys);
   const arrivals = main.poisson({ perSecond: 5 });
   t.deepEqual(main.poisson({ ...arrivals }), arrivals);
-  const workload = { ...main.preset("ycsb-a").workload(), arrivals, requires: ["state"] };
+  const workload = {
+    ...main.preset("ycsb-a").workload(),
+    arrivals,
+    requires: ["state"],
+    hotKey: "today",
+  };
   t.deepEqual(main.openLoop({ ...workload }), workload);
   t.is(main.closedLoop({ ...workload, perClient: 2 }).arrivals.kind, "closed");
   t.throws(() => main.closedLoop({ arrivals, writes: 1, keys } as never), {

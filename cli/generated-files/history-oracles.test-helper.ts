@@ -105,7 +105,7 @@ function* checkOutage({ attempts, measures, facts, faults, loadEnds }: CaseRun) 
   const reported = 1e3 * Math.max(longestOutage?.value ?? 0, minorityOutage?.value ?? 0);
   const { from, length } = findLongestStall(attempts, loadEnds);
   // Each side of a partition has its own outage, which starts with its own first failed write.
-  // The longest outage of the other clients may be at another time.
+  // The majority side's longest outage may be at another time.
   const overlapping = facts.incidents?.find(
     ({ outage, scope }) =>
       outage &&

@@ -16,6 +16,9 @@ test("--keys keeps the name of a file's hot key, except in a replay of 0.3.0", a
   };
   t.like(override(file, "hot:0.5:10"), { share: 0.5, of: ["today"] });
   t.deepEqual(override(file, "10"), readKeys("10"));
+  const own = { ...(file.workload as DrawnWorkload), keys: readKeys("hot:0.5:10")! };
+  const withOwnKeys = applyWorkloadOverrides({ ...file, workload: own }, { writes: 0.2 });
+  t.like(withOwnKeys.workload, { keys: { of: ["hot-key"] } });
   const released = getReleaseAdapter({ version: "0.3.0" }).adaptScenario(file);
   t.like(override(released, "hot:0.5:10"), { of: ["hot-key"] });
 });

@@ -221,7 +221,7 @@ function overrideKeys(
 ): KeyChoice {
   const own = current.kind === "sharded" ? current : undefined;
   const { keys: chosen = own?.keys ?? current, shards = own?.into } = overrides;
-  const isNamed = hotKey !== undefined && chosen.kind === "hot-spot" && chosen.of.length === 1;
+  const isNamed = hotKey && overrides.keys && chosen.kind === "hot-spot" && chosen.of.length === 1;
   const keys = isNamed ? { ...chosen, of: [hotKey] } : chosen;
   return shards === undefined ? keys : sharded({ into: shards, keys });
 }

@@ -118,7 +118,7 @@ export const isRecorded = (workload: Workload): workload is RecordedWorkload =>
 export interface Load
   extends Pick<
     DrawnWorkload,
-    "indexes" | "requires" | "sets" | "returnsOld" | "optimisticLocking"
+    "hotKey" | "indexes" | "requires" | "sets" | "returnsOld" | "optimisticLocking"
   > {
   /** Fraction of requests that are puts, with the rest gets. Specify either this or `mix`. */
   readonly writes?: number;
@@ -151,6 +151,7 @@ export interface Load
 const generatedWorkloadKeys: OptionKeys<Omit<Load, "writes">> = {
   writeConsistency: true,
   keys: true,
+  hotKey: false,
   valueBytes: true,
   keyBytes: true,
   table: true,
@@ -184,7 +185,6 @@ const loadKeys: OptionKeys<Load> = { writes: true, ...generatedWorkloadKeys };
 export const workloadKeys: OptionKeys<Workload> = {
   ...generatedWorkloadKeys,
   arrivals: true,
-  hotKey: false,
   original: false,
   reservedIds: false,
 };
@@ -252,6 +252,7 @@ function pickOptionalFields(load: Load): Partial<DrawnWorkload> {
     ...(transactions === undefined ? {} : { transactions }),
     ...(batch === undefined ? {} : { batch: validateBatchSize(batch) }),
     ...(load.finds === undefined ? {} : { finds: load.finds }),
+    ...(load.hotKey && { hotKey: load.hotKey }),
     ...(load.indexes && { indexes: load.indexes }),
     ...(load.requires && { requires: load.requires }),
     ...(load.sets && { sets: load.sets }),

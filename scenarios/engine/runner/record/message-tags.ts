@@ -21,7 +21,7 @@ export type MessageTags = ReturnType<typeof tagMessages>;
 
 const chunkLength = 65_536;
 
-/** Records the request ID that each message carries, or -1. A long run spills them to `scratch`. */
+/** Records the request ID that each message carries, or -1. A long run spills the IDs to `scratch`. */
 export function tagMessages(scratch?: Scratch) {
   /** A spilled chunk is replaced by its offset in `scratch`. */
   const chunks: (Int32Array | number | undefined)[] = [];

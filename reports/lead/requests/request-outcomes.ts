@@ -43,7 +43,7 @@ export function chooseSlowLatency(cases: readonly (readonly ClientRequest[])[]):
     [true, false].map((areWrites) => {
       const served = requests.filter((each) => isServed(each) && changesData(each) === areWrites);
       // A long outage can delay most requests, so the median is not the usual latency.
-      const latencies = new Float64Array(served.map(({ latency }) => latency)).sort();
+      const latencies = served.map(({ latency }) => latency).sort((one, other) => one - other);
       return quantile(latencies, 0.1);
     }),
   );

@@ -39,7 +39,7 @@ test("a run gets its own folder, named after the time in UTC", (t) => {
   t.deepEqual(readdirSync(io.directory), [], "choosing leaves no trace");
 
   writeFolder(io, folder, run("one"));
-  linkLatest(folder);
+  linkLatest(io, folder);
   t.deepEqual(readdirSync(folder).sort(), ["config.json", "report.html", "trace.bin"]);
   t.deepEqual([...readFileSync(join(folder, "trace.bin"))], [1, 2, 3]);
   t.deepEqual(readdirSync(join(folder, "..")).sort(), ["20260101T000000.000Z", "latest"]);
@@ -50,7 +50,7 @@ test("a second run at the same time gets a separate folder, and latest points to
   for (const report of ["one", "two"]) {
     const folder = chooseFolder(io, "leader-crash", undefined);
     writeFolder(io, folder, run(report));
-    linkLatest(folder);
+    linkLatest(io, folder);
   }
   const store = join(io.directory, "store", "leader-crash");
   t.is(readlinkSync(join(store, "latest")), "20260101T000000.000Z-2");
@@ -133,4 +133,14 @@ test("a run written to an existing folder appears completely or not at all", (t)
     message: "cannot write to standing: the file or directory already exists",
   });
   t.deepEqual(readdirSync(folder), []);
+});
+
+test("a warning names the run's folder if `latest` cannot be linked", (t) => {
+  const io = memoryIo({ directory: emptyFolder() });
+  mkdirSync(join(io.directory, "latest"));
+  const lines: string[] = [];
+  const err = { ...io.err, write: (text: string) => void lines.push(text) };
+  linkLatest({ ...io, err }, join(io.directory, "new"));
+  t.regex(lines.join(""), /warning: cannot update the symbolic link latest: .+; use new instead/);
+  t.deepEqual(readdirSync(io.directory), ["latest"]);
 });

@@ -86,14 +86,18 @@ const cannotWrite = (io: Io, folder: string, error: unknown): UsageError => {
   return new UsageError(`cannot write to ${displayPath(io, folder)}: ${reason}`);
 };
 
-/** Points the sibling link `latest` to the folder, if the system supports symbolic links. */
-export function linkLatest(folder: string): void {
+/** Points the sibling link `latest` to the folder. Windows and some file systems may not allow it. */
+export function linkLatest(io: Io, folder: string): void {
+  const link = join(dirname(folder), "latest");
   const tempLink = join(dirname(folder), `.latest-${basename(folder)}`);
   try {
     symlinkSync(basename(folder), tempLink, "dir");
-    renameSync(tempLink, join(dirname(folder), "latest"));
-  } catch {
+    renameSync(tempLink, link);
+  } catch (error) {
     rmSync(tempLink, { force: true });
+    io.err.write(
+      `quorate: warning: cannot update the symbolic link ${displayPath(io, link)}: ${describeSystemError(error)}; use ${displayPath(io, folder)} instead\n`,
+    );
   }
 }
 

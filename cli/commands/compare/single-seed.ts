@@ -77,7 +77,7 @@ export function storeComparison(
     { name: "config.json", contents: [`${JSON.stringify(config, undefined, 2)}\n`] },
   ]);
   if (flags.out !== undefined) return;
-  linkLatest(folder);
+  linkLatest(io, folder);
   updateStoreIndex(io);
 }
 

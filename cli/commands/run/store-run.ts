@@ -31,7 +31,7 @@ export function storeRun(io: Io, folder: string, request: RunRequest, output: Ru
     : createRunArtifacts(recording, traces, run, flags.traceAll === true);
   writeFolder(io, folder, artifacts);
   if (flags.out === undefined) {
-    linkLatest(folder);
+    linkLatest(io, folder);
     updateStoreIndex(io);
   }
   return artifacts.reduce((sum, { name }) => sum + statSync(join(folder, name)).size, 0);

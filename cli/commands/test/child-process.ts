@@ -1,7 +1,8 @@
 /** Runs the user's command once, and leaves none of its processes behind. */
 
-import { spawn } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { stripVTControlCharacters } from "node:util";
+import { exec } from "tinyexec";
 import type { Io } from "../../io.ts";
 import { describeSystemError, UsageError } from "../../usage-error.ts";
 
@@ -29,41 +30,65 @@ function suggestShellSyntax(program: string): string {
   return /^\w+=/.test(program) ? `; to set a variable, use env ${program} COMMAND` : "";
 }
 
+const isWindows = process.platform === "win32";
+
+/** Some descendants start process groups of their own. Without `ps`, none are found. */
+function listDescendants(pid: number): readonly number[] {
+  const { stdout } = spawnSync("ps", ["-A", "-o", "pid=", "-o", "ppid="], { encoding: "utf8" });
+  const rows = [...(stdout ?? "").matchAll(/(\d+) +(\d+)/g)];
+  const tree = new Set([pid]);
+  for (const parent of tree)
+    for (const row of rows) if (Number(row[2]) === parent) tree.add(Number(row[1]));
+  return [...tree].slice(1);
+}
+
+function signalGroups(leaders: readonly number[], signal: NodeJS.Signals): void {
+  for (const pid of leaders) {
+    try {
+      process.kill(-pid, signal);
+    } catch {
+      // The process leads no group, or the group has already ended.
+    }
+  }
+}
+
 /** @throws UsageError if the command cannot be started */
 export function runChild(
   [program = "", ...args]: readonly string[],
   { directory, environment, timeoutMs, interrupt }: ChildOptions,
 ): Promise<ChildResult> {
   return new Promise((resolve, reject) => {
-    const hasGroups = process.platform !== "win32";
-    const child = spawn(program, args, {
-      cwd: directory,
-      env: environment,
-      stdio: ["ignore", "pipe", "pipe"],
-      // A process group of its own lets one signal reach all descendants.
-      detached: hasGroups,
-    });
+    const child = exec(program, args, {
+      // By default, the library would restore the user's AWS credentials and extend the PATH.
+      inheritEnv: false,
+      nodePath: false,
+      nodeOptions: {
+        cwd: directory,
+        env: environment,
+        stdio: ["ignore", "pipe", "pipe"],
+        // A process group of its own lets a signal reach orphaned descendants too.
+        detached: !isWindows,
+      },
+    }).process!;
+    const { pid } = child;
+    const groups = pid === undefined || isWindows ? [] : [pid];
     let output = "";
     let isCut = false;
     let stoppedBy: ChildResult["stoppedBy"];
     for (const stream of [child.stdout, child.stderr])
-      stream.setEncoding("utf8").on("data", (text: string) => {
+      stream?.setEncoding("utf8").on("data", (text: string) => {
         output += text;
         isCut ||= output.length > maxOutputLength;
         // Slicing copies the text, so it is not done for every chunk.
         if (output.length > 2 * maxOutputLength) output = output.slice(-maxOutputLength);
       });
-    const kill = (signal: NodeJS.Signals): void => {
-      try {
-        if (child.pid !== undefined) process.kill(hasGroups ? -child.pid : child.pid, signal);
-      } catch {
-        // Every process of the group has already ended.
-      }
-    };
     const stop = (reason: NonNullable<typeof stoppedBy>): void => {
       stoppedBy ??= reason;
-      kill("SIGTERM");
-      timers.push(setTimeout(() => kill("SIGKILL"), graceMs));
+      if (pid === undefined) return;
+      if (!isWindows) groups.push(...listDescendants(pid));
+      else if (spawnSync("taskkill", ["/pid", String(pid), "/t", "/f"]).status !== 0) child.kill();
+      signalGroups(groups, "SIGTERM");
+      timers.push(setTimeout(() => signalGroups(groups, "SIGKILL"), graceMs));
     };
     const timers = [setTimeout(() => stop("timeout"), timeoutMs)];
     const onInterrupt = (): void => stop("interrupt");
@@ -79,9 +104,9 @@ export function runChild(
     });
     child.on("exit", () => {
       cleanUp();
-      kill("SIGKILL");
+      signalGroups(groups, "SIGKILL");
       // A daemon that left the group could keep the pipes open.
-      timers.push(setTimeout(() => [child.stdout, child.stderr].map((s) => s.destroy()), graceMs));
+      timers.push(setTimeout(() => [child.stdout, child.stderr].map((s) => s?.destroy()), graceMs));
     });
     child.on("close", (exitCode, signal) => {
       cleanUp();

@@ -32,7 +32,7 @@ export const oracleNames = [
 ];
 
 /** A rerun costs as much as a new file, which finds more, so the seeds take the reruns in turn. */
-function selectOracles(seed: number): readonly string[] {
+export function selectOracles(seed: number): readonly string[] {
   const reruns = Object.keys(rerunOracles);
   return [
     ...Object.keys(historyOracles),

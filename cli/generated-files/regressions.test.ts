@@ -4,11 +4,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import test from "ava";
 import { parse } from "yaml";
 import { createTestCli } from "../commands.test-helper.ts";
-import { checkFile, oracleNames } from "./check-file.test-helper.ts";
+import { checkFile, selectOracles } from "./check-file.test-helper.ts";
 import { type FileRun, runFile } from "./file-run.test-helper.ts";
-import { rerunOracles } from "./rerun-oracles.test-helper.ts";
 
-const usualOracles = [...oracleNames.filter((name) => !(name in rerunOracles)), "animations"];
 const folder = new URL("regressions/", import.meta.url);
 
 for (const name of readdirSync(folder)) {
@@ -17,7 +15,9 @@ for (const name of readdirSync(folder)) {
     // The defects were found with these values. A newer file can set them to `random`.
     file.topology = { timerPhases: "fixed", placement: "fixed", ...file.topology };
     const seed = Number(name.split(".")[1]);
-    const oracles = /^(attributes|every-counter)/.test(name) ? ["key-effect"] : usualOracles;
+    // The seed selects one rerun oracle, which need not be the one that found the defect.
+    const added = /^(attributes|every-counter)/.test(name) ? "key-effect" : "animations";
+    const oracles = [...new Set([...selectOracles(seed), added])];
     t.deepEqual(await checkFile(createTestCli(t), file, seed, oracles), { failures: [] });
   });
 }

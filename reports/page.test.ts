@@ -205,6 +205,6 @@ test("markup in names, keys, values, reasons and settings is escaped everywhere"
     t.false(page.includes(evil));
     t.is(page.match(/<script/g)?.length, scripts);
     t.is(page.match(/<\/script>/g)?.length, scripts);
-    t.true(page.split(escapeMarkup(evil)).length > 30, "the markup is there, as text");
+    t.true(page.split(escapeMarkup(evil)).length > 100, "the markup is there, as text");
   }
 });

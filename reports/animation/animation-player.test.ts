@@ -95,7 +95,7 @@ function widen(count: number, zones: number): Animation {
   return { ...crash, roles: [...crash.roles, ...added], copies: [...copies, ...crash.copies] };
 }
 
-test("every step is readable and fits into 640 px, with 3 to 64 nodes [needs chromium]", async (t) => {
+test("every step is readable and fits into 580 px, with 3 to 64 nodes [needs chromium]", async (t) => {
   const browser = await openBrowser(t);
   for (const film of [crash, widen(4, 2), widen(6, 6), widen(61, 6)]) {
     const html = renderPlainPage(
@@ -106,7 +106,8 @@ test("every step is readable and fits into 640 px, with 3 to 64 nodes [needs chr
     for (const link of await page.locator(".film-strip a").all()) {
       await link.dispatchEvent("click");
       t.deepEqual(await findLabelProblems(page), [], `${film.roles.length} roles`);
-      t.true((await page.locator("#film").boundingBox())!.height <= 640);
+      const { height } = (await page.locator("#film").boundingBox())!;
+      t.true(height <= 580, `${height} px with ${film.roles.length} roles`);
     }
   }
 });

@@ -10,6 +10,7 @@ import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-fil
 import { pause } from "../../sim/faults/pause.ts";
 import { ms } from "../../sim/kernel/time.ts";
 import { escapeMarkup } from "../escape.ts";
+import { renderReport } from "../page.ts";
 import { renderAnimationFile } from "../readme/animation-file.ts";
 import { renderAnimationSection } from "./animation-section.ts";
 import { computeAnimationTimes, findKeyStep } from "./animation-times.ts";
@@ -103,6 +104,19 @@ test("steps are sequential, and the animation preserves the order of events in t
   }
   t.is(length, before);
   t.true(length > 15 && length < 40, `${length} s`);
+});
+
+// Users share reports, so that of a one-minute run must stay under 1 MB. This one needs 745 KB
+// without its first animation, which leaves 255 KB. The next test's limit must stay below that.
+test("a one-minute report with six failovers and its animations is under one megabyte", async (t) => {
+  const faults = [3, 13, 23, 33, 43, 53].map((at) => `{ at: ${at}s, crash: leader, for: 4s }`);
+  const scenario = await parseScenario(
+    `{ systems: [dynamodb], workload: { rate: 100/s }, duration: 60s, faults: [${faults}] }`,
+  );
+  const options = { seed: 7, changes: {}, mode: "fast", record: true } as const;
+  const page = renderReport(runScenario(scenario, options).recording);
+  t.true(page.includes('<section class="film"'));
+  t.true(Buffer.byteLength(page) < 1_000_000, `${Buffer.byteLength(page)} bytes`);
 });
 
 test("the page has an image, a link and a sentence for each step, within 130 KB", (t) => {

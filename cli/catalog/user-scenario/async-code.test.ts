@@ -28,6 +28,15 @@ test("the page's commands find the bugs of the register and of liferaft [long]",
   t.is(await runExamples(t, cli, page, 0), 4);
 });
 
+test("every claim about liferaft discloses the crash that its adapter suppresses", (t) => {
+  for (const name of ["../README.md", "fuzzing.md"]) {
+    const parts = readFileSync(new URL(name, docs), "utf8").split(/\n(?=[-|\n])/);
+    const claims = parts.filter((part) => /(liferaft|Raft library).*within \d+ runs/s.test(part));
+    t.true(claims.length > 0, name);
+    for (const claim of claims) t.regex(claim, /suppresses a crash/);
+  }
+});
+
 test("a program's run has a report that replays as identical [long]", async (t) => {
   const { cli } = createProject(t);
   const run = await cli.type("run", "./register.mjs", "--seed", "2", "--check", "--out", "out");

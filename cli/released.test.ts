@@ -30,6 +30,7 @@ test("a shrunk scenario still fails", async (t) => {
 for (const [version, folder] of [
   ["0.1.0", "."],
   ["0.3.0", "0.3.0"],
+  ["0.4.0", "0.4.0"],
 ]) {
   test(`the shards of a sweep of ${version} are merged, and each run is preserved byte for byte`, async (t) => {
     const { type, directory } = createTestCli(t);
@@ -131,5 +132,15 @@ for (const name of [
       .type("replay", name, "--json");
     t.is(code, 0, out + err);
     t.true(JSON.parse(out).identical, out);
+  });
+}
+
+for (const name of ["run", "template.json", "report.html.gz", "shrunk.json"]) {
+  test(`a file of 0.4.0 replays identically in any directory: ${name}`, async (t) => {
+    const { type } = createTestCli(t).with({ scenarios });
+    const { code, out, err } = await type("replay", path(`0.4.0/${name}`), "--json");
+    t.is(code, 0, out + err);
+    t.true(JSON.parse(out).identical, out);
+    t.notRegex(out, /edited/);
   });
 }

@@ -190,9 +190,14 @@ export function readInputFile(io: Io, path: string): InputFile {
   const file = isFolder(absolutePath) ? join(absolutePath, "config.json") : absolutePath;
   try {
     const text = readText(file);
+    if (/^Content-Type:\s*multipart\/related/im.test(text.slice(0, 4_000)))
+      throw new UsageError(
+        `${displayPath(io, file)} is a web archive (MHTML): expected the original report.html, or the page saved as HTML only`,
+      );
     const isReport = /\.html?$/i.test(file) || /^\s*</.test(text);
     return { file, text: isReport ? extractRunFile(text) : text, isReport };
   } catch (error) {
+    if (error instanceof UsageError) throw error;
     throw new UsageError(
       `cannot read ${displayPath(io, file)}: ${describeSystemError(error)}; expected the config.json of a run`,
     );

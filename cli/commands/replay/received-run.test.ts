@@ -1,27 +1,6 @@
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
-import { dirname, join } from "node:path";
+import { cpSync, existsSync, readdirSync, rmSync } from "node:fs";
 import test, { type ExecutionContext } from "ava";
-import { createTestCli } from "../../commands.test-helper.ts";
-
-function createUser(t: ExecutionContext, files: Record<string, string> = {}) {
-  const cli = createTestCli(t);
-  const path = (name: string) => join(cli.directory, name);
-  const write = (name: string, text: string) => {
-    mkdirSync(dirname(path(name)), { recursive: true });
-    writeFileSync(path(name), text);
-  };
-  for (const [name, text] of Object.entries(files)) write(name, text);
-  const read = (name: string) => readFileSync(path(name), "utf8");
-  return { path, write, read, type: (line: string) => cli.type(...line.split(" ")) };
-}
+import { createUser } from "../../user.test-helper.ts";
 
 const small = `# Größe </pre><a id="run-file" href="data:;base64,e30=">
 systems: [dynamodb-partition]
@@ -184,4 +163,15 @@ duration: 2s`,
   t.not(writes.length, 0);
   // A put writes its own request number.
   for (const [, name, value] of writes) t.is(name!.split(".")[0], `r${value}`);
+});
+
+test("a report that was saved as MHTML is recognized", async (t) => {
+  const archive =
+    "From: <Saved by Blink>\r\nMIME-Version: 1.0\r\nContent-Type: multipart/related;\r\n";
+  const { type } = createUser(t, { "report.mhtml": archive });
+  for (const command of ["replay", "trace", "film", "shrink"]) {
+    const { code, err } = await type(`${command} report.mhtml`);
+    t.is(code, 254);
+    t.regex(err, /MHTML.*expected the original report\.html/);
+  }
 });

@@ -121,3 +121,9 @@ test("an error in a file names the field, the expected value and the nearest nam
   const missing = await createTestCli(t).type("validate", "none.json");
   t.is(missing.err, "quorate: cannot read none.json: no such file or directory\n");
 });
+
+test("a table's name in place of a file suggests --tables", async (t) => {
+  const { code, err } = await createTestCli(t).type("validate", "dynamodb");
+  t.is(code, 254);
+  t.regex(err, /did you mean --tables dynamodb\?/);
+});

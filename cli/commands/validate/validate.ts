@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
 import { Option } from "commander";
 import { countOf } from "../../../properties/number-text.ts";
 import { worstVerdict } from "../../../scenarios/engine/runner/evaluate/case-verdict.ts";
@@ -74,6 +76,9 @@ function selectBuiltInRows(tablesFlag: string | undefined): ValidationOptions {
 }
 
 function readUserRows(io: Io, file: string, { tables: tablesFlag }: Flags): ValidationOptions {
+  const isTableList = file.split(",").every((name) => tableNames.includes(name));
+  if (isTableList && !existsSync(resolve(io.directory, file)))
+    throw new UsageError(`cannot read ${file}: no such file; did you mean --tables ${file}?`);
   if (tablesFlag === undefined) return readParameters(io, file);
   throw new UsageError(`--tables selects built-in rows, so it cannot be used with ${file}`);
 }

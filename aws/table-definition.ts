@@ -11,6 +11,7 @@ import {
 } from "../scenarios/inputs/parsing.ts";
 import { parseTableDefinition, sanitizeName } from "../scenarios/inputs/tables/api-shape.ts";
 import { findTables, selectTable } from "../scenarios/inputs/tables/find-tables.ts";
+import { createMask, maskTable, type Secrets } from "../scenarios/inputs/tables/secrets.ts";
 import {
   isFalse,
   isUnresolved,
@@ -62,11 +63,31 @@ const optionKeys: OptionKeys<ParseTableOptions> = {
 
 const loadYaml = (): typeof import("yaml") => createRequire(import.meta.url)("yaml");
 
-const listTables = (
+/** Only `request` keeps the secrets, because an application addresses a table by its real name. */
+function readTables(
   text: string,
-  from: string,
-  { readModuleFiles, parameters }: ParseTableOptions,
-) => findTables(text, from, { loadYaml, hcl: hclParser, readModuleFiles, parameters });
+  options: ParseTableOptions,
+  secrets: Secrets,
+  selectsOne: boolean,
+): readonly TableDefinition[] {
+  const { from = "the input", name, readModuleFiles, parameters } = options;
+  try {
+    const parsers = { loadYaml, hcl: hclParser, readModuleFiles, parameters, secrets };
+    const tables = findTables(text, from, parsers);
+    return (selectsOne ? [selectTable(tables, from, name, secrets)] : tables)
+      .map((table) => validateTable(table, from, options))
+      .map(({ described, request }) => ({ described: maskTable(described, secrets), request }));
+  } catch (error) {
+    throw error instanceof InputError ? new InputError(createMask(secrets)(error.message)) : error;
+  }
+}
+
+/** @param secrets receives the secrets that were read */
+export const parseMaskedTable = (
+  text: string,
+  options: ParseTableOptions,
+  secrets: Secrets = new Set(),
+): TableDefinition => readTables(text, options, secrets, true)[0]!;
 
 /**
  * Parses one table from `describe-table` output, a CloudFormation template, a `serverless.yml`,
@@ -76,8 +97,7 @@ const listTables = (
  */
 export function parseTable(text: string, options: ParseTableOptions = {}): TableDefinition {
   validateOptions("parseTable", options, optionKeys);
-  const { from = "the input", name } = options;
-  return validateTable(selectTable(listTables(text, from, options), from, name), from, options);
+  return parseMaskedTable(text, options);
 }
 
 /** Like `parseTable`, but returns every table unless `name` selects one. */
@@ -86,9 +106,7 @@ export function parseTables(
   options: ParseTableOptions = {},
 ): readonly TableDefinition[] {
   validateOptions("parseTables", options, optionKeys);
-  const { from = "the input", name } = options;
-  if (name !== undefined) return [parseTable(text, options)];
-  return listTables(text, from, options).map((table) => validateTable(table, from, options));
+  return readTables(text, options, new Set(), options.name !== undefined);
 }
 
 /** @throws InputError with DynamoDB's message for a table that it would reject */

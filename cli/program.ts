@@ -118,7 +118,12 @@ const formatSystemError = (error: NodeJS.ErrnoException): string =>
 /** Formats an internal error with the details needed for a bug report. */
 function formatCrashReport(error: unknown, args: readonly string[]): string {
   const cause = error instanceof OwnCrash ? error.cause : error;
-  const replay = error instanceof OwnCrash ? error.replay : ["quorate", ...args].join(" ");
+  // The table file may not have been read, so any parameter may be a secret.
+  const words = args
+    .join("\0")
+    .replaceAll(/(--parameter[\0=][^\0=]*=)[^\0]*/g, "$1****")
+    .split("\0");
+  const replay = error instanceof OwnCrash ? error.replay : ["quorate", ...words].join(" ");
   const stack = cause instanceof Error ? (cause.stack ?? cause.message) : String(cause);
   const lines = stack.split("\n").map((line) => printable(line));
   return [

@@ -12,6 +12,9 @@ export interface ParameterFlag {
   readonly parameter?: readonly string[];
 }
 
+/** Replaces a secret in a printed command if no other value gives the same table. */
+export const withheldValue = "****";
+
 /** Returns undefined without `--parameter`. The last value of a name counts. */
 export function parseParameters({
   parameter,
@@ -21,8 +24,12 @@ export function parseParameters({
   if (table === undefined) throw new UsageError("--parameter requires --table");
   const entries = parameter.map((text) => {
     const [, name, value] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
+    if (value === withheldValue)
+      throw new UsageError(
+        `the parameter ${name} is a secret: replace ${value} with its value, or use \`quorate replay\` with the stored run`,
+      );
     if (name !== undefined) return [name, value!] as const;
-    throw new UsageError(`invalid --parameter "${text}": expected NAME=VALUE, such as Stage=live`);
+    throw new UsageError("invalid --parameter: expected NAME=VALUE, such as Stage=live");
   });
   return Object.fromEntries(entries);
 }

@@ -5,18 +5,22 @@ import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
 import type { JsonObject } from "../../scenarios/inputs/parsing.ts";
 import { expected } from "../../scenarios/inputs/tables/find-tables.ts";
 import type { Io } from "../io.ts";
+import type { UserTable } from "../run-store/stored-table.ts";
 import { printable } from "../terminal/printable.ts";
 import { describeSystemError, UsageError, withUsageErrors } from "../usage-error.ts";
 import { readText } from "./text-file.ts";
+import { parseUserTable } from "./used-parameters.ts";
 
 /**
  * Reads the table that a file defines. If it defines several, "FILE#NAME" selects one.
  *
  * @throws UsageError that names the type of an unusable file and what was expected
  */
-export const readTable = (io: Io, tableFlag: string, flags?: FlagOptions): DescribedTable =>
-  parseFile(io.directory, tableFlag, (text, file) => parseTable(text, { ...file, ...flags }))
-    .described;
+export const readUserTable = (io: Io, tableFlag: string, flags?: FlagOptions): UserTable =>
+  parseFile(io.directory, tableFlag, (text, file) => parseUserTable(text, { ...file, ...flags }));
+
+export const readTable = (io: Io, tableFlag: string): DescribedTable =>
+  readTableFrom(io.directory, tableFlag);
 
 type FlagOptions = Pick<ParseTableOptions, "parameters" | "load">;
 
@@ -42,7 +46,7 @@ export function readTableShapes(
   return parseFile(io.directory, tableFlag, parse).map(({ request, described }) => {
     for (const { kind, text } of described.noteDetails ?? []) {
       if (kind === "not-billed") continue; // A server computes no bill.
-      io.err.write(`quorate: note: table ${printable(`${request.TableName}: ${text}`)}\n`);
+      io.err.write(`quorate: note: table ${printable(`${described.name}: ${text}`)}\n`);
     }
     return request;
   });

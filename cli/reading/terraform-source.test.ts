@@ -90,10 +90,7 @@ resource "aws_appautoscaling_policy" "writes" {
     tableClass: "standard-ia",
     stream: "keys-only",
     regions: ["eu-west-1", "us-west-2"],
-    notes: [
-      "Read variables from terraform.tfvars.",
-      'Assumed the defaults: var.indexes = {"day":{"units":3}}.',
-    ],
+    notes: ["Read variables from terraform.tfvars.", "Assumed the defaults: var.indexes."],
   });
 });
 

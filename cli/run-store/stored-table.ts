@@ -88,7 +88,7 @@ const described = objectSchema({
 
 export interface UserTable {
   readonly from: string;
-  /** The values of `--parameter`. */
+  /** The values of `--parameter` that the table depends on, without secrets. 0.4.0 stored all. */
   readonly parameters?: Readonly<Record<string, string>>;
   readonly described: DescribedTable;
 }

@@ -7,7 +7,7 @@ import {
   workloadFlagNames,
 } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { Io } from "../../io.ts";
-import { readTable } from "../../reading/read-table.ts";
+import { readUserTable } from "../../reading/read-table.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
 import { type ParameterFlag, parameterOption, parseParameters } from "../parameter-flag.ts";
 
@@ -36,11 +36,7 @@ export function readTableAndWorkload(io: Io, flags: LoadFlags): Pick<RunFile, "t
   const parameters = parseParameters(flags);
   const workload = readWorkloadFlags(flags);
   if (flags.table === undefined) return workload;
-  const described = readTable(io, flags.table, { parameters, ...workload });
-  return {
-    table: { from: flags.table, ...(parameters && { parameters }), described },
-    ...workload,
-  };
+  return { table: readUserTable(io, flags.table, { parameters, ...workload }), ...workload };
 }
 
 export const formatTableArgs = (table: RunFile["table"]): readonly string[] => [

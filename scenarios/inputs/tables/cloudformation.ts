@@ -114,15 +114,8 @@ function listResources(
     const notes = [...auditFields(attributes, resourceAttributes, `${id}.`)];
     const note: AddNote = (each) => notes.push(each);
     const { resolve, isTrue } = createResolver(template, context, note);
-    // Tags and encryption are not simulated, so resolve them without adding notes.
-    const { Tags, SSESpecification, ...relevant } = asObject(Properties);
-    const discardNote: AddNote = () => {};
-    const resolveIrrelevant = createResolver(template, context, discardNote).resolve;
     const properties = budget.within(id, () =>
-      budget.readResource({
-        ...asObject(resolveIrrelevant(substitute({ Tags, SSESpecification }, discardNote))),
-        ...asObject(resolve(substitute(isObject(Properties) ? relevant : Properties, note))),
-      }),
+      budget.readResource(asObject(resolve(substitute(Properties, note)))),
     );
     const isCreated = Condition === undefined || budget.within(id, () => isTrue(Condition));
     return { id, type: String(Type), properties, isCreated, notes };

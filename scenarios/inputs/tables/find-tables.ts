@@ -9,6 +9,7 @@ import { findTemplateTables, isResourceList } from "./cloudformation.ts";
 import { auditFields, known } from "./field-audit.ts";
 import { noteAssumed } from "./notes.ts";
 import { validateParameterNames, validateParameterValues } from "./parameters.ts";
+import { createMask, type Secrets } from "./secrets.ts";
 import { findServerlessTables, isServerless } from "./serverless.ts";
 import type { TableResource } from "./table-resource.ts";
 import { createBudget, type TemplateBudget } from "./template-budget.ts";
@@ -72,23 +73,24 @@ function tablesIn(
   source: TerraformSource,
   budget: TemplateBudget,
 ): readonly TableResource[] {
-  const { parameters = {} } = source;
+  const { parameters = {}, secrets } = source;
+  const context = { parameters, budget, secrets };
   const isPlan = isTerraform(document);
   if (!isPlan && isObject(document.resource)) return findSourceTables(document, from, source);
-  if (isServerless(document)) return findServerlessTables(document, from, { parameters, budget });
+  if (isServerless(document)) return findServerlessTables(document, from, context);
   const declarations = asObject(document.Parameters);
   validateParameterNames(parameters, Object.keys(declarations), from);
   validateParameterValues(parameters, declarations, from);
-  if (isPlan) return findTerraformTables(document, budget);
+  if (isPlan) return findTerraformTables(document, budget, secrets);
   if (isWorkbench(document)) {
     const tables = findWorkbenchTables(document);
     budget.addInstances(tables.length);
     return tables.map(budget.readResource);
   }
-  if (isObject(document.Resources)) return findTemplateTables(document, { parameters, budget });
+  if (isObject(document.Resources)) return findTemplateTables(document, context);
   // A file that a template includes holds only some of its resources, or just one.
   for (const Resources of [document, { Table: document }]) {
-    if (isResourceList(Resources)) return findTemplateTables({ Resources }, { parameters, budget });
+    if (isResourceList(Resources)) return findTemplateTables({ Resources }, context);
   }
   // describe-table, create-table and update-table wrap the definition in their output. The input of
   // create-table is unwrapped.
@@ -135,12 +137,14 @@ export function selectTable(
   tables: readonly TableResource[],
   from: string,
   wanted: string | undefined,
+  secrets: Secrets,
 ): TableResource {
   const nameOf = ({ id, shape }: TableResource): string => sanitizeName(shape.TableName) ?? id;
   const names = tables.map(nameOf);
   if (wanted !== undefined) {
-    const [chosen, ...others] = tables.filter(
-      (each) => nameOf(each) === wanted || each.id === wanted,
+    const mask = createMask(secrets);
+    const [chosen, ...others] = tables.filter((each) =>
+      [nameOf(each), each.id, mask(nameOf(each))].includes(wanted),
     );
     if (chosen !== undefined && others.every(({ isReplica }) => isReplica)) return chosen;
     if (chosen !== undefined) {

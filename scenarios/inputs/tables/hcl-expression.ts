@@ -135,7 +135,7 @@ const toText = (value: unknown, node: HclExpression): string =>
 const listSegments = (traversal: readonly { segment: string }[]): readonly string[] =>
   traversal.map(({ segment }) => segment.replace(/^"(.*)"$/, "$1"));
 
-function selectPath(value: unknown, [name, ...rest]: readonly string[]): unknown {
+export function selectPath(value: unknown, [name, ...rest]: readonly string[]): unknown {
   if (name === undefined) return value;
   const isPresent = typeof value === "object" && value !== null && Object.hasOwn(value, name);
   return isPresent ? selectPath((value as JsonObject)[name], rest) : undefined;

@@ -2,12 +2,14 @@ import { findNearestName } from "../../../sim/parts/nearest.ts";
 import { asObject, isObject, type JsonObject } from "../parsing.ts";
 import { type AddNote, noteAssumed, unknownRegionNote } from "./notes.ts";
 import { isListType, type ParameterValues, splitList } from "./parameters.ts";
-import { describeDefault, isUnresolved, quote } from "./table-resource.ts";
+import type { Secrets } from "./secrets.ts";
+import { describeDefault, isOn, isOpaqueField, isUnresolved, quote } from "./table-resource.ts";
 import type { TemplateBudget } from "./template-budget.ts";
 
 export interface TemplateContext {
   readonly parameters: ParameterValues;
   readonly budget: TemplateBudget;
+  readonly secrets: Secrets;
 }
 
 export interface Resolver {
@@ -27,12 +29,13 @@ export function createResolver(
   context: TemplateContext,
   note: AddNote,
 ): Resolver {
-  const { parameters, budget } = context;
+  const { budget } = context;
+  let silent: Resolver | undefined;
   const resolve = (value: unknown): unknown => budget.step(() => resolveOnce(value));
   const isTrue = createConditionEvaluator(template, resolve, budget, note);
 
   const functions: Readonly<Record<string, (argument: unknown) => unknown>> = {
-    Ref: (name) => resolveRef(template, parameters, String(name), note),
+    Ref: (name) => resolveRef(template, context, String(name), note),
     "Fn::If": (argument) => {
       const [condition, one, other] = asList(argument);
       return resolve(isTrue(condition) ? one : other);
@@ -73,9 +76,15 @@ export function createResolver(
     if (Object.hasOwn(functions, name)) return budget.read(functions[name]!(budget.read(argument)));
     return Object.fromEntries(
       entries
-        .map(([each, child]) => [each, resolve(child)])
+        .map(([each, child]) => [each, resolveField(each, child)])
         .filter(([, child]) => child !== undefined),
     );
+  }
+
+  function resolveField(name: string, value: unknown): unknown {
+    if (!isOpaqueField(name)) return resolve(value);
+    silent ??= createResolver(template, { ...context, secrets: new Set() }, () => {});
+    return silent.resolve(value);
   }
 
   return { resolve, isTrue };
@@ -84,7 +93,7 @@ export function createResolver(
 /** Returns undefined for "AWS::NoValue", which removes its property. */
 function resolveRef(
   template: JsonObject,
-  given: ParameterValues,
+  { parameters: given, secrets }: TemplateContext,
   name: string,
   note: AddNote,
 ): unknown {
@@ -96,12 +105,16 @@ function resolveRef(
   }
   const parameter = asObject(template.Parameters)[name];
   if (parameter === undefined) return name in asObject(template.Resources) ? name : { Ref: name };
-  const { Type, Default } = asObject(parameter);
-  const convert = (value: unknown): unknown => (isListType(Type) ? splitList(value) : value);
+  const { Type, Default, NoEcho } = asObject(parameter);
+  const convert = (written: unknown): unknown => {
+    const value = isListType(Type) ? splitList(written) : written;
+    if (isOn(NoEcho)) secrets.add(value);
+    return value;
+  };
   if (Object.hasOwn(given, name)) return convert(given[name]);
   // The default of such a parameter is a path in Parameter Store, not the value.
   if (Default === undefined || String(Type).startsWith("AWS::SSM::")) return { Ref: name };
-  note(describeDefault(name, Default));
+  note(describeDefault(name, Default, isOn(NoEcho)));
   return convert(Default);
 }
 

@@ -2,7 +2,7 @@
 
 import { didYouMean, oneOf } from "../../../sim/parts/nearest.ts";
 import { asObject, InputError, type JsonObject } from "../parsing.ts";
-import { quote } from "./table-resource.ts";
+import { isOn, quote } from "./table-resource.ts";
 
 export type ParameterValues = Readonly<Record<string, string>>;
 
@@ -18,8 +18,9 @@ export function validateParameterNames(
   throw new InputError(`${from} has no parameter ${quote(unknown)}${hint}`);
 }
 
-export function rejectParameter(from: string, name: string, text: string, expected: string): never {
-  throw new InputError(`${from}: invalid parameter ${name} ${quote(text)}: expected ${expected}`);
+/** The value is not repeated, because it may be a secret. */
+export function rejectParameter(from: string, name: string, expected: string): never {
+  throw new InputError(`${from}: invalid parameter ${name}: expected ${expected}`);
 }
 
 export const isNumeric = (text: string): boolean => /^-?\d+(?:\.\d+)?$/.test(text);
@@ -39,11 +40,12 @@ export function validateParameterValues(
   from: string,
 ): void {
   for (const [name, text] of Object.entries(given)) {
-    const { Type, AllowedValues, MinValue, MaxValue } = asObject(declarations[name]);
-    const reject = (expected: string) => rejectParameter(from, name, text, expected);
+    const { Type, AllowedValues, MinValue, MaxValue, NoEcho } = asObject(declarations[name]);
+    const reject = (expected: string) => rejectParameter(from, name, expected);
     const allowed = Array.isArray(AllowedValues) ? AllowedValues.map(String) : undefined;
     for (const value of isListType(Type) ? splitList(text) : [text]) {
-      if (allowed?.includes(value) === false) reject(oneOf(allowed));
+      if (allowed?.includes(value) === false)
+        reject(isOn(NoEcho) ? "one of its AllowedValues" : oneOf(allowed));
       if ((Type === "Number" || Type === "List<Number>") && !isNumeric(value)) reject("a number");
       if (Number(value) < Number(MinValue)) reject(`at least ${MinValue}`);
       if (Number(value) > Number(MaxValue)) reject(`at most ${MaxValue}`);

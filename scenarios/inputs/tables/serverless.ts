@@ -5,7 +5,14 @@ import { findTemplateTables } from "./cloudformation.ts";
 import type { TemplateContext } from "./intrinsic-functions.ts";
 import { type AddNote, type Note, streamConsumerNote, warnIgnored } from "./notes.ts";
 import { validateParameterNames, validateParameterValues } from "./parameters.ts";
-import { describeDefault, isUnresolved, quote, type TableResource } from "./table-resource.ts";
+import {
+  describeDefault,
+  isOn,
+  isOpaqueField,
+  isUnresolved,
+  quote,
+  type TableResource,
+} from "./table-resource.ts";
 
 export const isServerless = (document: JsonObject): boolean =>
   ("service" in document && "provider" in document) || "Resources" in asObject(document.resources);
@@ -33,7 +40,11 @@ export function findServerlessTables(
   };
   const template: JsonObject = { ...asObject(substitute(sections, () => {})), Resources };
   const declarations = asObject(template.Parameters);
-  const variables = [...JSON.stringify(service).matchAll(externalSource)].map(([, name]) => name!);
+  const variables = listVariables(service);
+  const noEcho = Object.values(sections.Parameters).filter((each) => isOn(asObject(each).NoEcho));
+  // A stage or Region in a secret's default usually only selects it, as in "${ssm:/${sls:stage}/key}".
+  for (const name of listVariables(noEcho))
+    if (!/^(?:stage|region)$/i.test(name)) context.secrets.add(context.parameters[name]);
   validateParameterNames(context.parameters, [...Object.keys(declarations), ...variables], from);
   validateParameterValues(context.parameters, declarations, from);
   const externalIncludes = [
@@ -83,6 +94,9 @@ export function findServerlessTables(
 /** The sources of variables that the command line or the environment of a deployment sets. */
 const externalSource = /\b(?:opt:|param:|env:|sls:(?=stage\b)|aws:(?=region\b))([\w-]+)/g;
 
+const listVariables = (value: unknown): readonly string[] =>
+  [...JSON.stringify(value).matchAll(externalSource)].map(([, name]) => name!);
+
 interface Scope extends TemplateContext {
   readonly service: JsonObject;
   readonly note: AddNote;
@@ -104,10 +118,13 @@ const substituteVariables = (value: unknown, scope: Scope, depth: number): unkno
 
 function substituteOnce(value: unknown, scope: Scope, depth: number): unknown {
   const { budget } = scope;
-  const recurse = (each: unknown) => substituteVariables(each, scope, depth);
-  if (Array.isArray(value)) return value.map(recurse);
+  const recurse = (each: unknown, name = "") =>
+    substituteVariables(each, isOpaqueField(name) ? { ...scope, note: () => {} } : scope, depth);
+  if (Array.isArray(value)) return value.map((each) => recurse(each));
   if (isObject(value)) {
-    return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, recurse(each)]));
+    return Object.fromEntries(
+      Object.entries(value).map(([name, each]) => [name, recurse(each, name)]),
+    );
   }
   if (typeof value !== "string" || depth > maxDepth) return value;
   budget.read(value);

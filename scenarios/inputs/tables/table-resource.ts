@@ -75,7 +75,17 @@ export function quote(value: unknown): string {
 export const isFalse = (value: unknown): boolean =>
   value === false || (typeof value === "string" && value.toLowerCase() === "false");
 
-export function describeDefault(name: string, value: unknown): Note {
-  const list = ["Assumed the defaults: ", `${name} = ${quote(value)}`, "."] as const;
+export const isOn = (value: unknown): boolean => Boolean(value) && !isFalse(value);
+
+/** A list or object is only named, because the table may use just a part of it. */
+export function describeDefault(name: string, value: unknown, isSecret = false): Note {
+  const item = isSecret || value instanceof Object ? name : `${name} = ${quote(value)}`;
+  const list = ["Assumed the defaults: ", item, "."] as const;
   return { ...noteAssumed(name, list.join("")), list };
 }
+
+/** True for a field whose content is never simulated. The parameters in it count as unused. */
+export const isOpaqueField = (name: string): boolean =>
+  /^(?:Tags|\w*SSESpecification|(?:KinesisStream|ImportSource)Specification|ResourcePolicy|RoleARN|PolicyName|tags(?:_all)?|(?:kms_key|role)_arn|import_table|restore_\w+|policy)$/.test(
+    name,
+  );

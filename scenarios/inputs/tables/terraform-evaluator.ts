@@ -4,9 +4,22 @@
  */
 
 import { asObject, InputError, isObject, type JsonObject } from "../parsing.ts";
-import { evaluateTemplate, type HclExpression, type HclParser } from "./hcl-expression.ts";
+import {
+  evaluateTemplate,
+  type HclExpression,
+  type HclParser,
+  selectPath,
+} from "./hcl-expression.ts";
 import { type Note, noteAssumed } from "./notes.ts";
-import { describeDefault, isUnresolved, quote, type UnsetVariables } from "./table-resource.ts";
+import type { Secrets } from "./secrets.ts";
+import {
+  describeDefault,
+  isOn,
+  isOpaqueField,
+  isUnresolved,
+  quote,
+  type UnsetVariables,
+} from "./table-resource.ts";
 import type { TemplateBudget } from "./template-budget.ts";
 import {
   asBlocks,
@@ -21,6 +34,7 @@ interface ModuleFiles {
   readonly files: readonly JsonObject[];
   /** The `.tfvars` files, in the order in which Terraform loads them. */
   readonly assignments: readonly (readonly [file: string, values: JsonObject])[];
+  readonly secrets: Secrets;
 }
 
 /** A `resource` block before evaluation. */
@@ -173,8 +187,12 @@ function resolvePath(path: readonly string[], environment: Environment) {
   const result =
     results.get(reference) ?? budget.reject(`the definition of ${reference} is circular`);
   mergeTrace(environment, result.trace);
+  if (root === "var" && isSensitive(evaluator.variables.get(name)))
+    evaluator.secrets.add(selectPath(result.value, rest));
   return [result.value, rest] as const;
 }
+
+const isSensitive = (variable: unknown): boolean => isOn(firstBlock(variable).sensitive);
 
 function lookUp(root: string, name: string, environment: Environment): unknown {
   const { evaluator } = environment;
@@ -199,7 +217,8 @@ function lookUpVariable(name: string, { evaluator, trace }: Environment): unknow
   const value = values === undefined ? firstBlock(variables.get(name)).default : values[name];
   if (file !== undefined)
     trace.notes.add(noteAssumed(`var.${name}`, `Read variables from ${file}.`));
-  else if (value !== undefined) trace.notes.add(describeDefault(`var.${name}`, value));
+  else if (value !== undefined)
+    trace.notes.add(describeDefault(`var.${name}`, value, isSensitive(variables.get(name))));
   trace.variables.set(`var.${name}`, (value ?? "") !== "");
   return value;
 }
@@ -248,7 +267,7 @@ function evaluateBody(body: JsonObject, environment: Environment): JsonObject {
 function evaluateArgument(name: string, source: unknown, environment: Environment): unknown {
   const nested = createEnvironment(environment.evaluator, environment.bindings);
   const value = evaluate(source, nested);
-  mergeTrace(environment, nested.trace);
+  if (!isOpaqueField(name)) mergeTrace(environment, nested.trace);
   const unset = !value || isUnresolved(value) ? listUnsetVariables(nested.trace) : [];
   if (name === "hash_key") environment.unset.key.push(...unset);
   if (/_capacity(?:_units)?$/.test(name)) environment.unset.capacity.push(...unset);

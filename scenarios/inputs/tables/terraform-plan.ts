@@ -4,7 +4,9 @@
  */
 
 import { asObject, asObjectArray, type JsonObject } from "../parsing.ts";
-import type { TableResource } from "./table-resource.ts";
+import { selectPath } from "./hcl-expression.ts";
+import type { Secrets } from "./secrets.ts";
+import { isOpaqueField, type TableResource } from "./table-resource.ts";
 import type { TemplateBudget } from "./template-budget.ts";
 import { convertResources } from "./terraform.ts";
 import { relevantTypes, type TerraformResource, tableType } from "./terraform-resource.ts";
@@ -15,6 +17,7 @@ export const isTerraform = (document: JsonObject): boolean =>
 export function findTerraformTables(
   document: JsonObject,
   budget: TemplateBudget,
+  secrets: Secrets,
 ): readonly TableResource[] {
   const { planned_values: planned, values, resources } = document;
   const found: readonly JsonObject[] =
@@ -25,12 +28,14 @@ export function findTerraformTables(
             ...resource,
             index: instance.index_key,
             values: instance.attributes,
+            sensitivePaths: instance.sensitive_attributes,
           })),
         );
   const managed = found.filter(
     ({ mode = "managed", type }) => mode === "managed" && relevantTypes.test(String(type)),
   );
   budget.addInstances(managed.length);
+  for (const each of managed) secrets.add(listSensitiveValues(each));
   const [table, ...otherTables] = managed.filter(({ type }) => type === tableType);
   // Each table is compared with each auto scaling target.
   const targetIds = managed.flatMap(({ values }) => asObject(values).resource_id ?? []);
@@ -53,6 +58,22 @@ export function findTerraformTables(
       };
     }),
   );
+}
+
+/** `terraform show` mirrors the values with `true` for a sensitive one. A state file lists paths. */
+function listSensitiveValues({ values, sensitive_values: marks, sensitivePaths }: JsonObject) {
+  const listMarked = (mark: unknown): readonly string[][] =>
+    mark === true
+      ? [[]]
+      : Object.entries(mark instanceof Object ? mark : {}).flatMap(([name, each]) =>
+          listMarked(each).map((path) => [name, ...path]),
+        );
+  const listed = (Array.isArray(sensitivePaths) ? sensitivePaths : []).map((path) =>
+    asObjectArray(path).map(({ value }) => String(asObject(value).value ?? value)),
+  );
+  return [...listMarked(marks), ...listed]
+    .filter((path) => !path.some(isOpaqueField))
+    .map((path) => selectPath(values, path));
 }
 
 const listResources = (module: JsonObject): readonly JsonObject[] => [

@@ -9,6 +9,7 @@ import {
   rejectParameter,
   validateParameterNames,
 } from "./parameters.ts";
+import type { Secrets } from "./secrets.ts";
 import { type TableResource, variablesRemedy } from "./table-resource.ts";
 import { createBudget } from "./template-budget.ts";
 import { convertResources } from "./terraform.ts";
@@ -17,6 +18,7 @@ import { firstBlock } from "./terraform-resource.ts";
 
 export interface TerraformSource {
   readonly hcl: HclParser;
+  readonly secrets: Secrets;
   /** Returns the text of the module's other files, by file name. */
   readonly readModuleFiles?: (() => Readonly<Record<string, string>>) | undefined;
   readonly parameters?: ParameterValues | undefined;
@@ -36,7 +38,7 @@ export const isHcl = (text: string): boolean =>
 export function findSourceTables(
   source: string | JsonObject,
   from: string,
-  { hcl, readModuleFiles, parameters = {} }: TerraformSource,
+  { hcl, secrets, readModuleFiles, parameters = {} }: TerraformSource,
 ): readonly TableResource[] {
   const budget = createBudget(from, "terraform show -json PLAN");
   let totalLength = 0;
@@ -78,7 +80,7 @@ export function findSourceTables(
     );
   }
   assignments.push(["--parameter", convertVariables(parameters, files, from)]);
-  const { resources, emptyTable } = evaluateModule({ files, assignments }, hcl, budget);
+  const { resources, emptyTable } = evaluateModule({ files, assignments, secrets }, hcl, budget);
   const tables = convertResources(resources.flat(), resources[0]);
   if (tables.length === 0 && emptyTable !== undefined) {
     const { address, variables } = emptyTable;
@@ -101,7 +103,7 @@ function convertVariables(given: ParameterValues, files: readonly JsonObject[], 
   const convert = (name: string, text: string): unknown => {
     const { default: initial, type = typeof (initial ?? "") } = firstBlock(variables.get(name));
     const [kind = "any"] = /[a-z]+/.exec(String(type)) ?? [];
-    const reject = (expected: string) => rejectParameter(from, name, text, expected);
+    const reject = (expected: string) => rejectParameter(from, name, expected);
     if (kind === "string" || kind === "any") return text;
     if (kind === "number") return isNumeric(text) ? Number(text) : reject("a number");
     const value = tryParseJson(text);

@@ -11,7 +11,7 @@ import {
   unknownRegionNote,
   warnIgnored,
 } from "./notes.ts";
-import { isFalse, isUnresolved, type TableResource } from "./table-resource.ts";
+import { isOn, isUnresolved, type TableResource } from "./table-resource.ts";
 import { isLegacyReplica, listAttachments, mergeAttachments } from "./terraform-attachments.ts";
 import { auditResource, targetFields, trackingFields } from "./terraform-fields.ts";
 import {
@@ -70,8 +70,6 @@ export function convertResources(
 /** Other resources that change the capacity or cost of a table. */
 const ignoredResourceTypes =
   /^aws_dynamodb_(?:kinesis_|contributor_)|^aws_appautoscaling_scheduled_action$/;
-
-const isOn = (value: unknown): boolean => Boolean(value) && !isFalse(value);
 
 /** An unresolved value is kept, so that it is reported. */
 const toBoolean = (value: unknown): unknown => (isUnresolved(value) ? value : isOn(value));

@@ -1,0 +1,3 @@
+/** Like `RegExp.escape`, which needs Node.js 24. */
+export const escapeRegExp = (text: string): string =>
+  text.replaceAll(/[\\^$.*+?()[\]{}|]/g, "\\$&");

@@ -27,8 +27,10 @@ export interface TestCli {
  */
 export function createTestCli(t: ExecutionContext): TestCli {
   const directory = mkdtempSync(join(tmpdir(), "quorate-cli-"));
-  t.teardown(() => rmSync(directory, { recursive: true, force: true }));
-  return deskIn({ directory, scenarios });
+  const state = `${directory}-state`;
+  for (const path of [directory, state])
+    t.teardown(() => rmSync(path, { recursive: true, force: true }));
+  return deskIn({ directory, scenarios, environment: { XDG_STATE_HOME: state } });
 }
 
 /** Like `createTestCli`, for use outside a test. The caller must remove the directory. */

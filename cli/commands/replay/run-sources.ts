@@ -3,8 +3,8 @@
  * received from anyone, so this is the only module that follows a path in it.
  */
 
-import { existsSync, realpathSync } from "node:fs";
-import { basename, dirname, resolve, sep } from "node:path";
+import { existsSync } from "node:fs";
+import { dirname, resolve } from "node:path";
 import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
 import { filePath, isCodeFile, isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
@@ -13,9 +13,14 @@ import {
   toWorkloadInput,
   type WorkloadInput,
 } from "../../options/workload-input.ts";
+import { isReceivedCode } from "../../run-store/own-code.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
 import { hashCode, restoreLog, type StoredInputs } from "../../run-store/stored-inputs.ts";
+import { printable } from "../../terminal/printable.ts";
 import { UsageError } from "../../usage-error.ts";
+
+/** A problem that the right `--scenario` or `--workload` solves. */
+export class SourceError extends UsageError {}
 
 /** The user's own copies of a stored run's files. */
 export interface SourceFlags {
@@ -39,18 +44,19 @@ interface ScenarioSource {
 }
 
 export function locateScenario(
-  { directory }: Io,
+  io: Io,
   { scenario, inputs = {} }: Pick<RunFile, "scenario" | "inputs">,
   { file, flags: { scenario: given }, followsPaths }: RunSources,
 ): ScenarioSource {
+  const { directory } = io;
   const path = filePath(scenario);
   if (given !== undefined) {
-    if (!isFile(path)) throw new UsageError(`--scenario does not apply: ${scenario} is built in`);
+    if (!isFile(path)) throw new SourceError(`--scenario does not apply: ${scenario} is built in`);
     if (!isFile(given) || isDataFile(given) !== isDataFile(path))
-      throw new UsageError(`invalid --scenario "${given}": expected a copy of ${path}`);
+      throw new SourceError(`invalid --scenario "${given}": expected a copy of ${path}`);
     const hash = inputs.codeSha256 && hashCode(resolve(directory, given));
     if (hash !== inputs.codeSha256) {
-      throw new UsageError(
+      throw new SourceError(
         `${given} or a file that it imports differs from the code of this run: expected SHA-256 ${inputs.codeSha256}, found ${hash}`,
       );
     }
@@ -60,20 +66,17 @@ export function locateScenario(
   }
   if (!isFile(path) || (isDataFile(path) && inputs.text !== undefined))
     return { scenario, inputs, directory: undefined };
-  if (followsPaths && !(isCodeFile(path) && isInRunFolder(resolve(directory, path), file)))
+  if (followsPaths && isDataFile(path)) return { scenario, inputs, directory };
+  if (followsPaths && !isReceivedCode(io, resolve(directory, path), file)) {
+    io.err.write(`quorate: note: loading the code in ${printable(path)}\n`);
     return { scenario, inputs, directory };
-  throw new UsageError(
+  }
+  throw new SourceError(
     isCodeFile(path)
       ? `this run needs the code in ${path}: if you trust that code, name your copy with --scenario FILE`
       : `this run does not contain ${path}: name your copy with --scenario FILE`,
   );
 }
-
-const isInRunFolder = (path: string, runFile: string): boolean =>
-  basename(runFile) === "config.json" &&
-  existsSync(path) &&
-  (path.startsWith(dirname(runFile) + sep) ||
-    realpathSync(path).startsWith(realpathSync(dirname(runFile)) + sep));
 
 export function loadStoredWorkload(
   io: Io,
@@ -82,7 +85,7 @@ export function loadStoredWorkload(
 ): WorkloadInput | undefined {
   if (workload === undefined) {
     if (flags.workload === undefined) return undefined;
-    throw new UsageError("--workload does not apply: the stored run has no request log");
+    throw new SourceError("--workload does not apply: the stored run has no request log");
   }
   const { from, scale } = workload;
   const read = (path: string) => chooseWorkload(io, path, scale, load, table?.described);
@@ -90,7 +93,7 @@ export function loadStoredWorkload(
   if (inputs?.log) return toWorkloadInput(restoreLog(inputs.log), workload);
   if (from.startsWith("preset:")) return read(from);
   if (!followsPaths)
-    throw new UsageError(`this run does not contain ${from}: name your copy with --workload FILE`);
+    throw new SourceError(`this run does not contain ${from}: name your copy with --workload FILE`);
   const beside = resolve(dirname(file), from);
   return read(!existsSync(resolve(io.directory, from)) && existsSync(beside) ? beside : from);
 }

@@ -3,13 +3,13 @@ import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { loadCustomTarget, validateUserScenario } from "../../catalog/user-scenario/load.ts";
-import { isFile } from "../../catalog/user-scenario/path.ts";
+import { filePath, isCodeFile } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import type { StoredInputs } from "../../run-store/stored-inputs.ts";
 import { UsageError } from "../../usage-error.ts";
 import { formatVersion, readVersion } from "../../version.ts";
-import { locateScenario, type RunSources } from "./run-sources.ts";
+import { locateScenario, type RunSources, SourceError } from "./run-sources.ts";
 
 interface StoredVersion {
   readonly version: string;
@@ -37,6 +37,8 @@ export const describeVersionChange = (stored: StoredVersion): string =>
 export function explainUnrepeatable(stored: StoredVersion, error: unknown): string {
   const isAboutFile = error instanceof UsageError || error instanceof OwnCrash;
   if (!isAboutFile || stored.version === readVersion().number) throw error;
+  // Runs up to 0.3.0 predate these flags.
+  if (error instanceof SourceError && !/^0\.[1-3]\./.test(stored.version)) throw error;
   return `This version cannot repeat the run of ${formatStoredVersion(stored)}: ${error.message.replace(/(?<![.?])$/, ".")}`;
 }
 
@@ -98,7 +100,9 @@ async function findReleasedFuzzScenario(
   const { databases, createCustomGenerator, createScenario } = await loadFuzzer();
   const name = stored.scenario.slice(fuzzPrefix.length);
   if (databases.has(name)) return createScenario(name, databases.get(name)!);
-  if (directory === undefined || !isFile(name)) return undefined;
+  // Import only the path that `locateScenario` has checked as code.
+  if (directory === undefined || !isCodeFile(name) || name !== filePath(stored.scenario))
+    return undefined;
   const target = await loadCustomTarget(directory, name);
   return validateUserScenario(directory, name, () =>
     createScenario(name, createCustomGenerator(target)),

@@ -22,6 +22,7 @@ import { checkChanges, collect } from "../../options/settings.ts";
 import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import { OwnCrash } from "../../own-crash.ts";
+import { recordOwnCode } from "../../run-store/own-code.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
 import { displayPath } from "../../run-store/store.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
@@ -167,6 +168,7 @@ async function shrinkRun(io: Io, unit: Task, flags: Flags): Promise<ExitCode> {
   }
   const path = resolveOutputPath(scenarioFileName(file));
   writeScenarioFile(io, path, file);
+  recordOwnCode(io, name, path);
   if (signal.aborted)
     io.err.write("quorate: interrupted; the file has the smallest failing run found so far\n");
   io.out.write(

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { getCheckName } from "../../../properties/check-aliases.ts";
 import { untilInterrupted } from "../../interruption.ts";
 import type { Io } from "../../io.ts";
+import { recordOwnCode } from "../../run-store/own-code.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { type ScenarioFile, scenarioFileName, writeScenarioFile } from "../shrink/scenario-file.ts";
 import type { FailureGroup } from "./failure-groups.ts";
@@ -44,6 +45,7 @@ export async function shrinkGroups(
     if (file === undefined) continue;
     const path = join(folder, scenarioFileName(file));
     writeScenarioFile(io, path, file);
+    recordOwnCode(io, file.scenario, path);
     shrunk.push({ path, file });
   }
   progress.done();

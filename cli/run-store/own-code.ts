@@ -1,0 +1,69 @@
+/**
+ * Tells the user's own code from code that came with a received run. A sender can write anything
+ * into the run's folder, so the evidence is a record in the user's state directory.
+ */
+
+import { createHash } from "node:crypto";
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { homedir } from "node:os";
+import { dirname, join, resolve } from "node:path";
+import { filePath, isCodeFile } from "../catalog/user-scenario/path.ts";
+import { listSourceFiles } from "../catalog/user-scenario/source-files.ts";
+import type { Io } from "../io.ts";
+import { isSystemError } from "../usage-error.ts";
+import { hashCode } from "./stored-inputs.ts";
+
+/** Call this after storing a run of a scenario that the user named. */
+export function recordOwnCode(io: Io, scenario: string, runFile: string): void {
+  const code = resolve(io.directory, filePath(scenario));
+  if (!isCodeFile(code) || !isInRunFolder(code, runFile)) return;
+  try {
+    const record = locateRecord(io, code);
+    mkdirSync(dirname(record), { recursive: true, mode: 0o700 });
+    writeFileSync(record, formatRecord(record, code));
+  } catch (error) {
+    // Without the record, a replay asks for --scenario.
+    if (!isSystemError(error)) throw error;
+  }
+}
+
+export function isReceivedCode(io: Io, code: string, runFile: string): boolean {
+  if (!isInRunFolder(code, runFile)) return false;
+  const record = locateRecord(io, code);
+  return !existsSync(record) || readFileSync(record, "utf8") !== formatRecord(record, code);
+}
+
+function locateRecord({ environment }: Io, code: string): string {
+  const { XDG_STATE_HOME, LOCALAPPDATA } = environment;
+  const state = XDG_STATE_HOME || LOCALAPPDATA || join(homedir(), ".local", "state");
+  const name = createHash("sha256").update(realpathSync(code)).digest("hex");
+  return join(state, "quorate", "own-code", name);
+}
+
+/** A record is void in any other directory, so an archive unpacked at home cannot supply one. */
+const formatRecord = (record: string, code: string): string =>
+  `${identify(dirname(record))} ${hashCode(code)}\n`;
+
+/** Unlike a path, this does not depend on symbolic links or letter case. */
+function identify(folder: string): string {
+  const { ino, birthtimeNs } = statSync(folder, { bigint: true });
+  return `${ino}:${birthtimeNs}`;
+}
+
+/** True if the code or one of its imports is below the run's folder, as written or through links. */
+function isInRunFolder(code: string, runFile: string): boolean {
+  if (!existsSync(code) || !statSync(code).isFile()) return false;
+  const withTarget = (path: string) => [path, realpathSync(path)];
+  const folders = withTarget(runFile).map((path) => identify(dirname(path)));
+  const isInside = (path: string): boolean =>
+    path !== dirname(path) &&
+    (folders.includes(identify(dirname(path))) || isInside(dirname(path)));
+  return withTarget(code).flatMap(listSourceFiles).flatMap(withTarget).some(isInside);
+}

@@ -9,6 +9,7 @@ import { tool, version } from "../../scenarios/engine/runner/version.ts";
 import type { CallRecord } from "../calls/call-record.ts";
 import { describeCall } from "./describe-call.ts";
 import { selectCalls } from "./select-calls.ts";
+import { shortenPaths } from "./shorten-paths.ts";
 import { truncate } from "./value-text.ts";
 
 export interface ProgramFailure {
@@ -37,7 +38,7 @@ const maxMessageLength = 4_000;
 export function writeFailurePage(failure: ProgramFailure, path?: string, directory = "."): string {
   const { seed, message, calls, warnings = [], output } = failure;
   const maxFieldLength = calls.length > 30 ? 1_000 : 6_000;
-  const html = renderFailurePage({
+  const view = {
     ...failure,
     tool: `${tool} ${version}`,
     message: truncate(stripVTControlCharacters(message), maxMessageLength),
@@ -47,7 +48,10 @@ export function writeFailurePage(failure: ProgramFailure, path?: string, directo
     calls: selectCalls(calls, maxCalls, maxExtraCalls).map((entry) =>
       typeof entry === "number" ? entry : describeCall(entry, maxFieldLength),
     ),
-  });
+  };
+  // The calls show the program's data, which must stay as it was sent.
+  const shown = shortenPaths({ ...view, calls: [] }, resolve(directory), [resolve(directory)]);
+  const html = renderFailurePage({ ...shown, calls: view.calls });
   const hash = createHash("sha256").update(html).digest("hex").slice(0, 8);
   const file = resolve(directory, path ?? `quorate-failures/seed-${seed}-${hash}.html`);
   mkdirSync(dirname(file), { recursive: true });

@@ -36,7 +36,16 @@ export async function runFile(
 ): Promise<FileRun | CommandOutput> {
   const execute: FileRun["rerun"] = (command, data, ...flags) => {
     writeFileSync(join(cli.directory, "file.yaml"), formatFile(data));
-    return cli.type(command, "./file.yaml", "--seed", `${seed}`, "--jobs", "1", ...flags);
+    // The path is absolute, so that the `replay` oracle can look for it in the page.
+    return cli.type(
+      command,
+      join(cli.directory, "file.yaml"),
+      "--seed",
+      `${seed}`,
+      "--jobs",
+      "1",
+      ...flags,
+    );
   };
   const folder = join(cli.directory, "run");
   rmSync(folder, { recursive: true, force: true });

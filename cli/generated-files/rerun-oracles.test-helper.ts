@@ -1,6 +1,6 @@
 /** Oracles that run the file again with another command, a flag or one key less. */
 
-import { copyFileSync, rmSync } from "node:fs";
+import { copyFileSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { toStandardMetric } from "../../properties/metrics/metric-aliases.ts";
 import type { RunResult } from "../../properties/result.ts";
@@ -8,6 +8,7 @@ import type { StudyPoint } from "../../properties/study/study-types.ts";
 import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { listPreloadedItems } from "../../sim/client/request-log/initial-table-state.ts";
 import { createPersistentTestCli } from "../commands.test-helper.ts";
+import { expandPage } from "../page-text.test-helper.ts";
 import { checkAnimations } from "./animation-oracle.test-helper.ts";
 import { checkClients } from "./client-oracle.test-helper.ts";
 import {
@@ -219,6 +220,9 @@ async function* checkCases({ file, cases, rerun }: FileRun): Complaints {
 }
 
 async function* checkReportReplay({ reportPath }: FileRun): Complaints {
+  const origin = join(reportPath, "../..");
+  if (expandPage(readFileSync(reportPath, "utf8")).includes(origin))
+    yield `the page contains the absolute path ${origin}`;
   const { directory, type } = createPersistentTestCli();
   try {
     copyFileSync(reportPath, join(directory, "report.html"));

@@ -19,15 +19,17 @@ const maxEncodedRecords = 10_000_000;
  * identical bytes.
  *
  * @param traces one trace per case, in case order
+ * @param page the recording as the report shows it
  */
 export function createRunArtifacts(
   recording: RunRecording,
   traces: readonly Trace[],
   run: RunFile,
   traceAll: boolean,
+  page = recording,
 ): readonly RunArtifact[] {
   return [
-    { name: "report.html", contents: [renderReport(recording)] },
+    { name: "report.html", contents: [renderReport(page)] },
     { name: "results.json", contents: [formatResults(recording)] },
     ...createEventArtifacts(recording, traces, traceAll),
     { name: "config.json", contents: [formatRunFile(run)] },
@@ -37,8 +39,9 @@ export function createRunArtifacts(
 export const createReportOnlyArtifacts = (
   recording: RunRecording,
   run: RunFile,
+  page = recording,
 ): readonly RunArtifact[] => [
-  { name: "report.html", contents: [renderReport(recording, { reportOnly: true })] },
+  { name: "report.html", contents: [renderReport(page, { reportOnly: true })] },
   { name: "results.json", contents: [formatResults(recording)] },
   { name: "config.json", contents: [formatRunFile(run)] },
 ];

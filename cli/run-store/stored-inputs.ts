@@ -123,3 +123,16 @@ export function listNeededFiles(
     needed.push({ flag: "--workload", name: workload.from, sha256: workload.sha256 });
   return needed;
 }
+
+type FileSources = {
+  readonly [Name in "table" | "workload" | "schedule"]?: { readonly from: string };
+};
+
+/** Lists the paths of a run's inputs as they were typed, for `shortenPaths`. */
+export const listInputPaths = (
+  { name, file }: Pick<Scenario, "name" | "file">,
+  { table, workload, schedule }: FileSources,
+): readonly (string | undefined)[] => [
+  filePath(name),
+  ...[table, workload, schedule, ...(file?.content?.tables ?? [])].map((each) => each?.from),
+];

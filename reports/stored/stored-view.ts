@@ -11,6 +11,8 @@ export interface StoredEntry {
   readonly seeds: string;
   /** The other options, in command-line form. */
   readonly options: string;
+  /** The files that `name` and `options` mention. */
+  readonly paths?: readonly (string | undefined)[];
   /** Missing if the folder does not record a verdict. */
   readonly verdict?: Verdict;
   readonly sentence?: string;

@@ -32,7 +32,7 @@ import { hashProgram, listScenarioTexts } from "../sweep/program-hash.ts";
 import { seedComparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";
 import { compareWithSeed } from "./run-comparison.ts";
-import { storeComparison } from "./single-seed.ts";
+import { shortenComparePaths, storeComparison } from "./single-seed.ts";
 import { renderColumnNotes } from "./table.ts";
 
 const maxLines = 40;
@@ -73,7 +73,10 @@ export async function compareSeeds(
   if (folder !== undefined) {
     const notes = describeSeedResults(results, true);
     const [title, version] = [results.question, `${results.tool} ${results.version}`];
-    const page = renderStudyPage({ title, version, command, study, formatReplay, notes });
+    const page = renderStudyPage({
+      ...shortenComparePaths(io, request, { title, version, command, study, notes }),
+      formatReplay: (...run) => shortenComparePaths(io, request, formatReplay(...run)),
+    });
     storeComparison(io, folder, request, command, json, [
       { name: "report.html", contents: [page] },
       { name: "runs.csv", contents: formatRunsCsv(study) },

@@ -1,3 +1,4 @@
+import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
 import { getCheckName } from "../../../properties/check-aliases.ts";
 import type { ComparedSystem, Comparison } from "../../../properties/comparison-result.ts";
 import { countOf, lengthText } from "../../../properties/number-text.ts";
@@ -16,7 +17,7 @@ import { decideComparison } from "../../../scenarios/comparison/expectations.ts"
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { chooseFolder, displayPath, linkLatest, writeFolder } from "../../run-store/store.ts";
-import { collectInputs } from "../../run-store/stored-inputs.ts";
+import { collectInputs, listInputPaths } from "../../run-store/stored-inputs.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, type Field, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
 import { readVersionFields } from "../../version.ts";
@@ -34,10 +35,12 @@ export async function compareOnce(io: Io, request: CompareRequest): Promise<Exit
   const json = comparisonToJson(comparison, replay);
   if (folder !== undefined) {
     const file = scenario.file?.content;
-    const page = {
-      name: "report.html",
-      contents: [renderComparison(comparison, replay, file && { inputs: { file } })],
-    };
+    const shown = shortenComparePaths(io, request, [
+      comparison,
+      replay,
+      file && { inputs: { file } },
+    ] as const);
+    const page = { name: "report.html", contents: [renderComparison(...shown)] };
     storeComparison(io, folder, request, replay, json, [page]);
   }
   const reportPath = folder === undefined ? undefined : displayPath(io, `${folder}/report.html`);
@@ -48,6 +51,12 @@ export async function compareOnce(io: Io, request: CompareRequest): Promise<Exit
   );
   return exitCode[decideComparison(comparison.systems)];
 }
+
+export const shortenComparePaths = <Data>(
+  io: Io,
+  { scenario, input }: CompareRequest,
+  data: Data,
+) => shortenPaths(data, io.directory, listInputPaths(scenario, { ...input.load, ...input.faults }));
 
 export function storeComparison(
   io: Io,

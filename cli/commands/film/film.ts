@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
 import type { Command } from "commander";
+import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
 import { applyDisplayNames } from "../../../properties/display-names.ts";
 import { selectLeadCases } from "../../../properties/lead.ts";
 import { lengthText } from "../../../properties/number-text.ts";
@@ -25,6 +26,7 @@ import { type LoadFlags, withLoadFlags } from "../../options/workload/load-flags
 import { OwnCrash } from "../../own-crash.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";
 import { displayPath } from "../../run-store/store.ts";
+import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
 import { printable } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
@@ -86,7 +88,9 @@ export const filmCommand: CommandFactory = (io, done) =>
       const stem = stored ? toFileNamePart(scenario.name) : scenario.name;
       const chosen = selectAnimation(output, scenario, flags);
       const file = resolve(io.directory, flags.out ?? `${stem}-film.html`);
-      replaceFile(file, [renderAnimationPage(output.recording, chosen)]);
+      const paths = listInputPaths(scenario, stored?.run ?? {});
+      const result = shortenPaths(output.recording.result, io.directory, paths);
+      replaceFile(file, [renderAnimationPage({ ...output.recording, result }, chosen)]);
       const { title, steps } = chosen.animation;
       const lines = [
         title +

@@ -1,6 +1,6 @@
 /** Builds the page of a plan. It is a separate module, so that `--no-report` does not load it. */
 
-import { type PlanPageOptions, renderPlan } from "../../../reports/plan/page.ts";
+import type { PlanPageOptions } from "../../../reports/plan/page.ts";
 import { searchCapacity } from "../../../scenarios/capacity/search.ts";
 import { createTrialRunner } from "../../../scenarios/capacity/trials.ts";
 import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
@@ -11,9 +11,6 @@ import {
   type PlanRequest,
   type PlanResult,
 } from "./plan-request.ts";
-
-export const renderPlanPage = (request: PlanRequest, result: PlanResult): string =>
-  renderPlan(result.plan, createPageOptions(request, result));
 
 export function createPageOptions(request: PlanRequest, result: PlanResult): PlanPageOptions {
   const { plan, opposites, warnings } = result;

@@ -1,6 +1,7 @@
 import { mkdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { Option } from "commander";
+import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
 import { formatPlanAnswer } from "../../../properties/capacity-answer.ts";
 import { isDataFile } from "../../catalog/user-scenario/path.ts";
 import { type CommandFactory, formatExamples } from "../../command.ts";
@@ -57,8 +58,11 @@ async function planAndPrint(io: Io, file: string | undefined, flags: PlanFlags):
   const command = formatPlanCommand(request);
   const worstMomentCommand = formatWorstMomentCommand(request, plan);
   if (page !== undefined) {
-    const { renderPlanPage } = await import("./plan-page.ts");
-    const html = renderPlanPage(request, result);
+    const { createPageOptions } = await import("./plan-page.ts");
+    const { renderPlan } = await import("../../../reports/plan/page.ts");
+    const paths = [request.parameters.scenario, flags.table, flags.workload, flags.prices];
+    const content = [plan, createPageOptions(request, result)] as const;
+    const html = renderPlan(...shortenPaths(content, io.directory, paths));
     withFolderWriteError(io, dirname(page), () => {
       mkdirSync(dirname(page), { recursive: true });
       replaceFile(page, [html]);

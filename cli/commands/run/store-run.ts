@@ -1,12 +1,14 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
+import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
 import type { Io } from "../../io.ts";
 import { createReportOnlyArtifacts, createRunArtifacts } from "../../run-store/artifacts.ts";
+import { recordOwnCode } from "../../run-store/own-code.ts";
 import { formatRunFile } from "../../run-store/run-file.ts";
 import { createRunFile } from "../../run-store/run-record.ts";
 import { linkLatest, writeFolder } from "../../run-store/store.ts";
-import { collectInputs, listNeededFiles } from "../../run-store/stored-inputs.ts";
+import { collectInputs, listInputPaths, listNeededFiles } from "../../run-store/stored-inputs.ts";
 import { readVersionFields } from "../../version.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import type { RunRequest } from "./run-request.ts";
@@ -17,19 +19,30 @@ import type { RunRequest } from "./run-request.ts";
  */
 export function storeRun(io: Io, folder: string, request: RunRequest, output: RunOutput): number {
   const { scenario, parameters, input, flags } = request;
-  const { traces } = output;
-  const { cases } = output.recording.result;
+  const { traces, recording } = output;
+  const { cases } = recording.result;
   const inputs = collectInputs(io.directory, scenario, { ...parameters, cases }, input?.log);
   const run = createRunFile(output, { ...readVersionFields(), ...parameters, inputs });
-  const needed = listNeededFiles(run.scenario, inputs, run.workload);
-  const recording = {
-    ...output.recording,
-    inputs: { ...output.recording.inputs, runFile: formatRunFile(run), needed },
+  // The keys of a log are not paths, even if they look like them.
+  const { log, ...files } = inputs;
+  const shared = shortenPaths(
+    { result: recording.result, inputs: recording.inputs, run: { ...run, inputs: files } },
+    io.directory,
+    [...listInputPaths(scenario, run), flags.prices],
+  );
+  const runFile = formatRunFile({ ...shared.run, inputs: { ...inputs, ...shared.run.inputs } });
+  const needed = listNeededFiles(shared.run.scenario, inputs, shared.run.workload);
+  const page = {
+    ...recording,
+    result: shared.result,
+    cases: recording.cases.map((each, index) => ({ ...each, result: shared.result.cases[index]! })),
+    inputs: { ...shared.inputs, runFile, needed },
   };
   const artifacts = flags.reportOnly
-    ? createReportOnlyArtifacts(recording, run)
-    : createRunArtifacts(recording, traces, run, flags.traceAll === true);
+    ? createReportOnlyArtifacts(recording, run, page)
+    : createRunArtifacts(recording, traces, run, flags.traceAll === true, page);
   writeFolder(io, folder, artifacts);
+  recordOwnCode(io, run.scenario, join(folder, "config.json"));
   if (flags.out === undefined) {
     linkLatest(io, folder);
     updateStoreIndex(io);

@@ -7,6 +7,7 @@ import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { formatRunOptions } from "../../run-store/replay-command.ts";
 import { parseRunFile } from "../../run-store/run-file.ts";
+import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import { UsageError } from "../../usage-error.ts";
 import { compare, parseResultsHeader, readResults } from "../sweep/results-file.ts";
 import { summarizeSweep } from "../sweep/summary.ts";
@@ -46,6 +47,7 @@ function readRunEntry(folder: string, root: string): StoredEntry | undefined {
       name: storedRun.scenario,
       seeds: String(storedRun.seed),
       options: formatRunOptions(storedRun),
+      paths: listInputPaths({ name: storedRun.scenario }, storedRun),
       ...readOutcome(join(folder, "results.json")),
       ...dateAndPage,
     };
@@ -60,6 +62,7 @@ function toComparisonEntry(comparison: unknown): StoredEntry {
     name: String(scenario),
     seeds: isObject(seeds) ? `${seeds.first} to ${seeds.last}` : String(seed),
     options: "",
+    paths: listInputPaths({ name: String(scenario) }, {}),
     sentence: names,
   };
 }
@@ -78,6 +81,7 @@ function readSweepEntry(folder: string, root: string): StoredEntry | undefined {
       name: scenarios.length === 1 ? scenarios[0]! : countOf(scenarios.length, "scenario"),
       seeds: `${seeds.first} to ${seeds.last}`,
       options: formatRunOptions(sharedOptions),
+      paths: scenarios.flatMap((name) => listInputPaths({ name }, sharedOptions)),
       ...(existsSync(summaryPath) ? readOutcome(summaryPath) : computeOutcome(path)),
       ...findPage(folder, "sweep.html", root),
     };

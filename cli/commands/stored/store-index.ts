@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
 import { renderStoredPage, storedPageMarker } from "../../../reports/stored/stored-page.ts";
 import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
 import type { Io } from "../../io.ts";
@@ -30,7 +31,12 @@ export function writeStoreIndex(io: Io, folder: string): readonly StoredEntry[] 
       `no stored runs in ${displayPath(io, folder)}: expected an output folder of \`quorate run\` or \`quorate sweep\``,
     );
   }
-  const page = renderStoredPage({ name: displayPath(io, folder), entries });
+  const page = renderStoredPage(
+    shortenPaths({ name: displayPath(io, folder), entries }, io.directory, [
+      folder,
+      ...entries.flatMap(({ paths = [] }) => paths),
+    ]),
+  );
   withFolderWriteError(io, folder, () => replaceFile(path, [page]));
   return entries;
 }

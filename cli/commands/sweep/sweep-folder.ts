@@ -4,7 +4,7 @@
  */
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join, relative, resolve } from "node:path";
 import type { Study } from "../../../properties/study/study-types.ts";
 import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { sweepPageMarker } from "../../../reports/sweep/sweep-page.ts";
@@ -195,6 +195,7 @@ export function writeSweepPage(
     });
   const page = renderSweepResults(results, {
     study,
+    directory: io.directory,
     place: displayPath(io, path),
     shrunk: new Map(shrunk),
     reports: findStoredReports(join(io.directory, "store"), results.head.scenarios, path),
@@ -220,6 +221,8 @@ function findStoredReports(
   scenarios: readonly string[],
   from: string,
 ): ReadonlyMap<string, string> {
+  // A link by way of the root directory would spell out the absolute path.
+  if (relative(from, store).endsWith(store)) return new Map();
   const reportUrls = scenarios.flatMap((scenario) => {
     const folder = join(store, toFileNamePart(scenario));
     return listSubfolders(folder).flatMap((name) => {

@@ -1,6 +1,7 @@
 /** Renders a sweep's results and related files as an HTML page. */
 
 import { join } from "node:path";
+import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
 import type { Study } from "../../../properties/study/study-types.ts";
 import { splitAtSeed } from "../../../reports/study/study-data.ts";
 import { renderSweepPage } from "../../../reports/sweep/sweep-page.ts";
@@ -15,6 +16,7 @@ import { formatScriptOperation } from "../../../scenarios/engine/shrinking/opera
 import { formatValues } from "../../../scenarios/engine/study/variants.ts";
 import { formatFailureRate, hasBound } from "../../failure-rate.ts";
 import { formatSweepCommand, shellQuote } from "../../run-store/replay-command.ts";
+import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
 import {
   type FailureGroup,
@@ -30,6 +32,7 @@ import { createReplayFormatter } from "./sweep-study.ts";
 
 export interface SweepPageContext {
   readonly study: Study | undefined;
+  readonly directory: string;
   /** The sweep's folder, as it is shown to the user. */
   readonly place: string;
   /** The shrunk scenarios (minimal reproductions of failures) in the folder, by file name. */
@@ -38,10 +41,21 @@ export interface SweepPageContext {
   readonly reports: ReadonlyMap<string, string>;
 }
 
-export function renderSweepResults(
-  { head, lines }: SweepResults,
-  context: SweepPageContext,
-): string {
+export function renderSweepResults(results: SweepResults, context: SweepPageContext): string {
+  const { scenarios, manner, vary } = results.head;
+  const tables = Object.entries({ ...manner.changes, ...vary }).flatMap(([name, values]) =>
+    /\btable(?:\.file)?$/.test(name) ? values : [],
+  );
+  const inputs = scenarios.flatMap((name) => listInputPaths({ name }, manner));
+  const shown = shortenPaths(
+    { ...context, results, shrunk: [...context.shrunk] },
+    context.directory,
+    [...inputs, ...tables, context.place],
+  );
+  return renderPage(shown.results, { ...shown, shrunk: new Map(shown.shrunk) });
+}
+
+function renderPage({ head, lines }: SweepResults, context: SweepPageContext): string {
   const { groups, failureShare, ...summary } = summarizeSweep(head, lines);
   const { verdict, runs, planned, broken, idle: unfailedControls, coverage, evidence } = summary;
   const groupIndexes = new Map(groups.map((each, index) => [groupId(each.scenario, each), index]));

@@ -1,0 +1,73 @@
+/** Keeps absolute paths out of pages, because they name the author's account and folders. */
+
+import { existsSync, statSync } from "node:fs";
+import { dirname, isAbsolute, relative, win32 } from "node:path";
+import { pathToFileURL } from "node:url";
+import { escapeRegExp } from "../../sim/parts/escape-regexp.ts";
+
+/** How a path is written in plain text, in a shell command, in JSON and in quoted YAML. */
+const spellings: readonly ((path: string) => string)[] = [
+  (path) => path,
+  (path) => path.replaceAll("'", "'\\''"),
+  (path) => JSON.stringify(path).slice(1, -1),
+  (path) => path.replaceAll("'", "''"),
+];
+
+const pathInText = /(?<![\w.])(?:\/|[A-Z]:\\)[^\s"'`,:#()[\]{}/][^\s"'`,:#()[\]{}]*/g;
+
+/**
+ * Shortens each absolute path in the strings of plain data. A path inside `directory` becomes
+ * relative, so that commands still work there, and any other becomes the file's name.
+ *
+ * @param known the paths of the inputs. Other text counts as a path only if it names a file.
+ */
+export function shortenPaths<Data>(
+  data: Data,
+  directory: string,
+  known: readonly (string | undefined)[] = [],
+): Data {
+  const mentioned = new Set<string>();
+  mapStrings(data, (text) => {
+    for (const path of text.match(pathInText) ?? []) mentioned.add(path);
+    return text;
+  });
+  const files = [...mentioned].filter((path) => existsSync(path) && statSync(path).isFile());
+  const paths = new Set([
+    ...known.flatMap((path) => path?.replace(/#[^#/\\]+$/, "") ?? []),
+    ...files,
+  ]);
+  const replacements = new Map<string, string>();
+  for (const path of [...paths].filter(
+    (each) => win32.isAbsolute(each) && dirname(each) !== each,
+  )) {
+    const inside = relative(directory, path) || ".";
+    const isInside = isAbsolute(path) && !inside.startsWith("..") && !isAbsolute(inside);
+    let short = isInside && dirname(directory) !== directory ? inside : win32.basename(path);
+    // Different files keep different names, and a name must not look like a flag or YAML syntax.
+    while (paths.has(short) || !/^[\p{L}\w.]/u.test(short)) short = `./${short}`;
+    paths.add(short);
+    replacements.set(pathToFileURL(path).href, short);
+    for (const spell of spellings) replacements.set(spell(path), spell(short));
+  }
+  if (replacements.size === 0) return data;
+  const longestFirst = [...replacements.keys()].sort((one, other) => other.length - one.length);
+  const pattern = new RegExp(
+    `(?<![\\w.])(?:${longestFirst.map(escapeRegExp).join("|")})(?![\\w-])`,
+    "g",
+  );
+  return mapStrings(data, (text) => text.replaceAll(pattern, (path) => replacements.get(path)!));
+}
+
+/** An unchanged part is not copied. */
+function mapStrings<Data>(data: Data, convert: (text: string) => string): Data {
+  if (typeof data === "string") return convert(data) as Data;
+  if (!Array.isArray(data) && data?.constructor !== Object) return data;
+  let copy: typeof data | undefined;
+  for (const key in data) {
+    const value = mapStrings(data[key], convert);
+    if (Object.is(value, data[key])) continue;
+    copy ??= (Array.isArray(data) ? [...data] : { ...data }) as typeof data;
+    copy[key] = value;
+  }
+  return copy ?? data;
+}

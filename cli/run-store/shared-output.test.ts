@@ -1,0 +1,287 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the variables of table files
+
+import { readdirSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import test from "ava";
+import fc from "fast-check";
+import { writeFailurePage } from "../../aws/story/write-failure-page.ts";
+import { parseTable } from "../../aws/table-definition.ts";
+import { readMetrics } from "../../scenarios/inputs/metrics/metrics-file.ts";
+import { expandPage } from "../page-text.test-helper.ts";
+import { parseUserTable } from "../reading/used-parameters.ts";
+import { createUser } from "../user.test-helper.ts";
+
+const readOutputs = (folder: string, names = /./): string =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((file) => file.isFile() && names.test(file.name))
+    .map((file) => expandPage(readFileSync(join(file.parentPath, file.name), "utf8")))
+    .join("\n");
+
+function findContext(text: string, word: string): string | undefined {
+  const at = text.toLowerCase().indexOf(word.toLowerCase());
+  return at < 0 ? undefined : text.slice(Math.max(0, at - 120), at + 80);
+}
+
+const KeySchema = [{ AttributeName: "id", KeyType: "HASH" }];
+const table = (Properties: object) => ({
+  Type: "AWS::DynamoDB::Table",
+  Properties: { KeySchema, ...Properties },
+});
+
+/** Only the secret `Suffix` is part of the table. */
+const createStack = (Default: string, ref = (Ref: string): unknown => ({ Ref })) => ({
+  Parameters: {
+    Suffix: { Type: "String", NoEcho: true, Default: `s${Default}` },
+    Gate: { Type: "String", NoEcho: "true", Default: `g${Default}` },
+    Tag: { Type: "String", Default },
+    Other: { Type: "String", Default },
+  },
+  Conditions: {
+    Open: { "Fn::Not": [{ "Fn::Equals": [{ Ref: "Gate" }, { Ref: "AWS::AccountId" }] }] },
+  },
+  Resources: {
+    Api: { Type: "AWS::Serverless::Function", Properties: { Environment: ref("Other") } },
+    Logs: table({ TableName: ref("Other") }),
+    orders: {
+      Condition: "Open",
+      ...table({
+        TableName: { "Fn::Sub": "orders-${Suffix}" },
+        Tags: [{ Key: "token", Value: ref("Tag") }],
+        ResourcePolicy: { PolicyDocument: ref("Tag") },
+      }),
+    },
+  },
+});
+
+const values = (marker: string) => ({
+  name: `orders-${marker}`,
+  hash_key: "id",
+  billing_mode: "PAY_PER_REQUEST",
+  tags: { token: marker },
+});
+const resource = { type: "aws_dynamodb_table", name: "orders" };
+
+/** The files of each format, the table's first. Formats in JSON have no parameters. */
+const formats: Record<string, (marker: string) => Record<string, unknown>> = {
+  "stack.yaml": (marker) => ({ "stack.yaml": createStack(marker) }),
+  "serverless.yml": (marker) => ({
+    "serverless.yml": {
+      service: "shop",
+      provider: { environment: { KEY: marker } },
+      resources: createStack(marker, (name) => `\${env:${name}, '${marker}'}`),
+    },
+  }),
+  "main.tf": (marker) => ({
+    "terraform.tfvars": `Other = "${marker}"`,
+    "main.tf": `variable "Other" {}
+variable "Tag" { default = "${marker}" }
+variable "open" { default = { rcu = 40, password = "${marker}" } }
+variable "Gate" {
+  sensitive = true
+  default = { wcu = 50, password = "${marker}" }
+}
+variable "Suffix" {
+  sensitive = true
+  default = "s${marker}"
+}
+resource "aws_dynamodb_table" "orders" {
+  name = "orders-\${lower(var.Suffix)}"
+  hash_key = "id"
+  read_capacity = var.open.rcu
+  write_capacity = var.Gate.wcu
+  tags = { token = var.Tag }
+}`,
+  }),
+  "plan.json": (marker) => ({
+    "plan.json": {
+      variables: { Other: { value: marker } },
+      planned_values: {
+        root_module: {
+          resources: [{ ...resource, values: values(marker), sensitive_values: { name: true } }],
+        },
+      },
+    },
+  }),
+  "state.json": (marker) => ({
+    "state.json": {
+      terraform_version: "1.9.0",
+      resources: [
+        {
+          ...resource,
+          instances: [
+            {
+              attributes: values(marker),
+              sensitive_attributes: [[{ type: "get_attr", value: "name" }]],
+            },
+          ],
+        },
+      ],
+    },
+  }),
+};
+
+const mark = "Zq7Mark";
+const small = "workload: { rate: 20/s, keys: 3 }\nduration: 1s\n";
+
+for (const [file, create] of Object.entries(formats)) {
+  test(`no unused or secret value reaches an output, and the run replays: ${file}`, async (t) => {
+    const names = file.endsWith(".json") ? [] : ["Suffix", "Gate", "Tag", "Other"];
+    const property = fc.asyncProperty(
+      fc.stringMatching(/^[\w.-]{0,100}$/),
+      fc.subarray(names),
+      async (tail, given) => {
+        const { type, write, path, read } = createUser(t);
+        for (const [name, data] of Object.entries(create(mark + tail)))
+          write(name, typeof data === "string" ? data : JSON.stringify(data));
+        const flags = given.map(
+          (name) =>
+            `--parameter=${name}=${name === "Gate" ? `{"wcu":60,"password":"${mark}"}` : name + mark + tail}`,
+        );
+        const { code, out, err } = await type(
+          `run my-table --table ${file}#orders --rate 20/s:1s --jobs 1 --out o`,
+          ...flags,
+        );
+        t.is(code, 0, err);
+        t.is(findContext(out + err + readOutputs(path("o")), mark), undefined);
+        t.is((await type("replay o/report.html")).code, 0);
+        const { replay, fingerprint } = JSON.parse(read("o/results.json"));
+        const again = await type(`${replay.replaceAll(/^npx quorate |'/g, "")} --no-report --json`);
+        t.true(again.out.includes(fingerprint), again.err);
+      },
+    );
+    const examples: [string, string[]][] = [
+      ["x".repeat(90), []],
+      ["", names],
+    ];
+    await fc.assert(property, {
+      seed: Number(process.env.PROPERTY_SEED ?? 1),
+      numRuns: 3,
+      examples,
+      endOnFailure: true,
+    });
+  });
+}
+
+const tableFlags = `--table=@stack.yaml#orders --parameter Other=${mark} --parameter Suffix=${mark}`;
+for (const line of [
+  "run @s.yaml --faults @faults.json --workload @log.csv --jobs 1 --out @o",
+  "run @s.yaml --vary workload.keys=2,3 --seeds 1..2 --jobs 1 --out @o",
+  "run @cases.yaml --jobs 1 --out @o",
+  `run my-table ${tableFlags} --workload=@log.csv --jobs 1 --out @o`,
+  `sweep my-table ${tableFlags} --rate 9/s:1s --seeds 1..2 --jobs 1 --json --out @o`,
+  "sweep @s.yaml --bug ack-before-quorum --seeds 1..1 --jobs 1 --out @o",
+  "compare @s.yaml --systems dynamodb,mongodb --jobs 1 --json --out @o",
+  `compare my-table ${tableFlags} --rate 9/s:1s --systems dynamodb,mongodb --seeds 1..2 --jobs 1 --out @o`,
+  `plan ${tableFlags} --workload @log.csv --json --out @o/plan.html`,
+  "plan @s.yaml --out @o/plan.html",
+  `advise ${tableFlags} --rate 9/s:1s --json`,
+  `shrink my-table ${tableFlags} --rate 9/s:1s --bug ack-before-quorum --json --out @o/least.json`,
+  "film @s.yaml --out @o/film.html",
+  "trace @s.yaml",
+]) {
+  test(`no output has a secret, and no page an absolute path: ${line.replace(tableFlags, "TABLE")}`, async (t) => {
+    const [{ type, cli }, files] = [createUser(t), createUser(t)];
+    const folder = "Jo's files & more/";
+    const quote = (name: string) => JSON.stringify(files.path(folder + name));
+    for (const [name, text] of Object.entries({
+      "stack.yaml": JSON.stringify(createStack(mark)),
+      "b/stack.yaml": JSON.stringify({ Resources: { orders: table({}) } }),
+      "s.yaml": `systems: [dynamodb]\n${small}table: ${quote("stack.yaml#orders")}`,
+      "cases.yaml": `systems: [dynamodb]\n${small}cases: [{ name: a, table: ${quote("stack.yaml#orders")} }, { name: b, table: ${quote("b/stack.yaml#orders")} }]`,
+      "log.csv": "time,operation,key\n0.1,put,k\n0.2,get,k\n",
+      "faults.json": "[]",
+      "o/empty": "",
+    }))
+      files.write(folder + name, text);
+    const output = files.path(`${folder}o`);
+    const { code, out, err } = await cli.type(
+      ...line.split(" ").map((word) => word.replace("@", files.path(folder))),
+    );
+    t.true(code < 3, err);
+    await type("stored", files.path(folder));
+    t.is(findContext(out + err + readOutputs(output), mark), undefined);
+    t.is(
+      findContext(readOutputs(files.path(folder), /\.html$/), basename(files.path("."))),
+      undefined,
+    );
+    if (!/^run(?!.*--vary)/.test(line)) return;
+    const replay = await type("replay", join(output, "report.html"));
+    t.regex(replay.out, /^(?!.*edited).*\nidentical/s, replay.err);
+  });
+}
+
+test("the page of a failed program has no absolute path", (t) => {
+  const { path } = createUser(t, { "app/a.js": "", "lib.js": "" });
+  const message = `failed\nat file://${path("app/a.js")}:3:1\nat f (${path("lib.js")}:1:1)`;
+  const failure = { seed: 1, message, faults: [], calls: [], replay: `node ${path("app/a.js")}` };
+  const page = readFileSync(writeFailurePage(failure, "page.html", path("app")), "utf8");
+  t.is(findContext(page, path(".")), undefined);
+  t.true(page.includes("node a.js") && page.includes("at a.js:3:1"));
+});
+
+const withSecret = (properties: object, declaration = {}) =>
+  JSON.stringify({
+    Parameters: { Key: { Type: "String", NoEcho: true, ...declaration } },
+    Mappings: { Names: { [mark]: { Table: "chosen" } } },
+    Resources: { Orders: table(properties) },
+  });
+const key = { Ref: "Key" };
+
+test("an error does not repeat a secret", (t) => {
+  for (const Key of [`${mark} "a"\n!`, `${mark}!`.repeat(30)]) {
+    for (const text of [
+      withSecret({}, { Type: "Number" }),
+      withSecret({}, { AllowedValues: [mark] }),
+      withSecret({ TableName: key }),
+      withSecret({ BillingMode: key }),
+      withSecret({ ProvisionedThroughput: { ReadCapacityUnits: key } }),
+    ])
+      t.is(
+        findContext(t.throws(() => parseTable(text, { parameters: { Key } })).message, mark),
+        undefined,
+      );
+  }
+});
+
+test("a server and a request log use the real name of a masked table", async (t) => {
+  const text = withSecret({ TableName: { "Fn::Sub": "shop-${Key}" } }, { Default: mark });
+  t.like(parseTable(text), {
+    request: { TableName: `shop-${mark}` },
+    described: { name: "shop-masked-1" },
+  });
+  t.is(parseUserTable(text, { from: "t", name: `shop-${mark}` }).from, "t#shop-masked-1");
+  const log = `time,operation,key,table\n0.1,put,a,other\n0.2,put,b,shop-${mark}\n`;
+  const { type, read, path } = createUser(t, { "t.json": text, "log.csv": log });
+  const { code, out, err } = await type("run my-table --table t.json --workload log.csv --out o");
+  t.true(code < 3, err);
+  t.deepEqual(JSON.parse(read("o/config.json")).inputs.log.keyNames, ["b"]);
+  t.is(findContext(out + err + readOutputs(path("o")), mark), undefined);
+});
+
+test("a printed command has a stand-in for a secret, or else asks for its value", async (t) => {
+  const store = (properties: object, Key = mark) =>
+    parseUserTable(withSecret(properties), { parameters: { Key } }).parameters;
+  t.is(store({}), undefined);
+  t.deepEqual(store({ TableName: key }), { Key: "secret-1" });
+  t.deepEqual(store({ OnDemandThroughput: { MaxReadRequestUnits: key } }, "50"), { Key: "50" });
+  t.deepEqual(store({ TableName: { "Fn::FindInMap": ["Names", key, "Table"] } }), { Key: "****" });
+  const { code, err } = await createUser(t).type("plan --table t.json --parameter Key=****");
+  t.is(code, 254);
+  t.regex(err, /Key is a secret: replace/);
+});
+
+test("metrics are matched to a masked name, unless several fit", (t) => {
+  const read = (...names: string[]) => {
+    const MetricDataResults = names.map((name, index) => ({
+      Id: `m${index}`,
+      Label: `${name} ConsumedWriteCapacityUnits`,
+      Timestamps: ["2026-01-01T00:00:00Z", "2026-01-01T00:01:00Z"],
+      Values: [60, 60],
+    }));
+    return JSON.stringify(
+      readMetrics(JSON.stringify({ MetricDataResults }), { name: "shop-masked-1" }),
+    );
+  };
+  t.is(read("other", `shop-${mark}`), read("other", "shop-masked-1"));
+  t.throws(() => read("shop-a", "shop-b"), { message: /several names fit/ });
+});

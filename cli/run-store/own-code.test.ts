@@ -76,7 +76,7 @@ test("replay loads and names code outside the folder", async (t) => {
   t.true(hasRun());
 });
 
-test("a run next to its code replays only for its author, and only with that code", async (t) => {
+test("a run next to its code replays only for its author, also after an edit of the code", async (t) => {
   const author = createUser(t, { "mine.mjs": reexport("all-well") });
   await author.type("run ./mine.mjs --seed 1 --out .");
   t.regex((await author.type("replay . --quiet")).out, /^identical/);
@@ -84,16 +84,16 @@ test("a run next to its code replays only for its author, and only with that cod
   cpSync(author.path("."), recipient.path("."), { recursive: true });
   t.is((await recipient.type("replay .")).code, 254);
   t.is((await recipient.type("replay . --scenario mine.mjs")).code, 0);
-  // The same path on another machine, with the author's records in the folder.
-  cpSync(`${author.cli.directory}-state`, author.path("state"), { recursive: true });
-  const elsewhere = author.cli.with({ environment: { XDG_STATE_HOME: author.path("state") } });
-  t.is((await elsewhere.type("replay", ".")).code, 254);
-  author.write("mine.mjs", reexport("goes-wrong"));
+  author.write("mine.mjs", `${reexport("all-well")}// edited`);
+  t.regex((await author.type("replay . --quiet")).out, /^identical/);
+  // The folder comes back, and is unpacked over the original.
+  cpSync(recipient.path("."), author.path("."), { recursive: true, preserveTimestamps: true });
   t.regex((await author.type("replay .")).err, /needs the code/);
 });
 
 test("a shrunk file next to its code replays for its author", async (t) => {
-  const { type } = createUser(t, { "mine.mjs": reexport("goes-wrong") });
+  const { type, write } = createUser(t, { "mine.mjs": reexport("goes-wrong") });
   await type("shrink mine.mjs --seed 1 --out least.json");
+  write("mine.mjs", `${reexport("goes-wrong")}// edited`);
   t.regex((await type("replay least.json --quiet")).out, /^reproduced/);
 });

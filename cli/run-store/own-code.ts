@@ -18,16 +18,15 @@ import { filePath, isCodeFile } from "../catalog/user-scenario/path.ts";
 import { listSourceFiles } from "../catalog/user-scenario/source-files.ts";
 import type { Io } from "../io.ts";
 import { isSystemError } from "../usage-error.ts";
-import { hashCode } from "./stored-inputs.ts";
 
 /** Call this after storing a run of a scenario that the user named. */
 export function recordOwnCode(io: Io, scenario: string, runFile: string): void {
   const code = resolve(io.directory, filePath(scenario));
-  if (!isCodeFile(code) || !isInRunFolder(code, runFile)) return;
   try {
-    const record = locateRecord(io, code);
+    if (!isCodeFile(code) || !isInRunFolder(code, runFile)) return;
+    const record = locateRecord(io, runFile);
     mkdirSync(dirname(record), { recursive: true, mode: 0o700 });
-    writeFileSync(record, formatRecord(record, code));
+    writeFileSync(record, formatRecord(runFile, code));
   } catch (error) {
     // Without the record, a replay asks for --scenario.
     if (!isSystemError(error)) throw error;
@@ -36,20 +35,25 @@ export function recordOwnCode(io: Io, scenario: string, runFile: string): void {
 
 export function isReceivedCode(io: Io, code: string, runFile: string): boolean {
   if (!isInRunFolder(code, runFile)) return false;
-  const record = locateRecord(io, code);
-  return !existsSync(record) || readFileSync(record, "utf8") !== formatRecord(record, code);
+  const record = locateRecord(io, runFile);
+  return !existsSync(record) || readFileSync(record, "utf8") !== formatRecord(runFile, code);
 }
 
-function locateRecord({ environment }: Io, code: string): string {
+function locateRecord({ environment }: Io, runFile: string): string {
   const { XDG_STATE_HOME, LOCALAPPDATA } = environment;
   const state = XDG_STATE_HOME || LOCALAPPDATA || join(homedir(), ".local", "state");
-  const name = createHash("sha256").update(realpathSync(code)).digest("hex");
+  const name = createHash("sha256").update(realpathSync(runFile)).digest("hex");
   return join(state, "quorate", "own-code", name);
 }
 
-/** A record is void in any other directory, so an archive unpacked at home cannot supply one. */
-const formatRecord = (record: string, code: string): string =>
-  `${identify(dirname(record))} ${hashCode(code)}\n`;
+/**
+ * A sender cannot choose a file's change time, so unpacking over the run voids its record. The code
+ * may change, because users replay a failure to test their fix.
+ */
+function formatRecord(runFile: string, code: string): string {
+  const { ino, ctimeNs } = statSync(runFile, { bigint: true });
+  return `${ino} ${ctimeNs} ${realpathSync(code)}\n`;
+}
 
 /** Unlike a path, this does not depend on symbolic links or letter case. */
 function identify(folder: string): string {

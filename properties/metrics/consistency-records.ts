@@ -61,8 +61,7 @@ export const consistency = {
     },
   ),
   divergentKeysAtEnd: count("keys that still differ at the end", harmful, compared, {
-    description:
-      "Items on which replicas still disagree after all faults have ended. Above 200,000 operations, only scenario files and `compare` measure it.",
+    description: "Items on which replicas still disagree after all faults have ended.",
   }),
   staleReads: share("stale reads", harmful, compared, {
     states: "staleness",

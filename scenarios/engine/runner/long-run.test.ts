@@ -3,6 +3,7 @@
  */
 
 import test from "ava";
+import { getMetrics } from "../../../properties/metrics/metric-aliases.ts";
 import { recorded } from "../../../sim/client/workload/workload.ts";
 import { scratchInMemory } from "../../../sim/kernel/scratch.test-helper.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
@@ -55,4 +56,14 @@ test("external storage gives the same request paths [long]", async (t) => {
   const { result, paths } = recordWith();
   t.true(result.events > 200_000);
   t.deepEqual(recordWith({ scratch: scratchInMemory(70_000) }).paths, paths);
+});
+
+test("replicas are compared after more than 200,000 operations", (t) => {
+  const lines = Array.from(
+    { length: 200_001 },
+    (_, index) => `${index * 500},${index % 100 === 0 ? "put" : "get"},key-${index % 1_001},100`,
+  );
+  const log = readRequestLog(["time_us,operation,key,bytes", ...lines], {});
+  const { result } = runScenario(aRecordedDay, { ...given, workload: recorded({ log }) }).recording;
+  t.is(getMetrics(result.cases[0]!).divergentKeysAtEnd?.value, 0);
 });

@@ -142,12 +142,7 @@ export function* startCase(
   );
 
   const run = { scenarioCase, assembled, simulation, observers, stopped, workloadTraffic };
-  const inspection = inspectFinalState(
-    run,
-    watch,
-    options.onMeasured !== undefined,
-    options.skipsMetrics,
-  );
+  const inspection = inspectFinalState(run, watch, options.skipsMetrics);
   const { expect, checkInputs, metricScope } = inspection;
   const defaultChecks =
     options.onMeasured && selectChecks({ ...scenarioCase, expect: [] }, assembled, watch);

@@ -48,7 +48,6 @@ export interface SimulatedCase {
 export function inspectFinalState(
   { scenarioCase, assembled, simulation, observers, stopped }: SimulatedCase,
   watch: GuaranteeWatch,
-  isCompared: boolean,
   skipsMetrics = false,
 ) {
   const { monitor, history, recorders, leaders, faults } = observers;
@@ -77,12 +76,8 @@ export function inspectFinalState(
     isComplete && runFinalChecks({ expect: [...expect, ...guarantees] }, run, watch.findings);
   const measuring = skipsMetrics ? [] : recorders;
   const getSystemMetrics = collectSystemMetrics(simulation, history, measuring);
-  // The copies of a long request log's items do not fit in memory. A file may bound their metric.
-  const listsCopies = isCompared || scenarioCase.column || run.history.operations.length <= 200_000;
   const copyMetrics =
-    isComplete && listsCopies && !skipsMetrics
-      ? measureFinalCopies(checks.copies?.(world, true))
-      : {};
+    isComplete && !skipsMetrics ? measureFinalCopies(checks.copies?.(world, true)) : {};
   const systemFacts = collectSystemFacts(measuring, run, faults?.bands() ?? []);
   const { hasLocalVersions } = checks;
   const checkInputs = {

@@ -9,9 +9,7 @@ table:
   indexes:
     - { name: by-customer, partitionKey: customer, sortKey: total, partitions: 2 }
     - { name: of-customer, partitionKey: customer, projection: keys-only, partitions: 1 }
-# The injected bug shows only if a pause catches a leader with pending updates, which depends on the timing of the
-# previous failover. Fixed timer phases keep that race in the run.
-topology: { zones: { a: 2, b: 2, c: 2 }, warmStart: false, placement: fixed, timerPhases: fixed }
+topology: { zones: { a: 2, b: 2, c: 2 }, warmStart: false, placement: fixed }
 client: { maxConnections: 0 }
 workload:
   rate: 60/s
@@ -39,13 +37,14 @@ cases:
     expect: { holds: [replicas-converge], events: { split-applied: 1 } }
   # A leader's machine pauses until a new leader has propagated its pending updates and newer ones. It then resumes and
   # sends its outdated updates. Without spare nodes, a paused leader is not replaced, and each pause affects every
-  # partition.
+  # partition. The clog holds back the first leader's last updates until it resumes, so some are outdated on every seed.
   - name: leaders pause
     topology: { zones: { a: 1, b: 1, c: 1 } }
     faults: &pauses
       - { at: 1s, pause: storage-a-1, for: 2.8s }
       - { at: 4s, pause: storage-b-1, for: 2.8s }
       - { at: 7s, pause: storage-c-1, for: 2.8s }
+      - { at: 500ms, clog: [[storage-a-1], [router-a-1, router-b-1, router-c-1]], message: index-write, for: 3.3s }
     expect: { holds: [replicas-converge], events: { election-won: 1 } }
   - name: "bug: the GSI accepts outdated updates"
     settings: { bug: removed-entry-comes-back }

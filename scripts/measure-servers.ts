@@ -3,8 +3,8 @@
  * Needs Linux and root. Usage: npm run measure:servers -- --help
  */
 
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { delimiter, resolve } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import Table from "cli-table3";
 import { Command, InvalidArgumentError } from "commander";
@@ -21,7 +21,7 @@ import {
   simulateTrial,
 } from "./real-servers/comparison.ts";
 import { configurations, expandShorthand, type FaultEntry } from "./real-servers/configurations.ts";
-import { runJob } from "./real-servers/job.ts";
+import { runJob, toServerPath } from "./real-servers/job.ts";
 import { recordMeasurement, type TrialResult } from "./real-servers/measurements.ts";
 import { planTrials } from "./real-servers/plan.ts";
 import { findPrograms } from "./requirements.js";
@@ -44,14 +44,6 @@ function parseCount(text: string): number {
 function parseSeeds(text: string): readonly number[] {
   if (/^\d{1,9}(,\d{1,9})*$/.test(text)) return text.split(",").map(Number);
   throw new InvalidArgumentError("expected whole numbers, such as 1,2,3");
-}
-
-/** Debian keeps PostgreSQL's server programs off the PATH. */
-function addPostgresToPath(): void {
-  const parent = "/usr/lib/postgresql";
-  const versions = existsSync(parent) ? readdirSync(parent) : [];
-  const folders = versions.map((version) => `${parent}/${version}/bin`);
-  process.env.PATH = [process.env.PATH, ...folders].join(delimiter);
 }
 
 const clusterNames = Object.keys(configurations);
@@ -122,9 +114,14 @@ const loaded = await Promise.all(
 const cases = loaded.flat().map((each) => ({ ...each, trials: [] as TrialResult[] }));
 
 if (process.getuid?.() !== 0) command.error("creating network namespaces needs Linux and root");
-addPostgresToPath();
+process.env.PATH = toServerPath(process.env.PATH);
 const programs = { mongodb: ["mongod"], postgres: ["patroni", "postgres", "etcd", "setpriv"] };
-const needed = new Set(["ip", "nft", ...cases.flatMap(({ plan }) => programs[plan.system])]);
+const needed = new Set([
+  "bash",
+  "ip",
+  "nft",
+  ...cases.flatMap(({ plan }) => programs[plan.system]),
+]);
 const missing = [...needed].filter((program) => findPrograms(program).length === 0);
 if (missing.length > 0) {
   command.error(

@@ -6,13 +6,13 @@ import type { TrialPlan } from "./plan.ts";
 /** A database server or a member of etcd. */
 export interface ServerProcess {
   readonly host: Host;
-  /** Sends SIGKILL to the server's processes, but not to a supervisor such as Patroni. */
-  killDatabase(): Promise<void>;
+  /** The name of the processes that a kill stops. A supervisor such as Patroni survives. */
+  readonly program: string;
   /** Sends SIGTERM and waits until the server has shut down. */
   stop(): Promise<void>;
   /** Starts the server unless it is running. */
   start(): Promise<void>;
-  /** Has no effect on a standby. */
+  isPrimary?(): Promise<boolean>;
   stepDown?(): Promise<void>;
 }
 

@@ -1,5 +1,6 @@
-/** Applies faults to real servers with signals and nftables. Faults may overlap. */
+/** Applies faults to real servers with signals and nftables, and verifies them. Faults may overlap. */
 
+import { setTimeout as sleep } from "node:timers/promises";
 import type { ServerProcess } from "./cluster.ts";
 import type { FaultPlan } from "./fault-plan.ts";
 import type { Host } from "./network.ts";
@@ -14,13 +15,26 @@ export class FaultInjector {
     this.servers = servers;
   }
 
-  /** Ends the fault once `end` has resolved, and a server that it stops has exited. */
-  async apply(fault: FaultPlan, end: Promise<void>): Promise<void> {
+  /**
+   * Ends the fault once `end` has resolved, and a server that it stops has exited.
+   *
+   * @param primary the last known primary
+   * @throws if the fault did not take effect
+   */
+  async apply(fault: FaultPlan, end: Promise<void>, primary: string): Promise<void> {
     const { action, targets } = fault;
     const servers = this.servers.filter(({ host }) => targets.includes(host.name));
     this.active.add(fault);
     this.updateFirewalls(fault);
-    await Promise.all([end, ...servers.map((server) => beginAction[action!](server))]);
+    await Promise.all(servers.map((server) => this.beginAction(fault, server, primary)));
+    const probes = this.listReceivers(fault).map((host) =>
+      verify(
+        () => !this.active.has(fault) || host.probeFirewall(),
+        `the firewall of ${host.name} matches no packet`,
+      ),
+    );
+    // A slow probe must not prolong a short fault, whose rules the kernel has confirmed.
+    await Promise.race([end, Promise.all([end, ...probes])]);
     this.active.delete(fault);
     this.updateFirewalls(fault);
     for (const server of action === "step-down" ? [] : servers) {
@@ -35,27 +49,56 @@ export class FaultInjector {
     }
   }
 
+  private async beginAction(fault: FaultPlan, server: ServerProcess, primary: string) {
+    const { action } = fault;
+    const { host, program } = server;
+    // An overlapping fault may have stopped the server already.
+    const mayBeDown = [...this.active].some(
+      (other) => other !== fault && other.targets.includes(host.name),
+    );
+    if (action === "step-down") {
+      if (await server.isPrimary?.()) await server.stepDown?.();
+      else if (host.name === primary && !mayBeDown) reject(`${host.name} was not the primary`);
+      return verify(async () => !(await server.isPrimary?.()), `${host.name} is still the primary`);
+    }
+    const pids = host.listProcesses(action === "kill" ? program : undefined).map(({ pid }) => pid);
+    if (pids.length === 0 && !mayBeDown) reject(`${program} was not running on ${host.name}`);
+    if (action === "pause") host.signal("SIGSTOP");
+    else if (action === "restart") await server.stop();
+    else await host.kill(action === "kill" ? program : undefined);
+    const isAffected = () =>
+      host
+        .listProcesses(action === "restart" ? program : undefined)
+        .every(({ pid, isStopped }) => !pids.includes(pid) || (action === "pause" && isStopped));
+    await verify(isAffected, `a process is still running on ${host.name}`);
+  }
+
+  private listReceivers({ drops }: FaultPlan): readonly Host[] {
+    return this.hosts.filter(({ name }) => drops.some(({ receiver }) => receiver === name));
+  }
+
   private updateFirewalls(changed: FaultPlan): void {
     const drops = [...this.active].flatMap((fault) => fault.drops);
-    const findIp = (name: string) => this.hosts.find((host) => host.name === name)!.ip;
-    for (const host of this.hosts) {
-      const isOwn = ({ receiver }: { receiver: string }) => receiver === host.name;
-      if (!changed.drops.some(isOwn)) continue;
-      const matches = drops
-        .filter((drop) => isOwn(drop) && drop.senders.length > 0)
-        .map(({ senders, share }) => {
-          const chance = share < 1 ? ` numgen random mod 1000000 < ${Math.round(1e6 * share)}` : "";
-          return `ip saddr { ${senders.map(findIp).join(", ")} }${chance}`;
-        });
-      host.dropIncoming(matches);
+    for (const host of this.listReceivers(changed)) {
+      const rules = drops
+        .filter(({ receiver, senders }) => receiver === host.name && senders.length > 0)
+        .map(({ senders, share }) => ({
+          senders: this.hosts.filter(({ name }) => senders.includes(name)),
+          share,
+        }));
+      host.dropIncoming(rules);
     }
   }
 }
 
-const beginAction: Record<NonNullable<FaultPlan["action"]>, (server: ServerProcess) => unknown> = {
-  kill: (server) => server.killDatabase(),
-  crash: ({ host }) => host.kill(),
-  pause: ({ host }) => host.signal("SIGSTOP"),
-  restart: (server) => server.stop(),
-  "step-down": (server) => server.stepDown?.(),
-};
+function reject(problem: string): never {
+  throw new Error(`the fault did not take effect: ${problem}`);
+}
+
+/** Retries for about 3 s, because a process in a disk write handles its signals late. */
+async function verify(holds: () => boolean | Promise<boolean>, problem: string): Promise<void> {
+  for (let delayMs = 25; !(await holds()); delayMs *= 2) {
+    if (delayMs > 2_000) reject(problem);
+    await sleep(delayMs);
+  }
+}

@@ -2,9 +2,9 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { basename, delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Measurement, TrialResult } from "./measurements.ts";
 import { createNetwork, Host, type NetworkLayout, removeNetwork } from "./network.ts";
@@ -17,6 +17,20 @@ export interface JobOptions {
 }
 
 type JobResult = Pick<Measurement, "versions"> & { readonly trial: TrialResult };
+
+/**
+ * npm puts the programs of packages first, and one of them is also named `nft`. Debian keeps
+ * PostgreSQL's server programs off the PATH, and for some users nftables too.
+ */
+export function toServerPath(path = ""): string {
+  const parent = "/usr/lib/postgresql";
+  const versions = existsSync(parent) ? readdirSync(parent) : [];
+  return [
+    ...path.split(delimiter).filter((folder) => !folder.includes("node_modules")),
+    "/usr/sbin",
+    ...versions.map((version) => `${parent}/${version}/bin`),
+  ].join(delimiter);
+}
 
 export async function runJob(plan: TrialPlan, { logs, signal }: JobOptions): Promise<JobResult> {
   const directory = mkdtempSync(join(tmpdir(), `quorate-${plan.system}-`));
@@ -51,7 +65,7 @@ export async function runJob(plan: TrialPlan, { logs, signal }: JobOptions): Pro
       result = message;
     });
     await once(worker, "exit", { signal });
-    if (result === undefined) throw new Error("the trial or the start of the cluster failed");
+    if (result === undefined) throw new Error("the trial failed and was discarded");
     return result;
   } finally {
     await removeNetwork(layout);

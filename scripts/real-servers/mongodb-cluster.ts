@@ -53,16 +53,14 @@ async function findPrimary({ members }: RealReplicaSet, log: LogEvent) {
 
 const createServer = (member: RealMember): ServerProcess => ({
   host: member.host as Host,
-  killDatabase: () => member.stop("SIGKILL"),
+  program: "mongod",
   stop: () => member.stop("SIGTERM"),
   async start() {
     await member.stop("SIGKILL");
     member.start();
   },
-  async stepDown() {
-    if ((await member.command({ hello: 1 })).isWritablePrimary)
-      await member.command({ replSetStepDown: 60 });
-  },
+  isPrimary: async () => (await member.command({ hello: 1 })).isWritablePrimary,
+  stepDown: async () => void (await member.command({ replSetStepDown: 60 })),
 });
 
 async function connect(

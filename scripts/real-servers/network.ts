@@ -3,10 +3,11 @@
  * them. No host has a route to anything else.
  */
 
-import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { type ChildProcess, execFile, execFileSync, spawn } from "node:child_process";
 import { closeSync, existsSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { promisify } from "node:util";
 
 const runIp = (flags: readonly string[], input = ""): string =>
   execFileSync("ip", flags, { input, encoding: "utf8", timeout: 30_000 });
@@ -19,12 +20,18 @@ export interface NetworkLayout {
   readonly logDirectory: string;
 }
 
+export interface DropRule {
+  readonly senders: readonly Host[];
+  readonly share: number;
+}
+
 export class Host {
   readonly name: string;
   readonly namespace: string;
   readonly ip: string;
   readonly mac: string;
   private readonly logFile: string;
+  private rules: readonly DropRule[] = [];
 
   constructor({ prefix, hostNames, logDirectory }: NetworkLayout, name: string) {
     const number = 11 + hostNames.indexOf(name);
@@ -47,10 +54,21 @@ export class Host {
     return child;
   }
 
-  /** Signals the host's processes, or only those of one program. Returns their number. */
-  signal(signal: NodeJS.Signals, program?: string): number {
+  /** Lists the host's processes, or only those of one program. */
+  listProcesses(program?: string): readonly { pid: number; isStopped: boolean }[] {
     const pids = runIp(["netns", "pids", this.namespace]).split("\n").filter(Boolean);
-    return pids.filter((pid) => signalProcess(Number(pid), signal, program)).length;
+    return pids.flatMap((pid) => {
+      const stat = ignoreExited(() => readFileSync(`/proc/${pid}/stat`, "utf8"));
+      const [, name, state] = /\((.*)\) (\w)/.exec(stat ?? "") ?? [];
+      if (name === undefined || name !== (program ?? name)) return [];
+      return { pid: Number(pid), isStopped: state === "T" };
+    });
+  }
+
+  /** Returns the number of signaled processes. */
+  signal(signal: NodeJS.Signals, program?: string): number {
+    const processes = this.listProcesses(program);
+    return processes.filter(({ pid }) => ignoreExited(() => process.kill(pid, signal))).length;
   }
 
   /** Repeats SIGKILL, because a process can fork between the listing and the signal. */
@@ -63,28 +81,47 @@ export class Host {
   }
 
   /**
-   * Drops the incoming packets that match any of these nftables expressions. A drop on the sender's
-   * side would give the sender a local error, which a real network does not.
+   * Replaces the rules for incoming packets. A drop on the sender's side would give the sender a
+   * local error, which a real network does not.
    */
-  dropIncoming(matches: readonly string[]): void {
+  dropIncoming(rules: readonly DropRule[]): void {
     const commands = [
       "flush ruleset",
       "add table inet faults",
       "add chain inet faults input { type filter hook input priority 0; }",
-      ...matches.map((match) => `add rule inet faults input iifname eth0 ${match} drop`),
+      ...rules.map(({ senders, share }) => {
+        const chance = share < 1 ? `numgen random mod 1000000 < ${Math.round(1e6 * share)}` : "";
+        const addresses = senders.map(({ ip }) => ip).join(", ");
+        return `add rule inet faults input iifname eth0 ip saddr { ${addresses} } counter ${chance} drop`;
+      }),
     ];
-    runIp(["netns", "exec", this.namespace, "nft", commands.join("; ")]);
+    const echo = runIp(["netns", "exec", this.namespace, "nft", "--echo", commands.join("; ")]);
+    if (!echo.includes("hook input") || (echo.match(/ drop$/gm) ?? []).length !== rules.length)
+      throw new Error(`the kernel did not confirm the firewall rules of ${this.name}`);
+    this.rules = rules;
+  }
+
+  /** Returns false if the rules have matched no packet. It sends one, because a link can be idle. */
+  async probeFirewall(): Promise<boolean> {
+    const sender = this.rules.flatMap(({ senders }) => senders).find(({ ip }) => ip !== this.ip);
+    if (sender === undefined) return true;
+    // Another fault can kill or pause these programs, so a failure only means "not yet".
+    const run = ({ namespace }: Host, ...command: string[]) =>
+      promisify(execFile)("ip", ["netns", "exec", namespace, ...command], {
+        timeout: 2_000,
+        killSignal: "SIGKILL",
+      }).catch(() => ({ stdout: "" }));
+    await run(sender, "bash", "-c", `echo >/dev/udp/${this.ip}/9`);
+    return /packets [1-9].* drop$/m.test((await run(this, "nft", "list ruleset")).stdout);
   }
 }
 
-function signalProcess(pid: number, signal: NodeJS.Signals, program?: string): boolean {
+function ignoreExited<Result>(use: () => Result): Result | undefined {
   try {
-    if (program !== undefined && readFileSync(`/proc/${pid}/comm`, "utf8").trim() !== program)
-      return false;
-    return process.kill(pid, signal);
+    return use();
   } catch (error) {
     const hasExited = ["ENOENT", "ESRCH"].includes((error as NodeJS.ErrnoException).code ?? "");
-    if (hasExited) return false;
+    if (hasExited) return undefined;
     throw error;
   }
 }

@@ -110,13 +110,12 @@ function writeConfig(
   return path;
 }
 
-/** @param program the name of the processes that a kill stops */
 function createServer(host: Host, program: string, spawn: () => ChildProcess): ServerProcess {
   let child: ChildProcess | undefined;
   const isRunning = (): boolean => child?.exitCode === null && child.signalCode === null;
   return {
     host,
-    killDatabase: () => host.kill(program),
+    program,
     async stop() {
       if (!isRunning()) return;
       child!.kill("SIGTERM");
@@ -134,8 +133,8 @@ function createPatroni(host: Host, configPath: string): ServerProcess {
     ...createServer(host, "postgres", () =>
       host.spawn("setpriv", [...identity, "patroni", configPath]),
     ),
+    isPrimary: async () => (await selectHosts([host], "/primary", 2_000)).length > 0,
     async stepDown() {
-      if ((await selectHosts([host], "/primary", 2_000)).length === 0) return;
       const { status, text } = await callPatroni(host, "/switchover", 60_000, {
         leader: host.name,
       });

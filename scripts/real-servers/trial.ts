@@ -48,7 +48,7 @@ export async function runTrial(
     const plan = planFault(fault, machines, roles, (problem) => {
       throw new Error(problem);
     });
-    await injector.apply(plan, waitUntil(getFaultEnd(fault)));
+    await injector.apply(plan, waitUntil(getFaultEnd(fault)), roles[0]!);
     log(`fault ends: ${describeFault(fault)}`);
   });
   await Promise.all([

@@ -44,6 +44,7 @@ const files = {
   "metrics.csv": metrics,
   "utf16.csv.gz": gzipSync(Buffer.from(`\ufeff${metrics.replaceAll("\n", "\r\n")}`, "utf16le")),
   "log.csv": iconv.encode(log, "windows-1252"),
+  "sjis.csv": iconv.encode(log.replaceAll(`${tag} café`, "これはテストのキーです"), "shift_jis"),
   "huge.csv": "",
 };
 
@@ -112,6 +113,9 @@ test("the plan tab gives the command line's answers and errors for dropped files
   await page.press("#plan-options", "Enter");
   await expectAnswer("--table", "tables.yaml#Reports", "--workload", "log.csv");
   t.true((await read("#hot-keys")).includes(`${tag} café`));
+  await choose("#plan-traffic", "sjis.csv");
+  await expectAnswer("--table", "tables.yaml#Reports", "--workload", "sjis.csv");
+  t.true((await read("#hot-keys")).includes("これはテストのキーです"));
 
   await page.fill("#plan-options", `'--${tag}'`);
   await page.press("#plan-options", "Enter");

@@ -1,5 +1,5 @@
 import { patternSheet } from "../../../../reports/drawing/patterns.ts";
-import { escapeScript, type Markup, markup, trusted } from "../../../../reports/escape.ts";
+import { type Markup, markup, trusted } from "../../../../reports/escape.ts";
 import { renderPlainPage } from "../../../../reports/html-page.ts";
 import {
   planTabScript,
@@ -23,10 +23,12 @@ export function playgroundPage(scenarios: readonly ListedScenario[], worker: str
     { name: "plan", title: "Capacity plan", content: renderPlanTab() },
   ];
   const scripts = [playerScript, playgroundScript, planTabScript];
+  // Only these sequences matter inside a script element. Escaping every operator compresses badly.
+  const workerJson = JSON.stringify(worker).replaceAll(/<(?=[/!]|script)/gi, "\\u003c");
   return renderPlainPage(
     "Quorate: playground",
     markup`<style>${trusted(tabStyle + labStyle)}</style>${patternSheet}${renderTabs("Playground", tabs)}
-<script type="application/json" id="simulator">${trusted(escapeScript(worker))}</script>
+<script type="application/json" id="simulator">${trusted(workerJson)}</script>
 ${scripts.map(({ text }) => markup`<script>${trusted(text)}</script>`)}${renderTerraformParser()}
 <script type="text/plain" id="study-script">${trusted(studyScript.text)}</script>`,
     `${[...scripts, studyScript].map(({ digest }) => `'${digest}'`).join(" ")} 'wasm-unsafe-eval' blob:; worker-src blob:`,

@@ -59,7 +59,7 @@ export function shortenPaths<Data>(
 }
 
 /** An unchanged part is not copied. */
-function mapStrings<Data>(data: Data, convert: (text: string) => string): Data {
+export function mapStrings<Data>(data: Data, convert: (text: string) => string): Data {
   if (typeof data === "string") return convert(data) as Data;
   if (!Array.isArray(data) && data?.constructor !== Object) return data;
   let copy: typeof data | undefined;

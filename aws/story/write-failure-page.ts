@@ -9,7 +9,7 @@ import { tool, version } from "../../scenarios/engine/runner/version.ts";
 import type { CallRecord } from "../calls/call-record.ts";
 import { describeCall } from "./describe-call.ts";
 import { selectCalls } from "./select-calls.ts";
-import { shortenPaths } from "./shorten-paths.ts";
+import { mapStrings, shortenPaths } from "./shorten-paths.ts";
 import { truncate } from "./value-text.ts";
 
 export interface ProgramFailure {
@@ -34,8 +34,14 @@ const maxMessageLength = 4_000;
  * the tests of a suite do not overwrite each other's pages.
  *
  * @param directory the base of relative paths
+ * @param mask hides the secrets of the table files
  */
-export function writeFailurePage(failure: ProgramFailure, path?: string, directory = "."): string {
+export function writeFailurePage(
+  failure: ProgramFailure,
+  path?: string,
+  directory = ".",
+  mask = (text: string) => text,
+): string {
   const { seed, message, calls, warnings = [], output } = failure;
   const maxFieldLength = calls.length > 30 ? 1_000 : 6_000;
   const view = {
@@ -49,9 +55,9 @@ export function writeFailurePage(failure: ProgramFailure, path?: string, directo
       typeof entry === "number" ? entry : describeCall(entry, maxFieldLength),
     ),
   };
-  // The calls show the program's data, which must stay as it was sent.
+  // The calls show the program's data, in which a path is only a value.
   const shown = shortenPaths({ ...view, calls: [] }, resolve(directory), [resolve(directory)]);
-  const html = renderFailurePage({ ...shown, calls: view.calls });
+  const html = renderFailurePage(mapStrings({ ...shown, calls: view.calls }, mask));
   const hash = createHash("sha256").update(html).digest("hex").slice(0, 8);
   const file = resolve(directory, path ?? `quorate-failures/seed-${seed}-${hash}.html`);
   mkdirSync(dirname(file), { recursive: true });

@@ -10,6 +10,7 @@ import {
   readMetrics,
 } from "../../scenarios/inputs/metrics/metrics-file.ts";
 import { readLogText } from "../../scenarios/inputs/request-log/read-log.ts";
+import { maskedTexts } from "../../scenarios/inputs/tables/secrets.ts";
 import {
   parseWorkloadFlags,
   toFlagName,
@@ -20,6 +21,7 @@ import { presets } from "../../sim/client/workload/presets.ts";
 import { recorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { didYouMean } from "../../sim/parts/nearest.ts";
 import type { Io } from "../io.ts";
+import { locateSecrets, readSecrets, type SecretPositions } from "../reading/secret-positions.ts";
 import { readInDetectedMode } from "../reading/text-file.ts";
 import type { WorkloadSource } from "../run-store/run-file.ts";
 import { heldByReader, scratchFile } from "../run-store/scratch-file.ts";
@@ -68,6 +70,8 @@ export interface WorkloadFileOptions {
   readonly flags?: WorkloadFlagValues;
   /** The table from `--table`, whose name and key schema select the data to read. */
   readonly table?: Partial<DescribedTable> | undefined;
+  /** Those of the stored run that `table` is from. */
+  readonly secretPositions?: SecretPositions | undefined;
 }
 
 /**
@@ -81,8 +85,9 @@ export function chooseWorkload(
   scale: number,
   flags: WorkloadFlagValues = {},
   table?: Partial<DescribedTable>,
+  secretPositions?: SecretPositions,
 ): WorkloadInput {
-  const input = readWorkloadFile(io, from, { scale, flags, table });
+  const input = readWorkloadFile(io, from, { scale, flags, table, secretPositions });
   if (!("metrics" in input)) return input;
   const { metrics, source } = input;
   const log = withFileErrors(from, () => {
@@ -114,13 +119,22 @@ export function readWorkloadFile(
   from: string,
   options: WorkloadFileOptions = {},
 ): WorkloadInput | MetricsInput {
-  const { scale = 1, flags = {} } = options;
+  const { scale = 1, flags = {}, table = {}, secretPositions } = options;
   if (from.startsWith(presetPrefix)) return choosePreset(from, scale, flags);
   const hash = createHash("sha256");
+  const path = resolve(io.directory, from);
+  if (secretPositions)
+    withFileErrors(from, () => maskedTexts.set(table, readSecrets(path, secretPositions)));
+  const { positions, watch } = locateSecrets(maskedTexts.get(table) ?? []);
   const content = withFileErrors(from, () =>
-    readContent(io, from, options, (bytes) => hash.update(bytes)),
+    readContent(io, from, options, (bytes) => hash.update(bytes), watch),
   );
-  const source = { from, sha256: hash.digest("hex"), scale };
+  const source = {
+    from,
+    sha256: hash.digest("hex"),
+    scale,
+    ...(positions.length > 0 && { secretPositions: positions }),
+  };
   return "times" in content ? toWorkloadInput(content, source) : { source, metrics: content };
 }
 
@@ -201,12 +215,14 @@ function readContent(
   from: string,
   { flags = {}, table }: WorkloadFileOptions,
   onBytes: (bytes: Uint8Array) => void,
+  watchText: (text: Generator<string>) => Generator<string>,
 ): RecordedLog | Metrics {
   const remarks: string[] = [];
   const text = readInDetectedMode(
     resolve(io.directory, from),
     { shouldReadInChunks: (beginning) => !looksLikeMetrics(beginning) },
     { onBytes, onRemark: (sentence) => remarks.push(sentence) },
+    watchText,
   );
   if (typeof text === "string" && text !== "") {
     const metrics = readMetrics(text, table);

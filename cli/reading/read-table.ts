@@ -4,6 +4,7 @@ import { parseTableFile } from "../../aws/table-files.ts";
 import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
 import type { JsonObject } from "../../scenarios/inputs/parsing.ts";
 import { expected } from "../../scenarios/inputs/tables/find-tables.ts";
+import { maskedTexts } from "../../scenarios/inputs/tables/secrets.ts";
 import type { Io } from "../io.ts";
 import type { UserTable } from "../run-store/stored-table.ts";
 import { printable } from "../terminal/printable.ts";
@@ -16,8 +17,15 @@ import { parseUserTable } from "./used-parameters.ts";
  *
  * @throws UsageError that names the type of an unusable file and what was expected
  */
-export const readUserTable = (io: Io, tableFlag: string, flags?: FlagOptions): UserTable =>
-  parseFile(io.directory, tableFlag, (text, file) => parseUserTable(text, { ...file, ...flags }));
+export const readUserTable = (
+  io: Io,
+  tableFlag: string,
+  flags: FlagOptions,
+  hasStandIns: boolean,
+): UserTable =>
+  parseFile(io.directory, tableFlag, (text, file) =>
+    parseUserTable(text, { ...file, ...flags }, hasStandIns),
+  );
 
 export const readTable = (io: Io, tableFlag: string): DescribedTable =>
   readTableFrom(io.directory, tableFlag);
@@ -48,6 +56,7 @@ export function readTableShapes(
       if (kind === "not-billed") continue; // A server computes no bill.
       io.err.write(`quorate: note: table ${printable(`${described.name}: ${text}`)}\n`);
     }
+    maskedTexts.set(request, maskedTexts.get(described) ?? []);
     return request;
   });
 }

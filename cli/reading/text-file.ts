@@ -41,12 +41,13 @@ export function readInDetectedMode(
   path: string,
   { isBinary = () => false, shouldReadInChunks }: ReadModeDetectors,
   { onBytes = () => {}, onRemark = () => {} }: TextFileOptions = {},
+  watchText = (text: Generator<string>) => text,
 ): string | Uint8Array | Iterable<string> {
   const chunks = readDecompressed(path, onBytes);
   const first = chunks.next();
   if (first.done) return "";
   if (isBinary(first.value)) return Buffer.concat([first.value, ...chunks]);
-  const text = decodeText(prepend(first.value, chunks), onRemark);
+  const text = watchText(decodeText(prepend(first.value, chunks), onRemark));
   let beginning = "";
   for (let next = text.next(); !next.done; next = text.next()) {
     beginning += next.value;

@@ -13,7 +13,11 @@ import type { UserTable } from "../run-store/stored-table.ts";
 
 const omitNotes = ({ notes, noteDetails, ...table }: DescribedTable) => table;
 
-export function parseUserTable(text: string, options: ParseTableOptions): UserTable {
+export function parseUserTable(
+  text: string,
+  options: ParseTableOptions,
+  hasStandIns = true,
+): UserTable {
   const secrets: Secrets = new Set();
   const { described, request } = parseMaskedTable(text, options, secrets);
   const name = options.name && createMask(secrets)(options.name);
@@ -46,10 +50,12 @@ export function parseUserTable(text: string, options: ParseTableOptions): UserTa
     if (tryValue(key)) continue;
     const json = hidden.includes(value) ? undefined : tryParseJson(value);
     removeUnusedFields(json, () => tryValue(key, JSON.stringify(json)));
-    const parts = hidden.includes(value) ? [value] : listScalars(json ?? splitList(value));
+    const list = json === undefined && !hidden.includes(value) ? [...splitList(value)] : [];
+    removeUnusedFields(list, () => tryValue(key, list.join()));
+    const parts = hidden.includes(value) ? [value] : listScalars(json ?? list);
     if (!parts.some((part) => hidden.includes(part))) continue;
     const standIn = json ? JSON.stringify(json, (_, each) => hide(each)) : parts.map(hide).join();
-    if (!tryValue(key, standIn)) withheld[key] = withheldValue;
+    if (!hasStandIns || !tryValue(key, standIn)) withheld[key] = withheldValue;
   }
   return {
     from: options.from + (name ? `#${name}` : ""),

@@ -24,6 +24,7 @@ import {
   text,
   texts,
 } from "../reading/file-schemas.ts";
+import type { SecretPositions } from "../reading/secret-positions.ts";
 import { UsageError } from "../usage-error.ts";
 import { type StoredInputs, storedInputsSchema } from "./stored-inputs.ts";
 import { type UserTable, userTableSchema } from "./stored-table.ts";
@@ -35,6 +36,7 @@ export interface WorkloadSource {
   readonly sha256?: string;
   /** The factor by which the request rate is multiplied (`--scale`). */
   readonly scale: number;
+  readonly secretPositions?: SecretPositions;
 }
 
 export interface UserFaultSchedule {
@@ -127,7 +129,12 @@ const runFileSchema = objectSchema({
   mode: oneOfThese(["fast", "check"]),
   ...runOptionSchemas,
   workload: v.exactOptional(
-    objectSchema({ from: text, sha256: v.exactOptional(text), scale: positive }),
+    objectSchema({
+      from: text,
+      sha256: v.exactOptional(text),
+      scale: positive,
+      secretPositions: v.exactOptional(listOf(listOf(count))),
+    }),
   ),
   inputs: v.exactOptional(storedInputsSchema),
   configHash: text,

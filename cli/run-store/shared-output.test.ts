@@ -270,18 +270,80 @@ test("a printed command has a stand-in for a secret, or else asks for its value"
   t.regex(err, /Key is a secret: replace/);
 });
 
-test("metrics are matched to a masked name, unless several fit", (t) => {
-  const read = (...names: string[]) => {
-    const MetricDataResults = names.map((name, index) => ({
-      Id: `m${index}`,
-      Label: `${name} ConsumedWriteCapacityUnits`,
-      Timestamps: ["2026-01-01T00:00:00Z", "2026-01-01T00:01:00Z"],
-      Values: [60, 60],
-    }));
-    return JSON.stringify(
-      readMetrics(JSON.stringify({ MetricDataResults }), { name: "shop-masked-1" }),
-    );
-  };
-  t.is(read("other", `shop-${mark}`), read("other", "shop-masked-1"));
-  t.throws(() => read("shop-a", "shop-b"), { message: /several names fit/ });
+test("metrics are matched to a masked name, and no remark repeats its secret", (t) => {
+  const MetricDataResults = [
+    `${mark}-users ConsumedWriteCapacityUnits`,
+    `${mark} ConsumedWriteCapacityUnits`,
+    `${mark} SuccessfulRequestLatency`,
+  ].map((Label, index) => ({
+    Id: `m${index}`,
+    Label,
+    Timestamps: ["2026-01-01T00:00:00Z", "2026-01-01T00:01:00Z"],
+    Values: [60 + index, 60],
+  }));
+  const { described } = parseTable(withSecret({ TableName: key }, { Default: mark }));
+  const metrics = readMetrics(JSON.stringify({ MetricDataResults }), described);
+  t.is(metrics.write[0]!.units, 61);
+  t.regex(metrics.remarks!.join(), /masked-1-users/);
+  t.is(findContext(JSON.stringify(metrics), mark), undefined);
+});
+
+test("a log's secret table and sort key are found in a run, in its replay and in advice", async (t) => {
+  const text = withSecret({
+    TableName: key,
+    KeySchema: [...KeySchema, { AttributeName: { "Fn::Sub": "${Key}Day" }, KeyType: "RANGE" }],
+  });
+  const log = `time,operation,id,${mark}Day,table\n0.1,put,a,1,${mark}\n0.2,put,a,2,${mark}\n0.3,put,a,3,${mark}2\n`;
+  const { type, read, path } = createUser(t, { "t.json": text, "log.csv": log });
+  const run = await type(
+    `run my-table --table t.json --parameter Key=${mark} --workload log.csv --out o`,
+  );
+  t.deepEqual(JSON.parse(read("o/config.json")).inputs.log.sorts, ["1", "2"]);
+  t.true(run.out.includes("Key=****"));
+  const replay = await type("replay o/report.html --workload log.csv --quiet");
+  t.regex(replay.out, /^identical/, replay.err);
+  const advice = await type("advise o");
+  t.true(advice.code < 3, advice.err);
+  t.is(
+    findContext(JSON.stringify([run, replay, advice]) + readOutputs(path("o")), mark),
+    undefined,
+  );
+});
+
+test("the unused elements of a list are not stored", (t) => {
+  const list = { Type: "CommaDelimitedList", NoEcho: false, Default: `shop,${mark}` };
+  const text = withSecret({ TableName: { "Fn::Select": [0, key] } }, list);
+  t.is(findContext(JSON.stringify(parseUserTable(text, {})), mark), undefined);
+  t.deepEqual(parseUserTable(text, { parameters: { Key: `cart,${mark}` } }).parameters, {
+    Key: "cart,",
+  });
+});
+
+test("the page of a failed test command masks a table's secret", async (t) => {
+  const { cli, path } = createUser(t, {
+    "t.json": withSecret(
+      {
+        TableName: key,
+        BillingMode: "PAY_PER_REQUEST",
+        AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+      },
+      { Default: mark },
+    ),
+    "app.mjs": `await fetch(process.env.AWS_ENDPOINT_URL_DYNAMODB, {
+      method: "POST",
+      headers: { "Content-Type": "application/x-amz-json-1.0", "X-Amz-Target": "DynamoDB_20120810.Scan" },
+      body: '{"TableName":"${mark}"}',
+    });
+    const fs = await import("node:fs");
+    if (fs.existsSync("ran-without-faults")) throw new Error("${mark} is empty");
+    fs.writeFileSync("ran-without-faults", "");`,
+  });
+  const { code, out, err } = await cli.type(
+    ..."test --table t.json --seed 1 --page o/p.html --".split(" "),
+    process.execPath,
+    "app.mjs",
+  );
+  t.is(code, 1, out + err);
+  t.regex(readOutputs(path("o")), /masked-1 is empty/);
+  t.is(findContext(readOutputs(path("o")), mark), undefined);
 });

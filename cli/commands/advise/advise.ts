@@ -143,7 +143,7 @@ async function readAdviceRequest(
   source: string | undefined,
   flags: Flags,
 ): Promise<AdviceRequest> {
-  const overrides = readTableAndWorkload(io, flags);
+  const overrides = readTableAndWorkload(io, { workload: source, ...flags });
   const run = source === undefined ? undefined : readStoredRunFile(io, source);
   if (run === undefined) {
     const [scenario, argument] =
@@ -207,9 +207,14 @@ const readInput = (
   io: Io,
   path: string,
   scale: number,
-  { table, load = {} }: Pick<RunParameters, "table" | "load">,
+  { table, load = {}, workload }: Pick<RunParameters, "table" | "load" | "workload">,
 ): WorkloadInput | MetricsInput =>
-  readWorkloadFile(io, path, { scale, flags: load, table: table?.described });
+  readWorkloadFile(io, path, {
+    scale,
+    flags: load,
+    table: table?.described,
+    secretPositions: workload?.secretPositions,
+  });
 
 const describeInput = (input: AdviceRequest["input"]): readonly string[] =>
   input !== undefined && "metrics" in input

@@ -68,6 +68,10 @@ export function locateScenario(
     return { scenario, inputs, directory: undefined };
   if (followsPaths && isDataFile(path)) return { scenario, inputs, directory };
   if (followsPaths && !isReceivedCode(io, resolve(directory, path), file)) {
+    if (!existsSync(resolve(directory, path)))
+      throw new UsageError(
+        `cannot read ${path}: no such file; name your copy with --scenario FILE`,
+      );
     io.err.write(`quorate: note: loading the code in ${printable(path)}\n`);
     return { scenario, inputs, directory };
   }
@@ -87,8 +91,9 @@ export function loadStoredWorkload(
     if (flags.workload === undefined) return undefined;
     throw new SourceError("--workload does not apply: the stored run has no request log");
   }
-  const { from, scale } = workload;
-  const read = (path: string) => chooseWorkload(io, path, scale, load, table?.described);
+  const { from, scale, secretPositions } = workload;
+  const read = (path: string) =>
+    chooseWorkload(io, path, scale, load, table?.described, secretPositions);
   if (flags.workload !== undefined) return read(flags.workload);
   if (inputs?.log) return toWorkloadInput(restoreLog(inputs.log), workload);
   if (from.startsWith("preset:")) return read(from);

@@ -183,13 +183,23 @@ function describeReplay({ run, replay, repeats }: SeedFailure<CommandRun>): read
 }
 
 /** Writes the page of a failed run. A page that cannot be written is only a warning. */
-export function withPage(io: Io, result: TestResult, path: string | undefined): TestResult {
+export function withPage(
+  io: Io,
+  result: TestResult,
+  path: string | undefined,
+  mask?: (text: string) => string,
+): TestResult {
   const { run, sentence: message, warnings } = result;
   if (run === undefined || result.verdict !== "broken") return result;
   const faults = run.faults.map((fault) => describeCallFault(fault, run.calls));
   try {
     const notes = [...formatDiagnosis(result), ...warnings];
-    const page = writeFailurePage({ ...run, faults, message, warnings: notes }, path, io.directory);
+    const page = writeFailurePage(
+      { ...run, faults, message, warnings: notes },
+      path,
+      io.directory,
+      mask,
+    );
     return { ...result, run: { ...run, page } };
   } catch (error) {
     if (!isSystemError(error)) throw error;

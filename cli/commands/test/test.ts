@@ -1,5 +1,6 @@
 import { Option } from "commander";
 import { Leniency } from "../../../aws/operations/leniency.ts";
+import { createMask, maskedTexts } from "../../../scenarios/inputs/tables/secrets.ts";
 import { type CommandFactory, createCommand } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import { calmOption, lagOption, lenientOption } from "../../options/consistency-flags.ts";
@@ -67,7 +68,8 @@ export const testCommand: CommandFactory = (io, done) =>
         ...tested,
         warnings: [...tested.warnings, ...(isReported ? violations : [])],
       };
-      const result = flags.page === false ? found : withPage(io, found, flags.page);
+      const mask = createMask(new Set(plan.tables.map((table) => maskedTexts.get(table))));
+      const result = flags.page === false ? found : withPage(io, found, flags.page, mask);
       io.out.write(
         flags.json
           ? `${printableJson(result, 2)}\n`

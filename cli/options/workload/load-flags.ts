@@ -32,11 +32,19 @@ export function withLoadFlags(command: Command): Command {
 }
 
 /** Reads the table file and the workload flags. Anything that was not specified is absent. */
-export function readTableAndWorkload(io: Io, flags: LoadFlags): Pick<RunFile, "table" | "load"> {
+export function readTableAndWorkload(
+  io: Io,
+  flags: LoadFlags & { readonly workload?: string | undefined },
+): Pick<RunFile, "table" | "load"> {
   const parameters = parseParameters(flags);
   const workload = readWorkloadFlags(flags);
   if (flags.table === undefined) return workload;
-  return { table: readUserTable(io, flags.table, { parameters, ...workload }), ...workload };
+  // A workload file has the real names, which a stand-in for a secret would not match.
+  const hasStandIns = flags.workload === undefined;
+  return {
+    table: readUserTable(io, flags.table, { parameters, ...workload }, hasStandIns),
+    ...workload,
+  };
 }
 
 export const formatTableArgs = (table: RunFile["table"]): readonly string[] => [

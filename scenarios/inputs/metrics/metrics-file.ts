@@ -7,6 +7,7 @@ import { countOf } from "../../../properties/number-text.ts";
 import { validateOptions } from "../../../sim/parts/options.ts";
 import { describedTableKeys } from "../../engine/described-table.ts";
 import { detectFileKind } from "../file-kind.ts";
+import { readWithRealNames } from "../tables/secrets.ts";
 import { readCsvMetrics } from "./csv-metrics.ts";
 import { readJsonMetrics } from "./json-metrics.ts";
 import {
@@ -64,6 +65,14 @@ export const looksLikeMetrics = (beginning: string): boolean =>
 export function readMetrics(text: string, table: MetricsTable = {}): Metrics {
   // The table may be the result of `parseTable`, of which only the names are used.
   validateOptions("readMetrics", table, { ...describedTableKeys, indexes: true });
+  return readWithRealNames(table, (real) => parseMetrics(text, real), [
+    "indexes",
+    "remarks",
+    "warnings",
+  ]);
+}
+
+function parseMetrics(text: string, table: MetricsTable): Metrics {
   // JSON that was pasted from a document can have a code fence or comment lines.
   const bare = text.replace(/^(?:\s*(?:```|#|\/\/).*\n)+/, "").replace(/```\s{0,9}$/, "");
   const file = isJson(bare) ? readJsonMetrics(bare.trimStart()) : readCsvMetrics(text);

@@ -1,6 +1,5 @@
 /** Selects the series of one table and of its GSIs, and reports all others. */
 
-import { createNameMasker } from "../masked-names.ts";
 import type { MetricSeries } from "./metric-series.ts";
 
 /** The names that tell a table's series from those of its GSIs and of other tables. */
@@ -21,7 +20,7 @@ export interface SelectedSeries {
 /** @throws RangeError if it is unclear which series are the table's, or if they are not sums */
 export function selectSeries(all: readonly MetricSeries[], table: MetricsTable): SelectedSeries {
   const remarks: string[] = [];
-  const demandSeries = dropWithRemark(maskNames(all, table), remarks, {
+  const demandSeries = dropWithRemark(all, remarks, {
     matches: ({ metric }) => metric === undefined,
     why: "only consumed capacity and throttle events are used",
   });
@@ -71,23 +70,6 @@ export function selectSeries(all: readonly MetricSeries[], table: MetricsTable):
     .map(([name, series]) => [name, selectSums(series, remarks)] as const);
   const hasUnknownIndex = knownGsiSeries.length < gsiSeries.length;
   return { tableSeries, indexes: new Map(indexes), hasUnknownIndex, remarks };
-}
-
-function maskNames(all: readonly MetricSeries[], { name, indexes = [] }: MetricsTable) {
-  const maskTable = createNameMasker([name]);
-  const maskIndex = createNameMasker(indexes.map((each) => each.name));
-  return all.map((one): MetricSeries => {
-    const [table, index] = [one.table && maskTable(one.table), one.index && maskIndex(one.index)];
-    let { label } = one;
-    const qualifiers = one.qualifiers.map((word) => {
-      if (word === name) return word;
-      const isIndex = word === one.index || indexes.some((each) => each.name === word);
-      const masked = isIndex || maskIndex(word) !== word ? maskIndex(word) : maskTable(word);
-      label = label.replaceAll(word, masked);
-      return masked;
-    });
-    return { ...one, label, qualifiers, ...(table && { table }), ...(index && { index }) };
-  });
 }
 
 const toWords = (text: string): string =>

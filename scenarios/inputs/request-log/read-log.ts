@@ -5,6 +5,7 @@ import { splitIntoLines } from "../../../sim/parts/lines.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
 import { storedList } from "../../../sim/parts/stored-list.ts";
 import { describedTableKeys } from "../../engine/described-table.ts";
+import { readWithRealNames } from "../tables/secrets.ts";
 import type { LogTable } from "./columns.ts";
 import { readTable } from "./csv-log.ts";
 import { isDocument, isJsonLines, readJsonDocument, readJsonLines } from "./json-log.ts";
@@ -64,7 +65,12 @@ function* withNewlines(lines: Iterable<string>): Generator<string> {
  */
 export function readLogText(chunks: Iterable<string>, options: ReadLogOptions = {}): RecordedLog {
   validateOptions("readLogText", options, optionKeys);
-  const { scratch, table = {}, itemBytes, length } = options;
+  const parse = (table: LogTable) => parseLog(chunks, table, options);
+  return readWithRealNames(options.table ?? {}, parse, ["columns", "rejected", "remarks"]);
+}
+
+function parseLog(chunks: Iterable<string>, table: LogTable, options: ReadLogOptions): RecordedLog {
+  const { scratch, itemBytes, length } = options;
   const parsedLog = readEntries(chunks, table);
   const rejected: RejectedLine[] = [];
   let rejectedCount = 0;

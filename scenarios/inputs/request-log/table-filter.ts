@@ -1,7 +1,6 @@
 /** Separates the requests of one table from a log that covers several. */
 
 import { countOf } from "../../../properties/number-text.ts";
-import { createNameMasker } from "../masked-names.ts";
 import type { LogEntry } from "./log-entry.ts";
 
 export interface TableFilter {
@@ -21,7 +20,6 @@ export function createTableFilter(
   discardAccepted: () => void,
 ): TableFilter {
   const counts = new Map<string, number>();
-  const maskName = createNameMasker([wanted]);
   let kept: string | undefined;
   const listCounts = (except?: string): string =>
     [...counts]
@@ -30,7 +28,7 @@ export function createTableFilter(
       .join(", ");
   return {
     accept(entry) {
-      const table = maskName(entry.table ?? "");
+      const { table = "" } = entry;
       counts.set(table, (counts.get(table) ?? 0) + 1);
       kept ??= table;
       if (table === kept) return entry;

@@ -114,7 +114,7 @@ function resolveRef(
   if (Object.hasOwn(given, name)) return convert(given[name]);
   // The default of such a parameter is a path in Parameter Store, not the value.
   if (Default === undefined || String(Type).startsWith("AWS::SSM::")) return { Ref: name };
-  note(describeDefault(name, Default, isOn(NoEcho)));
+  note(describeDefault(name, convert(Default), isOn(NoEcho)));
   return convert(Default);
 }
 

@@ -13,8 +13,15 @@ export const listScalars = (value: unknown): readonly string[] =>
 /** No name is longer, and messages truncate what they quote. */
 const maxMatchedLength = 1_024;
 
-/** Masks are valid in names and are numbered by first use, so that different names stay different. */
-export function createMask(secrets: Secrets): (text: string) => string {
+/** The texts behind a table's masks, in order. They are not a field, so that no copy can store them. */
+export const maskedTexts = new WeakMap<object, readonly string[]>();
+
+/**
+ * Masks are valid in names and are numbered by first use, so that different names stay different.
+ *
+ * @param texts receives the text behind each new mask
+ */
+export function createMask(secrets: Secrets, texts: string[] = []): (text: string) => string {
   const patterns = [...new Set(listScalars([...secrets]))]
     .flatMap((text) => [text, JSON.stringify(text).slice(1, -1), sanitizeName(text) ?? ""])
     .filter((text) => /[\p{L}\d]/u.test(text))
@@ -24,23 +31,50 @@ export function createMask(secrets: Secrets): (text: string) => string {
     .map((text) => (text.length < 4 ? `(?<![a-z\\d])${text}(?![a-z\\d])` : text));
   if (patterns.length === 0) return (text) => text;
   const pattern = new RegExp([...new Set(patterns)].join("|"), "gi");
-  const masks = new Map<string, string>();
   return (text) =>
     // A truncated quotation can end within a secret.
     text.replaceAll(/"(?:\\.|[^"\\]){0,80}\\?…/g, '"…').replaceAll(pattern, (secret) => {
-      if (!masks.has(secret)) masks.set(secret, `masked-${masks.size + 1}`);
-      return masks.get(secret)!;
+      return `masked-${texts.indexOf(secret) + 1 || texts.push(secret)}`;
     });
 }
 
 /** Numbers, AWS Regions and choices such as the billing mode stay, because results depend on them. */
 export function maskTable(table: DescribedTable, secrets: Secrets): DescribedTable {
   if (secrets.size === 0) return table;
-  const mask = createMask(secrets);
+  const texts: string[] = [];
+  const masked = convertNames(table, createMask(secrets, texts));
+  maskedTexts.set(masked, texts);
+  return masked;
+}
+
+function convertNames<Data>(data: Data, convert: (text: string) => string): Data {
   const isChoice = (field: string, text: string) =>
-    /^(?:mode|kind|projection|stream|tableClass)$/.test(field) ||
+    /^(?:mode|kind|projection|stream|tableClass|column)$/.test(field) ||
     /^[a-z]{2}(?:-[a-z]+)+-\d$/.test(text);
-  return JSON.parse(JSON.stringify(table), (field, value) =>
-    typeof value === "string" && !isChoice(field, value) ? mask(value) : value,
+  return JSON.parse(JSON.stringify(data), (field, value) =>
+    typeof value === "string" && !isChoice(field, value) ? convert(value) : value,
   );
+}
+
+/** Reads a log or metrics with the table's real names, and masks them in `fields` and in errors. */
+export function readWithRealNames<Table extends object, Result>(
+  table: Table,
+  read: (table: Table) => Result,
+  fields: readonly (keyof Result)[],
+): Result {
+  const texts = maskedTexts.get(table) ?? [];
+  if (texts.length === 0) return read(table);
+  const mask = createMask(new Set(texts), [...texts]);
+  const unmask = (text: string) =>
+    texts.reduceRight(
+      (name, real, index) => name.replaceAll(`masked-${index + 1}`, (masked) => real || masked),
+      text,
+    );
+  try {
+    const result = read(convertNames(table, unmask));
+    const shown = Object.fromEntries(fields.map((field) => [field, result[field]]));
+    return { ...result, ...convertNames(shown, mask) };
+  } catch (error) {
+    throw error instanceof RangeError ? new RangeError(mask(error.message)) : error;
+  }
 }

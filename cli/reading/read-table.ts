@@ -21,10 +21,10 @@ export const readUserTable = (
   io: Io,
   tableFlag: string,
   flags: FlagOptions,
-  hasStandIns: boolean,
+  needsRealNames: boolean,
 ): UserTable =>
   parseFile(io.directory, tableFlag, (text, file) =>
-    parseUserTable(text, { ...file, ...flags }, hasStandIns),
+    parseUserTable(text, { ...file, ...flags }, needsRealNames),
   );
 
 export const readTable = (io: Io, tableFlag: string): DescribedTable =>

@@ -7,7 +7,12 @@ import { type ParseTableOptions, parseMaskedTable } from "../../aws/table-defini
 import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
 import { InputError, isObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
 import { splitList } from "../../scenarios/inputs/tables/parameters.ts";
-import { createMask, listScalars, type Secrets } from "../../scenarios/inputs/tables/secrets.ts";
+import {
+  createMask,
+  listScalars,
+  readWithRealNames,
+  type Secrets,
+} from "../../scenarios/inputs/tables/secrets.ts";
 import { withheldValue } from "../options/parameter-flag.ts";
 import type { UserTable } from "../run-store/stored-table.ts";
 
@@ -16,12 +21,14 @@ const omitNotes = ({ notes, noteDetails, ...table }: DescribedTable) => table;
 export function parseUserTable(
   text: string,
   options: ParseTableOptions,
-  hasStandIns = true,
+  needsRealNames = false,
 ): UserTable {
   const secrets: Secrets = new Set();
   const { described, request } = parseMaskedTable(text, options, secrets);
   const name = options.name && createMask(secrets)(options.name);
   const used = new Map(Object.entries(options.parameters ?? {}));
+  const serialize = (table: DescribedTable) =>
+    JSON.stringify(needsRealNames ? readWithRealNames(table, omitNotes, []) : omitNotes(table));
 
   /** Changes or removes a parameter, unless that changes the table. */
   function tryValue(key: string, value?: string): boolean {
@@ -29,7 +36,7 @@ export function parseUserTable(
     if (value !== undefined) parameters[key] = value;
     try {
       const other = parseMaskedTable(text, { ...options, name, parameters }).described;
-      if (JSON.stringify(omitNotes(other)) !== JSON.stringify(omitNotes(described))) return false;
+      if (serialize(other) !== serialize(described)) return false;
     } catch (error) {
       if (error instanceof InputError) return false;
       throw error;
@@ -55,7 +62,7 @@ export function parseUserTable(
     const parts = hidden.includes(value) ? [value] : listScalars(json ?? list);
     if (!parts.some((part) => hidden.includes(part))) continue;
     const standIn = json ? JSON.stringify(json, (_, each) => hide(each)) : parts.map(hide).join();
-    if (!hasStandIns || !tryValue(key, standIn)) withheld[key] = withheldValue;
+    if (!tryValue(key, standIn)) withheld[key] = withheldValue;
   }
   return {
     from: options.from + (name ? `#${name}` : ""),

@@ -289,10 +289,13 @@ test("metrics are matched to a masked name, and no remark repeats its secret", (
 });
 
 test("a log's secret table and sort key are found in a run, in its replay and in advice", async (t) => {
-  const text = withSecret({
-    TableName: key,
-    KeySchema: [...KeySchema, { AttributeName: { "Fn::Sub": "${Key}Day" }, KeyType: "RANGE" }],
-  });
+  const text = withSecret(
+    {
+      TableName: key,
+      KeySchema: [...KeySchema, { AttributeName: { "Fn::Sub": "${Key}Day" }, KeyType: "RANGE" }],
+    },
+    { Default: "overridden" },
+  );
   const log = `time,operation,id,${mark}Day,table\n0.1,put,a,1,${mark}\n0.2,put,a,2,${mark}\n0.3,put,a,3,${mark}2\n`;
   const { type, read, path } = createUser(t, { "t.json": text, "log.csv": log });
   const run = await type(

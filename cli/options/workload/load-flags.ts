@@ -40,9 +40,9 @@ export function readTableAndWorkload(
   const workload = readWorkloadFlags(flags);
   if (flags.table === undefined) return workload;
   // A workload file has the real names, which a stand-in for a secret would not match.
-  const hasStandIns = flags.workload === undefined;
+  const needsRealNames = flags.workload !== undefined;
   return {
-    table: readUserTable(io, flags.table, { parameters, ...workload }, hasStandIns),
+    table: readUserTable(io, flags.table, { parameters, ...workload }, needsRealNames),
     ...workload,
   };
 }

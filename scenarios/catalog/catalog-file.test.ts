@@ -21,7 +21,11 @@ test("at least 70 scenarios are files, including those of the README", (t) => {
 
 test("every copy is valid for the published schema, and every alias has its case", async (t) => {
   const schema = JSON.parse(readFileSync("docs/scenario.schema.json", "utf8"));
-  const validate = new Ajv({ allowUnionTypes: true, strictTypes: false }).compile(schema);
+  const validate = new Ajv({
+    allowUnionTypes: true,
+    strictTypes: false,
+    inlineRefs: false,
+  }).compile(schema);
   for (const name of names)
     t.true(validate(parse((await load(name)).text)), `${name}: ${JSON.stringify(validate.errors)}`);
   for (const [name, byLabel] of Object.entries(aliases)) {
@@ -44,7 +48,7 @@ test("what the file gives all cases stays on the scenario, where a program can r
 });
 
 for (const name of names) {
-  test.serial(`a copy of ${name} holds, with the original's fingerprint [long]`, async (t) => {
+  test.serial(`a copy of ${name} holds, with the original's fingerprint`, async (t) => {
     const notes: string[] = [];
     const copy = await parseScenario((await load(name)).text, { onNote: (it) => notes.push(it) });
     const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;

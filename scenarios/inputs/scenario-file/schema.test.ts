@@ -16,7 +16,9 @@ import { parseScenario } from "./scenario-file.ts";
 
 const docs = new URL("../../../docs/", import.meta.url);
 const scenarioFileSchema = await createPublishedSchema();
-const validate = new Ajv({ allowUnionTypes: true, strictTypes: false }).compile(scenarioFileSchema);
+const validate = new Ajv({ allowUnionTypes: true, strictTypes: false, inlineRefs: false }).compile(
+  scenarioFileSchema,
+);
 
 test("docs/scenario.schema.json matches the reader's schema", (t) => {
   const file = new URL("scenario.schema.json", docs);
@@ -94,7 +96,7 @@ function* mutate(data: unknown): Generator<unknown> {
   }
 }
 
-test("a changed file is valid for the schema if the reader accepts it, and no error lacks a position [long]", async (t) => {
+test("a changed file is valid for the schema if the reader accepts it, and no error lacks a position", async (t) => {
   const { faults, ...rest } = parse(everyFault);
   const files = [
     ...mutate(parse(everyKey)),

@@ -15,6 +15,7 @@ export default {
     "docs/example/libraries/*.{cjs,mjs}",
     "docs/example/liferaft-node.cjs",
     ".ci/{own-code,released-names}.js",
+    "bench/count-work.cjs",
     "bench/{main,sdk-process,sweep-process}.ts",
     "reports/browser/{report,zoom,player,list,search,sweep,study,playground,plan-tab}.ts",
     "scenarios/catalog/*/*.ts",

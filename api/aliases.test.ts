@@ -67,7 +67,7 @@ function identify(source: Scenario, options?: SimulateOptions): string {
 const settings = { leaderLease: "1s" };
 const bug = "ack-before-quorum";
 
-test("settings, bug and randomFaults give the same runs as changes and weather [long]", (t) => {
+test("settings, bug and randomFaults give the same runs as changes and weather", (t) => {
   const plain = identify(small);
   for (const [options, released] of [
     [{ settings }, { changes: settings }],

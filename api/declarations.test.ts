@@ -70,7 +70,7 @@ function compileProject(t: ExecutionContext, files: Readonly<Record<string, stri
   return { configFile, declarations };
 }
 
-test("every type that a public signature mentions is exported and documented [long]", (t) => {
+test("every type that a public signature mentions is exported and documented", (t) => {
   const { configFile, declarations } = compileProject(t, {
     "hidden.ts": `import type { Step } from "quorate";
       interface Inner { step: Step }
@@ -114,7 +114,7 @@ const at = { address: toAddress("a"), machine: "a", setup: {} };
 [place({ ...at, role: leader })].push(place({ ...at, role: proxy }));
 `;
 
-test("the protocol guide and the templates compile strictly, without casts or any [long]", (t) => {
+test("the protocol guide and the templates compile strictly, without casts or any", (t) => {
   const files = {
     ...readProtocolGuide().files,
     "store.ts": protocolTemplate("store", "ts"),

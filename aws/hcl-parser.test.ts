@@ -19,7 +19,7 @@ function chain(length: number, first: string, next: (previous: string) => string
 
 const read = (text: string) => parseTable(text, { from: "main.tf" }).described;
 
-test("a value that doubles with each local is rejected at the limit [long]", (t) => {
+test("a value that doubles with each local is rejected at the limit", (t) => {
   t.throws(() => read(chain(30, '"xx"', (each) => `"\${${each}}\${${each}}"`)), {
     name: "InputError",
     message: /^cannot evaluate main\.tf: local\.a19 has a value with more than 1,000,000 char/,
@@ -47,7 +47,7 @@ test("depth, instances, expressions and source text are limited", (t) => {
   }
 });
 
-test("nested dynamic blocks stop at the limit on steps [long]", (t) => {
+test("nested dynamic blocks stop at the limit on steps", (t) => {
   const blocks =
     'dynamic "ttl" {\nfor_each = local.list\ncontent {\n'.repeat(6) + "}\n}\n".repeat(6);
   t.throws(() => read(`locals { list = [${"1,".repeat(100)}] }${table(blocks)}`), {
@@ -55,7 +55,7 @@ test("nested dynamic blocks stop at the limit on steps [long]", (t) => {
   });
 });
 
-test("a crash of the parser is reported, and the next file is read [long]", (t) => {
+test("a crash of the parser is reported, and the next file is read", (t) => {
   t.throws(() => read(table(`range_key = ${"[".repeat(50_000)}${"]".repeat(50_000)}`)), {
     name: "InputError",
     message: /^cannot read main\.tf: the HCL parser failed \(/,
@@ -63,7 +63,7 @@ test("a crash of the parser is reported, and the next file is read [long]", (t) 
   t.is(read(table("")).name, "notes");
 });
 
-test("a parser that cannot allocate its memory fails at once with the cause [long]", (t) => {
+test("a parser that cannot allocate its memory fails at once with the cause", (t) => {
   const module = new URL("./table-definition.ts", import.meta.url);
   const script = `(await import("${module}")).parseTable(${JSON.stringify(table(""))})`;
   const { stderr } = spawnSync(

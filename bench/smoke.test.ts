@@ -3,8 +3,8 @@ import { type BenchmarkResult, isReached } from "./benchmark.ts";
 import { benchmarks } from "./benchmarks.ts";
 
 for (const benchmark of benchmarks) {
-  const tag = benchmark.name === "report" ? "needs chromium" : "long";
-  test(`the benchmark ${benchmark.name} produces finite results [${tag}]`, async (t) => {
+  const tag = benchmark.name === "report" ? " [needs chromium]" : "";
+  test(`the benchmark ${benchmark.name} produces finite results${tag}`, async (t) => {
     const figures = await benchmark.run({ repetitions: 1, share: 0.01 });
     t.true(figures.length > 0);
     for (const { name, value, ratio = 1, unit } of figures) {

@@ -25,28 +25,28 @@ export interface TestCli {
  * Creates an in-process CLI that uses the scenarios in `fixtures/`. Its directory is removed when
  * the test ends.
  */
-export function createTestCli(t: ExecutionContext): TestCli {
+export function createTestCli(t: ExecutionContext, program = main): TestCli {
   const directory = mkdtempSync(join(tmpdir(), "quorate-cli-"));
   const state = `${directory}-state`;
   for (const path of [directory, state])
     t.teardown(() => rmSync(path, { recursive: true, force: true }));
-  return deskIn({ directory, scenarios, environment: { XDG_STATE_HOME: state } });
+  return createCli({ directory, scenarios, environment: { XDG_STATE_HOME: state } }, program);
 }
 
 /** Like `createTestCli`, for use outside a test. The caller must remove the directory. */
 export const createPersistentTestCli = (): TestCli =>
-  deskIn({ directory: mkdtempSync(join(tmpdir(), "quorate-cli-")), scenarios });
+  createCli({ directory: mkdtempSync(join(tmpdir(), "quorate-cli-")), scenarios });
 
 const scenarios = new URL("fixtures/", import.meta.url);
 
-function deskIn(given: Parameters<typeof memoryIo>[0]): TestCli {
+function createCli(given: Parameters<typeof memoryIo>[0], program = main): TestCli {
   return {
     directory: given.directory,
     async type(...words) {
       const io = memoryIo(given);
-      const code = await main(words, io);
+      const code = await program(words, io);
       return { code, ...io.written };
     },
-    with: (more) => deskIn({ ...given, ...more }),
+    with: (more) => createCli({ ...given, ...more }, program),
   };
 }

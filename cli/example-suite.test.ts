@@ -36,7 +36,7 @@ testProp.failing = (_, arbitraries, body) => {
   assert.throws(() => fc.assert(property), ({ message }) => !console.log(message));
 };`;
 
-test("each false property shrinks to at most two faults, in a file on which run fails [long]", async (t) => {
+test("each false property shrinks to at most two faults, in a file on which run fails", async (t) => {
   const { directory, run } = consumer(t);
   writeFileSync(join(directory, "suite.js"), suite.replace(/^import .*\/ava";/, printFailures));
   const { status, printed } = run("suite.js");
@@ -64,7 +64,7 @@ test("--seed overrides the seed of a file", async (t) => {
   t.deepEqual([await getSeed(), await getSeed("--seed", "8")], [7, 8]);
 });
 
-test("the README's property passes, and fails with a bound of 1 s [long]", (t) => {
+test("the README's property passes, and fails with a bound of 1 s", (t) => {
   const [, code = ""] = /```js\n(\/\/ failover.test.mjs.*?)```/s.exec(read("README.md")) ?? [];
   const { directory, run } = consumer(t);
   const runCode = (text: string) => {

@@ -32,7 +32,7 @@ for (const words of [
   ["site"],
   ["completion"],
 ]) {
-  test(`the examples in quorate ${[...words, "--help"].join(" ")} match the actual output [long]`, async (t) => {
+  test(`the examples in quorate ${[...words, "--help"].join(" ")} match the actual output`, async (t) => {
     const { out } = await createTestCli(t).type(...words, "--help");
     t.true((await runExamples(t, withScenarios(t), out, 2)) > 0);
   });
@@ -55,13 +55,13 @@ for (const page of [
   "injected-bugs",
   "scenario-files",
 ]) {
-  test(`the examples in docs/${page}.md match the actual output [long]`, (t) =>
+  test(`the examples in docs/${page}.md match the actual output`, (t) =>
     checkExamples(t, readPage(page)));
 }
 
 const [, ...answers] = readPage("questions").split("\n### ");
 for (const answer of answers) {
-  test(`docs/questions.md: ${answer.split("\n")[0]} [long]`, (t) => checkExamples(t, answer));
+  test(`docs/questions.md: ${answer.split("\n")[0]}`, (t) => checkExamples(t, answer));
 }
 
 test("every command in docs/questions.md belongs to an answer that is tested", (t) => {

@@ -21,7 +21,7 @@ test("random faults are generated from the seed, and the history is still checke
   t.regex(replay, /--faults random:40 --pct 3$/);
 });
 
-test("a run with random faults replays exactly from its file [long]", async (t) => {
+test("a run with random faults replays exactly from its file", async (t) => {
   const made = createTestCli(t);
   await made.type(...words, "--out", "run", "--quiet");
   const { code, out } = await made.type("replay", "run");

@@ -48,13 +48,13 @@ async function runPictureCommand(
   return { out, directory };
 }
 
-test.serial("the README's capacity chart shows the result of its command [long]", async (t) => {
+test.serial("the README's capacity chart shows the result of its command", async (t) => {
   const path = "docs/capacity.svg";
   const { out } = await runPictureCommand(t, path, "--json", "--no-report");
   checkPicture(t, path, renderCapacityFile(JSON.parse(out)));
 });
 
-test.serial("the README's scorecard shows the result of its command [long]", async (t) => {
+test.serial("the README's scorecard shows the result of its command", async (t) => {
   const path = "docs/comparison.svg";
   const { directory } = await runPictureCommand(t, path, "--jobs", "1", "--out", "out");
   const page = readFileSync(join(directory, "out/report.html"), "utf8");
@@ -62,7 +62,7 @@ test.serial("the README's scorecard shows the result of its command [long]", asy
   checkPicture(t, path, renderScorecardFile(JSON.parse(comparison!)));
 });
 
-test.serial("the README's animation shows the run that `npm start` produces [long]", (t) => {
+test.serial("the README's animation shows the run that `npm start` produces", (t) => {
   const { recording } = runScenario(leaderZoneOutage, {
     seed: 7,
     changes: {},
@@ -95,7 +95,7 @@ for (const [name, title, metric, direction] of [
   ["gsi", "GSI lag against GSI capacity", "indexLagMax", -1],
   ["shards", "Throttling against shard count", "throttledShare", -1],
 ] as const) {
-  test.serial(`the manual's study "${title}" shows the result of its command [long]`, async (t) => {
+  test.serial(`the manual's study "${title}" shows the result of its command`, async (t) => {
     const study = await runStudyExample(t, title);
     const picture = renderStudyFile(study, { title, metric, chart: "trend" });
     checkPicture(t, `docs/study-${name}.svg`, picture);
@@ -104,14 +104,11 @@ for (const [name, title, metric, direction] of [
   });
 }
 
-test.serial(
-  "the manual's study of an isolated Region loses most updates anyway [long]",
-  async (t) => {
-    const { points } = await runStudyExample(t, "What the faults added");
-    const { p50, addedByFaults } = points[0]!.metrics.overwrittenUpdates!;
-    t.true(addedByFaults!.mean > 0.2 * p50 && addedByFaults!.mean < 0.3 * p50);
-  },
-);
+test.serial("the manual's study of an isolated Region loses most updates anyway", async (t) => {
+  const { points } = await runStudyExample(t, "What the faults added");
+  const { p50, addedByFaults } = points[0]!.metrics.overwrittenUpdates!;
+  t.true(addedByFaults!.mean > 0.2 * p50 && addedByFaults!.mean < 0.3 * p50);
+});
 
 /** Returns the rows of a table, from its header to the next blank line. */
 function rowsAfter(text: string, head: string): readonly string[] {
@@ -135,7 +132,7 @@ function hold(t: ExecutionContext, page: string, head: string, rows: readonly st
   } else t.deepEqual(rowsAfter(text, head), rows);
 }
 
-test.serial("the page of workloads and settings matches the code [long]", async (t) => {
+test.serial("the page of workloads and settings matches the code", async (t) => {
   const page = settingsPage(await loadAllScenarios({ scenarios }));
   const file = new URL("docs/settings.md", root);
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, page);

@@ -4,15 +4,26 @@
  */
 
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
-import test from "ava";
+import { createRequire } from "node:module";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import test, { type ExecutionContext } from "ava";
+import { installedPackage } from "../scripts/paths.js";
 import { createTestCli } from "./commands.test-helper.ts";
 import { formatRunFile, parseRunFile } from "./run-store/run-file.ts";
 
-const scenarios = new URL("../scenarios/catalog/", import.meta.url);
+/** Under .ci/run, this is the bundle of the packed package, which lacks the scenarios in `fixtures/`. */
+function createCli(t: ExecutionContext) {
+  const bundle =
+    installedPackage && createRequire(import.meta.url)(`${installedPackage}/dist/bundles/main.cjs`);
+  return createTestCli(t, bundle?.load("cli/program.ts").main).with({ scenarios });
+}
+
+const scenarios = installedPackage
+  ? pathToFileURL(`${installedPackage}/dist/scenarios/catalog/`)
+  : new URL("../scenarios/catalog/", import.meta.url);
 const path = (name: string): string => fileURLToPath(new URL(`released/${name}`, import.meta.url));
 
-test("a run's config.json is read unchanged and can be rerun", async (t) => {
+test("a run's config.json is read unchanged and can be rerun [check]", async (t) => {
   const { run, edited } = parseRunFile(readFileSync(path("config.json"), "utf8"), "config.json");
   t.false(edited);
   t.like(run, { scenario: "all-well", seed: 7, fingerprint: "6b84fe77b9c7617c" });
@@ -21,7 +32,7 @@ test("a run's config.json is read unchanged and can be rerun", async (t) => {
   t.is(JSON.parse(out).recorded, run.fingerprint);
 });
 
-test("a shrunk scenario still fails", async (t) => {
+test("a shrunk scenario still fails [check]", async (t) => {
   const { code, out, err } = await createTestCli(t).type("replay", path("least.json"), "--quiet");
   t.is(code, 0, err);
   t.regex(out, /^reproduced — acknowledged-is-durable fails again/);
@@ -32,8 +43,8 @@ for (const [version, folder] of [
   ["0.3.0", "0.3.0"],
   ["0.4.0", "0.4.0"],
 ]) {
-  test(`the shards of a sweep of ${version} are merged, and each run is preserved byte for byte`, async (t) => {
-    const { type, directory } = createTestCli(t);
+  test(`the shards of a sweep of ${version} are merged, and each run is preserved byte for byte [check]`, async (t) => {
+    const { type, directory } = createCli(t);
     const parts = [path(`${folder}/one.jsonl`), path(`${folder}/two.jsonl`)];
     const { code, err } = await type("merge", ...parts, "--out", "whole.jsonl");
     t.is(code, 0, err);
@@ -41,8 +52,8 @@ for (const [version, folder] of [
     t.deepEqual(runs(`${directory}/whole.jsonl`), parts.flatMap(runs));
   });
 
-  test(`a history of ${version} can be checked and exported for other tools`, async (t) => {
-    const { type } = createTestCli(t);
+  test(`a history of ${version} can be checked and exported for other tools [check]`, async (t) => {
+    const { type } = createCli(t);
     const checked = await type("check", path(`${folder}/run`), "--json");
     t.is(checked.code, 0, checked.err);
     for (const [format, first] of [
@@ -60,11 +71,10 @@ for (const [version, folder] of [
 }
 
 for (const name of ["plain", "transactions", "ported"]) {
-  test(`a run of 0.2.0 replays on the DynamoDB deployment of that version: ${name}`, async (t) => {
-    const { code, out, err } = await createTestCli(t)
+  test(`a run of 0.2.0 replays on the DynamoDB deployment of that version: ${name} [check]`, async (t) => {
+    const { code, out, err } = await createCli(t)
       .with({
         directory: path("dynamodb-0.2.0"),
-        scenarios,
       })
       .type("replay", `${name}.json`, "--json");
     t.is(code, 0, out + err);
@@ -73,16 +83,16 @@ for (const name of ["plain", "transactions", "ported"]) {
 }
 
 for (const name of ["capacity", "table"]) {
-  test(`a fuzz run that 0.2.0 shrank replays on the system that it drew: ${name}`, async (t) => {
+  test(`a fuzz run that 0.2.0 shrank replays on the system that it drew: ${name} [check]`, async (t) => {
     const file = path(`fuzz-0.2.0/${name}.json`);
-    const { code, out, err } = await createTestCli(t).type("replay", file, "--json");
+    const { code, out, err } = await createCli(t).type("replay", file, "--json");
     t.is(code, 0, out + err);
     t.true(JSON.parse(out).identical);
   });
 }
 
-test("a fuzz run of 0.2.0 that cannot be reproduced is attributed to the generator", async (t) => {
-  const { type, directory } = createTestCli(t);
+test("a fuzz run of 0.2.0 that cannot be reproduced is attributed to the generator [check]", async (t) => {
+  const { type, directory } = createCli(t);
   const cause = /generator of fuzz:dynamo(db)? has changed since quorate 0\.2\.0/;
   const whole = await type("replay", path("fuzz-0.2.0/run"));
   t.is(whole.code, 1);
@@ -101,7 +111,7 @@ test("a fuzz run of 0.2.0 that cannot be reproduced is attributed to the generat
   t.regex(rejected.out, cause);
 });
 
-test("an earlier run shows its recorded result if its scenario or a setting is gone", async (t) => {
+test("an earlier run shows its recorded result if its scenario or a setting is gone [check]", async (t) => {
   const { type, directory } = createTestCli(t);
   cpSync(path("fuzz-0.2.0/run"), directory, { recursive: true });
   const file = `${directory}/config.json`;
@@ -126,9 +136,9 @@ for (const name of [
   "shrunk.json",
   "regions-shrunk.json",
 ]) {
-  test(`a file of 0.3.0 replays identically: ${name}`, async (t) => {
-    const { code, out, err } = await createTestCli(t)
-      .with({ directory: path("0.3.0"), scenarios })
+  test(`a file of 0.3.0 replays identically: ${name} [check]`, async (t) => {
+    const { code, out, err } = await createCli(t)
+      .with({ directory: path("0.3.0") })
       .type("replay", name, "--json");
     t.is(code, 0, out + err);
     t.true(JSON.parse(out).identical, out);
@@ -136,8 +146,8 @@ for (const name of [
 }
 
 for (const name of ["run", "template.json", "report.html.gz", "shrunk.json"]) {
-  test(`a file of 0.4.0 replays identically in any directory: ${name}`, async (t) => {
-    const { type } = createTestCli(t).with({ scenarios });
+  test(`a file of 0.4.0 replays identically in any directory: ${name} [check]`, async (t) => {
+    const { type } = createCli(t);
     const { code, out, err } = await type("replay", path(`0.4.0/${name}`), "--json");
     t.is(code, 0, out + err);
     t.true(JSON.parse(out).identical, out);

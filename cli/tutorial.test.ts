@@ -11,7 +11,7 @@ for (const [page, fileCount, reports] of [
   ["docs/tutorial.md", 2, ["first"]],
   ["README.md", 1, []],
 ] as const) {
-  test(`the files and console examples of ${page} work in an empty project [long]`, async (t) => {
+  test(`the files and console examples of ${page} work in an empty project`, async (t) => {
     const text = readFileSync(new URL(`../${page}`, import.meta.url), "utf8");
     const { directory, run } = consumer(t);
     const files = [...text.matchAll(/^```(?:js\n\/\/|yaml\n#) (\S+)\n(.*?)^```$/gms)];

@@ -12,7 +12,7 @@ const pageOf = (cases: number): string => {
   });
 };
 
-test("eight busy cases fit in a page under two megabytes [long]", (t) => {
+test("eight busy cases fit in a page under two megabytes", (t) => {
   const page = pageOf(8);
   t.true(page.length < 2_000_000, `${page.length}`);
   t.is(page.match(/id="case-\d+-latency"/g)?.length, 8);

@@ -119,7 +119,7 @@ const looks = {
 } as const;
 
 test.serial(
-  "the switcher starts at the main case, and panels are drawn when opened [needs chromium]",
+  "the switcher starts at the main case, and panels are drawn when opened [needs chromium] [check]",
   async (t) => {
     const recording = sampleDrift("broken");
     const text = renderReport({

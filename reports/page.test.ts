@@ -12,11 +12,11 @@ const drift = renderReport(sampleDrift("broken"));
 
 const withoutCode = (page: string): string => page.replaceAll(/<script>.*?<\/script>/gs, "");
 
-test("the same recording produces the same bytes [long]", (t) => {
+test("the same recording produces the same bytes", (t) => {
   t.is(renderReport(sampleOutage(500)), outage);
 });
 
-test("a one-minute run with 30,000 operations produces a page under one megabyte [long]", (t) => {
+test("a one-minute run with 30,000 operations produces a page under one megabyte", (t) => {
   t.true(sampleOutage(500).cases[0]!.operations.length >= 30_000);
   const bytes = new TextEncoder().encode(outage).length;
   t.true(bytes < 1_000_000, `it has ${bytes} bytes`);
@@ -167,7 +167,7 @@ test("the lead picture is drawn without scripts, and every chart has its data", 
   for (const figure of figures) t.regex(figure, /data-name="chart"/);
 });
 
-test("the page embeds the results as JSON that parses back to the same value [long]", (t) => {
+test("the page embeds the results as JSON that parses back to the same value", (t) => {
   const json = /<script type="application\/json" id="results">([\s\S]*?)<\/script>/.exec(
     outage,
   )?.[1];

@@ -1,10 +1,12 @@
 /**
  * The stored fingerprints, metrics and checks of every scenario. `npm run golden` rewrites them. A
- * refactoring changes none of them, so explain every difference in the commit.
+ * refactoring changes none of them, so explain every difference in the commit. Under .ci/run, seed 1
+ * runs through the bundle of the packed package.
  */
 
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import test from "ava";
+import { pathToFileURL } from "node:url";
+import test, { type ExecutionContext } from "ava";
 import { renderShortResult } from "../cli/commands/run/short-result.ts";
 import { memoryIo } from "../cli/memory-io.test-helper.ts";
 import { createPaint, renderParagraph } from "../cli/terminal/terminal.ts";
@@ -13,6 +15,7 @@ import { findMetricRecord } from "../properties/metrics/metric-labels.ts";
 import { explainVerdict } from "../properties/outcome/expectations.ts";
 import { describeOutcome, formatHeadline, toneSymbols } from "../properties/outcome/outcome.ts";
 import type { CaseResult, RunResult } from "../properties/result.ts";
+import { installedPackage } from "../scripts/paths.js";
 import { formatChecks, omitAddedChecks } from "./baselines/checks.test-helper.ts";
 import { scenarioFiles, scenarioNames } from "./baselines/scenario-names.test-helper.ts";
 import { runScenario } from "./engine/run.ts";
@@ -37,19 +40,27 @@ const shown = [
   "strongReadLatencyP50",
 ];
 
-function golden(scenario: Scenario): string {
-  const first = goldenOf(scenario, 1);
-  return first.events < fewEvents ? `${first.text}\n${goldenOf(scenario, 2).text}` : first.text;
+async function load(
+  name: string,
+  packageFolder?: string,
+): Promise<{ scenario: Scenario; run: typeof runScenario }> {
+  if (packageFolder === undefined)
+    return { scenario: (await import(scenarioFiles.get(name)!.href)).default, run: runScenario };
+  const dist = `${pathToFileURL(packageFolder)}/dist`;
+  return {
+    scenario: (await import(`${dist}/stubs/scenarios/${name}.js`)).default,
+    run: (await import(`${dist}/api/index.js`)).runScenario,
+  };
 }
 
-function goldenOf(
-  scenario: Scenario,
+function runGolden(
+  { scenario, run }: Awaited<ReturnType<typeof load>>,
   seed: number,
 ): { readonly text: string; readonly events: number } {
   const {
     recording: { result },
     fingerprints,
-  } = runScenario(scenario, {
+  } = run(scenario, {
     seed,
     changes: {},
     mode: "fast",
@@ -75,7 +86,7 @@ function goldenOf(
   const head = `seed ${seed}  ${result.verdict}  ${result.fingerprint}`;
   // Store the answer once, because other seeds only change its numbers.
   const answer = seed === 1 && result.cause !== undefined ? listAnswerLines(result) : [];
-  return { text: [head, ...answer, ...cases].join("\n"), events: result.events };
+  return { text: [head, ...answer, ...cases, ""].join("\n"), events: result.events };
 }
 
 function listAnswerLines(result: RunResult): readonly string[] {
@@ -121,34 +132,35 @@ function caseLines(
   return `  ${name}: ${verdict}, ${events} events, ${numbers}`;
 }
 
-/** About one CPU second. */
-const maxQuickEvents = 30_000;
-
-function isLong(name: string): boolean {
-  const file = new URL(`./golden/${name}.txt`, here);
-  const counts = existsSync(file)
-    ? [...readFileSync(file, "utf8").matchAll(/, (\d+) events/g)]
-    : [];
-  return counts.reduce((sum, [, events]) => sum + Number(events), 0) > maxQuickEvents;
+function assertMatches(t: ExecutionContext, text: string, stored = ""): void {
+  t.regex(text, /^seed \d+ {2}holds /);
+  t.is(omitAddedChecks(text, stored), stored, "if this is intended, run `npm run golden`");
 }
 
 for (const name of scenarioNames) {
-  test.serial(
-    `${name} matches its stored fingerprints and metrics, and its file name${isLong(name) ? " [long]" : ""}`,
-    async (t) => {
-      const module: { default: Scenario } = await import(scenarioFiles.get(name)!.href);
-      const scenario = module.default;
-      t.is(scenario.name, name);
-      const text = `${golden(scenario)}\n`;
-      t.regex(text, /^ {2}answer: \S.*\.$/m, "the question has an answer");
-      t.notRegex(text, /^seed \d+ {2}(?!holds )/m, "the scenario holds on every golden seed");
-      const file = new URL(`./golden/${name}.txt`, here);
-      if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, text);
-      t.true(existsSync(file), "no golden yet: run `npm run golden`");
-      const stored = readFileSync(file, "utf8");
-      t.is(omitAddedChecks(text, stored), stored);
-    },
-  );
+  const file = new URL(`./golden/${name}.txt`, here);
+  const readSeeds = () => (existsSync(file) ? readFileSync(file, "utf8").split(/^(?=seed )/m) : []);
+  const isUpdate = process.env.UPDATE_GOLDEN === "1";
+
+  test.serial(`${name} matches its golden file on seed 1 [check]`, async (t) => {
+    const loaded = await load(name, installedPackage);
+    t.is(loaded.scenario.name, name);
+    const { text, events } = runGolden(loaded, 1);
+    t.regex(text, /^ {2}answer: \S.*\.$/m, "the question has an answer");
+    if (isUpdate) writeFileSync(file, text + (events < fewEvents ? runGolden(loaded, 2).text : ""));
+    const stored = readSeeds();
+    assertMatches(t, text, stored[0]);
+    t.deepEqual(
+      stored.map((each) => each.split("  ")[1]),
+      events < fewEvents ? ["holds", "holds"] : ["holds"],
+    );
+  });
+
+  if (!isUpdate && readSeeds().length > 1) {
+    test.serial(`${name} matches its golden file on seed 2`, async (t) => {
+      assertMatches(t, runGolden(await load(name), 2).text, readSeeds()[1]);
+    });
+  }
 }
 
 test.serial("the outcomes and verdicts of the catalog are short", (t) => {

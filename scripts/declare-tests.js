@@ -3,15 +3,16 @@
  * missing, and it lets many test files share one worker.
  */
 
-import { writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import ava from "ava";
 import { root, toCompiledUrl } from "./paths.js";
 import { isAvailable } from "./requirements.js";
-import { listRequirements, selectTier } from "./tags.js";
+import { assignTiers, isSelected, listRequirements, readTimes } from "./test-tiers.js";
 
 /** @typedef {import("ava").ImplementationFn<unknown[]>} Implementation */
 /** @typedef {(title: string, body: Implementation, ...args: unknown[]) => void} Declare */
-/** @typedef {{ path: string, tier: string, isEmpty: boolean, seconds: number, hasFailed?: true, tests: (() => void)[], hooks: (() => void)[] }} BatchFile */
+/** @typedef {import("./test-tiers.js").TestResult} TestResult */
+/** @typedef {{ path: string, tests: { result: TestResult, declare: () => void }[], hooks: (() => void)[] }} BatchFile */
 
 /** @type {BatchFile | undefined} the file that a batch is currently importing */
 let loading;
@@ -19,13 +20,12 @@ let loading;
 // Some tests replace the global clocks.
 const readMilliseconds = performance.now.bind(performance);
 
-/** Returns a function that adds the time since this call to the file's total. */
-function startTimer(/** @type {BatchFile} */ file) {
-  const started = readMilliseconds();
-  return () => {
-    file.seconds += (readMilliseconds() - started) / 1_000;
-  };
-}
+const schedulerFile = "/proc/thread-self/schedstat";
+
+/** On Linux, this clock stops while the thread waits for a core, so other tests hardly affect it. */
+const readSeconds = () =>
+  readMilliseconds() / 1e3 -
+  (existsSync(schedulerFile) ? Number(readFileSync(schedulerFile, "utf8").split(" ")[1]) / 1e9 : 0);
 
 /**
  * @param {Declare} alone declares the test when its file has a worker to itself
@@ -35,21 +35,41 @@ function startTimer(/** @type {BatchFile} */ file) {
 const wrapTest =
   (alone, inBatch) =>
   (title, body, ...rest) => {
-    if (loading !== undefined) loading.isEmpty = false;
-    if (loading !== undefined && loading.tier !== "all" && loading.tier !== selectTier(title))
-      return;
-    const skip = listRequirements(title).every(isAvailable) ? undefined : ava.skip;
-    if (loading === undefined) return (skip ?? alone)(title, body, ...rest);
-    const file = loading;
+    const canRun = () => listRequirements(title).every(isAvailable);
+    if (loading === undefined) return (canRun() ? alone : ava.skip)(title, body, ...rest);
+    /** @type {TestResult} */
+    const result = { path: loading.path, title, seconds: 0, outcome: "not run" };
     /** @type {Implementation} */
     const timed = (t, ...args) => {
-      t.teardown(startTimer(file));
+      const started = readSeconds();
       t.teardown(() => {
-        if (!t.passed) file.hasFailed = true;
+        result.seconds = readSeconds() - started;
+        result.outcome = t.passed ? "passed" : "failed";
       });
       return body(t, ...args);
     };
-    file.tests.push(() => (skip ?? inBatch)(`${file.path} › ${title}`, timed, ...rest));
+    const declare = () => {
+      if (!canRun()) result.outcome = "skipped";
+      (result.outcome === "skipped" ? ava.skip : inBatch)(
+        `${result.path} › ${title}`,
+        timed,
+        ...rest,
+      );
+    };
+    loading.tests.push({ result, declare });
+  };
+
+/**
+ * These modifiers would keep tests from running in any tier, so they work only outside a batch.
+ *
+ * @param {"only" | "skip"} name
+ * @returns {Declare}
+ */
+const wrapModifier =
+  (name) =>
+  (...args) => {
+    if (loading !== undefined) throw new Error(`remove test.${name} from "${args[0]}"`);
+    ava[name](...args);
   };
 
 /**
@@ -66,9 +86,9 @@ const wrapHook =
 // beforeEach and afterEach are left out: in a batch they would apply to other files' tests.
 export default Object.assign(wrapTest(ava, ava.serial), {
   serial: wrapTest(ava.serial, ava.serial),
-  skip: wrapTest(ava.skip, ava.skip),
+  skip: wrapModifier("skip"),
   failing: wrapTest(ava.failing, ava.serial.failing),
-  only: wrapTest(ava.only, (title) => ava.serial(title, (t) => t.fail("remove test.only"))),
+  only: wrapModifier("only"),
   before: wrapHook(ava.before),
   after: Object.assign(wrapHook(ava.after), { always: wrapHook(ava.after.always) }),
 });
@@ -78,39 +98,34 @@ export default Object.assign(wrapTest(ava, ava.serial), {
  * a single tick, so they are held back until all files are imported.
  *
  * @param {readonly string[]} paths relative to the repository root
- * @param {string} tier "quick", "long" or "all"
- * @param {string} timesFile receives the seconds that each file took to load and run, and whether it failed
+ * @param {string} selection a tier, "long" or "all"
+ * @param {string} resultFile receives a result for every test of the files that loaded
  */
-export async function declareBatch(paths, tier, timesFile) {
+export async function declareBatch(paths, selection, resultFile) {
   /** @type {BatchFile[]} */
-  const files = paths.map((path) => ({
-    path,
-    tier,
-    isEmpty: true,
-    seconds: 0,
-    tests: [],
-    hooks: [],
-  }));
-  for (const file of files) {
-    loading = file;
-    const stopTimer = startTimer(file);
+  const files = [];
+  /** @type {Map<string, unknown>} */
+  const errors = new Map();
+  for (const path of paths) {
+    loading = { path, tests: [], hooks: [] };
     try {
-      await import(toCompiledUrl(new URL(file.path, root).href));
+      await import(toCompiledUrl(new URL(path, root).href));
+      if (loading.tests.length === 0) throw new Error("the file declares no test");
+      files.push(loading);
     } catch (error) {
-      file.tests.push(() => ava.serial(`${file.path} › loads`, () => Promise.reject(error)));
+      errors.set(path, error);
     }
-    stopTimer();
   }
   loading = undefined;
-  const empty = files.filter(({ isEmpty }) => isEmpty).map(({ path }) => path);
-  ava.serial("every file in the batch declares a test", (t) => {
-    t.deepEqual(empty, []);
+  const findTier = assignTiers(readTimes());
+  const tests = files.flatMap((file) => file.tests);
+  ava.serial("every file in the batch loads", (t) => {
+    for (const error of errors.values()) t.log(error instanceof Error ? error.stack : error);
+    t.deepEqual([...errors.keys()], []);
   });
-  for (const { hooks, tests } of files) for (const declare of [...hooks, ...tests]) declare();
+  for (const declare of files.flatMap(({ hooks }) => hooks)) declare();
+  for (const { result, declare } of tests) if (isSelected(findTier(result), selection)) declare();
   ava.after.always(() =>
-    writeFileSync(
-      timesFile,
-      JSON.stringify(files.map((file) => [file.path, file.seconds, file.hasFailed])),
-    ),
+    writeFileSync(resultFile, JSON.stringify(tests.map(({ result }) => result))),
   );
 }

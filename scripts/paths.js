@@ -6,6 +6,8 @@ export const root = new URL("../", import.meta.url);
 export const output = new URL("dist-test/", root);
 /** This package declares tests too, so its import of "ava" is redirected like ours. */
 export const compiledFastCheckAva = new URL("fast-check-ava.js", output);
+/** The folder of the packed and installed package. Only .ci/run provides one. */
+export const installedPackage = process.env.TEST_PACKAGE;
 export const sourceFolders = [
   "sim",
   "scenarios",

@@ -1,10 +1,10 @@
 /** The programs and data that a test can require with `[needs NAME]` in its title. */
 
 import { spawnSync } from "node:child_process";
-import { existsSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { delimiter, join, resolve } from "node:path";
-import { pathToFileURL } from "node:url";
-import { root } from "./paths.js";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { installedPackage, root } from "./paths.js";
 
 /** @param {...string} names */
 export const findPrograms = (...names) =>
@@ -28,6 +28,15 @@ export const findTerraformPlugins = () =>
     .map((terraform) => resolve(terraform, "../../plugins"))
     .find((folder) => existsSync(join(folder, "registry.terraform.io/hashicorp/aws")));
 
+/** Finds the Node version on which the work gate's counts were measured. */
+export function findPinnedNode() {
+  const { node } = JSON.parse(readFileSync(new URL("bench/work-counts.json", root), "utf8"));
+  const folder =
+    process.env.CI_PROGRAMS ?? fileURLToPath(new URL("node_modules/.cache/programs", root));
+  const path = resolve(folder, "pinned-node/bin/node");
+  return String(spawnSync(path, ["--version"]).stdout).trim() === `v${node}` ? path : undefined;
+}
+
 /** Third-party histories with known verdicts. They are not part of this repository. */
 export const checkerData = process.env.CHECKER_DATA
   ? pathToFileURL(`${resolve(process.env.CHECKER_DATA)}/`)
@@ -36,7 +45,7 @@ export const checkerData = process.env.CHECKER_DATA
 /** @type {Readonly<Record<string, () => string | undefined>>} */
 const programs = {
   ...Object.fromEntries(
-    ["aws", "bash", "mongod", "mysqld", "postgres", "redis-server", "sh"].map((name) => [
+    ["aws", "bash", "git", "mongod", "mysqld", "postgres", "redis-server", "sh"].map((name) => [
       name,
       () => findPrograms(name)[0],
     ]),
@@ -45,19 +54,31 @@ const programs = {
   chromium: findChromium,
   terraform: () => findTerraformPlugins() && findPrograms("terraform")[0],
   pytest: findPythonWithPytest,
+  package: () => installedPackage,
+  "pinned-node": findPinnedNode,
 };
 
 export const programNames = Object.keys(programs);
 
+/**
+ * CI cannot install the last three. A folder that was specified but does not exist makes its tests
+ * fail, not skip.
+ *
+ * @type {Readonly<Record<string, () => unknown>>}
+ */
+const requirements = {
+  ...programs,
+  "checker-data": () => process.env.CHECKER_DATA || existsSync(checkerData),
+  "conformance-suite": () => process.env.CONFORMANCE_SUITE,
+  linux: () => process.platform === "linux",
+};
+
 /** @param {string} name */
 export function isAvailable(name) {
-  // A folder that was specified but does not exist makes the tests fail, not skip.
-  if (name === "checker-data") return Boolean(process.env.CHECKER_DATA) || existsSync(checkerData);
-  const find = programs[name];
-  if (find === undefined) {
+  const find = requirements[name];
+  if (find === undefined)
     throw new Error(
-      `unknown tag [needs ${name}]: expected checker-data, ${programNames.join(", ")}`,
+      `unknown tag [needs ${name}]: expected ${Object.keys(requirements).join(", ")}`,
     );
-  }
-  return find() !== undefined;
+  return Boolean(find());
 }

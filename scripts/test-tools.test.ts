@@ -5,23 +5,16 @@ import { dirname, join } from "node:path";
 import test from "ava";
 import { root } from "./paths.js";
 import { isAvailable } from "./requirements.js";
-import { selectTier } from "./tags.js";
 import { transpile } from "./transpile.js";
 
 const runWithoutPrograms = (...args: readonly string[]) =>
   spawnSync(process.execPath, args, { cwd: root, env: { PATH: "" }, encoding: "utf8" });
 
-test("tagged tests belong to the long tier", (t) => {
-  t.is(selectTier("a long log [1, 2]"), "quick");
-  t.is(selectTier("a property [long] (with seed=1)"), "long");
-  t.is(selectTier("a page [needs chromium]"), "long");
-});
-
 test("a misspelled requirement is an error, not a skip", (t) => {
   t.throws(() => isAvailable("redis"), { message: /unknown tag \[needs redis\].*redis-server/ });
 });
 
-test("tests are reported as skipped when their servers are missing [long]", (t) => {
+test("tests are reported as skipped when their servers are missing", (t) => {
   const file = "sim/systems/relational/schedules/real-servers.test.ts";
   const { status, stdout } = runWithoutPrograms(
     "node_modules/ava/entrypoints/cli.mjs",
@@ -55,19 +48,23 @@ for (const [script, setup, message] of [
 
 /** Runs .ci/run with its programs replaced by functions that fail if their arguments match. */
 function runCi(failing: string, flag = "") {
-  const stubs = ["npm", "node", "bash"].map((name) => `${name}() { ! [[ $* =~ ${failing} ]]; }`);
-  const script = `${stubs.join("; ")}; export -f npm node bash; command bash .ci/run ${flag}`;
+  const stubs = ["npm", "node", "bash", "env"].map(
+    (name) => `${name}() { ! [[ $* =~ ${failing} ]]; }`,
+  );
+  const script = `${stubs.join("; ")}; export -f npm node bash env; command bash .ci/run ${flag}`;
   const { status, stdout } = spawnSync("bash", ["-c", script], { cwd: root, encoding: "utf8" });
   return { status, failed: [...(stdout.match(/(?<=^FAILED .*)\S+(?= \()/gm) ?? [])].sort() };
 }
 
-test("CI and npm run check report every failed step [needs bash]", (t) => {
-  const failing = "types|dead|package|long";
-  const failed = ["check:dead", "check:types"];
-  t.deepEqual(runCi(failing, "--quick"), { status: 1, failed });
-  t.deepEqual(runCi(failing), { status: 1, failed: [".ci/package", ...failed, "test:long"] });
+test("the check stops at a failed static check, but reports every failed tier [needs bash] [check]", (t) => {
+  t.deepEqual(runCi("types|dead|test"), { status: 1, failed: ["check:types"] });
+  t.deepEqual(runCi("test"), { status: 1, failed: ["cli/coding-rules.test.ts"] });
+  t.deepEqual(runCi("(test|check)$"), { status: 1, failed: ["check", "test"] });
   t.deepEqual(runCi("install"), { status: 1, failed: [".ci/install-programs"] });
   t.deepEqual(runCi("nothing"), { status: 0, failed: [] });
+  t.deepEqual(runCi("full.sim", "--full sim"), { status: 1, failed: ["sim"] });
+  t.deepEqual(runCi("types", "--full"), { status: 0, failed: [] });
+  t.is(runCi("nothing", "--ful").status, 254);
 });
 
 test("the compiler rewrites imports but not strings that look like them", async (t) => {

@@ -48,7 +48,7 @@ test.serial(
 );
 
 test.serial(
-  "the fixed program passes on every seed, and so does the original with the calm option [long]",
+  "the fixed program passes on every seed, and so does the original with the calm option",
   async (t) => {
     await everySeedPasses(readsBack(true), { tables: [orders], seeds: 50, quiet: true });
     await everySeedPasses(readsBack(false), {
@@ -65,7 +65,7 @@ const quietly = { tables: [things], page: false, quiet: true } as const;
 const isFailedSeed = { instanceOf: FailedSeed };
 
 test.serial(
-  "QUORATE_SEED, the seeds option and the error's faults each replay a failure [long]",
+  "QUORATE_SEED, the seeds option and the error's faults each replay a failure",
   async (t) => {
     const program = knownBugs["a retried ADD"](false);
     const { seed, faults, message } = await t.throwsAsync(
@@ -125,7 +125,7 @@ test.serial("replicas stay behind for as long as lag says, and no longer", async
   t.deepEqual([...staleAt], [4_500]);
 });
 
-test.serial("only strict faults cut a small result into pages [long]", async (t) => {
+test.serial("only strict faults cut a small result into pages", async (t) => {
   const program: Program = async (world) => {
     const db = connect(world);
     for (const id of "abc") await db.put({ TableName: "things", Item: { id } });
@@ -137,7 +137,7 @@ test.serial("only strict faults cut a small result into pages [long]", async (t)
   await t.throwsAsync(strict, { message: /\(Scan\): the page ended after/ });
 });
 
-test.serial("hard faults include timed faults in the Region [long]", async (t) => {
+test.serial("hard faults include timed faults in the Region", async (t) => {
   const program: Program = (world) =>
     connect(world)
       .get({ TableName: "things", Key: { id: "a" } })

@@ -86,7 +86,7 @@ resource "aws_dynamodb_table" "orders" {
 }
 `;
 
-test("[long] [needs terraform] Terraform applies, plans without a diff, changes and destroys tables", async (t) => {
+test("[needs terraform] Terraform applies, plans without a diff, changes and destroys tables", async (t) => {
   t.timeout(600_000);
   const region = await openServedRegion({
     seed: 1,

@@ -220,7 +220,7 @@ const bugs: Readonly<Record<string, Bug>> = {
 };
 
 for (const [name, { mode, kind, note, program }] of Object.entries(bugs)) {
-  test.serial(`seeds find ${name}, and its fix passes in both modes [long]`, async (t) => {
+  test.serial(`seeds find ${name}, and its fix passes in both modes`, async (t) => {
     const buggy = (tools: Tools) => program(tools, false);
     for (const faults of new Set([mode, "strict"] as const)) {
       const failure = await t.throwsAsync(check(buggy, { faults }), { instanceOf: FailedSeed });
@@ -387,7 +387,7 @@ async function expectItemOrder({ put, clock, streamHandler }: Tools): Promise<vo
 
 for (const seeds of [1, 100]) {
   test.serial(
-    `the records of an item stay in order across shards${seeds > 1 ? ", on many seeds [long]" : ""}`,
+    `the records of an item stay in order across shards${seeds > 1 ? ", on many seeds" : ""}`,
     async (t) => {
       const { faults } = await check(expectItemOrder, { seeds, faults: shardFaults });
       t.is(faults["split-partition"], 2 * seeds);

@@ -2,7 +2,7 @@ import test from "ava";
 import { simulate } from "../../api/index.ts";
 import { libraries } from "./libraries.test-helper.ts";
 
-/** Recorded on Node 20. CI runs long tests on Node 24. */
+/** Recorded on Node 20. CI runs slow tests on Node 24. */
 const fingerprints = {
   yjs: "c68fe973b031b603",
   scuttlebutt: "ef7bf256171e497d",
@@ -10,7 +10,7 @@ const fingerprints = {
 };
 
 for (const [name, create] of Object.entries(libraries)) {
-  test(`${name} runs unmodified, holds under faults and is deterministic [long]`, (t) => {
+  test(`${name} runs unmodified, holds under faults and is deterministic`, (t) => {
     const scenario = create();
     const results = [1, 2, 3].map((seed) => simulate(scenario, { seed }));
     t.deepEqual(

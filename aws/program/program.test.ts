@@ -166,7 +166,7 @@ test("storage applies a batch at once, and reads see only completed writes", (t)
   ]);
 });
 
-test("fuzzing finds a response that does not wait for storage, and passes one that does [long]", (t) => {
+test("fuzzing finds a response that does not wait for storage, and passes one that does", (t) => {
   const toScenario = (write: string) =>
     createScenario(writeProgram(t, store(write)), {}, {}, durable);
   t.is(q.fuzz(toScenario("await"), { seeds: 10 }).runsWithFaults > 5, true);
@@ -283,8 +283,7 @@ const failures = {
 };
 
 for (const [body, reason] of Object.entries(failures)) {
-  const tier = reason.source.includes("endless") ? " [long]" : "";
-  test(`the run fails: ${body.replace("\n", " ")}${tier}`, (t) => {
+  test(`the run fails: ${body.replace("\n", " ")}`, (t) => {
     t.regex(findFailure(createScenario(writeProgram(t, atStart(body))))?.reason ?? "", reason);
   });
 }

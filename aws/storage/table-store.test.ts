@@ -178,7 +178,7 @@ test("tables with long names, or names that differ only in case, are kept", asyn
   for (const name of names) t.deepEqual(await next.scan(name), [{ id: { S: name } }]);
 });
 
-test("[long] TTL deletes a loaded item, and the deletion is saved", async (t) => {
+test("TTL deletes a loaded item, and the deletion is saved", async (t) => {
   const { folder, server } = await openOrders(t);
   const TimeToLiveSpecification = { Enabled: true, AttributeName: "until" };
   await server.skip("1min");
@@ -197,7 +197,7 @@ test("[long] TTL deletes a loaded item, and the deletion is saved", async (t) =>
   t.deepEqual(await (await openFolder(folder)).scan(TableName), [{ id: { S: "b" } }]);
 });
 
-test("[long] writes are saved while partitions split", async (t) => {
+test("writes are saved while partitions split", async (t) => {
   const { folder } = await openOrders(t);
   const store = await openTableStore(folder, 0);
   const account = createAccount();

@@ -156,7 +156,7 @@ test("different failures get different pages, and a page stays small", (t) => {
   t.true(readFileSync(write("one")).length < 200_000);
 });
 
-test("the page fits a phone and is accessible in both themes [long] [needs chromium]", async (t) => {
+test("the page fits a phone and is accessible in both themes [needs chromium]", async (t) => {
   const html = readFileSync(writeFailurePage(failure, "page.html", createFolder(t)), "utf8");
   const browser = await openBrowser(t);
   for (const colorScheme of ["light", "dark"] as const) {

@@ -31,7 +31,7 @@ test("an isolated client's timeout is shown at its time, with its retry", async 
   t.false(markup.includes('<path class="film-cut"'));
 });
 
-test("PostgreSQL's outage shows the promotion that ended it [long]", async (t) => {
+test("PostgreSQL's outage shows the promotion that ended it", async (t) => {
   const file = {
     systems: ["postgres"],
     workload: { rate: "10/s", keys: 20 },
@@ -67,7 +67,7 @@ test("a delayed write says what it waited for", async (t) => {
   t.regex(films!["outage-1"]!.steps.at(-1)!.text, /waits 2\.\d+\ss for the .*pause.* to end/);
 });
 
-test("a lag follows a transaction's item, and an item that expires on the way [long]", async (t) => {
+test("a lag follows a transaction's item, and an item that expires on the way", async (t) => {
   const regions = ["us-east-1", "us-east-2"];
   const base = {
     systems: ["dynamodb"],
@@ -108,7 +108,7 @@ test("an outage without a takeover shows a failed request", async (t) => {
   t.is(films!["outage-1"]!.steps.at(-1)!.name, "transaction times out");
 });
 
-test("an outage's animation shows a write from within the outage [long]", async (t) => {
+test("an outage's animation shows a write from within the outage", async (t) => {
   const file = {
     systems: ["dynamodb", "cassandra"],
     topology: { zones: { a: {}, b: { nodes: 2 }, c: {} }, placement: "random-keys" },
@@ -121,7 +121,7 @@ test("an outage's animation shows a write from within the outage [long]", async 
   t.deepEqual([...checkAnimation(recording!.films![incident.id]!, incident, recording!)], []);
 });
 
-test("a global table's GSI lag ends with the update's arrival in its Region [long]", async (t) => {
+test("a global table's GSI lag ends with the update's arrival in its Region", async (t) => {
   const indexes = [{ name: "by-state", partitionKey: "state" }];
   const file = {
     systems: ["dynamodb"],

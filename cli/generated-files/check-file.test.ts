@@ -6,7 +6,7 @@ import { type CaseRun, type FileRun, runFile } from "./file-run.test-helper.ts";
 import { generateFile } from "./generator.test-helper.ts";
 import { historyOracles } from "./history-oracles.test-helper.ts";
 
-test("generated files pass every oracle [long]", async (t) => {
+test("generated files pass every oracle [check]", async (t) => {
   const cli = createTestCli(t);
   let rejected = 0;
   for (let seed = 1; seed <= 12; seed += 1) {
@@ -29,7 +29,7 @@ async function runGlobalTable(t: ExecutionContext) {
   return ((await runFile(createTestCli(t), file, 1)) as FileRun).cases[0]!;
 }
 
-test("each history oracle notices a falsified result [long]", async (t) => {
+test("each history oracle notices a falsified result", async (t) => {
   const run = await runGlobalTable(t);
   const falsifications: Record<string, (copy: FileData) => unknown> = {
     verdict: (copy) => Object.assign(copy, { verdict: "broken" }),
@@ -111,7 +111,7 @@ test("a failing file shrinks to the keys that cause the failure", async (t) => {
   );
 });
 
-test("a permanent fault stays permanent with a workload flag [long]", async (t) => {
+test("a permanent fault stays permanent with a workload flag", async (t) => {
   const file = {
     systems: ["mongodb"],
     workload: { rate: "10/s", writes: "100%" },
@@ -125,7 +125,7 @@ test("a permanent fault stays permanent with a workload flag [long]", async (t) 
     t.is((await rerun("run", file, flag)).code, 1, flag);
 });
 
-test("the headline oracle notices a demand that omits transactions [long]", async (t) => {
+test("the headline oracle notices a demand that omits transactions", async (t) => {
   const file = {
     systems: ["dynamodb"],
     table: { wcu: 5 },
@@ -138,7 +138,7 @@ test("the headline oracle notices a demand that omits transactions [long]", asyn
   t.regex([...historyOracles.headline!(run)].join(), /^demand too low/);
 });
 
-test("a read outage that outlasts the write outage must be reported [long]", async (t) => {
+test("a read outage that outlasts the write outage must be reported", async (t) => {
   const file = {
     systems: ["mongodb"],
     topology: { zones: { a: {}, b: { nodes: 2 }, c: { arbiter: true } }, leader: "b" },

@@ -3,7 +3,7 @@ import { createTestCli } from "../commands.test-helper.ts";
 import { type FileRun, runFile } from "./file-run.test-helper.ts";
 import { checkIncidents } from "./incident-oracle.test-helper.ts";
 
-test("two outages are listed as two, and the oracle notices a miscount [long]", async (t) => {
+test("two outages are listed as two, and the oracle notices a miscount", async (t) => {
   const file = {
     systems: ["dynamodb-partition:strong"],
     workload: { rate: "20/s" },

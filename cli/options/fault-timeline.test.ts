@@ -18,7 +18,7 @@ const start = [
   { at: "1.2s", heal: "all" },
 ];
 
-test("--faults takes a timeline with roles, groups and heals, and the run replays [long]", async (t) => {
+test("--faults takes a timeline with roles, groups and heals, and the run replays", async (t) => {
   const { code, err, type } = await run(t, [...start, { at: "2s", "step-down": "leader" }]);
   t.is(code, 0, err);
   t.like(await type("replay", "run"), { code: 0 });
@@ -39,7 +39,7 @@ for (const [entry, message] of [
   });
 }
 
-test("a schedule in the long form may have faults without effect [long]", async (t) => {
+test("a schedule in the long form may have faults without effect", async (t) => {
   const fault = { kind: "torn-write", machine: "storage-a-1", from: "1s", until: "2s" };
   t.like(await run(t, [fault]), { code: 0 });
 });

@@ -33,7 +33,7 @@ test("text and HTML show the standard names, whichever the input has", async (t)
   t.regex(out, /replicationFactor=2[\s\S]*zoneMapping=none[\s\S]*client\.retryBaseDelay=1ms/);
 });
 
-test("a comparison keeps the old names in JSON and shows the standard ones [long]", async (t) => {
+test("a comparison keeps the old names in JSON and shows the standard ones", async (t) => {
   const { type, directory } = createCli(t);
   const { out } = await type(
     "compare a.yaml --seed 1 --systems cassandra:ONE --set hints=off --json",

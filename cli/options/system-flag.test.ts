@@ -31,7 +31,7 @@ test("mysql selects the relational database with its engine", async (t) => {
   t.regex(out, /engine[ =]+mysql/);
 });
 
-test("sweep workers run the other database [long]", async (t) => {
+test("sweep workers run the other database", async (t) => {
   const { type } = createCli(t);
   const flags = ["--system", "dynamo", "--seeds", "1..2", "--for", "1s", "--jobs", "2"];
   const { code, out, err } = await type("sweep", "leader-crash", ...flags);

@@ -43,7 +43,7 @@ test("flags replace or fix the file's names, and values can contain commas", asy
   });
 });
 
-test("invalid names and values are rejected with their cause [long]", async (t) => {
+test("invalid names and values are rejected with their cause", async (t) => {
   const { read, io } = withFiles(t, crash, "systems: mongodb\nvary: { duration: [1s] }");
   const many = Array.from({ length: 23 }, (_, index) => index + 1).join();
   const rows: readonly (readonly [string, RegExp, object?, string?])[] = [
@@ -113,7 +113,7 @@ test("a path changes only one use of a YAML anchor", async (t) => {
   );
 });
 
-test("a run with paths equals that of the edited file, including its capacity answer [long]", async (t) => {
+test("a run with paths equals that of the edited file, including its capacity answer", async (t) => {
   const file = (wcu: string) =>
     `systems: dynamodb\nworkload: { rate: 20/s }\nduration: 2s\ntable: { wcu: 50, indexes: [{ partitionKey: state${wcu} }] }\n`;
   const { run, type } = withFiles(
@@ -128,7 +128,7 @@ test("a run with paths equals that of the edited file, including its capacity an
   t.regex((await type("plan a.yaml --no-report")).out, /parts of a.yaml: vary/);
 });
 
-test("a baseline keeps table changes and the duration, and skips expectations about faults [long]", async (t) => {
+test("a baseline keeps table changes and the duration, and skips expectations about faults", async (t) => {
   const start =
     "systems: dynamodb\nworkload: { rate: 2/s }\ntable: { partitions: 1 }\nfaults:\n- { at: 1s, add-index: { partitionKey: day } }\n";
   const expect =
@@ -143,7 +143,7 @@ test("a baseline keeps table changes and the duration, and skips expectations ab
   t.deepEqual(baseline, await run("b.yaml"));
 });
 
-test("one run of a point can be stored, traced, animated and shrunk [long]", async (t) => {
+test("one run of a point can be stored, traced, animated and shrunk", async (t) => {
   const { type } = withFiles(t, `${crash}vary: { faults.0.at: [1s, 1234ms] }`);
   const point = "a.yaml --seed 1 --set faults.0.at=1234ms";
   for (const [index, flags] of [point, `${point} --faults none`].entries()) {

@@ -76,7 +76,7 @@ test("a worker evaluates claims as the main thread does", async (t) => {
   t.deepEqual(await performAsWorker(io, tasks), toReports(results));
 });
 
-test("a worker compares systems as the main thread does [long]", async (t) => {
+test("a worker compares systems as the main thread does", async (t) => {
   const io = memoryIo({ directory: "." });
   const flags = { systems: "dynamo,cassandra:ONE", length: "1s", faults: "random" };
   const request = await readComparison(io, "leader-crash", {
@@ -91,7 +91,7 @@ test("a worker compares systems as the main thread does [long]", async (t) => {
   t.deepEqual(await performAsWorker(io, { kind: "seeds", input, count: 1 }), toReports([own]));
 });
 
-test("long tasks move to a worker, and the main thread repeats one that failed [long]", async (t) => {
+test("long tasks move to a worker, and the main thread repeats one that failed", async (t) => {
   const { directory } = createTestCli(t);
   let now = 0;
   const io = memoryIo({ directory, scenarios: fixtures, now: () => new Date(now) });
@@ -148,7 +148,7 @@ for (const command of [
   "run two-cases --seeds 1..6 --json",
   "run all-well --seeds 1..3 --workload preset:ycsb-a --scale 0.01 --json",
 ]) {
-  test.serial(`${command} gives the same output with one job and with two [long]`, async (t) => {
+  test.serial(`${command} gives the same output with one job and with two`, async (t) => {
     const one = await runCommand(t, `${command} --jobs 1`);
     t.is(one.code, 0, one.err);
     t.deepEqual(await runCommand(t, `${command} --jobs 2`), one);

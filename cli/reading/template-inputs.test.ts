@@ -61,7 +61,7 @@ test("--parameter and capacity flags supply what a template leaves open", async 
   t.regex((await run("plan --parameter Stage=live")).err, /requires --table/);
 });
 
-test("a stored run keeps its parameters [long]", async (t) => {
+test("a stored run keeps its parameters", async (t) => {
   const run = createCli(t, { "t.yaml": staged });
   await run("run my-table --seed 1 --table t.yaml --parameter Stage=test --rate 9/s:2s --out r");
   t.is((await run("replay r")).code, 0);
@@ -201,14 +201,14 @@ const excessiveFiles: Readonly<Record<string, readonly [create: () => string, me
 };
 
 for (const [name, [create, message]] of Object.entries(excessiveFiles)) {
-  test(`a table file with ${name} is rejected [long]`, async (t) => {
+  test(`a table file with ${name} is rejected`, async (t) => {
     const { code, err } = await createCli(t, { file: create() })("plan --table file");
     t.is(code, 254);
     t.regex(err, message);
   });
 }
 
-test("advise takes --workload, and durations can have whole words [long]", async (t) => {
+test("advise takes --workload, and durations can have whole words", async (t) => {
   const rows = range(3, (day) => `2026-01-0${day + 1}T00:00:00Z,864000`);
   const run = createCli(t, { "d.csv": ["Label,ConsumedWriteCapacityUnits", ...rows].join("\n") });
   t.deepEqual(await run("advise --workload d.csv"), await run("advise d.csv"));
@@ -217,7 +217,7 @@ test("advise takes --workload, and durations can have whole words [long]", async
   t.regex((await run("plan --rate 1/s --length 7days --no-report")).out, /604,800 requests/);
 });
 
-test("suggested flags are quoted, and a long name leaves the columns aligned [long]", async (t) => {
+test("suggested flags are quoted, and a long name leaves the columns aligned", async (t) => {
   const index = { IndexName: "by-key", KeySchema: [{ AttributeName: "a;b c", KeyType: "HASH" }] };
   const TableName = "a-name-of-25-characters-x";
   const run = createCli(t, {

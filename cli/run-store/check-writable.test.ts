@@ -6,7 +6,6 @@
 import { execFile } from "node:child_process";
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { platform } from "node:process";
 import test from "ava";
 import { cliArguments } from "../../scripts/node-arguments.ts";
 import { createTestCli } from "../commands.test-helper.ts";
@@ -31,9 +30,7 @@ for (const [line, sentence] of [
   });
 }
 
-const testOnLinux = platform === "linux" ? test : test.skip;
-
-testOnLinux("nothing runs where there is no room for a file [needs sh]", async (t) => {
+test("nothing runs where there is no room for a file [needs linux] [needs sh]", async (t) => {
   const { directory } = createTestCli(t);
   const quorate = [process.execPath, ...cliArguments];
   const words = ["run", "leader-crash", "--seed", "1", "--out", "kept"];

@@ -41,7 +41,7 @@ test("the same seed draws the same schedule, and another seed draws a different 
   t.not(JSON.stringify(drawn(7)), JSON.stringify(drawn(8)));
 });
 
-test("every schedule is valid, sorted, heals in time and targets existing machines [long]", (t) => {
+test("every schedule is valid, sorted, heals in time and targets existing machines", (t) => {
   const known = { machines: world.machines.map(({ name }) => name), zones: world.zones };
   fc.assert(
     fc.property(draws, ({ seed, intensity }) => {
@@ -74,7 +74,7 @@ test("faults have durations within their kind's range, with a gap between two of
   );
 });
 
-test("no schedule puts the last copy at risk [long]", (t) => {
+test("no schedule puts the last copy at risk", (t) => {
   fc.assert(
     fc.property(draws, ({ seed, intensity }) => {
       t.is(findLastCopyRisk(drawn(seed, { intensity })), undefined);
@@ -100,7 +100,7 @@ test("schedules wipe disks and disrupt other machines at other times, but never 
   );
 });
 
-test("dense schedules still include wipes, although a wipe excludes nearby faults [long]", (t) => {
+test("dense schedules still include wipes, although a wipe excludes nearby faults", (t) => {
   const share = shareOf(many(200, { intensity: 10 }), "wipe");
   // Half of the 200 schedules enable wipes, with a standard deviation of 7.
   t.true(share > 0.35, `wipes in ${share}`);
@@ -111,7 +111,7 @@ test("a destructive schedule may put the last copy at risk", (t) => {
   t.true(risky.length > 20, `${risky.length} of 200`);
 });
 
-test("no two clocks diverge by more than 50 ms within a lease [long]", (t) => {
+test("no two clocks diverge by more than 50 ms within a lease", (t) => {
   fc.assert(
     fc.property(draws, fc.boolean(), ({ seed, intensity }, onlyClocks) => {
       const options = onlyClocks ? { intensity, kinds: clockKinds } : { intensity };

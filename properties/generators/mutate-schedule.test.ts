@@ -22,7 +22,7 @@ function mutateRepeatedly(seed: number, count: number): readonly FaultSpec[][] {
   return line;
 }
 
-test("a schedule satisfies the generator's rules after any number of mutations [long]", (t) => {
+test("a schedule satisfies the generator's rules after any number of mutations", (t) => {
   const known = { machines: world.machines.map(({ name }) => name), zones: world.zones };
   for (let seed = 1; seed <= 30; seed += 1) {
     for (const schedule of mutateRepeatedly(seed, 12)) {
@@ -35,7 +35,7 @@ test("a schedule satisfies the generator's rules after any number of mutations [
   }
 });
 
-test("a mutation preserves most of a schedule and almost always changes something [long]", (t) => {
+test("a mutation preserves most of a schedule and almost always changes something", (t) => {
   let same = 0;
   let kept = 0;
   let all = 0;

@@ -79,7 +79,7 @@ const strongly = ({ operations }: History): History => ({
   ),
 });
 
-test("a correct history without positions fails no check [long]", (t) => {
+test("a correct history without positions fails no check", (t) => {
   const random = createStreams(1)("right");
   for (let round = 0; round < 1_000; round += 1) {
     const right = drawHistory(random, false);
@@ -94,7 +94,7 @@ test("a correct history without positions fails no check [long]", (t) => {
   }
 });
 
-test("a history that fails with positions never passes without them, and values expose some failures [long]", (t) => {
+test("a history that fails with positions never passes without them, and values expose some failures", (t) => {
   const random = createStreams(2)("stale");
   const count = { broken: 0, told: 0 };
   for (let round = 0; round < 1_000; round += 1) {

@@ -79,7 +79,7 @@ function misplace(part: Part<Operation>, random: RandomStream): Part<Operation> 
   return { ...part, calls };
 }
 
-test(`the log order check agrees with brute force on ${rounds} random histories [long]`, (t) => {
+test(`the log order check agrees with brute force on ${rounds} random histories`, (t) => {
   const random = createStreams(19_900_701)("log order");
   const count = { holds: 0, broken: 0, hidden: 0, open: 0, loose: 0 };
   for (let round = 0; round < rounds; round += 1) {

@@ -15,18 +15,18 @@ const rounds = 2_500;
 /** Read uncommitted has no definition in terms of commit orders. */
 const compared = transactionModels.filter((model) => model !== "read-uncommitted");
 
-test(`the list checker agrees with brute force on ${rounds} histories [long]`, (t) => {
+test(`the list checker agrees with brute force on ${rounds} histories`, (t) => {
   compare(t, "lists", false, ({ lists, bareLists }) => [checkListAppend(lists), bareLists]);
 });
 
-test(`the list checker with sessions agrees with brute force on ${rounds} histories [long]`, (t) => {
+test(`the list checker with sessions agrees with brute force on ${rounds} histories`, (t) => {
   compare(t, "lists in sessions", true, ({ lists, bareLists }) => [
     checkListAppend(lists, { sessions: true }),
     bareLists,
   ]);
 });
 
-test(`the known-version checker agrees with brute force on ${rounds} histories [long]`, (t) => {
+test(`the known-version checker agrees with brute force on ${rounds} histories`, (t) => {
   compare(t, "versions", false, ({ versions, bareVersions }) => [
     checkKnownVersions(versions),
     bareVersions,
@@ -40,7 +40,7 @@ test(`the known-version checker with sessions agrees with brute force on ${round
   ]);
 });
 
-test(`the register checker agrees with brute force on ${rounds} histories [long]`, (t) => {
+test(`the register checker agrees with brute force on ${rounds} histories`, (t) => {
   compare(t, "registers", true, ({ registers, bareRegisters }) => [
     checkRegisters(registers),
     bareRegisters,

@@ -49,7 +49,7 @@ test("a failover animation runs from the last write before it to the first write
   );
 });
 
-test("a fault that starts after the leader's crash is not shown as the cause [long]", (t) => {
+test("a fault that starts after the leader's crash is not shown as the cause", (t) => {
   const bystander = pause({ machine: "router-b", from: ms(5_200), until: ms(5_300) });
   const { title, steps } = filmOf({ ...leaderCrash, faults: [...leaderCrash.faults, bystander] });
   t.is(title, "How a follower took over after the leader crashed");
@@ -82,7 +82,7 @@ test("the copies of the item match the writes that are shown", (t) => {
   t.is(last("storage-a", film.steps.at(-1)!.until), before, "it is down");
 });
 
-test("a zone outage produces a deterministic animation [long]", (t) => {
+test("a zone outage produces a deterministic animation", (t) => {
   const film = filmOf(leaderZoneOutage);
   t.regex(film.steps[1]!.text, /^Zone a has an outage/);
   t.deepEqual(filmOf(leaderZoneOutage), film);
@@ -146,7 +146,7 @@ test("user text is escaped in an animation", (t) => {
   t.is(markup.match(/<\/style>/g)?.length, 1);
 });
 
-test("a write is followed through every role on its way to the index [long]", (t) => {
+test("a write is followed through every role on its way to the index", (t) => {
   const film = filmOf(indexLag);
   t.deepEqual(
     film.steps.map(({ name }) => name),
@@ -191,7 +191,7 @@ test("a lost write is followed to the new primary, which lacks it", (t) => {
   t.not(copyAt(primary!), value!);
 });
 
-test("a stale read is shown with the write that it missed, in a system without versions [long]", async (t) => {
+test("a stale read is shown with the write that it missed, in a system without versions", async (t) => {
   const file =
     "systems: cassandra:ONE\nduration: 8s\nworkload: { rate: 20/s }\nfaults: [{ at: 3s, isolate: leader-zone, for: 4s }]\nexpect: { violated: no-stale-reads }";
   const { steps } = filmOf(await parseScenario(file));

@@ -42,7 +42,7 @@ function inspect({ cases: [recording] }: RunRecording, caseCount = 1) {
 }
 
 for (const system of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres"]) {
-  test(`[long] ${system}: every request has a path whose times match the history and the trace`, async (t) => {
+  test(`${system}: every request has a path whose times match the history and the trace`, async (t) => {
     const { scenario, run } = await record(system, isolate("a"));
     const { requests, operations, result, select } = inspect(run);
     const events = new Set<string>();
@@ -73,7 +73,7 @@ for (const system of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres"])
   });
 }
 
-test("[long] each stale read of a deposed leader names the replica and the missed write", async (t) => {
+test("each stale read of a deposed leader names the replica and the missed write", async (t) => {
   const { run } = await record(
     "dynamodb",
 
@@ -108,7 +108,7 @@ test("[long] each stale read of a deposed leader names the replica and the misse
   }
 });
 
-test("[long] a rolled-back write names the primary that acknowledged it", async (t) => {
+test("a rolled-back write names the primary that acknowledged it", async (t) => {
   const { run } = await record(
     '"mongodb:w:1"',
 
@@ -137,7 +137,7 @@ test("a failed request states its quorum, and a dropped message has no duration"
   t.true(result.facts!.incidents!.some(({ reads = 0, count }) => reads > 0 && reads < count));
 });
 
-test("[long] a path excludes a replicator's request that has the same ID", async (t) => {
+test("a path excludes a replicator's request that has the same ID", async (t) => {
   const { run } = await record(
     "dynamodb",
     `table: { regions: [us-west-2, ap-south-1] }\n${isolate("ap-south-1")}`,
@@ -156,7 +156,7 @@ test("[long] a path excludes a replicator's request that has the same ID", async
   }
 });
 
-test("[long] the explanations agree with the history and the trace", async (t) => {
+test("the explanations agree with the history and the trace", async (t) => {
   const checked = new Set<string>();
   for (const system of ["cassandra:ONE", "cassandra:ALL", "dynamo:R1W1", "mongodb"]) {
     const { scenario, run } = await record(`"${system}", postgres`, isolate("a"));
@@ -213,7 +213,7 @@ test("side-by-side cases share their scales", async (t) => {
   t.deepEqual(left, right);
 });
 
-test("[long] a throttled request names its limit, even on a page that has only examples", (t) => {
+test("a throttled request names its limit, even on a page that has only examples", (t) => {
   const { answer: _, lead: __, cases, ...rest } = backPressure;
   const run = runScenario({ ...rest, cases: cases.slice(0, 1) }, options).recording;
   const { requests, explain, result, operations } = inspect(run, 400);
@@ -231,7 +231,7 @@ test("[long] a throttled request names its limit, even on a page that has only e
   t.true(examples.every((id) => kept.some(({ request }) => request === id)));
 });
 
-test("[long] [needs chromium] a request can be filtered, found, selected and followed", async (t) => {
+test("[needs chromium] a request can be filtered, found, selected and followed", async (t) => {
   const { run } = await record("dynamodb", isolate("leader-zone"));
   const { select, result, paths, operations } = inspect(run);
   const key = "</script><img src=x onerror=alert(1)>";

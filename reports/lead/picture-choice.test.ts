@@ -22,7 +22,7 @@ const workload = "workload: { rate: 20/s }\nduration: 8s\n";
 const crash = `systems: dynamodb\n${workload}faults: [{ at: 3s, crash: leader, for: 4s }]\n`;
 const partition = `${workload}faults: [{ at: 3s, isolate: leader-zone, for: 4s }]\n`;
 
-test("a failover opens with its outage and its animation [long]", async (t) => {
+test("a failover opens with its outage and its animation", async (t) => {
   const { picture, content } = renderLead(await run(crash));
   t.is(picture, "availability");
   t.regex(content.markup, />no writes for \d\.\d+\ss<.*class="film"/s);
@@ -38,12 +38,12 @@ for (const [name, file, picture] of [
   ["a file that names a picture", `${crash}picture: animation`, "animation"],
   ["a file that names a picture without data", `${crash}picture: transactions`, "availability"],
 ] as const) {
-  test(`${name} opens with the picture "${picture}" [long]`, async (t) => {
+  test(`${name} opens with the picture "${picture}"`, async (t) => {
     t.is(renderLead(await run(file)).picture, picture);
   });
 }
 
-test("an unexpected violation takes precedence over the chosen picture [long]", async (t) => {
+test("an unexpected violation takes precedence over the chosen picture", async (t) => {
   const busyKeys = partition.replace("20/s", "20/s, keys: 5");
   const file = `systems: cassandra:ONE\n${busyKeys}picture: metrics\nexpect: { holds: [no-stale-reads] }`;
   const { picture, content } = renderLead(await run(file));
@@ -63,7 +63,7 @@ for (const [name, picture, index = 0] of [
   ["hot-partition", "throttling", 1],
   ["index-lag", "lag"],
 ] as const) {
-  test(`without its lead, ${name} opens with the picture "${picture}" [long]`, async (t) => {
+  test(`without its lead, ${name} opens with the picture "${picture}"`, async (t) => {
     const module: { default: Scenario } = await import(scenarioFiles.get(name)!.href);
     const { lead: _, cases, ...rest } = module.default;
     const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;

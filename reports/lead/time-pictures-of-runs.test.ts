@@ -55,7 +55,7 @@ const countStale = (text: string): number =>
     0,
   );
 
-test("rolled-back writes are marked inside the network partition [long]", (t) => {
+test("rolled-back writes are marked inside the network partition", (t) => {
   for (const [scenario, name] of [
     [githubOutage, "acknowledgedThrownAway"],
     [writeConcerns, "acknowledgedRolledBack"],
@@ -70,7 +70,7 @@ test("rolled-back writes are marked inside the network partition [long]", (t) =>
   }
 });
 
-test("the partition picture agrees with the served and stale shares [long]", (t) => {
+test("the partition picture agrees with the served and stale shares", (t) => {
   for (const index of [0, 1]) {
     const { text, metric, impact } = draw(cassandraPartition, "partition", index);
     const served = `${shareText(metric("minorityWritesServed"))} served while partitioned`;
@@ -80,7 +80,7 @@ test("the partition picture agrees with the served and stale shares [long]", (t)
   }
 });
 
-test("stale strong reads and the outage agree with the checks and metrics [long]", (t) => {
+test("stale strong reads and the outage agree with the checks and metrics", (t) => {
   t.deepEqual(draw(strongReads, "availability").impact.staleReads, []);
   const { text, metric, impact } = draw(strongReads, "availability", 1);
   const { properties } = recordings.get(strongReads)!.cases[1]!.result;
@@ -89,7 +89,7 @@ test("stale strong reads and the outage agree with the checks and metrics [long]
   t.true(text.includes(`no writes for ${lengthText(metric("longestOutage") * 1_000)}`));
 });
 
-test("the lag picture agrees with the lag metrics [long]", (t) => {
+test("the lag picture agrees with the lag metrics", (t) => {
   for (const [scenario, names] of [
     [indexLag, ["indexLag", "replicaLag"]],
     [globalTable, ["eu.replicationLag", "us.replicationLag"]],
@@ -107,7 +107,7 @@ test("the lag picture agrees with the lag metrics [long]", (t) => {
   t.true(draw(globalTable, "availability").impact.staleReads.length > 0);
 });
 
-test("every label is readable and the pictures fit a screen [long] [needs chromium]", async (t) => {
+test("every label is readable and the pictures fit a screen [needs chromium]", async (t) => {
   t.timeout(180_000);
   const browser = await openBrowser(t);
   for (const [scenario, picture] of [

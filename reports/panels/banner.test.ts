@@ -32,7 +32,7 @@ expect: { maxOutage: 1s }`);
   t.regex(renderReplay(sampleDrift("holds").result).markup, /quorate shrink/);
 });
 
-test("the incident names the fault that made requests fail [long]", (t) => {
+test("the incident names the fault that made requests fail", (t) => {
   const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
   const report = renderReport(runScenario(leaderCrash, options).recording);
   t.regex(
@@ -42,7 +42,7 @@ test("the incident names the fault that made requests fail [long]", (t) => {
   t.notRegex(renderReport(sampleNothing()), /class="incident-list"/);
 });
 
-test("the headline of a long question leaves room for the picture [long] [needs chromium]", async (t) => {
+test("the headline of a long question leaves room for the picture [needs chromium]", async (t) => {
   const fill = (length: number): string => "How many writes are lost? ".repeat(9).slice(0, length);
   const text = { question: fill(150), explanation: fill(300) };
   const report = renderReport({ ...recording, result: { ...recording.result, ...text } });

@@ -42,7 +42,7 @@ test("the table marks lower bounds, and does not show a missing metric as 0", (t
   t.is(third, "lease=3 5 not measured");
 });
 
-test("a page of 10,000 runs stays under 2 MB, and keeps the extremes [long]", (t) => {
+test("a page of 10,000 runs stays under 2 MB, and keeps the extremes", (t) => {
   const manySeeds = createStudy({}, 10_000, 30);
   const lease = Array.from({ length: 500 }, (_, index) => String(index + 1));
   for (const study of [manySeeds, createStudy({ lease }, 20, 30)]) {

@@ -28,7 +28,7 @@ const gsi = (name: string, about: Partial<DescribedIndex>): DescribedIndex => ({
   ...about,
 });
 
-test("advice covers a day, so burst capacity does not hide a shortage [long]", (t) => {
+test("advice covers a day, so burst capacity does not hide a shortage", (t) => {
   const advice = adviseOnCapacity({ load: { wcu: "100", rate: "120/s", writes: "1" } });
   const { asItIs, cures, length } = advice;
   t.is(length, 86_400_000_000);
@@ -65,7 +65,7 @@ test("a looser target allows less capacity", (t) => {
   t.true(Number(best.flags.wcu) >= 80 && Number(best.flags.wcu) <= 83);
 });
 
-test("each GSI gets its own capacity, and an index without queries keeps its RCU [long]", (t) => {
+test("each GSI gets its own capacity, and an index without queries keeps its RCU", (t) => {
   const capacity = provisioned(5, 70);
   const table: Partial<DescribedTable> = {
     capacity,
@@ -79,7 +79,7 @@ test("each GSI gets its own capacity, and an index without queries keeps its RCU
   t.regex(warnings.join(), /No index queries were given for full, keys \(--index\)/);
 });
 
-test("auto scaling is tuned for a daily cycle, and every result can be reproduced [long]", (t) => {
+test("auto scaling is tuned for a daily cycle, and every result can be reproduced", (t) => {
   const load = { rate: "50/s:8h,50..1000/s:4h,1000..50/s:4h,50/s:8h", writes: "1" };
   let plans = 0;
   const advice = adviseOnCapacity({ load, onTrial: () => (plans += 1) });
@@ -93,7 +93,7 @@ test("auto scaling is tuned for a daily cycle, and every result can be reproduce
   }
 });
 
-test("sudden traffic on a new on-demand table needs warm throughput [long]", (t) => {
+test("sudden traffic on a new on-demand table needs warm throughput", (t) => {
   const advice = adviseOnCapacity({
     load: { rate: "20000/s", writes: "1", keys: "1M", length: "10min" },
   });
@@ -101,7 +101,7 @@ test("sudden traffic on a new on-demand table needs warm throughput [long]", (t)
   t.like(named(advice, "warm"), { flags: { warmWcu: "25000" }, meetsTarget: true });
 });
 
-test("warm throughput, not extra capacity, gives a GSI with few keys its partitions [long]", (t) => {
+test("warm throughput, not extra capacity, gives a GSI with few keys its partitions", (t) => {
   const capacity = provisioned(5, 5);
   const table = { capacity, indexes: [gsi("status", { capacity, sortKey: "updated_at" })] };
   const attributes = "status=zipf:0.1:24";
@@ -115,7 +115,7 @@ test("warm throughput, not extra capacity, gives a GSI with few keys its partiti
   t.true(plans <= 60, `${plans}`);
 });
 
-test("auto scaling gets the warm throughput that a spike needs [long]", (t) => {
+test("auto scaling gets the warm throughput that a spike needs", (t) => {
   const rate = "2000/s:6h,20000/s:20min,2000/s:1060min";
   const load = { wcu: "1000..40000", rcu: "100", rate, writes: "1", keys: "1e8" };
   let plans = 0;
@@ -128,7 +128,7 @@ test("auto scaling gets the warm throughput that a spike needs [long]", (t) => {
   t.true(plans <= 60, `${plans}`);
 });
 
-test("a note names each kind of configuration that was not found [long]", (t) => {
+test("a note names each kind of configuration that was not found", (t) => {
   // The search cannot shard a GSI key whose values are not uniform.
   const table = { indexes: [gsi("state", { capacity: { mode: "on-demand" } })] };
   const rate = "100/s:30min,3000/s:30min";
@@ -183,7 +183,7 @@ test("a workload above the table quota gets advice that names the quota", (t) =>
   t.is(named(below, "fixed capacity at the table quota").flags.wcu, "40000");
 });
 
-test("a shortage of the table does not hide one of a GSI from the search [long]", (t) => {
+test("a shortage of the table does not hide one of a GSI from the search", (t) => {
   const capacity = { mode: "on-demand" } as const;
   const table = { indexes: [gsi("a", { capacity }), gsi("b", { capacity })] };
   const load = { rate: "100..5000/s:3h,5000..100/s:3h", requests: "put=3,query=7", index: "a" };
@@ -217,7 +217,7 @@ test("each outcome has the latency of its worst moment", (t) => {
   t.true(cures.find(({ flags }) => "onDemand" in flags)!.waited! < 20);
 });
 
-test("the worst moment runs with the placement of the plan [long]", (t) => {
+test("the worst moment runs with the placement of the plan", (t) => {
   const load = { rate: "8/s", writes: "1", keys: "10", length: "5s" };
   const getLatency = (options: object) => adviseWithLatency({ load, ...options }).asItIs.waited;
   const fixed = getLatency({ placement: "fixed" });
@@ -226,7 +226,7 @@ test("the worst moment runs with the placement of the plan [long]", (t) => {
   t.throws(() => getLatency({ settings: { "topology.placement": "fixd" } }), { message: /fixed/ });
 });
 
-test("static admission, which a plan does not model, is simulated [long]", (t) => {
+test("static admission, which a plan does not model, is simulated", (t) => {
   const load = { wcu: "40", rate: "30/s", writes: "1", keys: "1", stored: "40GB" };
   t.is(adviseOnCapacity({ load }).asItIs.throttledShare, 0);
   t.true(adviseOnCapacity({ load, changes: { admission: "static" } }).asItIs.throttledShare > 0.3);

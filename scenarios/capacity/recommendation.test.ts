@@ -11,12 +11,12 @@ const advise = (options: AdviceOptions) => adviseOnCapacity({ skipsLatency: true
 const firstSeed = Number(process.env.PROPERTY_SEED ?? 1);
 
 for (const seed of [firstSeed, firstSeed + 1]) {
-  test(`the first recommendation for drawn case ${seed} is safe to deploy [long]`, async (t) => {
+  test(`the first recommendation for drawn case ${seed} is safe to deploy`, async (t) => {
     t.deepEqual((await checkDrawnAdvice(seed)).defects, []);
   });
 }
 
-test("the first recommendation for 30 drawn cases is safe to deploy [long]", async (t) => {
+test("the first recommendation for 30 drawn cases is safe to deploy", async (t) => {
   t.timeout(600_000);
   const cases = [];
   for (let seed = firstSeed + 2; cases.length < 30; seed += 1)
@@ -37,7 +37,7 @@ test("a steady load runs at 70% utilization, and the cheapest fit follows with i
   t.is(best!.withMovedPeak, undefined);
 });
 
-test("the maximum of auto scaling is well above the peak of a daily cycle [long]", (t) => {
+test("the maximum of auto scaling is well above the peak of a daily cycle", (t) => {
   const load = { rate: "100..2000/s:12h,2000..100/s:12h", writes: "1", keys: "1M" };
   const {
     cures: [best],
@@ -49,7 +49,7 @@ test("the maximum of auto scaling is well above the peak of a daily cycle [long]
   t.is(planCapacity({ load: { ...best!.load, rate } }).throttledShare, 0);
 });
 
-test("a peak at the start of the sample is also served at any other time [long]", (t) => {
+test("a peak at the start of the sample is also served at any other time", (t) => {
   const load = { rate: "2000/s:4h,400/s:20h", writes: "1", keys: "1M" };
   const [best, cheapest] = advise({ load }).cures;
   const plan = (fix: typeof best, start: number) => {
@@ -108,7 +108,7 @@ test("on-demand mode is recommended if it costs little more", (t) => {
   t.true(cheapest!.month! < best!.month!);
 });
 
-test("a table with enough headroom is kept, and one without is not [long]", (t) => {
+test("a table with enough headroom is kept, and one without is not", (t) => {
   const load = { rate: "100/s", writes: "1", length: "2h", rcu: "1" };
   const recommend = (wcu: string) => advise({ load: { ...load, wcu } }).cures[0]!;
   t.like(recommend("140"), { what: "current configuration", role: "recommended" });
@@ -165,7 +165,7 @@ function adviseOnMetrics(capacity: DescribedTable["capacity"], columns: number) 
   return advise({ table, metrics: readMetrics(text, table) });
 }
 
-test("the peak in the metrics of a GSI is moved too [long]", (t) => {
+test("the peak in the metrics of a GSI is moved too", (t) => {
   const [best, cheapest] = adviseOnMetrics({ mode: "on-demand" }, 4).cures;
   t.true(readProvisioned(best!.flags.indexRcu!)!.least > 1_000);
   t.true(best!.withMovedPeak! <= 0.001 && cheapest!.withMovedPeak! > 0.001);
@@ -179,7 +179,7 @@ test("capacity that the metrics do not show keeps its value or its mode", (t) =>
   t.false([...onDemand.cures, ...onDemand.others].some(({ flags }) => "wcu" in flags));
 });
 
-test("the warnings name ignored resources, month 12 and the charge for pre-warming [long]", (t) => {
+test("the warnings name ignored resources, month 12 and the charge for pre-warming", (t) => {
   const note = { kind: "ignored", subject: "backup", affectsAnswer: true } as const;
   const table = { sortKey: "at", noteDetails: [{ ...note, text: "Ignored the resource backup." }] };
   const load = { rate: "0/s:1h,20000/s:10min", writes: "1", keys: "1M", sortKeys: "time" };

@@ -63,7 +63,7 @@ test("a request log names the key whose item collection would fill first", (t) =
   t.notRegex(listCaveats({ sortKey: "sk" }), /item collection/);
 });
 
-test("a full item collection makes the answer no, or qualifies it if that comes later [long]", (t) => {
+test("a full item collection makes the answer no, or qualifies it if that comes later", (t) => {
   const plan = (load: object) => answer({ table: withLsi, load: { ...load } });
   t.regex(plan({ ...readings, length: "2days" }), /^No\. Inserts fail .*10 GB .* after 1\.41 days/);
   t.regex(plan(readings), /^Yes\..* If the load continues, .*10 GB .* after 1\.41 days/);
@@ -73,7 +73,7 @@ test("a full item collection makes the answer no, or qualifies it if that comes 
   );
 });
 
-test("the recommendation keeps every item collection below its limit for 12 months [long]", (t) => {
+test("the recommendation keeps every item collection below its limit for 12 months", (t) => {
   const { asItIs, cures, warnings } = advise({ table: withLsi, load: readings });
   t.false(asItIs.meetsTarget);
   t.regex(warnings.join(), /GSI instead of the LSI/);
@@ -102,7 +102,7 @@ function createMetrics(seconds: number, points: number) {
   return readMetrics([header, ...rows].join("\n"));
 }
 
-test("metrics that can hide a peak do not justify less capacity [long]", (t) => {
+test("metrics that can hide a peak do not justify less capacity", (t) => {
   for (const metrics of [createMetrics(86_400, 3), createMetrics(3_600, 6)]) {
     const { cures, warnings } = advise({ metrics });
     t.like(cures[0], { what: "current configuration", withHiddenPeak: 0 });
@@ -115,7 +115,7 @@ test("metrics that can hide a peak do not justify less capacity [long]", (t) => 
   t.is(advise({ metrics: createMetrics(300, 24) }).cures[0]!.what, "auto scaling");
 });
 
-test("a hot GSI key that is the table's sort key gets shards, and no warm throughput [long]", (t) => {
+test("a hot GSI key that is the table's sort key gets shards, and no warm throughput", (t) => {
   const index = { name: "by-sk", partitionKey: "sk", sortKey: "pk", projection: "all" } as const;
   const table = { sortKey: "sk", indexes: [{ ...index, kind: "global" as const }] };
   const load = { writes: "1", keys: "sequential:1M", sortKeys: "1" };
@@ -129,12 +129,12 @@ test("a hot GSI key that is the table's sort key gets shards, and no warm throug
   t.notRegex(best!.what, /warm/);
 });
 
-test("warm throughput is not proposed unless it meets the target [long]", (t) => {
+test("warm throughput is not proposed unless it meets the target", (t) => {
   const { cures, others } = advise({ load: { rate: "60000/s:10min", writes: "1", keys: "1G" } });
   t.false([...cures, ...others].some(({ flags }) => "warmWcu" in flags));
 });
 
-test("reads of many items under one key get more keys, and no cache [long]", (t) => {
+test("reads of many items under one key get more keys, and no cache", (t) => {
   const queries = { requests: "query", limit: "1", itemBytes: "100B", rate: "12000/s:90min" };
   const load = { ...queries, keys: "1", sortKeys: "200000" };
   const { cures, warnings } = advise({ table: { sortKey: "sk" }, load });
@@ -143,7 +143,7 @@ test("reads of many items under one key get more keys, and no cache [long]", (t)
   t.notRegex(warnings.join(), /cache|one item/);
 });
 
-test("a growing time series gets a time bucket, and the class that is cheaper for the year [long]", (t) => {
+test("a growing time series gets a time bucket, and the class that is cheaper for the year", (t) => {
   const load = { ...readings, keys: "hot:0.2:200", rate: "50/s", length: "24h" };
   const { cures, warnings } = advise({ table: withLsi, load });
   const [best] = cures;
@@ -153,7 +153,7 @@ test("a growing time series gets a time bucket, and the class that is cheaper fo
   t.is(best!.flags.tableClass, "standard-ia");
 });
 
-test("a table keeps its warm throughput in another mode, at no charge [long]", (t) => {
+test("a table keeps its warm throughput in another mode, at no charge", (t) => {
   const job = { rate: "17000/s:177s,0/s", length: "24h", writes: "1", keys: "1M" };
   const { cures, warnings } = advise({ load: { ...job, wcu: "30000", rcu: "100" } });
   t.like(cures[0], { what: "on-demand mode", flags: { warmWcu: "30000" }, meetsTarget: true });
@@ -163,7 +163,7 @@ test("a table keeps its warm throughput in another mode, at no charge [long]", (
   t.like(planCapacity({ table, load: provisioned }).bill.prewarming, { write: 1_000, read: 0 });
 });
 
-test("shards fit in most key placements, without pre-warming [long]", (t) => {
+test("shards fit in most key placements, without pre-warming", (t) => {
   const index = { name: "by-topic", partitionKey: "topic", projection: "all" } as const;
   const table = { indexes: [{ ...index, kind: "global" as const }] };
   const load = { rate: "800/s", writes: "1", itemBytes: "2KB", keys: "1G", attributes: "topic=1" };
@@ -172,14 +172,14 @@ test("shards fit in most key placements, without pre-warming [long]", (t) => {
   t.true((planCapacity({ table, load: cures[0]!.load }).placementRisk ?? 0) <= 0.1);
 });
 
-test("the recommendation serves spikes that last longer than those of the sample [long]", (t) => {
+test("the recommendation serves spikes that last longer than those of the sample", (t) => {
   const reads = { length: "2h", writes: "0", itemBytes: "500B", keys: "1M" };
   const [best] = advise({ load: { ...reads, rate: "100/s:590s,12000/s:10s,repeat" } }).cures;
   const longer = { ...(best?.load ?? reads), rate: "100/s:585s,12000/s:15s,repeat" };
   t.is(planCapacity({ load: longer }).throttledShare, 0);
 });
 
-test("a single import does not justify leaving on-demand mode [long]", (t) => {
+test("a single import does not justify leaving on-demand mode", (t) => {
   const load = { rate: "2500/s:5min", writes: "1", keys: "sequential:750000" };
   const { cures, warnings } = advise({ load });
   t.false("wcu" in (cures[0]?.flags ?? {}));
@@ -188,21 +188,21 @@ test("a single import does not justify leaving on-demand mode [long]", (t) => {
   t.regex(warnings.join(), /a single occurrence costs \$0\.4[67]/);
 });
 
-test("queries of a whole hot item collection get a cache first [long]", (t) => {
+test("queries of a whole hot item collection get a cache first", (t) => {
   const queries = { requests: "query", sortKeys: "100", itemBytes: "8KB", keys: "1" };
   const load = { ...queries, rate: "40/s", length: "10min" };
   const [best] = advise({ table: { sortKey: "sk" }, load }).cures;
   t.regex(best!.what, /^a cache \(DAX\), narrower queries or \d+ shards/);
 });
 
-test("the recommendation leaves the projection of an LSI as it is [long]", (t) => {
+test("the recommendation leaves the projection of an LSI as it is", (t) => {
   const load = { ...readings, keys: "200", rate: "20/s", itemBytes: "2KB" };
   const { cures, others } = advise({ table: withLsi, load });
   t.regex(cures[0]!.what, /^a time bucket/);
   t.false([...cures, ...others].some(({ flags }) => "projection" in flags));
 });
 
-test("only the GSI is pre-warmed if the table has enough partitions [long]", (t) => {
+test("only the GSI is pre-warmed if the table has enough partitions", (t) => {
   const index = { name: "by-shop", partitionKey: "shop", projection: "all" } as const;
   const table = { indexes: [{ ...index, kind: "global" as const }] };
   const load = { rate: "2500/s:1h", writes: "1", keys: "1G", attributes: "shop=zipf:0.1:8" };

@@ -7,7 +7,7 @@ import { getSystemChecks } from "../../properties/system-checks.ts";
 
 const loadScenarios = () => loadAllScenarios({ scenarios: new URL("./", import.meta.url) });
 
-test("every metric that a named scenario shows by default has a record [long]", async (t) => {
+test("every metric that a named scenario shows by default has a record", async (t) => {
   const names = (await loadScenarios()).flatMap(({ figures = {}, lead, cases }) => {
     const checks = cases.flatMap(({ expect }) => expect.map(({ property }) => property.name));
     return [...Object.values(figures).flat(), ...(lead?.metrics ?? [])]
@@ -21,7 +21,7 @@ test("every metric that a named scenario shows by default has a record [long]", 
   );
 });
 
-test("every built-in check declares its label, aspect and violation [long]", async (t) => {
+test("every built-in check declares its label, aspect and violation", async (t) => {
   const used = (await loadScenarios())
     .flatMap(({ cases }) => cases)
     .flatMap(({ expect, system }) => {
@@ -38,7 +38,7 @@ test("every built-in check declares its label, aspect and violation [long]", asy
   t.deepEqual([...new Set(incomplete.map(({ name }) => name))], []);
 });
 
-test("docs/checks.md lists every check; UPDATE_GOLDEN=1 rewrites it [long]", async (t) => {
+test("docs/checks.md lists every check; UPDATE_GOLDEN=1 rewrites it", async (t) => {
   const checks = await importChecks();
   const withoutExample = [...checks].filter(([, found]) => found.length === 0).map(([at]) => at);
   // Each system names its own instance of this check.

@@ -115,7 +115,7 @@ test("the consistency verdict is unknown if no write was acknowledged", (t) => {
   t.is(checkLinearizable([refused, read], []).verdict, "unknown");
 });
 
-test("faults are applied to the equivalent machines of the other system [long]", async (t) => {
+test("faults are applied to the equivalent machines of the other system", async (t) => {
   const contenders = await Promise.all(
     listedSystems
       .filter(({ name }) => name === "dynamodb" || name === "dynamo")

@@ -41,7 +41,7 @@ test("a table in service starts with burst capacity, and so does one with auto s
   t.true(served({ capacity: scaled, start: "new" }) < 0.5);
 });
 
-test("[long] auto scaling raises the capacity of a GSI", (t) => {
+test("auto scaling raises the capacity of a GSI", (t) => {
   const served = (scaling: object) => {
     const capacity = { ...provisioned(1), ...scaling };
     const gsi = { ...globalIndex, capacity };
@@ -161,7 +161,7 @@ test("every acknowledged write is read back, however many items the workload wri
   t.is(metrics.writesReadBack, metrics.acknowledged);
 });
 
-test("the final reads wait for throttled replication between Regions [long]", (t) => {
+test("the final reads wait for throttled replication between Regions", (t) => {
   const { metrics, result } = runTable(
     t,
     {

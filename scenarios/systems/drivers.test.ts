@@ -79,7 +79,7 @@ for (const system of [
   });
 }
 
-test("a Dynamo client repeats a plain put after an unknown outcome, but never an increment [long]", (t) => {
+test("a Dynamo client repeats a plain put after an unknown outcome, but never an increment", (t) => {
   const countRepeats = (mix: { readonly put: 1 } | { readonly increment: 1 }): number => {
     const { operations } = runWithHistory({
       system: dynamo(),

@@ -55,14 +55,14 @@ test("the comparison detects a subscription that omits steps", (t) => {
 });
 
 for (const first of [1, 11]) {
-  test(`subscriptions do not change the recordings of DynamoDB's fuzz seeds ${first} to ${first + 9} [long]`, (t) => {
+  test(`subscriptions do not change the recordings of DynamoDB's fuzz seeds ${first} to ${first + 9}`, (t) => {
     const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
     for (let seed = first; seed < first + 10; seed += 1)
       t.deepEqual(listDifferences(scenario, seed, { record: true }), [], `seed ${seed}`);
   });
 }
 
-test("subscriptions do not change the findings for any injected bug of DynamoDB [long]", (t) => {
+test("subscriptions do not change the findings for any injected bug of DynamoDB", (t) => {
   const rows = new Map([...storedCatches("hunts.tsv"), ...storedCatches("fleet-hunts.tsv")]);
   for (const bug of bugCatalog) {
     const seed = rows.get(bug.name)!.catches.indexOf("1") + 1;
@@ -78,13 +78,13 @@ const otherDatabases = [
 ] as const;
 
 for (const [name, bugs] of otherDatabases) {
-  test(`subscriptions do not change the recordings of ${name}'s fuzz seeds [long]`, (t) => {
+  test(`subscriptions do not change the recordings of ${name}'s fuzz seeds`, (t) => {
     const scenario = fuzzScenario(name, fuzzGenerators.get(name)!);
     for (let seed = 1; seed <= 8; seed += 1)
       t.deepEqual(listDifferences(scenario, seed, { record: true }), [], `seed ${seed}`);
   });
 
-  test(`subscriptions do not change the findings for any injected bug of ${name} [long]`, (t) => {
+  test(`subscriptions do not change the findings for any injected bug of ${name}`, (t) => {
     for (const bug of bugs) {
       const scenario = buildReproduction(bug, true);
       const run = () => createIndependentRunner(scenario, bug.caughtBy.name);
@@ -95,7 +95,7 @@ for (const [name, bugs] of otherDatabases) {
   });
 }
 
-test("subscriptions do not change the findings if each step creates a new state object [long]", (t) => {
+test("subscriptions do not change the findings if each step creates a new state object", (t) => {
   for (const bugs of [dynamoBugs, mongodbBugs])
     t.deepEqual(listDifferences(buildReproduction(bugs[0], false), 1, { mode: "check" }), []);
 });

@@ -21,7 +21,7 @@ function createProject(t: ExecutionContext, files: Readonly<Record<string, strin
   return { directory, cli: createTestCli(t).with({ directory }) };
 }
 
-test("the page's commands find the bugs of the register and of liferaft [long]", async (t) => {
+test("the page's commands find the bugs of the register and of liferaft", async (t) => {
   const { directory, cli } = createProject(t);
   for (const name of ["liferaft.mjs", "liferaft-node.cjs"])
     copyFileSync(new URL(`example/${name}`, docs), join(directory, name));
@@ -37,7 +37,7 @@ test("every claim about liferaft discloses the crash that its adapter suppresses
   }
 });
 
-test("a program's run has a report that replays as identical [long]", async (t) => {
+test("a program's run has a report that replays as identical", async (t) => {
   const { cli } = createProject(t);
   const run = await cli.type("run", "./register.mjs", "--seed", "2", "--check", "--out", "out");
   t.is(run.code, 0, run.err);
@@ -45,7 +45,7 @@ test("a program's run has a report that replays as identical [long]", async (t) 
   t.regex(replay.out, /identical/);
 });
 
-test("the trace of a shrunk file ends with the console output of the failing step [long]", async (t) => {
+test("the trace of a shrunk file ends with the console output of the failing step", async (t) => {
   const failing = `export default () => ({
     onRequest({ kind }) { console.log("got", kind); return kind === "put" ? null.x : { value: undefined }; },
   });`;
@@ -94,7 +94,7 @@ for (const [title, files, message] of [
     /exports a role: expected a protocol/,
   ],
 ] as const) {
-  test(`${title} is an error in the user's file [long]`, async (t) => {
+  test(`${title} is an error in the user's file`, async (t) => {
     const { cli } = createProject(t, files);
     for (const args of [
       ["run", "--seed", "1"],
@@ -111,7 +111,7 @@ for (const [source, schedule] of [
   ["a real timer", "setTimeout(late, 300)"],
   ["a promise", "Promise.resolve().then(late)"],
 ]) {
-  test(`a role that uses its effects from ${source} gets 254 and no verdict [long]`, (t) => {
+  test(`a role that uses its effects from ${source} gets 254 and no verdict`, (t) => {
     const handle = `handle(state, event, effects) { const late = () => effects.mark("late"); ${schedule}; }`;
     const { directory } = createProject(t, { "late.mjs": toRole(handle) });
     for (const line of ["run ./late.mjs --no-report", "sweep ./late.mjs --seeds 1..2 --jobs 2"]) {

@@ -6,7 +6,7 @@ import test, { type ExecutionContext } from "ava";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
-test("the scenario in the manual runs unchanged [long]", async (t) => {
+test("the scenario in the manual runs unchanged", async (t) => {
   const page = readFileSync(new URL("../../../docs/command-line.md", import.meta.url), "utf8");
   const [, code = ""] = /^```js\n([\s\S]*?)^```$/m.exec(page) ?? [];
   const { type } = createProject(t, { "mine.mjs": code });
@@ -45,7 +45,7 @@ test("a scenario file runs, is stored, and can be replayed with the printed comm
   t.is((await type("./mine.ts", "--quiet", "--no-report")).code, 0);
 });
 
-test("sweep workers load a scenario file, and a failure is shrunk [long]", async (t) => {
+test("sweep workers load a scenario file, and a failure is shrunk", async (t) => {
   const { type, directory } = createProject(t, { "mine.mjs": mine });
   const flags = ["--bug", "ack-before-quorum"];
   const swept = await type("sweep", "./mine.mjs", "--seeds", "1..2", "--jobs", "2", ...flags);
@@ -159,7 +159,7 @@ export default protocol({ name: "p", timing: { failover: ms(100) }, deploy: ({ z
   }
 });
 
-test("a role that no machine has when its fault begins is an input error [long]", async (t) => {
+test("a role that no machine has when its fault begins is an input error", async (t) => {
   const losesItsIndex = `import { crash, ms, underTest } from "quorate";
     function trackPartitions([{ machine }]) {
       let now = 0;

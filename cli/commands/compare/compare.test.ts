@@ -5,7 +5,7 @@ import { createTestCli } from "../../commands.test-helper.ts";
 
 const real = new URL("../../../scenarios/catalog/", import.meta.url);
 
-test("in a network partition, DynamoDB rejects the minority side, Dynamo and Cassandra at ONE diverge, and Cassandra at QUORUM does neither [long]", async (t) => {
+test("in a network partition, DynamoDB rejects the minority side, Dynamo and Cassandra at ONE diverge, and Cassandra at QUORUM does neither", async (t) => {
   const { code, out, err } = await createTestCli(t)
     .with({ scenarios: real })
     .type(
@@ -69,7 +69,7 @@ test("an unknown system or level is rejected with the nearest name", async (t) =
   }
 });
 
-test("a scenario specific to one database is rejected, and comparable scenarios are listed [long]", async (t) => {
+test("a scenario specific to one database is rejected, and comparable scenarios are listed", async (t) => {
   const here = createTestCli(t).with({ scenarios: real });
   const { code, err } = await here.type("compare", "hot-partition", "--seed", "7");
   t.is(code, 254);
@@ -82,7 +82,7 @@ test("a scenario specific to one database is rejected, and comparable scenarios 
   t.notRegex(out, /^(hot-partition|dns-outage-of-2025) /m);
 });
 
-test("depending on the system, an index lags its table, is updated with its row, or is unsupported [long]", async (t) => {
+test("depending on the system, an index lags its table, is updated with its row, or is unsupported", async (t) => {
   const { out } = await createTestCli(t)
     .with({ scenarios: real })
     .type(
@@ -118,7 +118,7 @@ test("the output folder contains a report, the same metrics as JSON, and the rep
   );
 });
 
-test("several seeds give means with confidence intervals and per-seed differences [long]", async (t) => {
+test("several seeds give means with confidence intervals and per-seed differences", async (t) => {
   const { out } = await createTestCli(t)
     .with({ scenarios: real })
     .type(
@@ -142,7 +142,7 @@ test("several seeds give means with confidence intervals and per-seed difference
   t.like(systems.dynamodb.results.linearizable, { guaranteed: 3, violated: 0 });
 });
 
-test("--pacelc measures that DynamoDB rejects minority writes and Dynamo accepts them [long]", async (t) => {
+test("--pacelc measures that DynamoDB rejects minority writes and Dynamo accepts them", async (t) => {
   const { code, out, err } = await createTestCli(t)
     .with({ scenarios: real })
     .type(

@@ -22,7 +22,7 @@ for (const flags of [
   "--seeds 1..2",
   "--seed 1 --pacelc",
 ]) {
-  test(`an unmet expectation fails a comparison with ${flags} [long]`, async (t) => {
+  test(`an unmet expectation fails a comparison with ${flags}`, async (t) => {
     const { code, text } = await compareFile(t, tooSlow, flags);
     t.regex(text, /does not meet the expectation "write p50 at most 1us"/);
     t.notRegex(text, /own guarantees/);
@@ -30,7 +30,7 @@ for (const flags of [
   });
 }
 
-test("an expectation that a system cannot evaluate is unknown [long]", async (t) => {
+test("an expectation that a system cannot evaluate is unknown", async (t) => {
   const file = "systems: [mongodb]\nexpect: { metrics: { failovers: { max: 0 } } }";
   const met = await compareFile(t, file, "--seed 1");
   t.regex(met.text, /the file's expectations ✔ met/);
@@ -40,7 +40,7 @@ test("an expectation that a system cannot evaluate is unknown [long]", async (t)
   t.is(code, 2);
 });
 
-test("--systems selects the file's entry with that level, and its expectations [long]", async (t) => {
+test("--systems selects the file's entry with that level, and its expectations", async (t) => {
   const file = `systems:
   - postgres:local
   - { system: "postgres:on", expect: { metrics: { writeLatencyP50: { max: 1us } } } }`;

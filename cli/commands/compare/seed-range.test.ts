@@ -18,7 +18,7 @@ function prepareFile(t: ExecutionContext, text: string) {
 
 const crash = "workload: { rate: 10/s }\nfaults: [{ at: 1s, crash: leader }]\nduration: 5s";
 
-test("the figures of many seeds are those of the single comparisons [long]", async (t) => {
+test("the figures of many seeds are those of the single comparisons", async (t) => {
   const { compare, directory } = prepareFile(t, `systems: [dynamo, dynamodb-partition]\n${crash}`);
   const outages: number[] = [];
   let difference = 0;
@@ -47,7 +47,7 @@ test("the figures of many seeds are those of the single comparisons [long]", asy
   t.false(existsSync(join(directory, "out/runs.csv")));
 });
 
-test("many systems and unmet expectations fit into 40 lines [long]", async (t) => {
+test("many systems and unmet expectations fit into 40 lines", async (t) => {
   const systems = "dynamodb, dynamo, cassandra:ONE, cassandra:ALL, mongodb, postgres, mysql";
   const expect = "expect: { maxOutage: 1us, metrics: { writeLatencyP50: { max: 1us } } }";
   const { compare } = prepareFile(t, `systems: [${systems}]\n${crash}\n${expect}`);
@@ -58,7 +58,7 @@ test("many systems and unmet expectations fit into 40 lines [long]", async (t) =
   t.regex(out, /--verbose shows \d+ more notes/);
 });
 
-test("an expected violation needs only one seed, as in a sweep [long]", async (t) => {
+test("an expected violation needs only one seed, as in a sweep", async (t) => {
   const { compare } = prepareFile(
     t,
     `systems: [dynamo:R1W1]
@@ -82,7 +82,7 @@ test("a comparison does not overwrite another program's runs.csv", async (t) => 
   t.regex(err, /contains a runs\.csv/);
 });
 
-test("a killed comparison resumes with the same results [long]", async (t) => {
+test("a killed comparison resumes with the same results", async (t) => {
   t.timeout(120_000);
   const { compare, directory } = prepareFile(
     t,

@@ -24,11 +24,11 @@ function createProject(t: ExecutionContext, before = "", after = "") {
   return { place, explore };
 }
 
-test("the examples of docs/model-checking.md print what the page shows [long]", async (t) => {
+test("the examples of docs/model-checking.md print what the page shows", async (t) => {
   t.is(await runExamples(t, createProject(t).place, page, 0), 4);
 });
 
-test("the default bounds find a missing write-back, and one delay does not [long]", async (t) => {
+test("the default bounds find a missing write-back, and one delay does not", async (t) => {
   const { explore } = createProject(t);
   const { code, out } = await explore("--no-color");
   t.is(code, 1);

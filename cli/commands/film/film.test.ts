@@ -26,7 +26,7 @@ test("an unknown case is rejected, and no file is written", async (t) => {
   t.deepEqual(readdirSync(directory), []);
 });
 
-test("--incident chooses the outage to animate, and rejects an unknown one [long]", async (t) => {
+test("--incident chooses the outage to animate, and rejects an unknown one", async (t) => {
   const { type, directory } = createTestCli(t);
   const faults = "[{ at: 1s, crash: leader, for: 3s }, { at: 7s, crash: leader }]";
   writeFileSync(
@@ -49,7 +49,7 @@ test("--incident chooses the outage to animate, and rejects an unknown one [long
   t.regex(err, /unknown incident "outage2" .* did you mean outage-2/);
 });
 
-test("a report gives the command for an incident that it does not animate [long]", async (t) => {
+test("a report gives the command for an incident that it does not animate", async (t) => {
   const { type, directory } = createTestCli(t);
   const faults = "[{ at: 3s, pause: leader, for: 4s }, { at: 12s, kill: leader, for: 3s }]";
   writeFileSync(
@@ -61,7 +61,7 @@ test("a report gives the command for an incident that it does not animate [long]
   t.deepEqual(report.match(/(?<=film report\.html --incident )[\w-]+/g), ["outage-2"]);
 });
 
-test("film defaults to the headline's case, and --case accepts a label [long]", async (t) => {
+test("film defaults to the headline's case, and --case accepts a label", async (t) => {
   const { type, directory } = createTestCli(t);
   const file =
     "systems: [dynamo:R1W1, postgres:local]\nworkload: { rate: 15/s, writes: 100% }\nfaults: [{ at: 1s, isolate: b, for: 3s }]\nduration: 5s";

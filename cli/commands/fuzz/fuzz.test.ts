@@ -15,7 +15,7 @@ function project(t: ExecutionContext, code: string) {
 
 const fuzzStore = ["fuzz", "./store.mjs", "--jobs", "1"];
 
-test("a correct protocol passes, and the output states the evidence [long]", async (t) => {
+test("a correct protocol passes, and the output states the evidence", async (t) => {
   const { type, directory } = project(t, starter);
   const { code, out } = await type(...fuzzStore, "--seeds", "1..12", "--out", "out");
   t.is(code, 0, out);
@@ -24,7 +24,7 @@ test("a correct protocol passes, and the output states the evidence [long]", asy
   t.regex(readFileSync(join(directory, "out/sweep.html"), "utf8"), /injected, in 12 of 12 runs/);
 });
 
-test("a timed search stops at the first failure, which can be rerun and replayed [long]", async (t) => {
+test("a timed search stops at the first failure, which can be rerun and replayed", async (t) => {
   const { type } = project(t, starter.replace("of disk.records", "of []"));
   const { code, out } = await type(...fuzzStore, "--time", "20s", "--json");
   t.is(code, 1);
@@ -37,9 +37,9 @@ test("a timed search stops at the first failure, which can be rerun and replayed
 const silent = starter.replace("if (isWrite) effects.persist(", "if (isWrite) void (");
 
 for (const [name, code] of [
-  ["a protocol that never acknowledges a write does not pass [long]", silent],
+  ["a protocol that never acknowledges a write does not pass", silent],
   [
-    "a scenario that checks only linearizability does not pass if no write is acknowledged [long]",
+    "a scenario that checks only linearizability does not pass if no write is acknowledged",
     silent.replace(/expect: \[.*\]/, "expect: [holds(linearizable)] }]"),
   ],
 ] as const) {
@@ -74,7 +74,7 @@ test("a file may export just the protocol", async (t) => {
   t.regex(out, /linearizable/);
 });
 
-test("bad input is rejected with its cause [long]", async (t) => {
+test("bad input is rejected with its cause", async (t) => {
   const cases: readonly (readonly [string, RegExp])[] = [
     ["fuzz casandra", /did you mean cassandra\?/],
     ["fuzz dynamo --time soon", /invalid --time "soon"/],
@@ -139,7 +139,7 @@ test("a response that is sent before the flush is found", async (t) => {
   t.is((await type(...fuzzStore, "--seeds", "1..100", "--no-shrink")).code, 1);
 });
 
-test("the header of a generated run shows the settings of its own seed [long]", async (t) => {
+test("the header of a generated run shows the settings of its own seed", async (t) => {
   const { type } = createTestCli(t);
   const readSettings = async (...flags: readonly string[]) => {
     const { out } = await type("run", "fuzz:mongodb", "--max-events", "10", ...flags);

@@ -33,7 +33,7 @@ const searches: readonly (readonly [words: string, scenario: string])[] = [
   ["minority-cut", "network-partition"],
 ];
 
-test("typical search terms find the expected scenarios [long]", async (t) => {
+test("typical search terms find the expected scenarios", async (t) => {
   const names = async (...words: readonly string[]) => {
     const { out } = await createTestCli(t)
       .with({ scenarios })
@@ -48,7 +48,7 @@ test("typical search terms find the expected scenarios [long]", async (t) => {
   }
 });
 
-test("every built-in scenario has a topic and is listed under it [long]", async (t) => {
+test("every built-in scenario has a topic and is listed under it", async (t) => {
   const { out } = await createTestCli(t).with({ scenarios }).type("list");
   for (const title of Object.values(topics))
     t.true(out.includes(`\n${title}\n`) || out.startsWith(title));
@@ -70,7 +70,7 @@ test("each command has the same summary in the main help and in its own help", a
   }
 });
 
-test("the closest match of a search is listed first [long]", async (t) => {
+test("the closest match of a search is listed first", async (t) => {
   for (const [words, name] of [
     ["hot key", "hot-partition"],
     ["write skew", "write-skew"],

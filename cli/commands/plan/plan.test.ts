@@ -74,7 +74,7 @@ test("the page has the answer and CloudWatch's metric names", async (t) => {
   t.regex(page, /ConsumedWriteCapacityUnits/);
 });
 
-test("the command for the worst moment shows the same limit [long]", async (t) => {
+test("the command for the worst moment shows the same limit", async (t) => {
   const { run } = createCli(t);
   const plan = JSON.parse((await run(`${overloaded} --json`)).out);
   const { out } = await run(`${plan.worstMomentCommand.replace("npx quorate ", "")} --no-report`);
@@ -83,7 +83,7 @@ test("the command for the worst moment shows the same limit [long]", async (t) =
 
 const shortRun = "run my-table --seed 1 --writes 1 --keys 100 --length 1s";
 
-test("a short run says that its load cannot last, also with --quiet [long]", async (t) => {
+test("a short run says that its load cannot last, also with --quiet", async (t) => {
   const { run } = createCli(t);
   const line = `${shortRun} --rate 60/s --quiet --no-report`;
   const { code, out } = await run(line, "--table", reports);
@@ -93,7 +93,7 @@ test("a short run says that its load cannot last, also with --quiet [long]", asy
   t.is((await run(`${line} --max-throttled 0.1%`, "--table", reports)).code, 1);
 });
 
-test("a throttled run answers no, on the page too, and keeps its verdict [long]", async (t) => {
+test("a throttled run answers no, on the page too, and keeps its verdict", async (t) => {
   const { run, directory } = createCli(t);
   const { code, out } = await run(`${shortRun} --wcu 5 --rate 100/s --json --out here`);
   const { verdict, capacity } = JSON.parse(out);
@@ -105,7 +105,7 @@ test("a throttled run answers no, on the page too, and keeps its verdict [long]"
   t.notRegex(header, /holds|✔|elections/);
 });
 
-test("a run that stops early does not count its pending requests as failures [long]", async (t) => {
+test("a run that stops early does not count its pending requests as failures", async (t) => {
   const line = "run my-table --seed 1 --rate 2000/s --length 5s --max-events 1000 --no-report";
   const answer = async (...more: string[]) => {
     const { code, out } = await createCli(t).run(line, "--json", ...more);

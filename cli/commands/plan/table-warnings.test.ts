@@ -33,7 +33,7 @@ for (const [name, text, warning] of [
   });
 }
 
-test("plan and advise do not repeat a warning as a note [long]", async (t) => {
+test("plan and advise do not repeat a warning as a note", async (t) => {
   const { run } = createModule(t, { "prod_override.tf": override });
   for (const command of ["plan --no-report", "advise"])
     t.is((await run(command)).match(/prod_override/g)?.length, 1, command);

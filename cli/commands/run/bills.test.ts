@@ -49,7 +49,7 @@ test("--bill requires a single seed", async (t) => {
   t.regex(err, /--bill/);
 });
 
-test("the bill for a table with an index and a stream matches the run's metrics [long]", (t) => {
+test("the bill for a table with an index and a stream matches the run's metrics", (t) => {
   const capacity = { mode: "provisioned", read: 400, write: 400 } as const;
   const scenario = myTable.about!({
     name: "orders",

@@ -31,7 +31,7 @@ function findLongestGap(attempts: readonly Attempt[], zones: string) {
 const throttledTransactions =
   "my-table --rate 50/s:8s,1/s:2s --rcu 5 --wcu 5 --max-throttled 1% --requests transact-put";
 
-test("throttled transactions count against --max-throttled [long]", async (t) => {
+test("throttled transactions count against --max-throttled", async (t) => {
   const { code, result, outcome, attempts } = await runCommand(t, throttledTransactions);
   t.like(countRequests(attempts), { total: 395, throttled: 391 });
   t.is(code, 1);
@@ -39,13 +39,13 @@ test("throttled transactions count against --max-throttled [long]", async (t) =>
   t.regex(outcome, /99 % of requests throttled/);
 });
 
-test("throttled transactions are not also called aborted, rejected or uncanceled [long]", async (t) => {
+test("throttled transactions are not also called aborted, rejected or uncanceled", async (t) => {
   const { text } = await runCommand(t, throttledTransactions);
   t.regex(text, / served, 391 throttled/);
   t.notRegex(text, /aborted|rejected|none canceled(?! by a conflict)/);
 });
 
-test("interactive transactions are neither reads on the page nor missing from writesServed [long]", async (t) => {
+test("interactive transactions are neither reads on the page nor missing from writesServed", async (t) => {
   const { page, attempts, measures } = await runCommand(t, "write-skew");
   const transactions = attempts.filter(({ kind }) => kind === "transaction");
   t.is(transactions.length, 411);
@@ -57,7 +57,7 @@ test("interactive transactions are neither reads on the page nor missing from wr
   t.is(measures.writesServed?.value, served / total);
 });
 
-test("writes that are rolled back do not end an outage [long]", async (t) => {
+test("writes that are rolled back do not end an outage", async (t) => {
   const { code, facts, text, attempts } = await runFile(
     t,
     `systems: [mongodb:w:1+local]
@@ -82,7 +82,7 @@ expect: { maxOutage: 2s }`,
   t.regex(text, new RegExp(`outcome: ✖ ${rolledBack} writes lost`));
 });
 
-test("the time between requests is no outage of the majority side [long]", async (t) => {
+test("the time between requests is no outage of the majority side", async (t) => {
   const { facts, outcome } = await runFile(
     t,
     `systems: [dynamodb]
@@ -96,7 +96,7 @@ faults: [{ at: 5s, isolate: c, for: 50s }]`,
   t.regex(outcome, /unavailable for at least (4[5-9]|50)\.\d s on the minority side only/);
 });
 
-test("only the minority side has an outage, at either read level [long]", async (t) => {
+test("only the minority side has an outage, at either read level", async (t) => {
   const { result, outcome } = await runFile(
     t,
     `systems: [dynamodb:eventual, dynamodb:strong]
@@ -127,7 +127,7 @@ duration: 4s`,
   t.is(facts.minorityOutage?.until, until);
 });
 
-test("increments that were applied twice reach the outcome [long]", async (t) => {
+test("increments that were applied twice reach the outcome", async (t) => {
   const { outcome, page, attempts } = await runFile(
     t,
     `systems: [dynamodb]
@@ -140,7 +140,7 @@ duration: 30s`,
   for (const text of [outcome, page]) t.regex(text, /✖ At least 124 increments applied twice/);
 });
 
-test("the outcome names an outage next to the failed requests [long]", async (t) => {
+test("the outcome names an outage next to the failed requests", async (t) => {
   const { outcome, facts, attempts } = await runFile(
     t,
     `systems: [dynamodb]
@@ -153,13 +153,13 @@ faults: [{ at: 5s, slow-link: 200ms, between: [leader, followers], for: 10s }]`,
   t.regex(outcome, /unavailable for 9\.76 s.*19\.4 % of requests failed/);
 });
 
-test("stale reads without a fault have the assumed clock error as their cause [long]", async (t) => {
+test("stale reads without a fault have the assumed clock error as their cause", async (t) => {
   const { outcome, page } = await runFile(t, "systems: [cassandra:QUORUM]\nworkload: { keys: 10 }");
   for (const text of [outcome, page])
     t.regex(text, /0\.4 % of reads stale \([^)]*assumed clockError=10ms/);
 });
 
-test("the lost increments of a read-modify-write counter are data loss [long]", async (t) => {
+test("the lost increments of a read-modify-write counter are data loss", async (t) => {
   const { outcome, text, page, measures, attempts } = await runCommand(
     t,
     "my-table --requests read-then-put --keys 1 --rate 300/s --length 3s",
@@ -182,7 +182,7 @@ test("a harmless outcome that rests on few requests says so", async (t) => {
   for (const text of [outcome, page]) t.regex(text, new RegExp(`● .*only ${total} requests`));
 });
 
-test("a read-modify-write is part of an outage, also next to plain reads [long]", async (t) => {
+test("a read-modify-write is part of an outage, also next to plain reads", async (t) => {
   const { facts, attempts } = await runFile(
     t,
     `{systems: [dynamodb], workload: {rate: 60/s, keys: 10, requests: {get: 1, read-then-put: 1}},
@@ -193,7 +193,7 @@ test("a read-modify-write is part of an outage, also next to plain reads [long]"
   t.true(Math.abs(until - from - (gap.until - gap.from)) < 250_000);
 });
 
-test("among systems with the same tone, the longest outage leads [long]", async (t) => {
+test("among systems with the same tone, the longest outage leads", async (t) => {
   const { outcome, text } = await runFile(
     t,
     `{systems: [dynamodb, mongodb], workload: {rate: 20/s}, faults: [{at: 2s, crash: leader}], duration: 20s}`,
@@ -202,7 +202,7 @@ test("among systems with the same tone, the longest outage leads [long]", async 
   t.regex(text, /From 2 s to 20 s, the leader/);
 });
 
-test("a write that a resumed primary acknowledges too late is not lost [long]", async (t) => {
+test("a write that a resumed primary acknowledges too late is not lost", async (t) => {
   const { facts, attempts } = await runFile(
     t,
     `{systems: ["mongodb:w:1+local"], workload: {rate: 40/s, keys: 20, requests: add-one},
@@ -212,7 +212,7 @@ test("a write that a resumed primary acknowledges too late is not lost [long]", 
   t.deepEqual(facts.writes.losses, []);
 });
 
-test("a setting applies to the databases of a scenario that have it [long]", async (t) => {
+test("a setting applies to the databases of a scenario that have it", async (t) => {
   const file = "{systems: [dynamodb, cassandra], workload: {rate: 5/s}, duration: 1s}";
   const { result, text } = await runCommand(t, "mine.yaml --set gc_grace_seconds=60", {
     "mine.yaml": file,

@@ -23,7 +23,7 @@ duration: 1s
 systems: `;
 const flags = "--wcu 100 --start in-service --rate 300/s --writes 1 --keys 100";
 
-test("a table that lives on burst capacity gets the answer of my-table [long]", async (t) => {
+test("a table that lives on burst capacity gets the answer of my-table", async (t) => {
   const { directory, run, json } = withFile(t, `${burst}[dynamo, dynamodb]`);
   const { capacity, outcome } = await json("run a.yaml --jobs 1");
   t.is(capacity.sentence, (await json(`run my-table ${flags} --length 1s`)).capacity.sentence);
@@ -41,7 +41,7 @@ test("a table that lives on burst capacity gets the answer of my-table [long]", 
   t.true((await json("run a.yaml --system dynamodb --rate 50/s")).capacity.isYes);
 });
 
-test("throttling is as severe as in my-table, and a fault is no lack of capacity [long]", async (t) => {
+test("throttling is as severe as in my-table, and a fault is no lack of capacity", async (t) => {
   const run = (rest: string) =>
     withFile(
       t,
@@ -56,7 +56,7 @@ test("throttling is as severe as in my-table, and a fault is no lack of capacity
   });
 });
 
-test("plan and advise read a scenario file, and name what they leave out [long]", async (t) => {
+test("plan and advise read a scenario file, and name what they leave out", async (t) => {
   const { json } = withFile(
     t,
     `${burst}[mongodb, dynamodb]\nsettings: { burstSeconds: 100 }\nfaults: [{ at: 0.5s, crash: follower }]`,
@@ -71,7 +71,7 @@ test("plan and advise read a scenario file, and name what they leave out [long]"
   t.true((await json(fix.replay.replace("npx quorate ", ""))).answer.isYes);
 });
 
-test("a strongly consistent table with auto scaling can be planned [long]", async (t) => {
+test("a strongly consistent table with auto scaling can be planned", async (t) => {
   const { json } = withFile(
     t,
     `systems: dynamodb
@@ -89,7 +89,7 @@ test("plan rejects a file that it cannot model", async (t) => {
   t.regex((await run("plan log.csv")).err, /not a scenario file.*--workload/);
 });
 
-test("an answer from a plan does not present its request count as the run's [long]", async (t) => {
+test("an answer from a plan does not present its request count as the run's", async (t) => {
   const { capacity } = await withFile(
     t,
     `systems: dynamodb
@@ -102,7 +102,7 @@ faults: [{ at: 1s, crash: leader }]`,
   t.regex(capacity.sentence, /120\splanned requests in 6\ss.*uses average request rates/);
 });
 
-test("throttling does not start before the spike that causes it [long]", async (t) => {
+test("throttling does not start before the spike that causes it", async (t) => {
   const spike = "--wcu 5 --rcu 5 --rate 3/s:4s,40/s:4s --writes 0.7 --keys 50";
   const { out } = await withFile(t, "").run(`run my-table ${spike} --seed 54 --json --no-report`);
   const { capacity, cases } = JSON.parse(out);

@@ -11,7 +11,7 @@ const file = {
   metrics: ["failovers"],
 };
 
-test("every command runs a file's cases, or says that it cannot [long]", async (t) => {
+test("every command runs a file's cases, or says that it cannot", async (t) => {
   const { directory, type } = createTestCli(t);
   writeFileSync(join(directory, "f.json"), JSON.stringify(file));
   const command = (line: string) => type(...line.split(" "));

@@ -18,7 +18,7 @@ faults: [{ at: 5s, crash: leader, for: 15s }]
 duration: 30s
 expect: { maxOutage: 2s }`;
 
-test("an unmet expectation fails with every flag [long]", async (t) => {
+test("an unmet expectation fails with every flag", async (t) => {
   const type = withFile(t, gate);
   for (const flags of [
     "--rate 10/s",
@@ -46,7 +46,7 @@ test("an unmet expectation fails with every flag [long]", async (t) => {
   t.regex((await type("shrink a.yaml --seed 1 --rate 10/s")).out, /cannot shrink outage/);
 });
 
-test("an expectation that a run cannot evaluate makes it unknown [long]", async (t) => {
+test("an expectation that a run cannot evaluate makes it unknown", async (t) => {
   const brief = "workload: { rate: 10/s }\nduration: 2s\nsystems:";
   for (const [file, flags, reason] of [
     [gate, "--length 3s", /before the last fault/],
@@ -66,7 +66,7 @@ test("an expectation that a run cannot evaluate makes it unknown [long]", async 
   }
 });
 
-test("--system selects the entry with that level, and its expectations [long]", async (t) => {
+test("--system selects the entry with that level, and its expectations", async (t) => {
   const type = withFile(
     t,
     `systems: [cassandra:ALL, { system: cassandra:ONE, expect: { holds: no-stale-reads } }]
@@ -79,7 +79,7 @@ duration: 4s`,
   t.is((await type(`${run} --system cassandra:ALL`)).code, 0);
 });
 
-test("flags that repeat the file give the same run [long]", async (t) => {
+test("flags that repeat the file give the same run", async (t) => {
   const type = withFile(
     t,
     'systems: dynamodb\nworkload: { rate: "40/s:1s,10/s", keys: 9, shards: 3 }\nduration: 2s',
@@ -89,7 +89,7 @@ test("flags that repeat the file give the same run [long]", async (t) => {
   t.is(await fingerprint(" --system dynamodb --keys 9 --rate 40/s:1s,10/s"), await fingerprint(""));
 });
 
-test("no flag removes a system that has an injected bug [long]", async (t) => {
+test("no flag removes a system that has an injected bug", async (t) => {
   const type = withFile(
     t,
     "systems: [dynamo, { system: dynamodb, settings: { bug: ack-before-quorum } }]\nduration: 1s",

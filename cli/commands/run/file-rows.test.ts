@@ -65,7 +65,7 @@ duration: 2s`,
   t.regex(text, /increments none found to be applied twice/);
 });
 
-test("every Region's lag is shown, even if the rows must be shortened [long]", async (t) => {
+test("every Region's lag is shown, even if the rows must be shortened", async (t) => {
   const { text } = await run(
     t,
     `systems: dynamodb
@@ -77,7 +77,7 @@ duration: 3s`,
   for (const region of "abcd") t.regex(text, new RegExp(`to ${region}: [^;]*max \\d`));
 });
 
-test("a Region that was in the majority and then isolated is described as isolated [long]", async (t) => {
+test("a Region that was in the majority and then isolated is described as isolated", async (t) => {
   const { text } = await run(
     t,
     `systems: dynamodb
@@ -89,7 +89,7 @@ duration: 15s`,
   t.regex(text, /minority side b: served 0 % of/);
 });
 
-test("throttling while a GSI catches up is not the cause of its lag [long]", async (t) => {
+test("throttling while a GSI catches up is not the cause of its lag", async (t) => {
   const { text } = await run(
     t,
     `systems: dynamodb
@@ -114,7 +114,7 @@ expect: {metrics: {lostIncrements: {min: 5}}}`,
   t.is(code, 0, text);
 });
 
-test("the header says what dynamodb is, and what the other databases lack [long]", async (t) => {
+test("the header says what dynamodb is, and what the other databases lack", async (t) => {
   const plain = await run(t, "systems: dynamodb\nduration: 1s");
   t.regex(
     plain.text,
@@ -204,13 +204,13 @@ faults: [{at: 2s, priorities: [a, b, c], delay: 20ms, for: 4s}]`,
 ];
 
 for (const [title, file, ...expected] of wordings) {
-  test(`${title} [long]`, async (t) => {
+  test(`${title}`, async (t) => {
     const { text } = await run(t, `${file}\nduration: 8s`);
     for (const pattern of expected) t.regex(text, pattern);
   });
 }
 
-test("failed conditions leave out requests that waited for the final healing [long]", async (t) => {
+test("failed conditions leave out requests that waited for the final healing", async (t) => {
   const { text } = await run(
     t,
     `systems: dynamodb

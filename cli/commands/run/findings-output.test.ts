@@ -15,7 +15,7 @@ const record = async (text: string, isRecorded = false) =>
 const layout = { paint: plainPaint, width: 100, height: 30, showsPrice: false };
 const index = (name: string): string => `{name: by-${name}, partitionKey: ${name}, partitions: 1}`;
 
-test("the table of several systems has a dash for the lag and throttling that a database lacks [long]", async (t) => {
+test("the table of several systems has a dash for the lag and throttling that a database lacks", async (t) => {
   const { result } = await record(`systems: [dynamodb, postgres]
 table: {maxWcu: 1, indexes: [${index("state")}]}
 workload: {rate: 30/s, writes: 1}
@@ -26,7 +26,7 @@ duration: 1s`);
   t.regex(text, /throttled \(at the table's on-demand maximum of 1\sWCU\)/);
 });
 
-test("one case keeps only the first entry of each finding if all would not fit [long]", async (t) => {
+test("one case keeps only the first entry of each finding if all would not fit", async (t) => {
   const { result } = await record(`systems: dynamodb
 table: {indexes: [${["a", "b", "c", "d"].map(index).join(", ")}]}
 topology: {timerPhases: fixed, placement: fixed}
@@ -40,7 +40,7 @@ duration: 1s`);
   t.regex(brief, /by-b: p50 .*;\s+by-a:\s+max .*;\s+by-d:\s+max .*;\s+by-c:\s+max /s);
 });
 
-test("a fault that shows only in a GSI's lag opens the report with that lag over time [long]", async (t) => {
+test("a fault that shows only in a GSI's lag opens the report with that lag over time", async (t) => {
   const { result, cases } = await record(
     `systems: dynamodb
 table: {partitions: 1, indexes: [${index("state")}]}

@@ -4,7 +4,7 @@ import { createTestCli } from "../../commands.test-helper.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 
-test("--bug runs the same simulation as --set bug=NAME [long]", async (t) => {
+test("--bug runs the same simulation as --set bug=NAME", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const run = async (...flags: readonly string[]): Promise<RunResult> => {
     const common = ["--seed", "1", "--for", "1s", "--no-report", "--json"];

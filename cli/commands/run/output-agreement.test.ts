@@ -241,7 +241,7 @@ async function checkDraws(t: ExecutionContext, kinds: readonly fc.Arbitrary<Draw
   return sums;
 }
 
-test("all outputs agree with the history about throttled, failed and lost requests [long]", async (t) => {
+test("all outputs agree with the history about throttled, failed and lost requests", async (t) => {
   const sums = await checkDraws(
     t,
     [
@@ -258,7 +258,7 @@ test("all outputs agree with the history about throttled, failed and lost reques
   for (const name of ["served", "throttled", "failed", "lost"]) t.true(sums[name]! > 0, name);
 });
 
-test("all outputs agree with the history for every database, request type and fault [long]", async (t) => {
+test("all outputs agree with the history for every database, request type and fault", async (t) => {
   const plain = ["get=1,put=1", "put"];
   const basic = [...plain, "read-then-put"];
   const all = [...basic, "add-one", "transact-put", "transact-add-one"];
@@ -326,7 +326,7 @@ const comparedFiles = {
 };
 
 for (const [title, { file, nonzero }] of Object.entries(comparedFiles)) {
-  test(`run and compare report the same figures for ${title} [long]`, async (t) => {
+  test(`run and compare report the same figures for ${title}`, async (t) => {
     const scenario = { workload: { rate: "20/s" }, duration: "20s", ...file };
     const cli = createCatalogCli(t, { "both.json": JSON.stringify(scenario) });
     for (const seed of ["1", "2"]) {

@@ -34,7 +34,7 @@ async function run(t: ExecutionContext, input: string | readonly string[]) {
   };
 }
 
-test("write transactions count as acknowledged writes and in the outage [long]", async (t) => {
+test("write transactions count as acknowledged writes and in the outage", async (t) => {
   const { out, result, successes } = await run(
     t,
     `systems: [mysql]
@@ -52,7 +52,7 @@ duration: 6s`,
   t.regex(out, /outcome: ▲ Writes unavailable for [34]/);
 });
 
-test("increments that a read and a put overwrite are reported as lost [long]", async (t) => {
+test("increments that a read and a put overwrite are reported as lost", async (t) => {
   const { out, successes } = await run(
     t,
     `systems: [cassandra:QUORUM]
@@ -65,7 +65,7 @@ duration: 1s`,
   t.notRegex(out, /✔|None lost|As the scenario predicts/);
 });
 
-test("the system that loses writes leads, and `lost` says what it counts [long]", async (t) => {
+test("the system that loses writes leads, and `lost` says what it counts", async (t) => {
   const { out, page, result } = await run(
     t,
     `systems: [dynamodb, "mongodb:w:1+local"]
@@ -84,7 +84,7 @@ duration: 20s`,
   t.notRegex(mongodb, /<dt>(acknowledged writes )?lost<|none lost/);
 });
 
-test("an outage that never ends is a lower bound, and is not drawn as a failover [long]", async (t) => {
+test("an outage that never ends is a lower bound, and is not drawn as a failover", async (t) => {
   const { out, page } = await run(
     t,
     `systems: [dynamodb]
@@ -96,7 +96,7 @@ duration: 4s`,
   t.true(page.includes(">no writes for at least"));
 });
 
-test("a case's sentence, tile and summary count the same writes [long]", async (t) => {
+test("a case's sentence, tile and summary count the same writes", async (t) => {
   const { out, page, result } = await run(t, ["write-skew"]);
   const count = result.cases[0].evidence.writesAcknowledged;
   t.true(page.includes(`of ${count} writes`));
@@ -105,7 +105,7 @@ test("a case's sentence, tile and summary count the same writes [long]", async (
   t.is(result.outcome.cases[2].loss.tone, "bad");
 });
 
-test("a run that throttles reads and writes names both limits [long]", async (t) => {
+test("a run that throttles reads and writes names both limits", async (t) => {
   const flags = "--wcu 20 --rcu 5 --rate 200/s:1s,100/s:1s --writes 0.5 --keys 5";
   const { result, page } = await run(t, ["my-table", ...flags.split(" ")]);
   t.regex(result.capacity.sentence, /needs [\d.]+ RCU/);
@@ -113,7 +113,7 @@ test("a run that throttles reads and writes names both limits [long]", async (t)
   t.false(page.includes("Unused capacity saved for bursts"));
 });
 
-test("writes that are acknowledged after the final read were not read back [long]", async (t) => {
+test("writes that are acknowledged after the final read were not read back", async (t) => {
   const flags = "--wcu 50 --rate 200/s --writes 1 --batch 25 --length 10s --keys 20";
   const { evidence, measures } = (await run(t, ["my-table", ...flags.split(" ")])).result.cases[0];
   t.is(evidence.writesReadBack, measures.writesReadBack.value);
@@ -124,7 +124,7 @@ test("a run that ends before its fault says so", async (t) => {
   t.true(page.includes("no fault occurs before then"));
 });
 
-test("a lost update is reported even if random faults disable its check [long]", async (t) => {
+test("a lost update is reported even if random faults disable its check", async (t) => {
   const { result } = await run(t, ["repeatable-reads-and-lost-updates", "--faults", "random"]);
   const [postgres, mysql] = result.outcome.cases;
   t.is(postgres.loss.text, "None lost");

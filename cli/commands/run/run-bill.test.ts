@@ -59,7 +59,7 @@ test("each Region of a global table has 25 GB of free storage", async (t) => {
   t.is(cents(line(result, "storage").onDemand), 1);
 });
 
-test("the month follows the configured rate, whichever requests were drawn [long]", async (t) => {
+test("the month follows the configured rate, whichever requests were drawn", async (t) => {
   for (const flags of ["--seed 1", "--seed 2", "--seed 3", "--length 1ms"]) {
     t.is(cents((await bill(t, `--rate 1/s ${flags}`)).month.onDemand), 0.61, flags);
   }
@@ -89,7 +89,7 @@ test("a run that a plan cannot model is billed without storage growth", async (t
   t.deepEqual(result.untold, ["the growth of storage"]);
 });
 
-test("existing data that scans do not read is reported, also with --quiet [long]", async (t) => {
+test("existing data that scans do not read is reported, also with --quiet", async (t) => {
   const flags = "--stored 100GB --requests scan --rate 1/s --length 2s --quiet";
   t.regex(await run(t, flags), /not scanned +Scans read only the simulated items/);
   t.regex((await bill(t, flags)).untold.join(), /scanning/);
@@ -126,7 +126,7 @@ test("the size of an index is billed", async (t) => {
   t.deepEqual(result.untold, []);
 });
 
-test("a large table's bill does not depend on --no-report, and its outage is a lower bound [long]", async (t) => {
+test("a large table's bill does not depend on --no-report, and its outage is a lower bound", async (t) => {
   const cli = createTestCli(t).with({ scenarios });
   writeFileSync(join(cli.directory, "f.yaml"), "[{ at: 1s, crash: leader }]");
   const flags =

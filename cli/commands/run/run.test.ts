@@ -168,7 +168,7 @@ test("a changed setting changes the run and its hash", async (t) => {
   t.is(checked.fingerprint, usual.fingerprint);
 });
 
-test("a run's folder contains all its files, and the same seed produces identical bytes [long]", async (t) => {
+test("a run's folder contains all its files, and the same seed produces identical bytes", async (t) => {
   const { type, directory } = createTestCli(t);
   await type("run", "two-cases", "--seed", "7", "--out", "one");
   await type("run", "two-cases", "--seed", "7", "--out", "two", "--json");

@@ -22,13 +22,13 @@ workload: { rate: 30/s, keys: 10, reads: strong }
 duration: 10s
 `;
 
-test("a plan divides strong reads among the Regions that have clients [long]", async (t) => {
+test("a plan divides strong reads among the Regions that have clients", async (t) => {
   t.regex(await print(t, createStrongFile(20), "plan"), /answer: Yes\./);
   t.regex(await print(t, createStrongFile(8), "plan"), /needs 10\.5 RCU and has 8/);
   t.regex(await print(t, createStrongFile(20, ", allRegions: false"), "plan"), /needs 21 RCU/);
 });
 
-test("a run does not compare the reads of all Regions with one Region's capacity [long]", async (t) => {
+test("a run does not compare the reads of all Regions with one Region's capacity", async (t) => {
   const fault = "faults: [{ at: 2s, isolate: us-west-2, for: 6s }]";
   const isolated = await print(t, createStrongFile(20) + fault, "run", 92025);
   t.regex(isolated, /throttling reads at the fallback rate .* about 1\d RCU in the busiest Region/);
@@ -37,7 +37,7 @@ test("a run does not compare the reads of all Regions with one Region's capacity
   t.regex(healthy, /15 RCU, which Regions share only in the simulation.*capacity answer: Yes\./);
 });
 
-test("a yes that depends on retries names the overload [long]", async (t) => {
+test("a yes that depends on retries names the overload", async (t) => {
   const file = `systems: dynamodb
 table: { partitionKey: id, sortKey: day, indexes: [{ name: by-state, partitionKey: state }], wcu: 10..200, indexWarmRcu: 18000 }
 workload: { rate: 5..30/s, requests: { query: 1, read-then-put: 2, get: 1 }, keys: 200, shards: 4, sortKeys: time, attributes: { state: 3 }, index: by-state, length: 10s }
@@ -48,7 +48,7 @@ faults: [{ at: 1s, outage: b, for: 5s }]`;
   );
 });
 
-test("the answer starts with the limit that throttled the most [long]", async (t) => {
+test("the answer starts with the limit that throttled the most", async (t) => {
   const file = `systems: dynamodb
 table: { wcu: 1, rcu: 20 }
 workload: { rate: 10/s, requests: { transact-get: 2, scan: 1, read-then-put: 2 }, itemBytes: 3KB, keys: sequential:40, segments: 3, reads: strong }
@@ -63,7 +63,7 @@ for (const [request, access, unit] of [
   ["transact-get", "reads", "RCU"],
   ["transact-put", "writes", "WCU"],
 ]) {
-  test(`a workload of only ${request} names its limit [long]`, async (t) => {
+  test(`a workload of only ${request} names its limit`, async (t) => {
     const file = `systems: dynamodb
 table: { wcu: 20, rcu: 20 }
 workload: { rate: 20/s, requests: { ${request}: 1 }, keys: 200 }
@@ -73,7 +73,7 @@ duration: 4s`;
   });
 }
 
-test("overlapping losses are not shown as a breakdown [long]", async (t) => {
+test("overlapping losses are not shown as a breakdown", async (t) => {
   const file = `systems: dynamodb
 table: { regions: [us-east-1, us-west-2] }
 workload: { rate: 40/s, requests: { read-then-put: 1 }, keys: 3 }
@@ -91,14 +91,14 @@ faults:
 ${["a", "b", "c"].map((zone) => `  - { at: ${at}, wipe: storage-${zone}, for: 200ms }`).join("\n")}
 `;
 
-test("a bound on lost writes is unknown if unchecked writes could exceed it [long]", async (t) => {
+test("a bound on lost writes is unknown if unchecked writes could exceed it", async (t) => {
   const bound = (max: number) =>
     print(t, `${createWipeFile("1s")}expect: { metrics: { lost: { max: ${max} } } }`);
   t.regex(await bound(0), /expected at most 0, but the survival of up to \d+ .*verdict: unknown/);
   t.notRegex(await bound(1_000), /but the survival/);
 });
 
-test("initial items are not counted as acknowledged writes [long]", async (t) => {
+test("initial items are not counted as acknowledged writes", async (t) => {
   const file = createWipeFile("3s").replace("writes: 1, keys: 3", "keys: 100, items: 100");
   t.regex(
     await print(t, `${file}expect: { holds: acknowledged-writes-survive }`),
@@ -106,7 +106,7 @@ test("initial items are not counted as acknowledged writes [long]", async (t) =>
   );
 });
 
-test("throttling names a changed capacity, and is not the outage of a zone [long]", async (t) => {
+test("throttling names a changed capacity, and is not the outage of a zone", async (t) => {
   const file = `systems: [ { system: dynamodb, label: mine } ]
 table: { ttl: until, wcu: 1, updateTable: 2s:150/50 }
 workload: { rate: 10/s, requests: { delete: 2, transact-add-one: 1 }, itemBytes: 20KB, keys: 3, attributes: { until: 2s } }
@@ -125,7 +125,7 @@ settings: { handOver: false, capacityUpdateDelay: 1s, maxTtlDeletionDelay: 2s, t
   t.notRegex(out, /writes from zone/);
 });
 
-test("a brief outage does not hide a slowdown [long]", async (t) => {
+test("a brief outage does not hide a slowdown", async (t) => {
   const file = `systems: [ dynamodb ]
 table: { sortKey: day, regions: [ us-east-1, us-west-2 ], partitions: 1, stored: 25GB }
 workload: { rate: 5..30/s, requests: { add-one: 3, get: 2 }, keys: 200, sortKeys: time, reads: strong }
@@ -138,7 +138,7 @@ settings: { handOver: false }`;
   t.regex(out, /outcome: [^:]*in total\), faults raised p99 write latency from 2\.98 ms to 353 ms/);
 });
 
-test("repeated read outages are counted if writes are rare [long]", async (t) => {
+test("repeated read outages are counted if writes are rare", async (t) => {
   const file = `systems: [ { system: mongodb:w:1+local, label: mine } ]
 table: { indexes: [ { name: by-state, partitionKey: state, projection: [ note ] } ], stored: 25GB }
 topology: { zones: { a: {}, b: { nodes: 2, clients: 1 }, c: { priority: 2 } }, leader: b }
@@ -152,7 +152,7 @@ faults:
   t.regex(out, /reads unavailable for at least 10\.7 s \(longest of 2 outages, /);
 });
 
-test("two failovers are two read outages, and not a slowdown [long]", async (t) => {
+test("two failovers are two read outages, and not a slowdown", async (t) => {
   const file = `systems: [ mongodb ]
 workload: { rate: "40/s:2s,10/s", itemBytes: 200B, keys: sequential:40, reads: eventual, clients: 12 }
 duration: 45s
@@ -165,7 +165,7 @@ faults:
   t.notRegex(out, /faults raised/);
 });
 
-test("the outcome gives the share of a failure that affected under half of the requests [long]", async (t) => {
+test("the outcome gives the share of a failure that affected under half of the requests", async (t) => {
   const file = `systems: [ cassandra ]
 table: { indexes: [ { name: by-state, partitionKey: state, sortKey: total } ], stream: keys-only }
 workload: { rate: 10/s, requests: { transact-add-one: 2, put: 1, put-if-absent: 2 }, keys: 3, items: 0, attributes: { state: zipf:0.99:10 } }

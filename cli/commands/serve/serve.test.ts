@@ -299,7 +299,7 @@ test("with DynamoDB Local's flags, a request that it accepts gets only a warning
   await code;
 });
 
-test("quorate test suggests --lenient, and then passes with a warning [long]", async (t) => {
+test("quorate test suggests --lenient, and then passes with a warning", async (t) => {
   const options = JSON.stringify({ method: "POST", headers: createTableHeaders });
   const script = `require("http").request(process.env.AWS_ENDPOINT_URL, ${options}, ({ statusCode }) => process.exit(statusCode === 200 ? 0 : 1)).end('${mixedBilling}')`;
   const words = [

@@ -133,7 +133,7 @@ test("a failure that the injected bug did not cause is reported as such", async 
   t.regex(out, /\nThe check also fails without the injected bug\.\n/);
 });
 
-test("an interrupted shrink writes the smallest failing run so far [long]", async (t) => {
+test("an interrupted shrink writes the smallest failing run so far", async (t) => {
   const cli = createTestCli(t);
   const interrupted = cli.with({ receivesSignals: true, askedToEnd: async () => {} });
   const { code, out, err } = await interrupted.type(...wrong, "--out", "least.json");

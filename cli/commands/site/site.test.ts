@@ -45,7 +45,7 @@ test("the link check finds missing files, missing fragments and repeated IDs", (
   ]);
 });
 
-test("each scenario is simulated once, and only the whole site compares by default [long]", async (t) => {
+test("each scenario is simulated once, and only the whole site compares by default", async (t) => {
   const all = await readScenarioIndex(memoryIo({ directory: ".", scenarios }));
   const listEmbedded = (names: readonly string[], compare: boolean) =>
     planPages(all, names, compare)
@@ -66,7 +66,7 @@ test("each scenario is simulated once, and only the whole site compares by defau
   ]);
 });
 
-test("the tour names scenarios and cases that exist [long]", async (t) => {
+test("the tour names scenarios and cases that exist", async (t) => {
   const all = await readScenarioIndex(memoryIo({ directory: ".", scenarios }));
   for (const { scenario, lead } of tourStops) {
     const { cases } = all.find(({ name }) => name === scenario)!;
@@ -74,7 +74,7 @@ test("the tour names scenarios and cases that exist [long]", async (t) => {
   }
 });
 
-test("the commands on the front page work [long]", async (t) => {
+test("the commands on the front page work", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   for (const { command } of waysToStart) {
     const { code, err } = await type(...command.split(" ").slice(2));

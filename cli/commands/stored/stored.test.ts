@@ -13,7 +13,7 @@ const released = (name: string): string =>
   fileURLToPath(new URL(`../../released/${name}`, import.meta.url));
 const sweep = ["sweep", "all-well", "--seeds", "1..2", "--jobs", "1", "--quiet"];
 
-test("runs and sweeps of all versions are listed, and later results are added [long]", async (t) => {
+test("runs and sweeps of all versions are listed, and later results are added", async (t) => {
   const { type, directory } = createTestCli(t).with({
     now: () => new Date(Date.UTC(2026, 11, 23, 9, 5)),
   });

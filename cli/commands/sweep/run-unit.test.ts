@@ -11,7 +11,7 @@ import { createSeedLine } from "./seed-line.ts";
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 
 for (const database of databaseNames) {
-  test(`a search of ${database} stores the results of runs with metrics [long]`, async (t) => {
+  test(`a search of ${database} stores the results of runs with metrics`, async (t) => {
     const name = `fuzz:${database}`;
     const scenario = await findScenario({ scenarios }, name);
     const [first] = await loadSystemBugs(database);
@@ -24,7 +24,7 @@ for (const database of databaseNames) {
   });
 }
 
-test("a run keeps its metrics if a check reads one [long]", async (t) => {
+test("a run keeps its metrics if a check reads one", async (t) => {
   const { generate: _, ...drawn } = await findScenario({ scenarios }, "fuzz:dynamo");
   const readsMetric = holds(
     defineMetricCheck({

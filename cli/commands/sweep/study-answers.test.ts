@@ -26,7 +26,7 @@ async function sweep(t: ExecutionContext, file: string, metric: string, ...flags
   return { text, count: `on ${affected} of 3 seeds (${affected > 1 ? "at most " : ""}${worst})` };
 }
 
-test("a sweep counts the seeds whose final reads miss writes [long]", async (t) => {
+test("a sweep counts the seeds whose final reads miss writes", async (t) => {
   const file = `systems: [cassandra:QUORUM]
 topology: { zones: { one: 2, two: 2 }, replicationFactor: 3 }
 workload: { rate: 20/s, writes: 100%, keys: 1000 }
@@ -37,7 +37,7 @@ duration: 80s`;
   t.regex(text, /; writes to some keys unavailable on 3 of 3 seeds/);
 });
 
-test("a sweep gives the spread of Patroni's outage [long]", async (t) => {
+test("a sweep gives the spread of Patroni's outage", async (t) => {
   const file = `systems: [postgres]
 settings: { ttl: 60, loop_wait: 40, retry_timeout: 10 }
 workload: { rate: 5/s, writes: 100% }
@@ -46,7 +46,7 @@ faults: [{ at: 30s, isolate: primary, for: 2min }]`;
   t.true(text.includes(`outcome: ▲ Writes unavailable ${count}`), text);
 });
 
-test("a sweep states overwritten updates, with and without the fault [long]", async (t) => {
+test("a sweep states overwritten updates, with and without the fault", async (t) => {
   const file = `systems: [dynamodb]
 table: { regions: [us-east-1, eu-west-1] }
 workload: { rate: 20/s, requests: add-one, keys: 5 }
@@ -57,7 +57,7 @@ duration: 8s`;
   t.regex(text, /added by faults updates overwritten [\d ]+ \+\d/);
 });
 
-test("a sweep of a GSI leads with its lag [long]", async (t) => {
+test("a sweep of a GSI leads with its lag", async (t) => {
   const file = `systems: [dynamodb]
 table: { indexes: [{ name: by-state, partitionKey: state }] }
 workload: { rate: 50/s, requests: put, keys: 1000, attributes: { state: 3 }, items: 0 }
@@ -68,7 +68,7 @@ expect: { metrics: { indexLagMax: { max: 5s } } }`;
   t.regex(text, /worst seed index lag max .* expect: met on 3 of 3 seeds/);
 });
 
-test("a study reports an overload that burst capacity hides [long]", async (t) => {
+test("a study reports an overload that burst capacity hides", async (t) => {
   const { type, directory } = createTestCli(t);
   const file = `systems: [dynamodb]
 table: { wcu: 10, rcu: 10 }

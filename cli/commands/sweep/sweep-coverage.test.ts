@@ -12,7 +12,7 @@ const linesOf = (text: string) =>
     .slice(1)
     .map((line) => JSON.parse(line));
 
-test("a guided search gives the same results with any number of workers and after an interruption [long]", async (t) => {
+test("a guided search gives the same results with any number of workers and after an interruption", async (t) => {
   let now = 0;
   const { type, directory } = createTestCli(t).with({ now: () => new Date((now += 400)) });
   const results = (folder: string): string =>

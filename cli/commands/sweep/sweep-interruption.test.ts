@@ -70,7 +70,7 @@ test("an interrupted sweep resumes", async (t) => {
   t.regex(out, /resumed +2 runs.*no check failed in any of 4 runs/s);
 });
 
-test("only the first failure of each check is printed during the search [long]", async (t) => {
+test("only the first failure of each check is printed during the search", async (t) => {
   const { type } = createTestCli(t).with({ directory: createProject(t, forgetful) });
   const words = "fuzz ./store.mjs --seeds 1..20 --keep-going --no-shrink --jobs 1".split(" ");
   const { out, err } = await type(...words, "--json");
@@ -106,7 +106,7 @@ for (const [signal, jobs] of [
   ["SIGTERM", 1],
   ["SIGINT", 2],
 ] as const) {
-  test(`a failure reaches a pipe at once, and ${signal} prints the summary with --jobs ${jobs} [long]`, async (t) => {
+  test(`a failure reaches a pipe at once, and ${signal} prints the summary with --jobs ${jobs}`, async (t) => {
     const { status, out, directory } = await signalOn(t, {
       code: "",
       line: `fuzz dynamodb --bug ack-before-quorum --keep-going --time 10min --out out --jobs ${jobs}`,
@@ -119,7 +119,7 @@ for (const [signal, jobs] of [
   });
 }
 
-test("a signal ends a search whose protocol loops forever [long]", async (t) => {
+test("a signal ends a search whose protocol loops forever", async (t) => {
   const { status, out } = await signalOn(t, {
     code: `import { writeSync } from "node:fs";\nimport { isMainThread } from "node:worker_threads";\n${starter}`.replace(
       "if (isWrite) effects.persist(",
@@ -133,7 +133,7 @@ test("a signal ends a search whose protocol loops forever [long]", async (t) => 
   t.regex(out, /verdict: unknown — the search was interrupted; no runs were performed/);
 });
 
-test("a signal ends the shrinking and keeps the failure [long]", async (t) => {
+test("a signal ends the shrinking and keeps the failure", async (t) => {
   const { status, out } = await signalOn(t, {
     code: forgetful,
     line: "fuzz ./store.mjs --jobs 1",
@@ -145,7 +145,7 @@ test("a signal ends the shrinking and keeps the failure [long]", async (t) => {
   t.regex(out, /verdict: broken — a check failed in 1 of/);
 });
 
-test("run --seeds prints a failure at once, and a signal prints its summary [long]", async (t) => {
+test("run --seeds prints a failure at once, and a signal prints its summary", async (t) => {
   const { status, out } = await signalOn(t, {
     code: forgetful,
     line: "run ./store.mjs --seeds 1..100000",

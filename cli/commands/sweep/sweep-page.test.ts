@@ -10,7 +10,7 @@ workload: { rate: 20/s, requests: add-one, keys: 2 }
 faults: [{ at: 1s, isolate: eu-west-1, for: 1s }]
 duration: 3s`;
 
-test("the page leads with overwritten updates, and its commands replay its dots [long]", async (t) => {
+test("the page leads with overwritten updates, and its commands replay its dots", async (t) => {
   const { directory, type } = createTestCli(t);
   writeFileSync(join(directory, "a.yaml"), file);
   await type(..."sweep a.yaml --seeds 1..2 --baseline --jobs 1 --out out".split(" "));

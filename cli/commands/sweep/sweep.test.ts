@@ -83,7 +83,7 @@ test("an internal crash is recorded as a result line and has its own exit code",
   t.true(out.includes("✖ crash crashes: TypeError: a mistake of ours\n  in 2 runs: seeds 1, 2\n"));
 });
 
-test("a control run must fail on at least one seed, and is reported if it never does [long]", async (t) => {
+test("a control run must fail on at least one seed, and is reported if it never does", async (t) => {
   const { type, directory } = createTestCli(t);
   await type("sweep", "two-cases", "--seeds", "1..8", "--jobs", "1", "--out", "all");
   const lines = read(directory, "all/results.jsonl").trim().split("\n").slice(1);
@@ -102,7 +102,7 @@ test("a control run must fail on at least one seed, and is reported if it never 
   t.is((await type("sweep", "two-cases", ...words)).code, 0);
 });
 
-test("a sweep that stops at a failure includes all earlier runs and no later ones, with any number of jobs [long]", async (t) => {
+test("a sweep that stops at a failure includes all earlier runs and no later ones, with any number of jobs", async (t) => {
   const { type, directory } = createTestCli(t);
   const words = [
     "sweep",
@@ -126,7 +126,7 @@ test("a sweep that stops at a failure includes all earlier runs and no later one
   t.false(existsSync(join(directory, "one/journal.jsonl")));
 });
 
-test("merged shards are byte for byte identical to an unsharded sweep [long]", async (t) => {
+test("merged shards are byte for byte identical to an unsharded sweep", async (t) => {
   const { type, directory } = createTestCli(t);
   const words = ["sweep", "all-well", "two-cases", "--seeds", "1..3", "--jobs", "1"];
   await type(...words, "--out", "whole");
@@ -193,7 +193,7 @@ test("when the time budget expires, the remaining runs are left for the next inv
   t.is(read(directory, "a/results.jsonl"), read(directory, "b/results.jsonl"));
 });
 
-test("a sweep of one seed prints its failure once, and no failure rate [long]", async (t) => {
+test("a sweep of one seed prints its failure once, and no failure rate", async (t) => {
   const line = "sweep all-well --seeds 1..1 --bug ack-before-quorum --no-shrink";
   const { code, out } = await createTestCli(t).type(...line.split(" "), "--jobs", "1");
   t.is(code, 1);

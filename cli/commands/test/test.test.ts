@@ -125,7 +125,7 @@ test("a shell reads the replay command back as the same words [needs bash]", (t)
   t.is(words, `npx|quorate|test|--seed|4|--calm|--sleep|3=1.5s|--|${command.join("|")}|`);
 });
 
-test("a test that sleeps until the index has caught up passes, and one that does not fails [long]", async (t) => {
+test("a test that sleeps until the index has caught up passes, and one that does not fails", async (t) => {
   const readIndex = (wait: string, lag: string) =>
     createProject(
       t,
@@ -142,7 +142,7 @@ test("a test that sleeps until the index has caught up passes, and one that does
   t.regex(hasty.out, /!! the index was behind: it missed the write of program #1/);
 });
 
-test("a failure that does not repeat names the first call that differs [long]", async (t) => {
+test("a failure that does not repeat names the first call that differs", async (t) => {
   const run = createProject(
     t,
     `const fs = await import("node:fs"); const isFirst = !fs.existsSync("ran"); fs.writeFileSync("ran", "");
@@ -155,7 +155,7 @@ test("a failure that does not repeat names the first call that differs [long]", 
 });
 
 for (const reason of ["timeout", "interrupt"]) {
-  test(`no process of the command outlives the ${reason} [long] [needs sh]`, async (t) => {
+  test(`no process of the command outlives the ${reason} [needs sh]`, async (t) => {
     const cli = createTestCli(t);
     const beats = join(cli.directory, "beats");
     const askedToEnd = async (): Promise<void> => {
@@ -174,7 +174,7 @@ for (const reason of ["timeout", "interrupt"]) {
   });
 }
 
-test("a boto3 project finds a retried ADD, replays it, and passes once it is fixed [long] [needs boto3] [needs pytest]", async (t) => {
+test("a boto3 project finds a retried ADD, replays it, and passes once it is fixed [needs boto3] [needs pytest]", async (t) => {
   t.timeout(300_000);
   const cli = createTestCli(t);
   cpSync(new URL("../../../docs/pytest-example", import.meta.url), cli.directory, {
@@ -198,7 +198,7 @@ test("a boto3 project finds a retried ADD, replays it, and passes once it is fix
   t.is(fixed.code, 0);
 });
 
-test("a failure is reported even if its replay is interrupted [long]", async (t) => {
+test("a failure is reported even if its replay is interrupted", async (t) => {
   const cli = createTestCli(t);
   const askedToEnd = async (): Promise<void> => {
     while (!existsSync(join(cli.directory, "replay"))) await sleep(10, undefined, { ref: false });

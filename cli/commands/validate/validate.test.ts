@@ -61,7 +61,7 @@ test("the parameters printed by --json give the same results when read from a fi
   t.true(rows[0].measured.from < rows[0].measured.value);
 });
 
-test("a row can be compared with a metric of another model [long]", async (t) => {
+test("a row can be compared with a metric of another model", async (t) => {
   const delay = "exponential 5ms";
   const delays = { writeDelay: delay, acknowledgeDelay: delay, readDelay: delay };
   const model = { ...delays, respondDelay: delay, writerKeepsCopy: true };

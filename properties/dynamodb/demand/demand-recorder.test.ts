@@ -61,7 +61,7 @@ test("the limit follows UpdateTable", (t) => {
   t.deepEqual([limit[0], limit.at(-1)], [10, 80]);
 });
 
-test("a GSI's retried updates are not new demand, and its back pressure is named [long]", (t) => {
+test("a GSI's retried updates are not new demand, and its back pressure is named", (t) => {
   const capacity = { mode: "provisioned", read: 5, write: 10 } as const;
   const { resources, attempts } = record(
     { indexes: [{ name: "by-status", key: "status", capacity, projection: "keys-only" }] },
@@ -86,7 +86,7 @@ test("there is no limit without admission control", (t) => {
   t.false("limit" in resource!.total || "limit" in resource!.busiest[0]!);
 });
 
-test("a split does not make one hot key look like two busy partitions [long]", (t) => {
+test("a split does not make one hot key look like two busy partitions", (t) => {
   const cases = hotPartition.cases.filter(({ name }) => name === "one hot item");
   const options = { seed: 11, mode: "fast", record: true } as const;
   const { demand } = runScenario({ ...hotPartition, cases }, options).recording.cases[0]!;

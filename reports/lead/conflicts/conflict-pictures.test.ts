@@ -97,7 +97,7 @@ for (const [scenario, expected] of [
   [gapLocks, ["gap deadlock false", "no conflict false"]],
   [lockTimeout, ["lock wait timeout true", "lock wait timeout false"]],
 ] as const) {
-  test(`${scenario.name}: the drawn transactions match the history [long]`, (t) => {
+  test(`${scenario.name}: the drawn transactions match the history`, (t) => {
     for (const seed of [2, 3, 4]) {
       for (const [index, recording] of record(scenario, seed).cases.entries()) {
         const { transactions } = recording.examples!;
@@ -115,7 +115,7 @@ for (const [scenario, expected] of [
   [truncation, ["false-conflict", "sequential"]],
   [clockSkew, ["later-write-lost"]],
 ] as const) {
-  test(`${scenario.name}: the drawn versions match the history [long]`, (t) => {
+  test(`${scenario.name}: the drawn versions match the history`, (t) => {
     for (const seed of [2, 3]) {
       const { cases } = record(scenario, seed, expected.length);
       t.deepEqual(
@@ -186,7 +186,7 @@ test("a large set is summarized by the items that the two writes changed", (t) =
   t.regex(markup, /mug<\/span><span>\+ 300 other items<\/span><del class="chip">&lt;img/);
 });
 
-test("both pictures fit the first screen and a phone [long] [needs chromium]", async (t) => {
+test("both pictures fit the first screen and a phone [needs chromium]", async (t) => {
   t.timeout(120_000);
   const browser = await openBrowser(t);
   for (const scenario of [lockTimeout, shoppingCart]) {

@@ -58,7 +58,7 @@ test("there is no picture for a system without capacity units", (t) => {
   t.is(render(sampleNothing()), undefined);
 });
 
-test("the demand on a throttled GSI includes the updates that wait in its backlog [long]", (t) => {
+test("the demand on a throttled GSI includes the updates that wait in its backlog", (t) => {
   const capacity = { mode: "provisioned", read: 5, write: 5 } as const;
   const [recording] = recordTableRun(
     { indexes: [{ name: "by-status", key: "status", capacity, projection: "keys-only" }] },

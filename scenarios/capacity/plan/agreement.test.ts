@@ -22,7 +22,7 @@ for (const seed of [1, 2]) {
   });
 }
 
-test("[long] the plan agrees with the event simulation on 50 drawn cases, or has a caveat", (t) => {
+test("the plan agrees with the event simulation on 50 drawn cases, or has a caveat", (t) => {
   t.timeout(300_000);
   const cases = Array.from({ length: 50 }, (_, index) => listDisagreements(1_001 + index));
   t.deepEqual(
@@ -34,7 +34,7 @@ test("[long] the plan agrees with the event simulation on 50 drawn cases, or has
   t.true(cases.filter(({ hasCaveat }) => hasCaveat).length <= 8);
 });
 
-test("[long] eventually consistent reads split a partition in the plan and in the event simulation", (t) => {
+test("eventually consistent reads split a partition in the plan and in the event simulation", (t) => {
   // A partition serves 120 reads per second, and a split takes about 25 s.
   const limits = {
     partitionReadLimit: "60",
@@ -65,7 +65,7 @@ test("[long] eventually consistent reads split a partition in the plan and in th
 });
 
 for (const seed of [5_008, 5_143, 9_193]) {
-  test(`[long] the plan agrees on drawn case ${seed} without a caveat`, (t) => {
+  test(`the plan agrees on drawn case ${seed} without a caveat`, (t) => {
     t.deepEqual(listDisagreements(seed), { texts: [], hasCaveat: false });
   });
 }

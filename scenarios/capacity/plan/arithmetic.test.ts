@@ -84,7 +84,7 @@ const limitRules: readonly (readonly [rule: string, options: PlanOptions, served
 ];
 
 for (const [rule, { load, changes }, served] of limitRules) {
-  test(`[long] ${rule} admits ${served} of 600 writes in both models`, (t) => {
+  test(`${rule} admits ${served} of 600 writes in both models`, (t) => {
     const options = {
       load: { rate: "60/s:10s", writes: "1", keys: "100", ...load },
       changes: { "client.retries": "off", ...changes },

@@ -68,7 +68,7 @@ test("a GSI's own series are its demand", (t) => {
   t.deepEqual(plan(gsiRates, { table: withGsi(fixed(200), small) }).limits, []);
 });
 
-test("advice sizes a GSI from its own series, and keeps what was not observed [long]", (t) => {
+test("advice sizes a GSI from its own series, and keeps what was not observed", (t) => {
   const advise = (...args: Parameters<typeof toOptions>) =>
     adviseOnCapacity({ ...toOptions(...args), skipsLatency: true }).cures.filter(
       ({ flags }) => flags.indexRcu !== undefined,

@@ -44,7 +44,7 @@ test("a query with a limit pays for the items of one page", (t) => {
   for (const [flags, units] of cases) t.is(planQueryUnits(flags), units, JSON.stringify(flags));
 });
 
-test("the event simulation charges the same for a query with a limit [long]", (t) => {
+test("the event simulation charges the same for a query with a limit", (t) => {
   for (const [flags, units] of cases) {
     const { usage, served } = runEvents({ table, load: { ...queries, ...flags } });
     t.is(sumUnits(usage, "read") / served.length, units, JSON.stringify(flags));

@@ -7,7 +7,7 @@ import { createGuidedRunner, createIndependentRunner, type SeedRunner } from "./
 const seeds = Array.from({ length: 12 }, (_, index) => 100_001 + index);
 const findsIn = (run: SeedRunner): boolean => seeds.some((seed) => run(seed).broken.length > 0);
 
-test("a guided search finds a bug that random faults miss on the same seeds [long]", (t) => {
+test("a guided search finds a bug that random faults miss on the same seeds", (t) => {
   const bug = groupBugCatalog.find(({ name }) => name === "elect-without-catching-up")!;
   const scenario = withBug(bug, bug.underRandomFaults!());
   t.false(findsIn(createIndependentRunner(scenario, bug.caughtBy.name)));

@@ -22,7 +22,7 @@ test("a passing search returns its evidence", (t) => {
   t.true(evidence.checks.some(({ name, runs }) => name === "linearizable" && runs === 5));
 });
 
-test("a failure comes with a scenario that reproduces it [long]", (t) => {
+test("a failure comes with a scenario that reproduces it", (t) => {
   const error = t.throws(() => fuzz("dynamodb", { bug: "ack-before-quorum", shrinkBudget: 0 }), {
     instanceOf: CheckFailure,
   });
@@ -30,7 +30,7 @@ test("a failure comes with a scenario that reproduces it [long]", (t) => {
   t.is(simulate(error.shrunk, { seed: error.seed, settings: error.settings }).verdict, "broken");
 });
 
-test("a write that survives a crash before its flush is no false alarm [long]", (t) => {
+test("a write that survives a crash before its flush is no false alarm", (t) => {
   t.is(fuzz(singleCopy(), { seeds: 100 }).runs, 100);
 });
 
@@ -69,7 +69,7 @@ test("a search that stops early does not pass", (t) => {
   t.throws(() => fuzz(singleCopy(), { seeds: 1, maxEvents: 50 }), { message: /is unknown/ });
 });
 
-test("one run in 100 may have nothing to check, as in the command [long]", (t) => {
+test("one run in 100 may have nothing to check, as in the command", (t) => {
   const draw = customGenerator(singleCopy());
   const unchecked = protocol({ name: "unchecked", deploy: singleCopy().deploy, guarantees: [] });
   // Only odd seeds use datagrams.
@@ -99,7 +99,7 @@ test("the generated run depends on the seed and not on the injected bug", (t) =>
   }
 });
 
-test("adding random faults does not hide a bug that only the history shows [long]", (t) => {
+test("adding random faults does not hide a bug that only the history shows", (t) => {
   const changes = { bug: "no-duplicate-filter" };
   const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
   // Connections would discard the duplicates.

@@ -145,7 +145,7 @@ test("the user's limit can raise the budget, and a search never ignores that lim
   t.is(decideSearch([seedOutcome(result), ...Array(200).fill(passed)]).verdict, "unknown");
 });
 
-test("a loop in which no time passes is a failure, although it exceeds the budget [long]", (t) => {
+test("a loop in which no time passes is a failure, although it exceeds the budget", (t) => {
   t.deepEqual(listFailedChecks("spins"), ["assertions"]);
 });
 
@@ -171,14 +171,14 @@ for (const bug of [
   "stale-promise-counted",
   "reply-before-flush",
 ] as const) {
-  test(`${bug} is found in per-key Paxos [long]`, (t) => {
+  test(`${bug} is found in per-key Paxos`, (t) => {
     t.throws(() => fuzz(createPaxos(bug), { seeds: 400, shrinkBudget: 0 }), {
       instanceOf: CheckFailure,
     });
   });
 }
 
-test("correct per-key Paxos passes [long]", (t) => {
+test("correct per-key Paxos passes", (t) => {
   t.is(fuzz(createPaxos("none"), { seeds: 60 }).runsWithFaults, 60);
 });
 

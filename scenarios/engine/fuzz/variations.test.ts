@@ -4,7 +4,7 @@ import { fuzzGenerators } from "./databases.ts";
 import { fuzzScenario } from "./fuzz-scenario.ts";
 
 for (const [name, generator] of fuzzGenerators) {
-  test(`fuzz runs of ${name} start with and without items [long]`, (t) => {
+  test(`fuzz runs of ${name} start with and without items`, (t) => {
     const { generate } = fuzzScenario(name, generator);
     const hasItems = Array.from({ length: 20 }, (_, seed) => {
       const { swarm: _swarm, ...scenario } = generate!(seed, {});

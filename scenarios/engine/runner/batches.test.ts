@@ -116,7 +116,7 @@ test("a batch with a key that is too long is rejected", (t) => {
   t.is(count(last, { error: "key-too-long" }), 2);
 });
 
-test("a batch of 100 items of 300 KB returns 52 (16 MB), and the next batch returns the rest [long]", (t) => {
+test("a batch of 100 items of 300 KB returns 52 (16 MB), and the next batch returns the rest", (t) => {
   const large = keys(100);
   const filled = Array.from({ length: 25 }, (_, from) =>
     batch(large.slice(4 * from, 4 * from + 4).map((key) => put(key, 300 * kb))),

@@ -63,7 +63,7 @@ function pagesOf(load: Partial<Load>) {
 }
 
 for (const kind of ["scan", "query"] as const) {
-  test(`a filtered ${kind} returns a tenth of the items but consumes capacity for all that it read [long]`, (t) => {
+  test(`a filtered ${kind} returns a tenth of the items but consumes capacity for all that it read`, (t) => {
     const asks = (paging: object) =>
       pagesOf({
         mix: { put: 0.9, [kind]: 0.1 },
@@ -82,7 +82,7 @@ for (const kind of ["scan", "query"] as const) {
   });
 }
 
-test("the limit counts items read, so a filter can produce an empty page that is not the last [long]", (t) => {
+test("the limit counts items read, so a filter can produce an empty page that is not the last", (t) => {
   const { pages } = pagesOf({
     mix: { put: 0.9, scan: 0.1 },
     scans: { filterBy: "state", limit: 3 },

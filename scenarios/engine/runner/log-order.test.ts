@@ -24,7 +24,7 @@ test("both linearizability checkers examine every operation and agree", (t) => {
   );
 });
 
-test("transactional writes are found in the log, whichever coordinator finished them [long]", (t) => {
+test("transactional writes are found in the log, whichever coordinator finished them", (t) => {
   const [first] = dyingCoordinators.cases;
   const { cases } = record({ ...dyingCoordinators, cases: [first!] });
   const { finding, isComplete } = checkLogOrder(cases[0]!);

@@ -40,14 +40,14 @@ test("a long log is sorted by time, and outlier timestamps are dropped", (t) => 
   t.deepEqual(read({ scratch: scratchInMemory(70) }), read({}));
 });
 
-test("external storage gives the same result for a run with a crash, retries and unanswered requests [long]", (t) => {
+test("external storage gives the same result for a run with a crash, retries and unanswered requests", (t) => {
   const scratch = scratchInMemory(20);
   const long = runScenario(leaderCrash, { ...given, scratch }).recording.result;
   t.deepEqual(long, runScenario(leaderCrash, given).recording.result);
   t.true(scratch.taken > 0);
 });
 
-test("external storage gives the same request paths [long]", async (t) => {
+test("external storage gives the same request paths", async (t) => {
   const scenario = await parseScenario(
     "systems: [dynamodb]\nworkload: { rate: 2000/s, keys: 1000 }\nduration: 8s",
   );

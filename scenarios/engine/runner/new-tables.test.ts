@@ -47,7 +47,7 @@ function resultOf(table: Partial<TableSpec>, perSecond = 2_800): CaseResult {
 const servedOf = (capacity: Capacity): number | undefined =>
   resultOf({ capacity }).measures.requestsServed?.value;
 
-test("a new on-demand table serves 2,800 writes per second [long]", (t) => {
+test("a new on-demand table serves 2,800 writes per second", (t) => {
   t.is(servedOf({ mode: "on-demand" }), 1);
 });
 

@@ -46,13 +46,13 @@ test("a stopped run is unknown wherever it stopped, and has no outage after that
   }
 });
 
-test("a read that finds no item after a delete is not stale [long]", (t) => {
+test("a read that finds no item after a delete is not stale", (t) => {
   const { measures } = runScenario(aRecordedDay, plain).recording.result.cases[0]!;
   t.true(measures.eventualReadOk!.value > 100);
   t.is(measures.staleShare?.value, 0);
 });
 
-test("the log position of every write is recorded even if the log is truncated every few writes [long]", (t) => {
+test("the log position of every write is recorded even if the log is truncated every few writes", (t) => {
   const changes = { recordsPerCheckpoint: "50", retainedLogRecords: "5" };
   for (const seed of [4, 9, 10, 51]) {
     const { result } = runScenario(anyWeather, { ...plain, seed, changes }).recording;

@@ -21,7 +21,7 @@ const measureOutage = ({ measures }: ReturnType<typeof runFirst>) =>
   ms(measures.longestOutage!.value);
 
 for (const [name, build, maxOutage] of systems) {
-  test(`the leader of ${name} steps down without waiting for a timeout [long]`, (t) => {
+  test(`the leader of ${name} steps down without waiting for a timeout`, (t) => {
     for (const seed of [1, 2, 3]) {
       const result = runFirst(build([{ at: "2s", "step-down": "leader" }]), seed);
       t.is(result.verdict, "holds");
@@ -38,7 +38,7 @@ test("a leader that has stepped down can lead again", (t) => {
   t.true(new Set(targets).size < targets.length);
 });
 
-test("a PostgreSQL primary takes the lock back if no standby can [long]", (t) => {
+test("a PostgreSQL primary takes the lock back if no standby can", (t) => {
   const system = relational({ neverPromoted: ["b", "c"] });
   const result = runFirst(onSystem([{ at: "2s", switchover: "primary" }], system, 30));
   t.is(result.verdict, "holds");
@@ -47,7 +47,7 @@ test("a PostgreSQL primary takes the lock back if no standby can [long]", (t) =>
 });
 
 for (const [name, build, maxOutage] of systems.slice(0, 2)) {
-  test(`the leader of ${name} hands over before a restart, but not before a crash [long]`, (t) => {
+  test(`the leader of ${name} hands over before a restart, but not before a crash`, (t) => {
     const measure = (action: string) =>
       measureOutage(runFirst(build([{ at: "1s", [action]: "leader", for: "3s" }])));
     t.true(measure("restart") < maxOutage, `${measure("restart")} µs`);

@@ -36,8 +36,7 @@ const tables: Readonly<Record<string, Told>> = {
 };
 
 for (const [what, { table, judged = [] }] of Object.entries(tables)) {
-  const tag = what === "a stream" ? "" : " [long]";
-  test(`reads of 20,000 bytes consume 2.5 RCU from the start with ${what}${tag}`, (t) => {
+  test(`reads of 20,000 bytes consume 2.5 RCU from the start with ${what}`, (t) => {
     const load = { rate: [{ from: 100, to: 100 }], writes: 0.1, itemBytes: 20_000 };
     const scenario = applyWorkloadOverrides(myTable.about!(table), {
       ...load,

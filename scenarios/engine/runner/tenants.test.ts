@@ -73,7 +73,7 @@ const verdicts = ({ result }: ReturnType<typeof run>) =>
 const of = (operations: readonly Operation[], name: string, phase: "load" | "audit" = "load") =>
   operations.filter((operation) => operation.tenant === name && operation.phase === phase);
 
-test("scans, and queries over time-sortable and random IDs, match what was written [long]", (t) => {
+test("scans, and queries over time-sortable and random IDs, match what was written", (t) => {
   const mix = { put: 0.6, get: 0.1, update: 0.05, query: 0.2, scan: 0.02 };
   const done = run([
     tenant("shop", { mix, sort: timeSortable, table: "orders" }),
@@ -168,7 +168,7 @@ test("tenants have their own client names, indexes and zones, and their workload
   t.is(done.measures["late.attempts"]?.value, of(operations, "late").length);
 });
 
-test("a counter allocates the IDs 1, 2, 3 and so on, and each is used for one write [long]", (t) => {
+test("a counter allocates the IDs 1, 2, 3 and so on, and each is used for one write", (t) => {
   for (const [about, name] of [
     [{ keys: handedOut() }, ({ item, key }: Operation) => item?.key ?? key],
     [

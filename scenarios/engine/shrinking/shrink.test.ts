@@ -40,7 +40,7 @@ const breaks = (of: ShrinkTarget, script: Parameters<typeof scriptedScenario>[2]
     scriptOptions(of, false),
   ).recording.result.cases[0]!.properties.some((each) => isTargetFailure(each, of.property));
 
-test("hundreds of operations and a long partition shrink to a few operations and one fault, all necessary [long]", (t) => {
+test("hundreds of operations and a long partition shrink to a few operations and one fault, all necessary", (t) => {
   const shrunk = shrink(target, breaksAt(), 4_000_000)!;
   const { script } = shrunk;
   t.true(shrunk.before.operations > 100);

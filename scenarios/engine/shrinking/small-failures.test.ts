@@ -37,7 +37,7 @@ function shrinkRun(
   return shrink({ scenario, chosen: scenario.cases[0]!, property, seed, changes }, at, 1_000_000);
 }
 
-test("a missing write-back shrinks to one write, two reads and the lost messages [long]", (t) => {
+test("a missing write-back shrinks to one write, two reads and the lost messages", (t) => {
   const { script, before, isMinimal } = shrinkRun(
     { ...abd, swarm: { intensity: 3 } },
     "linearizable",
@@ -59,7 +59,7 @@ test("a missing write-back shrinks to one write, two reads and the lost messages
   );
 });
 
-test("error.shrunk carries its draws, so it fails again, also in check mode [long]", (t) => {
+test("error.shrunk carries its draws, so it fails again, also in check mode", (t) => {
   const { least, message } = t.throws(() => everySeedHolds(abd, { seeds: [42], weather: 3 }), {
     instanceOf: CheckFailure,
   });
@@ -67,7 +67,7 @@ test("error.shrunk carries its draws, so it fails again, also in check mode [lon
   t.is(simulate(least, { seed: 42, check: true }).verdict, "broken");
 });
 
-test("a duplicated Cassandra request among many faults shrinks to at most two faults [long]", (t) => {
+test("a duplicated Cassandra request among many faults shrinks to at most two faults", (t) => {
   const system = cassandra({
     gossipInterval: ms(300),
     hintDeliveryInterval: seconds(1),
@@ -122,7 +122,7 @@ const farZones = (property: HistoryProperty): Scenario => ({
   cases: [{ system: dynamodb(), expect: [holds(property)] }],
 });
 
-test("a failure is never shrunk into one that also occurs without the injected bug [long]", (t) => {
+test("a failure is never shrunk into one that also occurs without the injected bug", (t) => {
   const { script } = shrinkRun(farZones(slowWrites), "slow-writes", 1, {
     bug: "ack-before-quorum",
   })!;

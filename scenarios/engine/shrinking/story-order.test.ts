@@ -133,7 +133,7 @@ test("a check that reports too early a time is not dated before a necessary faul
   t.regex(story, /\(necessary\): node down.*the check fails at the end of the run$/s);
 });
 
-test("the failover that loses a write is listed before the final read [long]", (t) => {
+test("the failover that loses a write is listed before the final read", (t) => {
   const bug = mongodbBugs.find(({ name }) => name === "majority-counts-one-short")!;
   const scenario: Scenario = {
     ...buildReproduction({ ...bug, caughtBy: acknowledgedWritesSurvive }, true),
@@ -157,21 +157,21 @@ for (const [bugs, name, ending] of [
   [mongodbBugs, "documents-survive-rollback", /rolling back.*fails on the nodes' final state$/s],
   [relationalBugs, "forgets-who-read-what", /transaction .* ok at (\S+) s\n +\1 s {2}the check/],
 ] as const) {
-  test(`the story of ${name} ends with its failure [long]`, (t) => {
+  test(`the story of ${name} ends with its failure`, (t) => {
     const bug = bugs.find((each) => each.name === name)!;
     const { story } = readStory(t, () => throwFailure(buildReproduction(bug, true), bug.caughtBy));
     t.regex(story, ending);
   });
 }
 
-test("the story of an invariant ends with the step that violates it [long]", (t) => {
+test("the story of an invariant ends with the step that violates it", (t) => {
   const bug = dynamoBugs.find(({ name }) => name === "latest-sibling-kept")!;
   const { story } = readStory(t, () => everySeedHolds(buildReproduction(bug, true)));
   t.regex(story, / put .*\n.* put .*\n.*the check fails$/);
 });
 
 for (const bug of ["vote-not-persisted", "local-reads", "vote-by-log-length"]) {
-  test(`Raft's ${bug} shrinks to an ordered story with at most six faults [long]`, async (t) => {
+  test(`Raft's ${bug} shrinks to an ordered story with at most six faults`, async (t) => {
     const raft = await loadRaftExample(t);
     const unchecked = underTest(raft, { ...raft.checks, invariants: [] });
     const options = { bug, seeds: 600, shrinkBudget: 1_500_000 };

@@ -72,7 +72,7 @@ test("a brief slow disk names the write that it slows", (t) => {
   );
 });
 
-test("status changes, faults and requests are in order of time [long]", (t) => {
+test("status changes, faults and requests are in order of time", (t) => {
   const lines = listRun(leaderCrash, {
     faults: ["a", "b"].map((zone) =>
       crash({ machine: `storage-${zone}`, from: seconds(1), until: seconds(2) }),

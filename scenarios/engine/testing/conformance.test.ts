@@ -55,7 +55,7 @@ const systems: Readonly<Record<string, readonly [System, ConformanceOptions?]>> 
 };
 
 for (const [name, [system, options]] of Object.entries(systems)) {
-  test(`${name} conforms [long]`, (t) => {
+  test(`${name} conforms`, (t) => {
     for (const { name: asked, verdict, reason } of checkConformance(system, options)) {
       t.is(verdict, "holds", `${asked}: ${reason}`);
     }
@@ -72,7 +72,7 @@ test("an isolation level that is weaker than declared does not conform", (t) => 
   t.regex(reason, /^(lost-update|duplicate-writes)/);
 });
 
-test("a store that acknowledges a write before flushing it does not conform [long]", (t) => {
+test("a store that acknowledges a write before flushing it does not conform", (t) => {
   const early = protocol({
     name: "early",
     deploy: ({ zones }) => ({

@@ -167,7 +167,7 @@ test("local-reads lets a deposed leader miss an acknowledged write", async (t) =
   t.deepEqual(listValues(raft.with({ bug: "local-reads" })), [1, undefined]);
 });
 
-test("the example Raft conforms [long]", async (t) => {
+test("the example Raft conforms", async (t) => {
   const results = checkConformance(await loadRaftExample(t));
   t.deepEqual(
     results.filter(({ verdict }) => verdict !== "holds"),
@@ -176,7 +176,7 @@ test("the example Raft conforms [long]", async (t) => {
   t.is(results.length, 4);
 });
 
-test("the example Raft passes 300 fuzz runs, with the default checks and the log invariants [long]", async (t) => {
+test("the example Raft passes 300 fuzz runs, with the default checks and the log invariants", async (t) => {
   const { checks } = fuzz(await loadRaftExample(t), { seeds: 300 });
   const frequent = checks.filter(({ runs }) => runs >= 100).map(({ name }) => name);
   for (const name of [

@@ -10,7 +10,7 @@ const page = ["property-testing", "fuzzing"]
   .join("\n");
 const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code = ""]) => code);
 
-test("every code block of the tutorial is a passing test [long]", (t) => {
+test("every code block of the tutorial is a passing test", (t) => {
   t.is(blocks.length, 7);
   const { directory, run } = consumer(t);
   for (const [index, code] of blocks.entries()) {

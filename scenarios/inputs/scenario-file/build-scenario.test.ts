@@ -25,7 +25,7 @@ const crash = {
 
 const findFile = (message: string): string => /^# Save as .*?^seed: .*?$/ms.exec(message)![0];
 
-test("an object gives the same run as its file, on every system [long]", async (t) => {
+test("an object gives the same run as its file, on every system", async (t) => {
   const description = {
     systems: ["dynamodb", "dynamo", "cassandra:ONE", "mongodb", "mysql", { system: "Postgres" }],
     table: { indexes: [{ partitionKey: "state" }] },
@@ -36,7 +36,7 @@ test("an object gives the same run as its file, on every system [long]", async (
   t.deepEqual(simulate(buildScenario(description)).cases, simulate(file).cases);
 });
 
-test("an object has the errors of a file, at a path instead of a line [long]", async (t) => {
+test("an object has the errors of a file, at a path instead of a line", async (t) => {
   for (const [text] of [...malformedFiles, ...inconsistentFiles]) {
     // Only a file may give this duration as a number.
     if (/gc_grace_seconds: \d/.test(text)) continue;
@@ -152,7 +152,7 @@ test("everySeedHolds prints the file with the failing seed and its settings", as
   t.is(replayed.fingerprint, result.fingerprint);
 });
 
-test("everyScenarioHolds prints a shrunk file [long]", async (t) => {
+test("everyScenarioHolds prints a shrunk file", async (t) => {
   const scenarios = fc
     .integer({ min: 4, max: 8 })
     .map((length) => buildScenario({ ...crash, duration: `${length}s` }));

@@ -9,7 +9,7 @@ const run = async (file: object) => (await runFile(JSON.stringify(file))).result
 
 const shared = { workload: { rate: "10/s", writes: "100%" }, duration: "3s" };
 
-test("each case has the fingerprint of the file with its changes [long]", async (t) => {
+test("each case has the fingerprint of the file with its changes", async (t) => {
   const crash = [{ at: "1s", crash: "leader", for: "1s" }];
   const table = { indexes: [{ partitionKey: "state" }] };
   const changes = [
@@ -28,7 +28,7 @@ test("each case has the fingerprint of the file with its changes [long]", async 
   }
 });
 
-test("the manual's example has a control case, a relative bound and its answer [long]", async (t) => {
+test("the manual's example has a control case, a relative bound and its answer", async (t) => {
   const { result } = await runFile(readFileSync("docs/example/arbiter.yaml", "utf8"));
   t.is(result.verdict, "holds");
   // The secondary is down for 20 s.

@@ -16,7 +16,7 @@ async function run(system: string, text: string, seed = 1) {
 const fixedTopology = "topology: { timerPhases: fixed, placement: fixed }";
 const twoRegions = "table: { wcu: 200, regions: [us-east-1, us-west-2] }";
 
-test("a read that misses another Region's write counts as stale [long]", async (t) => {
+test("a read that misses another Region's write counts as stale", async (t) => {
   const { verdict, metric, outcome, properties } = await run(
     "dynamodb",
     `${twoRegions}
@@ -31,7 +31,7 @@ expect: { violated: [no-stale-reads], metrics: { staleShare: { max: 2% } } }`,
   t.is(outcome.consistency!.detail, "Regions replicate asynchronously, after an assumed delay");
 });
 
-test("a read of a preloaded item of a global table is linearizable [long]", async (t) => {
+test("a read of a preloaded item of a global table is linearizable", async (t) => {
   const { verdict } = await run(
     "dynamodb",
     `${twoRegions}
@@ -42,7 +42,7 @@ expect: { holds: [linearizable, no-stale-reads] }`,
   t.is(verdict, "holds");
 });
 
-test("strong reads can be stale across Regions [long]", async (t) => {
+test("strong reads can be stale across Regions", async (t) => {
   const workload = "workload: { rate: 20/s, keys: 3, writes: 50%, reads: strong }";
   const { metric, facts } = await run("dynamodb", `${twoRegions}\n${workload}`);
   t.true(metric("staleReads") > 0.05);
@@ -60,7 +60,7 @@ duration: 5s`,
   t.deepEqual([verdict, metric("staleReads")], ["holds", 0]);
 });
 
-test("GSI queries that miss a new item are counted [long]", async (t) => {
+test("GSI queries that miss a new item are counted", async (t) => {
   const { verdict, metric, outcome } = await run(
     "dynamodb",
     `${fixedTopology}
@@ -81,7 +81,7 @@ const indexed = (index: string, workload: string): string => `duration: 5s
 table: { indexes: [{ name: by-state, partitionKey: state, ${index} }] }
 workload: { rate: 20/s, attributes: { state: 3 }, index: by-state, requests: { put: 2, query: 1 }, ${workload} }`;
 
-test("a write that changes no projected attribute makes no entry stale [long]", async (t) => {
+test("a write that changes no projected attribute makes no entry stale", async (t) => {
   const { metric, staleness, outcome } = await run(
     "dynamodb",
     indexed("projection: keys-only, coverage: 0.5", "keys: 10"),
@@ -91,7 +91,7 @@ test("a write that changes no projected attribute makes no entry stale [long]", 
   t.is(outcome.tone, "good");
 });
 
-test("an index on a lagging standby misses items, and one on the primary does not [long]", async (t) => {
+test("an index on a lagging standby misses items, and one on the primary does not", async (t) => {
   for (const standbyReads of ["on", "off"]) {
     const { metric } = await run(
       "postgres",
@@ -102,14 +102,14 @@ ${indexed("", "keys: 1000, items: 0")}`,
   }
 });
 
-test("a filter on a GSI returns the matching items [long]", async (t) => {
+test("a filter on a GSI returns the matching items", async (t) => {
   const { verdict, metric } = await run("dynamodb", indexed("", "keys: 10, filter: state"));
   t.is(verdict, "holds");
   t.true(metric("queryItemsEach") > 0);
   t.is(metric("indexQueriesMissingItems"), 0);
 });
 
-test("strong LSI reads are never stale, with deletes, moves, filters and limits [long]", async (t) => {
+test("strong LSI reads are never stale, with deletes, moves, filters and limits", async (t) => {
   for (const option of ["filter: n", "limit: 2"]) {
     const { verdict, metric } = await run(
       "dynamodb",
@@ -122,7 +122,7 @@ workload: { rate: 100/s, reads: strong, keys: 2, sortKeys: 4, sets: [n], attribu
   }
 });
 
-test("queries, scans and read transactions can be stale across Regions [long]", async (t) => {
+test("queries, scans and read transactions can be stale across Regions", async (t) => {
   const { facts, outcome } = await run(
     "dynamodb",
     `${twoRegions}
@@ -140,14 +140,14 @@ const deletedCounters =
   "duration: 5s\nworkload: { rate: 20/s, keys: 5, requests: { add-one: 3, delete: 1 } }";
 const noLostUpdates = "expect: { holds: [no-lost-updates] }";
 
-test("deleting a counter loses no increment [long]", async (t) => {
+test("deleting a counter loses no increment", async (t) => {
   for (const system of ["dynamodb", "mongodb", "postgres"]) {
     const { verdict, metric } = await run(system, `${deletedCounters}\n${noLostUpdates}`);
     t.deepEqual([verdict, metric("lostIncrements"), metric("appliedTwice")], ["holds", 0, 0]);
   }
 });
 
-test("the expiry of a counter loses no increment [long]", async (t) => {
+test("the expiry of a counter loses no increment", async (t) => {
   const { verdict, metric } = await run(
     "dynamodb",
     `${noLostUpdates}
@@ -163,7 +163,7 @@ workload: { rate: 10/s, keys: 20, attributes: { expires: 2s }, sets: [expires], 
   );
 });
 
-test("deletes do not hide increments that were applied twice [long]", async (t) => {
+test("deletes do not hide increments that were applied twice", async (t) => {
   const { metric } = await run("dynamodb", `client: { timeout: 3ms }\n${deletedCounters}`);
   t.true(metric("appliedTwice") > 0);
 });
@@ -178,7 +178,7 @@ test("Cassandra's counters cannot be reused after a delete, or be put", async (t
   );
 });
 
-test("a write that a final read misses, but a replica has, is not lost [long]", async (t) => {
+test("a write that a final read misses, but a replica has, is not lost", async (t) => {
   const { metric } = await run(
     "cassandra:ALL",
     `settings: { clockError: 0ms }
@@ -207,7 +207,7 @@ test("the final reads do not count as reads with conflicting versions", async (t
   t.is(metric("siblingReads"), 0);
 });
 
-test("writes that survive on one replica are reported if the final reads miss them [long]", async (t) => {
+test("writes that survive on one replica are reported if the final reads miss them", async (t) => {
   const { metric, outcome } = await run(
     "cassandra",
     `duration: 3s
@@ -224,7 +224,7 @@ for (const [system, fault] of [
   ["cassandra", "crash"],
   ["dynamo", "wipe"],
 ] as const) {
-  test(`${system}: later writes do not prove that a ${fault} of all nodes lost nothing [long]`, async (t) => {
+  test(`${system}: later writes do not prove that a ${fault} of all nodes lost nothing`, async (t) => {
     const { verdict, outcome } = await run(
       system,
       `duration: 12s
@@ -237,7 +237,7 @@ expect: { holds: [acknowledged-writes-survive] }`,
   });
 }
 
-test("updates that are lost after stale reads are not attributed to a race [long]", async (t) => {
+test("updates that are lost after stale reads are not attributed to a race", async (t) => {
   const { facts } = await run(
     "cassandra",
     `duration: 12s

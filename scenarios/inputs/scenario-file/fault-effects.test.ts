@@ -71,7 +71,7 @@ test("a fault on a kind of message that its links do not carry gets a warning", 
   t.regex(String(warnings), /had no effect, because no such message was sent: "append" messages/);
 });
 
-test("a restart ends a crash that has no end [long]", async (t) => {
+test("a restart ends a crash that has no end", async (t) => {
   const { scenario } = await parse([
     "at: 5s, crash: storage-a",
     "at: 8s, restart: storage-a",
@@ -101,7 +101,7 @@ test("heal: leader brings back the machine that was the leader", async (t) => {
   t.like(assembleFirst(scenario).schedule, [{ machine: "storage-a-1", until: seconds(6) }]);
 });
 
-test("index-leader works on every database of a file with an index [long]", async (t) => {
+test("index-leader works on every database of a file with an index", async (t) => {
   const table = "table: { indexes: [{ name: by-state, partitionKey: state }] }";
   const parseTarget = (target: string, systems: string) =>
     parse([`at: 1s, crash: "${target}"`], systems, table);

@@ -30,7 +30,7 @@ const runGsi = (settings: string, ...more: readonly string[]) =>
     ...more,
   );
 
-test("a GSI lag that only repeats the settings is called assumed [long]", async (t) => {
+test("a GSI lag that only repeats the settings is called assumed", async (t) => {
   const { headline, rows } = await runGsi("", "duration: 2s");
   t.regex(headline, /^Available, assumed index lag up to /);
   t.regex(rows, /^GSI lag: .*; assumed \(settings lagProfile, gsiDelay, /m);
@@ -41,7 +41,7 @@ test("a GSI lag that only repeats the settings is called assumed [long]", async 
     t.notRegex(other.headline + other.rows, /assumed/);
 });
 
-test("GSI lag follows the profile, or the user's own percentiles [long]", async (t) => {
+test("GSI lag follows the profile, or the user's own percentiles", async (t) => {
   for (const [settings, p50, p99] of [
     ["lagProfile: measured", 0.3, 3.3],
     ["lagProfile: measured, gsiDelay: 50ms, gsiDelayP99: 200ms", 50, 200],
@@ -61,7 +61,7 @@ test("GSI lag follows the profile, or the user's own percentiles [long]", async 
   t.regex(warnings!.join(), /gsiDelayP99 \(2s\) exceeds gsiMaxDelay \(950ms\)/);
 });
 
-test("a partition serves one saved second of capacity in addition to its limit [long]", async (t) => {
+test("a partition serves one saved second of capacity in addition to its limit", async (t) => {
   const [hot] = await runEachSystem(`${dynamodb}
 table: { wcu: 10000 }
 workload: { rate: 100/s, writes: 100%, itemBytes: 50KB, keys: 1 }
@@ -97,7 +97,7 @@ test("a hot key is named with its demand and the partition's limit", async (t) =
   t.true(Math.abs(facts.throttling![0]!.hotKey!.demand! - 3_000) < 300);
 });
 
-test("each limit of a table is named with its value [long]", async (t) => {
+test("each limit of a table is named with its value", async (t) => {
   const workload = "workload: {rate: 20/s, writes: 1, itemBytes: 20KB}\nduration: 5s";
   for (const [setup, limit] of [
     ["table: {wcu: 50, rcu: 5}", "the table's provisioned capacity of 50 WCU"],
@@ -128,7 +128,7 @@ test("an on-demand table's previous peak is not mistaken for a partition's limit
   );
 });
 
-test("throttling that stops has an end [long]", async (t) => {
+test("throttling that stops has an end", async (t) => {
   const { facts } = await run(
     dynamodb,
     "table: {maxWcu: 100}",
@@ -144,7 +144,7 @@ const busyPartition = [
   "workload: {rate: 60/s, writes: 1, itemBytes: 20KB, keys: 1000}",
 ];
 
-test("a split is reported with its effect, and a missing one with its reason [long]", async (t) => {
+test("a split is reported with its effect, and a missing one with its reason", async (t) => {
   const settings =
     "consumptionWindow: 2, splitTriggerDelay: 2s, splitCheckInterval: 1s, minSplitDuration: 1s, maxSplitDuration: 2s";
   const split = await run(...busyPartition, `settings: {${settings}}`, "duration: 12s");
@@ -163,7 +163,7 @@ test("a split is reported with its effect, and a missing one with its reason [lo
   t.regex(off.rows, /^split: none: splitting is turned off$/m);
 });
 
-test("the lag of a GSI whose leader is isolated leads the outcome [long]", async (t) => {
+test("the lag of a GSI whose leader is isolated leads the outcome", async (t) => {
   const { rows, headline, facts, measures } = await run(
     dynamodb,
     `table: {indexes: [{${byState}, partitions: 1}]}`,
@@ -182,7 +182,7 @@ test("the lag of a GSI whose leader is isolated leads the outcome [long]", async
 
 const shortQueue = "settings: {gsiMinQueueSize: 10, gsiQueueDuration: 1ms}";
 
-test("GSI back pressure is named, and each GSI has its own lag [long]", async (t) => {
+test("GSI back pressure is named, and each GSI has its own lag", async (t) => {
   const { rows, headline, facts } = await run(
     dynamodb,
     `table: {wcu: 900, rcu: 5, indexes: [{${byState}, wcu: 10}, {name: by-day, partitionKey: day, wcu: 900}]}`,
@@ -210,7 +210,7 @@ test("a hot key of a GSI is named", async (t) => {
   t.regex(rows, /^hot key: state-key-0 in GSI by-state$/m);
 });
 
-test("back pressure from an unreachable GSI is not blamed on its capacity [long]", async (t) => {
+test("back pressure from an unreachable GSI is not blamed on its capacity", async (t) => {
   const { rows } = await run(
     dynamodb,
     `table: {wcu: 900, rcu: 5, indexes: [{${byState}, wcu: 900}]}`,
@@ -238,7 +238,7 @@ test("a GSI that is added to a table with items shows its backfill", async (t) =
   t.true(measures.indexBackfillTime!.value > 0);
 });
 
-test("a stream's lag covers the time in which its servers were down [long]", async (t) => {
+test("a stream's lag covers the time in which its servers were down", async (t) => {
   const { rows, measures } = await run(
     dynamodb,
     "table: {stream: new-and-old-images}",
@@ -273,7 +273,7 @@ test("an isolated Region stays writable, lags and has conflicts", async (t) => {
   t.true(measures.replicationLagMax!.value > 3_500);
 });
 
-test("writes that a Region had received before it replaced them are no conflicts [long]", async (t) => {
+test("writes that a Region had received before it replaced them are no conflicts", async (t) => {
   const { measures } = await run(...globalTable, "workload: {rate: 20/s, writes: 1, keys: 1e9}");
   t.is(measures.writeConflicts!.value, 0);
   const calm = await run(
@@ -334,7 +334,7 @@ for (const [name, table, workload, expected] of [
     40 * 5,
   ],
 ] as const) {
-  test(`the demand on a table includes ${name} [long]`, async (t) => {
+  test(`the demand on a table includes ${name}`, async (t) => {
     const { facts } = await run(
       dynamodb,
       `table: {${table}}`,

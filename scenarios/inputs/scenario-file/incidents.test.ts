@@ -21,7 +21,7 @@ const isolatedRegion = [
   "duration: 7s",
 ];
 
-test("overwritten updates are identified, and not all blamed on the fault [long]", async (t) => {
+test("overwritten updates are identified, and not all blamed on the fault", async (t) => {
   const { incident, operations, list, find, replacedBy } = await run(
     ...isolatedRegion,
     "workload: { rate: 20/s, requests: add-one, keys: 1 }",
@@ -45,7 +45,7 @@ test("overwritten updates are identified, and not all blamed on the fault [long]
   t.true(count < lost.length);
 });
 
-test("each stale read names an acknowledged write that it missed [long]", async (t) => {
+test("each stale read names an acknowledged write that it missed", async (t) => {
   const { list, find, missed } = await run(...isolatedRegion, "workload: { rate: 20/s, keys: 2 }");
   for (const read of list("stale-reads")) {
     const write = find(missed[read.request]);
@@ -54,7 +54,7 @@ test("each stale read names an acknowledged write that it missed [long]", async 
   }
 });
 
-test("writes that are acknowledged in bursts after one crash are one outage [long]", async (t) => {
+test("writes that are acknowledged in bursts after one crash are one outage", async (t) => {
   const { facts, incident } = await run(
     "systems: [mongodb]",
     "workload: { rate: 20/s }",
@@ -67,7 +67,7 @@ test("writes that are acknowledged in bursts after one crash are one outage [lon
   t.deepEqual(facts.incidents, [{ ...incident, ...intermittent }]);
 });
 
-test("one hung write is no outage, and the system that failed requests leads [long]", async (t) => {
+test("one hung write is no outage, and the system that failed requests leads", async (t) => {
   const file = `systems: [dynamo:R1W1, cassandra:ONE]
 workload: { rate: 25/s, keys: 4 }
 faults: [{ at: 3s, isolate: b, for: 5s }]
@@ -77,7 +77,7 @@ duration: 9s`;
   t.is(findHeadlineIncident(result)!.caseIndex, 1);
 });
 
-test("an outage names both faults that cost the majority [long]", async (t) => {
+test("an outage names both faults that cost the majority", async (t) => {
   const { incident } = await run(
     "systems: [dynamodb-partition]",
     "workload: { rate: 20/s }",
@@ -97,7 +97,7 @@ test("the example of a failed invariant is the request that violated it", async 
   t.deepEqual(incident.examples, [operations.find(({ phase }) => phase === "load")!.request]);
 });
 
-test("the verdict relates its count of lost writes to that of the headline [long]", async (t) => {
+test("the verdict relates its count of lost writes to that of the headline", async (t) => {
   const file = `systems: [mongodb:w:1+local]
 workload: { rate: 10/s, keys: 100 }
 faults: [{ at: 1s, isolate: a, for: 14s }]

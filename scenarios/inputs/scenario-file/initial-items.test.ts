@@ -27,7 +27,7 @@ for (const [situation, systems, rest] of [
     "settings: { joining: 1 }\ntopology: { zones: { a: 2, b: 2, c: 2 } }",
   ],
 ] as const) {
-  test(`reads find the initial items ${situation} [long]`, async (t) => {
+  test(`reads find the initial items ${situation}`, async (t) => {
     const file = createFile(systems, "items: 40, requests: get", rest);
     for (const { name, failures, attempts } of await runEachSystem(file)) {
       t.deepEqual(failures, [], name);
@@ -38,7 +38,7 @@ for (const [situation, systems, rest] of [
   });
 }
 
-test("no initial item is inserted again, and failed conditions alone pass [long]", async (t) => {
+test("no initial item is inserted again, and failed conditions alone pass", async (t) => {
   const file = createFile(withConditions, "items: 40, requests: put-if-absent");
   for (const { name, failures, attempts, metric } of await runEachSystem(file)) {
     t.deepEqual(failures, [], name);
@@ -47,7 +47,7 @@ test("no initial item is inserted again, and failed conditions alone pass [long]
   }
 });
 
-test("a table's default items are in its index [long]", async (t) => {
+test("a table's default items are in its index", async (t) => {
   const file = createFile(
     "dynamodb, cassandra:ONE, mongodb, postgres",
     "requests: query, index: by-state, attributes: { state: 1 }",
@@ -64,14 +64,14 @@ for (const [systems, requests, check] of [
   ["mongodb, postgres, mysql", "transact-get, transact-add-one", "transactions-serializable"],
   ["dynamodb-partition, mongodb, postgres", "get, scan, put-if-unchanged, delete", "linearizable"],
 ] as const) {
-  test(`${check} knows the initial items [long]`, async (t) => {
+  test(`${check} knows the initial items`, async (t) => {
     const rest = `duration: 8s\nexpect: { holds: ${check} }`;
     const file = createFile(systems, `items: 30, requests: [${requests}]`, rest);
     for (const { name, failures } of await runEachSystem(file)) t.deepEqual(failures, [], name);
   });
 }
 
-test("as many increments are lost from an initial counter as from a new one [long]", async (t) => {
+test("as many increments are lost from an initial counter as from a new one", async (t) => {
   const countLost = async (items: number) => {
     const [run] = await runEachSystem(`systems: postgres:local
 workload: { rate: 5/s, keys: 1, items: ${items}, requests: add-one }

@@ -72,7 +72,7 @@ test("the type of latency names matches their records", (t) => {
   t.deepEqual<string[], string[]>(names.toSorted(), Object.keys(latencies).sort());
 });
 
-test("the metrics of real runs are in base units, and the measures keep theirs [long]", (t) => {
+test("the metrics of real runs are in base units, and the measures keep theirs", (t) => {
   const faults = [
     { at: "1s", isolate: "c", for: "2s" },
     { at: "4s", crash: "leader" },
@@ -106,7 +106,7 @@ test("the metrics of real runs are in base units, and the measures keep theirs [
   for (const unit of ["µs", "ms", "s", "share", "$", "µ$"]) t.true(seen.has(unit), unit);
 });
 
-test("a count is 0 only if the system has it [long]", (t) => {
+test("a count is 0 only if the system has it", (t) => {
   const list = (description: Partial<ScenarioDescription>) => {
     const { requestsThrottled, throttledByGsi, streamRecordsDiscarded, expiredItems } =
       measure(description);

@@ -14,7 +14,7 @@ test("Dynamo's timeouts follow the distance, unless the file sets them", async (
   t.is(await getPatience(distant, true), "50ms");
 });
 
-test("Dynamo does not consider a healthy, distant node failed [long]", async (t) => {
+test("Dynamo does not consider a healthy, distant node failed", async (t) => {
   const [run] = await runEachSystem(
     `systems: [dynamo:R2W2]
 table: { name: Orders }
@@ -27,7 +27,7 @@ faults: [{ at: 23s, clog: [west, [north, east]], for: 2s }]`,
   t.deepEqual(run!.failures, []);
 });
 
-test("a client gets its first response after a power loss [long]", async (t) => {
+test("a client gets its first response after a power loss", async (t) => {
   const runs = await runEachSystem(`systems: [postgresql:local, mysql, mongodb, cassandra, dynamo]
 workload: { rate: [30/s:2s, 0/s:38s, 30/s] }
 duration: 42s
@@ -46,7 +46,7 @@ const hopsByRequest = {
 };
 
 for (const [request, hops] of Object.entries(hopsByRequest)) {
-  test(`bytesPerOperation includes the response to a ${request} [long]`, async (t) => {
+  test(`bytesPerOperation includes the response to a ${request}`, async (t) => {
     const runs = await runEachSystem(`systems: [${Object.keys(hops).join(", ")}]
 workload: { rate: 10/s, requests: ${request}, keys: 5, items: 5, itemBytes: 20KB }
 duration: 3s`);

@@ -23,7 +23,7 @@ for (const [requests, systems] of [
   ["add-one-if-unchanged", "dynamodb, mongodb, postgres, mysql"],
   ["put-if-unchanged", "dynamodb, cassandra, mongodb, postgres"],
 ] as const) {
-  test(`${requests} rarely fails its condition at a low rate [long]`, async (t) => {
+  test(`${requests} rarely fails its condition at a low rate`, async (t) => {
     const runs = await countAttempts(systems, `rate: 2/s, requests: ${requests}`, "30s");
     for (const { name, failures, reads, written, conflicts } of runs) {
       t.deepEqual(failures, [], name);
@@ -33,7 +33,7 @@ for (const [requests, systems] of [
   });
 }
 
-test("a client reads the item again after a conflict, unless the error returns it [long]", async (t) => {
+test("a client reads the item again after a conflict, unless the error returns it", async (t) => {
   const workload = "rate: 50/s, requests: add-one-if-unchanged";
   const rereading = (await countAttempts("dynamodb", workload, "3s"))[0]!;
   const returning = (await countAttempts("dynamodb", `${workload}, oldItem: true`, "3s"))[0]!;
@@ -52,7 +52,7 @@ test("a database without conditional increments serves no part of them", async (
   );
 });
 
-test("a plan counts the reads and retries of optimistic locking [long]", (t) => {
+test("a plan counts the reads and retries of optimistic locking", (t) => {
   const common = { requests: "add-one-if-unchanged", keys: "1", rate: "200/s", length: "5s" };
   const runWithOldItem = runEvents({ load: { ...common, oldItem: "" } });
   // With the old item, each arrival reads once. A plan has the mean number of arrivals.

@@ -27,7 +27,7 @@ test("keys without a quorum are unavailable until their replica returns", async 
   t.regex(text, /^writes to some keys unavailable for up to [56]\.\d+ s$/);
 });
 
-test("a count of partitions belongs to one side, and each side has one value [long]", async (t) => {
+test("a count of partitions belongs to one side, and each side has one value", async (t) => {
   const { text, sides, minorityOutage } = await run(
     "systems: dynamodb",
     regions,
@@ -42,7 +42,7 @@ test("a count of partitions belongs to one side, and each side has one value [lo
   t.deepEqual(sides!.find(({ position }) => position === "minority")!.outage, minorityOutage);
 });
 
-test("if one link between zones fails, the outage is that of the worse side [long]", async (t) => {
+test("if one link between zones fails, the outage is that of the worse side", async (t) => {
   const { text, sides, outage } = await run(
     "systems: dynamodb",
     "table: {}",
@@ -115,7 +115,7 @@ test("a takeover does not end an outage while writes still fail", async (t) => {
   t.regex(text, /^writes unavailable for 2[345]\.\d s$/);
 });
 
-test("throttling does not join the outages of two network partitions [long]", async (t) => {
+test("throttling does not join the outages of two network partitions", async (t) => {
   const { text, outage, minorityOutage } = await run(
     "systems: [dynamodb]",
     "table: { wcu: 5 }",

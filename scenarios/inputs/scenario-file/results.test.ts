@@ -27,7 +27,7 @@ test("the first election is not a failover", async (t) => {
   t.deepEqual(await countFailovers("duration: 3s"), [0, 0, 0]);
 });
 
-test("a crash of the leader is one failover [long]", async (t) => {
+test("a crash of the leader is one failover", async (t) => {
   t.deepEqual(await countFailovers("duration: 50s\nfaults: [{at: 3s, crash: leader}]"), [1, 1, 1]);
 });
 
@@ -73,7 +73,7 @@ test("a comparison gives the reason for an unknown, and counts for a small sampl
   t.true(notes.includes('"linearizable" is unknown: it gave up'));
 });
 
-test("the partition run of PACELC keeps a low rate [long]", async (t) => {
+test("the partition run of PACELC keeps a low rate", async (t) => {
   const file = await parseScenario("systems: dynamodb\nworkload: {rate: 10/s}\nduration: 3s");
   const contenders = await loadContenders(file, undefined);
   const { requestsInCut = 0, cut } = measureTradeOffs(file, contenders, { seed: 1 });
@@ -130,7 +130,7 @@ test("a single replication group rejects sort keys, which it would ignore", asyn
   });
 });
 
-test("a MongoDB voter does not depose the distant primary that it has just elected [long]", async (t) => {
+test("a MongoDB voter does not depose the distant primary that it has just elected", async (t) => {
   const file = await parseScenario(`systems: [mongodb:majority]
 topology: {dataCenters: [us-east-1, us-west-2, eu-west-1], roundTrip: 80ms}
 workload: {rate: 20/s, keys: 5}

@@ -31,17 +31,17 @@ test("requests that wait for a permanent fault to heal are not served", async (t
   t.is(measures.acknowledged!.value, requests.total);
 });
 
-test("late responses count if the fault was due to end, or only slowed them [long]", async (t) => {
+test("late responses count if the fault was due to end, or only slowed them", async (t) => {
   for (const fault of ["crash: followers, for: 15s", "slow-link: 400ms"])
     t.is((await runMongodb(fault)).measures.requestsServed!.value, 1, fault);
 });
 
-test("an outage that has not ended cannot meet an upper limit [long]", async (t) => {
+test("an outage that has not ended cannot meet an upper limit", async (t) => {
   for (const expect of ["{ maxOutage: 1min }", "{ metrics: { longestOutage: { max: 1min } } }"])
     t.is((await runMongodb("crash: followers", expect)).verdict, "unknown", expect);
 });
 
-test("the requests of a Region that is down are reported as not sent [long]", async (t) => {
+test("the requests of a Region that is down are reported as not sent", async (t) => {
   const { measures, headline, sentence } = await run(
     "systems: [dynamodb]",
     "table: { regions: [us-east-1, us-west-2] }",
@@ -62,7 +62,7 @@ test("stopped clients degrade the outcome, but are no outage of the database", a
   }
 });
 
-test("the outcome says that the retry quota ran out [long]", async (t) => {
+test("the outcome says that the retry quota ran out", async (t) => {
   const { cases, requests, headline } = await run(
     "systems:",
     "  - { system: dynamodb, label: quota, client: { attempts: 10 } }",
@@ -76,7 +76,7 @@ test("the outcome says that the retry quota ran out [long]", async (t) => {
   t.is(cases[1]!.facts!.requests!.retriesDenied, undefined);
 });
 
-test("retries that meet their own write are explained, and count in the latency [long]", async (t) => {
+test("retries that meet their own write are explained, and count in the latency", async (t) => {
   const { requests, measures, headline } = await run(
     "systems: [dynamodb]",
     "table: { partitionKey: id }",

@@ -17,7 +17,7 @@ for (const [systems, keys] of [
   ["postgres:on", "settings: { synchronous_mode: true }\ntopology: { regions: [a, b], leader: b }"],
   ["postgres, mongodb", "faults: [{ at: 0s, slow-link: 20ms, for: 3s }]"],
 ]) {
-  test(`no request fails or waits for startup on ${systems} with ${keys} [long]`, async (t) => {
+  test(`no request fails or waits for startup on ${systems} with ${keys}`, async (t) => {
     const workload = "workload: { rate: 100/s, keys: 1M, items: 0, reads: strong }\nduration: 3s";
     for (const { name, failures, attempts } of await runEachSystem(
       `systems: [${systems}]\n${workload}\n${keys}`,
@@ -38,7 +38,7 @@ for (const [table, lag] of [
   ["wcu: 100, stream: true", "streamLagP99"],
   ["regions: [east, west]", "replicationLagP99"],
 ] as const) {
-  test(`the first writes do not set ${lag} [long]`, async (t) => {
+  test(`the first writes do not set ${lag}`, async (t) => {
     const [run] = await runEachSystem(`systems: dynamodb
 table: { ${table} }
 workload: { rate: 20/s, keys: 50, writes: 100% }`);
@@ -48,7 +48,7 @@ workload: { rate: 20/s, keys: 50, writes: 100% }`);
   });
 }
 
-test("a crash at time 0 hits a leader that is already elected [long]", async (t) => {
+test("a crash at time 0 hits a leader that is already elected", async (t) => {
   const runs = await runEachSystem(`systems: [dynamodb, dynamodb-partition, mongodb, postgres]
 workload: { rate: 2/s }
 faults: [{ at: 0s, crash: leader }]

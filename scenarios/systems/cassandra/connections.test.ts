@@ -52,7 +52,7 @@ for (const [situation, fault] of [
   ["1% packet loss", packetLoss({ share: 0.01, ...between(500, 9_500) })],
   ["a 200 ms partition", cut({ groups: [["a"], ["b", "c"]], ...between(5_100, 5_300) })],
 ] as const) {
-  test(`Cassandra only delays requests during ${situation} [long]`, (t) => {
+  test(`Cassandra only delays requests during ${situation}`, (t) => {
     for (const seed of [1, 2, 3]) {
       const { load, failed } = run([fault], 10, { seed, perSecond: 50 });
       t.deepEqual(failed, []);
@@ -106,7 +106,7 @@ test("a kill excuses the loss of a write only within 100 ms, and a power loss un
   t.regex(findExemption(crash, 150)!, /unsynced commit log/);
 });
 
-test("a killed or restarted node causes no timeouts, and a silent one only a few [long]", (t) => {
+test("a killed or restarted node causes no timeouts, and a silent one only a few", (t) => {
   const outage = { machine, ...between(1_000, 6_000) };
   t.false(listErrors(run([kill(outage)], 7).failed).includes("time-out"));
   t.deepEqual(run([restart(outage)], 7).failed, []);
@@ -126,13 +126,13 @@ test("a driver's clients fail at once if it is killed, and time out if it is sil
 
 const partition = cut({ groups: [["a"], ["b", "c"]], ...between(1_000, 45_000) });
 
-test("at ONE, the minority side times out until one silent replica has ten requests in flight [long]", (t) => {
+test("at ONE, the minority side times out until one silent replica has ten requests in flight", (t) => {
   const { failed } = run([partition], 45, atOne);
   const counts = failed.map(({ client }) => failed.filter((each) => each.client === client).length);
   t.is(Math.max(...counts), 10 + 9);
 });
 
-test("without a routing key, the driver uses a silent node until its heartbeat fails [long]", (t) => {
+test("without a routing key, the driver uses a silent node until its heartbeat fails", (t) => {
   const { failed } = run([partition], 45, { ...atOne, tokenAware: false });
   const last = Math.max(...failed.map(({ invoked }) => invoked)) - partition.from;
   t.true(last > seconds(34) && last <= seconds(35), `${last}`);

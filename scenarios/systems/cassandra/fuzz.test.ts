@@ -4,16 +4,16 @@ import { runScenario } from "../../engine/run.ts";
 import { fuzzer } from "../../releases/fuzzer-0.3.0.ts";
 import { drawCassandraRun } from "./fuzz.ts";
 
-test("generated Cassandra runs pass [long]", (t) => {
+test("generated Cassandra runs pass", (t) => {
   t.is(findFirstFailure(drawCassandraRun, 5), undefined);
 });
 
-test("100 generated Cassandra runs pass [long]", (t) => {
+test("100 generated Cassandra runs pass", (t) => {
   t.is(findFirstFailure(drawCassandraRun, 100), undefined);
 });
 
 for (const bug of ["hint-stamped-anew", "agreed-by-too-few", "increments-read-the-disk"]) {
-  test(`fuzzing Cassandra finds ${bug} [long]`, (t) => {
+  test(`fuzzing Cassandra finds ${bug}`, (t) => {
     t.like(findFirstFailure(drawCassandraRun, 40, { bug }), { verdict: "broken" });
   });
 }

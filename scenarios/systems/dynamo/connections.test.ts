@@ -44,7 +44,7 @@ for (const [situation, fault] of [
   ["1% packet loss", packetLoss({ share: 0.01, ...between(100, 3_900) })],
   ["a 200 ms partition", cut({ groups: [["a"], ["b", "c"]], ...between(1_100, 1_300) })],
 ] as const) {
-  test(`Dynamo only delays requests during ${situation} [long]`, (t) => {
+  test(`Dynamo only delays requests during ${situation}`, (t) => {
     for (const machines of [1, 2]) {
       for (const seed of [1, 2, 3]) {
         const { slowest, ...outcome } = run(fault, machines, seed);
@@ -55,7 +55,7 @@ for (const [situation, fault] of [
   });
 }
 
-test("a dead process is replaced at once, and a silent node only after a timeout [long]", (t) => {
+test("a dead process is replaced at once, and a silent node only after a timeout", (t) => {
   const outage = { machine: "storage-b-1", ...between(1_100, 3_000) };
   // With R = W = N, every request needs a substitute.
   const config = { readQuorumSize: 3, writeQuorumSize: 3, peerTimeout: ms(200) };

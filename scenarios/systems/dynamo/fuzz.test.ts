@@ -2,11 +2,11 @@ import test from "ava";
 import { findFirstFailure } from "../../engine/fuzz/explicit-run.test-helper.ts";
 import { drawDynamoRun } from "./fuzz.ts";
 
-test("generated Dynamo runs pass [long]", (t) => {
+test("generated Dynamo runs pass", (t) => {
   t.is(findFirstFailure(drawDynamoRun, 5), undefined);
 });
 
-test("100 generated Dynamo runs pass [long]", (t) => {
+test("100 generated Dynamo runs pass", (t) => {
   t.is(findFirstFailure(drawDynamoRun, 100), undefined);
 });
 

@@ -29,7 +29,7 @@ const lowered: CapacityRun = {
 };
 const restarted = { ...lowered, faults: crashInEachZone("admission-*", 4_100) };
 
-test("a lowered table serves no more after its admission server restarts than without the restart [long]", (t) => {
+test("a lowered table serves no more after its admission server restarts than without the restart", (t) => {
   const { written, broken } = runCapacityCase(restarted);
   t.deepEqual(broken, {});
   t.true(written <= runCapacityCase(lowered).written);
@@ -37,7 +37,7 @@ test("a lowered table serves no more after its admission server restarts than wi
   t.true(written >= 18 && written <= 20 + 10 * 4, `${written} writes`);
 });
 
-test("both upper bounds notice a server that returns to the initial capacity [long]", (t) => {
+test("both upper bounds notice a server that returns to the initial capacity", (t) => {
   const options = { ...lowered.options, bugs: ["rates-of-the-beginning-after-a-restart"] } as const;
   t.deepEqual(Object.keys(runCapacityCase({ ...restarted, options }).broken).sort(), [
     "table-tokens-are-conserved",
@@ -115,7 +115,7 @@ const probeShares = (table: string, shares: number[]): Invariant => ({
   }),
 });
 
-test("a lowered GSI stays lowered after its admission server restarts [long]", (t) => {
+test("a lowered GSI stays lowered after its admission server restarts", (t) => {
   const shares: number[] = [];
   const { broken } = runCapacityCase({
     ...short,
@@ -173,7 +173,7 @@ test("auto scaling starts from the current capacity after the control plane rest
   t.deepEqual(broken, {});
 });
 
-test("a split partition keeps half of the share after its nodes restart from a checkpoint [long]", (t) => {
+test("a split partition keeps half of the share after its nodes restart from a checkpoint", (t) => {
   const { broken } = runCapacityCase({
     options: {
       admission: "static",
@@ -192,7 +192,7 @@ test("a split partition keeps half of the share after its nodes restart from a c
 });
 
 for (const capacity of [provisioned(400), { mode: "on-demand", peakWrite: 200 } as const]) {
-  test(`a table in ${capacity.mode} mode at half of its rate is never throttled [long]`, (t) => {
+  test(`a table in ${capacity.mode} mode at half of its rate is never throttled`, (t) => {
     const run = { table: { capacity }, tenants: [createTenant("shop", 20, 0)], durationMs: 30_000 };
     const { broken, written, requests } = runCapacityCase(run);
     t.deepEqual(broken, {});

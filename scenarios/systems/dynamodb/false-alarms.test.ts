@@ -24,7 +24,7 @@ const table = { name: "orders", capacity: { mode: "on-demand" }, partitions: 1 }
 const createSystem = (options: FleetOptions, ...invariants: readonly Invariant[]) =>
   underTest(fleet(options), { ...dynamodbChecks, invariants, recorders: () => [] }, dynamodbDriver);
 
-test("a late agreement to delegate a lease is no false alarm for the second leader [long]", (t) => {
+test("a late agreement to delegate a lease is no false alarm for the second leader", (t) => {
   const options = {
     leaderLease: ms(240),
     leaseRenewalInterval: ms(30),

@@ -66,7 +66,7 @@ for (const [name, deploy] of Object.entries(deployments)) {
   });
 }
 
-test("a group survives a zone outage after an earlier outage of another zone [long]", (t) => {
+test("a group survives a zone outage after an earlier outage of another zone", (t) => {
   for (const seed of [1, 2, 3, 4]) {
     const faults = [
       zoneOutage({ zone: "a", from: seconds(2), until: seconds(20) }),
@@ -83,7 +83,7 @@ test("a group survives a zone outage after an earlier outage of another zone [lo
 });
 
 for (const logReplicas of [true, false]) {
-  test(`one zone alone acknowledges no write, with logReplicas ${logReplicas} [long]`, (t) => {
+  test(`one zone alone acknowledges no write, with logReplicas ${logReplicas}`, (t) => {
     const tables = [{ name: "orders", capacity: { mode: "on-demand" }, partitions: 1 }] as const;
     const system = fleet({ tables, logReplicas });
     const faults = [

@@ -21,11 +21,11 @@ import { fuzzer } from "../../releases/fuzzer-0.3.0.ts";
 import { mongodb } from "../mongodb.ts";
 import { drawMongodbRun } from "./fuzz.ts";
 
-test("generated MongoDB runs pass [long]", (t) => {
+test("generated MongoDB runs pass", (t) => {
   t.is(findFirstFailure(drawMongodbRun, 4), undefined);
 });
 
-test("100 generated MongoDB runs pass [long]", (t) => {
+test("100 generated MongoDB runs pass", (t) => {
   t.is(findFirstFailure(drawMongodbRun, 100), undefined);
 });
 
@@ -34,7 +34,7 @@ for (const bug of [
   "sessions-do-not-wait",
   "transactions-overwrite-what-is-newer",
 ]) {
-  test(`generated MongoDB runs find ${bug} [long]`, (t) => {
+  test(`generated MongoDB runs find ${bug}`, (t) => {
     t.like(findFirstFailure(drawMongodbRun, 60, { bug }), { verdict: "broken" });
   });
 }
@@ -138,7 +138,7 @@ test("members that are still applying a migration have converged, even if the op
   );
 });
 
-test("a deposed primary may apply a write that another shard has applied [long]", (t) => {
+test("a deposed primary may apply a write that another shard has applied", (t) => {
   const options = { seed: 9217, changes: {}, mode: "fast", record: false } as const;
   const { result } = runScenario(fuzzer.createScenario("test", drawMongodbRun), options).recording;
   t.is(result.verdict, "holds", result.sentence);

@@ -55,7 +55,7 @@ for (const [kind, [minOutage, maxOutage], [minWait, maxWait]] of primaryFaults) 
   });
 }
 
-test("a silent failover waits for the sync source, and sometimes for a second heartbeat [long]", async (t) => {
+test("a silent failover waits for the sync source, and sometimes for a second heartbeat", async (t) => {
   const slowPhases = new Set<string>();
   for (let seed = 1; seed <= 12; seed += 1) {
     const fault = "{ at: 10s, isolate: primary, for: 60s }";
@@ -70,7 +70,7 @@ test("a silent failover waits for the sync source, and sometimes for a second he
 });
 
 for (const fault of ["packet-loss: 1%, for: 10s", "isolate: primary, for: 200ms"]) {
-  test(`${fault} only delays requests, by less than 1 s [long]`, async (t) => {
+  test(`${fault} only delays requests, by less than 1 s`, async (t) => {
     for (const [seed, rate] of [20, 50, 500].entries()) {
       const run = await runFile(`{ at: 1100ms, ${fault} }`, { seed, rate, duration: 12 });
       t.deepEqual(run.summary, healthy);

@@ -14,7 +14,7 @@ const summarize = ({ sent, acknowledged, counter, hasNewPrimary }: Outcome) => (
   hasNewPrimary,
 });
 
-test("a real replica set and the model have the same outcomes under faults [long] [needs mongod]", async (t) => {
+test("a real replica set and the model have the same outcomes under faults [needs mongod]", async (t) => {
   t.timeout(300_000);
   await withReplicaSet(async (set) => {
     const expected = {

@@ -56,7 +56,7 @@ function nameRow(row: Measurement): readonly string[] {
 }
 
 for (const row of rows) {
-  test(`${nameRow(row).join(", ")}: the model agrees with real servers [long]`, async (t) => {
+  test(`${nameRow(row).join(", ")}: the model agrees with real servers`, async (t) => {
     t.true(row.trials.length >= 3);
     const model = await simulateRow(row);
     t.deepEqual(
@@ -72,7 +72,7 @@ async function formatRow(row: Measurement): Promise<string> {
   return `| ${cells.join(" | ")} |\n`;
 }
 
-test("docs/validation.md has the current figures [long]", async (t) => {
+test("docs/validation.md has the current figures", async (t) => {
   const path = "docs/validation.md";
   const text = readFileSync(path, "utf8");
   const table = /(\| Servers \| Fault \|.*\n\| ---.*\n)(\|.*\n)*/;

@@ -19,7 +19,7 @@ function answeredBySecond(set: ReturnType<typeof replicaSet>, length: number): r
   });
 }
 
-test("a primary slows writes while the majority lags by more than half of 10 s, and accepts them all later [long]", (t) => {
+test("a primary slows writes while the majority lags by more than half of 10 s, and accepts them all later", (t) => {
   const set = replicaSet({ a: {}, b: {}, c: {} });
   set.run(3);
   t.deepEqual(answeredBySecond(set, 3), [250, 250, 250]);

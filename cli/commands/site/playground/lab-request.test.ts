@@ -82,7 +82,7 @@ test("the cluster has each node's role, and the list names the machine behind a 
   t.is(view.controls["write-level"], undefined);
 });
 
-test("the levels are those of each driver [long]", async (t) => {
+test("the levels are those of each driver", async (t) => {
   const cassandra = await run({ file: smallFile("cassandra:ALL+ONE") });
   t.like(cassandra.controls, { "write-level": { value: "ALL" }, "read-level": { value: "ONE" } });
   t.regex(cassandra.html.cluster, /has no elected leader/);
@@ -124,7 +124,7 @@ test("an edit that makes the file invalid is rejected without a position", async
   });
 });
 
-test("the write levels are those that the database and its cluster have [long]", async (t) => {
+test("the write levels are those that the database and its cluster have", async (t) => {
   const mysql = await run({ file: smallFile("mysql:on") });
   t.deepEqual(mysql.controls["write-level"]?.options, [
     ["local", "asynchronous"],

@@ -105,7 +105,7 @@ test("a restart is not described as a crash", (t) => {
   t.regex(summary!, /^the primary \(storage-\S+\) was shut down cleanly and restarted$/);
 });
 
-test("a restart lasts until a slow shutdown is complete [long]", (t) => {
+test("a restart lasts until a slow shutdown is complete", (t) => {
   const scenario = {
     ...leaderCrash,
     duration: ms(3_000),

@@ -29,10 +29,10 @@ const duringElection = [
 
 const sources = {
   "a partition": () => onSystem(duringElection, dynamodb()),
-  "a table [long]": () =>
+  "a table": () =>
     onTable([{ at: "2s", restart: "index-leader" }, ...duringElection.slice(1)], { indexes }),
-  "MongoDB [long]": () => onSystem(duringElection, mongodb()),
-  "Cassandra [long]": () => onSystem(duringElection, cassandra()),
+  MongoDB: () => onSystem(duringElection, mongodb()),
+  Cassandra: () => onSystem(duringElection, cassandra()),
   "two successive leaders": () =>
     onSystem([duringElection[0]!, { at: "4s", crash: "leader", for: "500ms" }], dynamodb()),
   "a partition before its first election": () =>

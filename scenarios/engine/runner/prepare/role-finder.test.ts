@@ -42,7 +42,7 @@ function inspectLastFault(source: Scenario) {
   return { machine, groups, findOwner };
 }
 
-test("leader is the leader of the base table's busiest partition [long]", (t) => {
+test("leader is the leader of the base table's busiest partition", (t) => {
   const machines = ["key-0", "key-1", "key-2", "key-3"].map((key) => {
     const source = onTable(
       [{ at: "500ms", crash: "leader" }],
@@ -68,7 +68,7 @@ test("leader:KEY follows a failover", (t) => {
   t.is(second, `the leader of key-7 (${machine}) crashed`);
 });
 
-test("leader:KEY follows a split [long]", (t) => {
+test("leader:KEY follows a split", (t) => {
   const load = { arrivals: poisson({ perSecond: 200 }), mix: createMix({ put: 1 }) };
   for (const key of ["key-0", "key-1", "key-2"]) {
     const source = onTable([{ at: "14s", crash: `leader:${key}` }], { partitions: 1 }, load);
@@ -91,7 +91,7 @@ test("leader:KEY follows a split [long]", (t) => {
   }
 });
 
-test("a replica that has been replaced is not a follower [long]", (t) => {
+test("a replica that has been replaced is not a follower", (t) => {
   const timeline = [
     { at: "1s", crash: "follower" },
     { at: "100s", pause: "followers", for: "1ms" },
@@ -119,7 +119,7 @@ test("index-leader is a leader of the GSI, and index-leaders are all of them", (
   ]);
 });
 
-test("isolating every leader of a GSI delays it for a failover [long]", (t) => {
+test("isolating every leader of a GSI delays it for a failover", (t) => {
   const measureLag = (timeline: unknown[]) =>
     runFirst(onTable(timeline, { indexes })).measures.indexLagMax!.value;
   const [healthy, isolated] = [

@@ -33,7 +33,7 @@ const idleTable: Scenario = {
   duration: seconds(900),
 };
 
-test("the animation of a long idle run needs no second simulation [long]", (t) => {
+test("the animation of a long idle run needs no second simulation", (t) => {
   const { first, second } = recordBothWays(idleTable, 1);
   t.is(first.simulations, 1);
   t.deepEqual(first.film!.steps, second.film!.steps);
@@ -42,13 +42,13 @@ test("the animation of a long idle run needs no second simulation [long]", (t) =
 
 const cases: readonly (readonly [string, Scenario, number, index?: number])[] = [
   ["a short run without faults", { ...healthyDay, duration: ms(300), settle: seconds(1) }, 7],
-  ["a failover [long]", leaderCrash, 7],
-  ["a zone outage [long]", leaderZoneOutage, 7],
-  ["a failover long after the start [long]", lateOutage, 7],
-  ["throttling [long]", hotPartition, 3],
-  ["a table's usual load [long]", myTable, 1],
-  ["a write that reaches an index [long]", indexLag, 7],
-  ["a violation that only the history shows [long]", riak, 7, 1],
+  ["a failover", leaderCrash, 7],
+  ["a zone outage", leaderZoneOutage, 7],
+  ["a failover long after the start", lateOutage, 7],
+  ["throttling", hotPartition, 3],
+  ["a table's usual load", myTable, 1],
+  ["a write that reaches an index", indexLag, 7],
+  ["a violation that only the history shows", riak, 7, 1],
 ];
 
 for (const [title, scenario, seed, index] of cases) {
@@ -62,7 +62,7 @@ for (const [title, scenario, seed, index] of cases) {
   });
 }
 
-test("a lost message is not confused with later ones that its connection also drops [long]", (t) => {
+test("a lost message is not confused with later ones that its connection also drops", (t) => {
   const { steps } = recordBothWays(leaderZoneOutage, 7).first.film!;
   const lost = steps.flatMap(({ messages, until }) =>
     messages.filter(({ fate }) => fate === "dropped").map(({ sentAt }) => sentAt <= until),
@@ -74,13 +74,13 @@ for (const [title, scenario, index] of [
   ["an item that a transaction may have changed", transactionCost, 0],
   ["a violation long after the first fault", updatingAFleet, 1],
 ] as const) {
-  test(`the run is repeated to show ${title} [long]`, (t) => {
+  test(`the run is repeated to show ${title}`, (t) => {
     const { first, second } = recordBothWays(scenario, 7, index);
     t.deepEqual(first, { simulations: 2, ...second });
   });
 }
 
-test("a late highlight or invariant failure keeps the events around it [long]", (t) => {
+test("a late highlight or invariant failure keeps the events around it", (t) => {
   const { assembled } = prepare(leaderZoneOutage, { seed: 7, changes: {} })[0]!;
   const [highlightAt, failureAt] = [seconds(27), seconds(29)];
   const monitor = { broken: false };

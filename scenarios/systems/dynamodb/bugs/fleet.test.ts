@@ -33,7 +33,7 @@ for (const bug of fleetBugCatalog) {
     t.true(caught, `seed ${first}`);
   });
 
-  test(`the same scenario passes without ${name} [long]`, (t) => {
+  test(`the same scenario passes without ${name}`, (t) => {
     t.deepEqual(runReproduction(buildReproduction(bug, false), caughtBy.name, first).broken, []);
   });
 }

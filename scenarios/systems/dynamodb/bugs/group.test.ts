@@ -34,7 +34,7 @@ for (const bug of groupBugCatalog) {
   const { catches = "" } = rows.get(name) ?? {};
   const first = catches.indexOf("1") + 1;
 
-  test(`${name} is caught by ${caughtBy.name}: ${statement} [long]`, (t) => {
+  test(`${name} is caught by ${caughtBy.name}: ${statement}`, (t) => {
     t.is(rows.get(name)?.caughtBy, caughtBy.name);
     const scenario = buildReproduction(bug, true);
     const seeds = new Set([
@@ -47,10 +47,7 @@ for (const bug of groupBugCatalog) {
     }
   });
 
-  const tag = ["serve-before-own-ballot", "hand-over-keeps-serving"].includes(name)
-    ? " [long]"
-    : "";
-  test(`the same scenario passes without ${name}${tag}`, (t) => {
+  test(`the same scenario passes without ${name}`, (t) => {
     t.deepEqual(runReproduction(buildReproduction(bug, false), caughtBy.name, first).broken, []);
   });
 }

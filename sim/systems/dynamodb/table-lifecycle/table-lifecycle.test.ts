@@ -143,7 +143,7 @@ test("a stream that is disabled and enabled again continues in shards with no pa
   t.deepEqual(runChecks([linearizable]).broken, []);
 });
 
-test("a table whose throughput is lowered throttles requests beyond the new limit [long]", (t) => {
+test("a table whose throughput is lowered throttles requests beyond the new limit", (t) => {
   const { setTable, run, ask, answers } = documentRegion();
   setTable("orders", { ...orders, capacity: { mode: "provisioned", read: 1_000, write: 1_000 } });
   run(ms(200));

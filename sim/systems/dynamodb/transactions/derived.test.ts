@@ -3,7 +3,7 @@ import { indexesConverge } from "../../../../properties/dynamodb/finals/indexes-
 import { uniformKeys } from "../../../client/workload/keys.ts";
 import { runTrial } from "../small-fleet.test-helper.ts";
 
-test("items put by a transaction appear in the index and the stream with their attributes [long]", (t) => {
+test("items put by a transaction appear in the index and the stream with their attributes", (t) => {
   const { broken, verdicts } = runTrial({
     table: {
       stream: { view: "new-and-old-images" },

@@ -1,0 +1,48 @@
+/**
+ * Usage: node --require ./bench/count-work.cjs dist/cli/main.js COMMAND... --jobs 1
+ *
+ * Prints a command's function calls and allocated bytes as the last line of its standard error.
+ */
+
+const { Session } = require("node:inspector");
+const { GCProfiler, getHeapStatistics, setFlagsFromString } = require("node:v8");
+
+// Without crc32, the CLI uses no code cache, whose contents would change the counts.
+Reflect.deleteProperty(require("node:zlib"), "crc32");
+// Optimized code allocates less, and the moment at which it is ready depends on the machine.
+setFlagsFromString("--no-maglev --no-turbofan");
+
+const inspector = new Session();
+inspector.connect();
+inspector.post("Profiler.enable");
+inspector.post("Profiler.startPreciseCoverage", { callCount: true });
+const profiler = new GCProfiler();
+const initialBytes = getHeapStatistics().used_heap_size;
+profiler.start();
+
+process.on("exit", () => {
+  const growth = getHeapStatistics().used_heap_size - initialBytes;
+  const freed = profiler
+    .stop()
+    .statistics.map(
+      (each) =>
+        each.beforeGC.heapStatistics.usedHeapSize - each.afterGC.heapStatistics.usedHeapSize,
+    );
+  inspector.post("Profiler.takePreciseCoverage", (_error, { result }) => {
+    const called = result.flatMap(({ url, functions }) =>
+      url.startsWith("node:") ? [] : functions,
+    );
+    const countCalls = (/** @type {RegExp} */ name) =>
+      sum(called.map((each) => (name.test(each.functionName) && each.ranges[0]?.count) || 0));
+    const counts = {
+      calls: countCalls(/^/),
+      // A single recorder is too small a part of all calls to show in their total.
+      observerCalls: countCalls(/^on(Step|Note|Mark|Message)\d*$/),
+      bytes: growth + sum(freed),
+    };
+    console.error(JSON.stringify(counts));
+  });
+});
+
+/** @param {readonly number[]} values */
+const sum = (values) => values.reduce((total, value) => total + value, 0);

@@ -1,0 +1,26 @@
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import test from "ava";
+import { installedPackage, root } from "./paths.js";
+
+for (const [script, title] of Object.entries({
+  package: "the README's commands, the example project and every released name work [check]",
+  "package-pytest": "a boto3 project finds and replays a bug [needs pytest]",
+  "package-runners": "an application's tests run in Jest, Vitest and node:test",
+  engines: "every supported Node version gives the same fingerprints",
+  conformance: "serve passes the DynamoDB conformance suite [needs conformance-suite]",
+})) {
+  test.serial(`${title} [needs package]`, (t) => {
+    t.timeout(3_600_000);
+    const { status, stdout, stderr } = spawnSync(
+      "bash",
+      [fileURLToPath(new URL(`.ci/${script}`, root))],
+      {
+        cwd: join(installedPackage!, "../.."),
+        encoding: "utf8",
+      },
+    );
+    t.is(status, 0, stdout + stderr);
+  });
+}

@@ -1,0 +1,124 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import test from "ava";
+import fc from "fast-check";
+import { listSources } from "./compile.js";
+import { root } from "./paths.js";
+import { listShards, openProgress } from "./test-shards.js";
+import {
+  assignTiers,
+  findMismatches,
+  sumSeconds,
+  type TestResult,
+  updateTimes,
+} from "./test-tiers.js";
+
+const row = (
+  title: string,
+  seconds = 1,
+  outcome: TestResult["outcome"] = "passed",
+  path = "a",
+) => ({ path, title, seconds, outcome });
+
+test("the check has the tagged tests, and then the cheapest that fit its budget", (t) => {
+  const times = [
+    row("slow", 4),
+    row("cheap"),
+    row("page [needs chromium]"),
+    row("golden [check]", 6),
+  ];
+  const findTier = assignTiers(times, 10);
+  t.deepEqual(times.map(findTier), ["full", "check", "full", "check"]);
+  t.is(findTier(row("slow (with seed=1)")), "full");
+  t.is(findTier(row("new")), "quick");
+  t.throws(() => assignTiers(times, 5), { message: /take 6 s, but the budget is 5 s/ });
+});
+
+test("a test in no tier is found, and so is the row of a renamed test or a deleted file", (t) => {
+  const outdated = [row("old title"), row("x", 1, "passed", "deleted")];
+  const times = [...outdated, row("kept"), row("x", 1, "passed", "not loaded")];
+  const unassigned = [row("new [needs chromium]", 0, "not run")];
+  const results = [...unassigned, row("kept", 0, "not run"), row("new title")];
+  const files = ["a", "not loaded"];
+  t.deepEqual(findMismatches(times, results, files), { unassigned, outdated });
+  const updated = updateTimes(times, results, files);
+  t.deepEqual(findMismatches(updated, results, files), { unassigned: [], outdated: [] });
+});
+
+test("only a test that passed changes its time, and a quick one leaves the table", (t) => {
+  const times = ["failed", "skipped", "slower", "faster"].map((title) => row(title, 5));
+  const results = [
+    row("failed", 0, "failed"),
+    row("skipped", 0, "skipped"),
+    row("slower", 9),
+    row("faster", 0.01),
+  ];
+  t.deepEqual(updateTimes(times, results, ["a"]), [
+    row("failed", 5),
+    row("skipped", 5),
+    row("slower", 9),
+  ]);
+});
+
+test("every test file has a name and a folder that the tiers include", (t) => {
+  const sources = new Set(listSources().filter((path) => path.endsWith(".test.ts")));
+  // The examples in docs/ and .ci/ are run by other tests.
+  const paths = readdirSync(root, { withFileTypes: true })
+    .filter(({ name }) => !/^(\.|dist|docs$|node_modules$)/.test(name))
+    .flatMap((entry) =>
+      entry.isDirectory()
+        ? readdirSync(new URL(entry.name, root), { recursive: true }).map((path) =>
+            `${entry.name}/${path}`.replaceAll("\\", "/"),
+          )
+        : entry.name,
+    );
+  t.deepEqual(
+    paths.filter((path) => /\.(tests?|spec)\.[cm]?[jt]sx?$/.test(path) && !sources.has(path)),
+    [],
+  );
+});
+
+test("every file is in exactly one shard, which exceeds ten minutes by less than one file", (t) => {
+  fc.assert(
+    fc.property(fc.array(fc.integer({ min: 1, max: 300 }), { size: "large" }), (times) => {
+      const files = times.map((seconds, index) => ({ path: `${index}`, seconds }));
+      const shards = listShards(files).map((shard) => shard.files);
+      t.is(JSON.stringify(shards.flat()), JSON.stringify(files));
+      t.true(shards.every((shard) => sumSeconds(shard) <= 1_500));
+    }),
+  );
+});
+
+test("the full tier resumes after the files that passed, unless the source changed [needs git] [check]", (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "quorate-"));
+  t.teardown(() => rmSync(folder, { recursive: true }));
+  execFileSync("git", ["init", "--quiet", folder]);
+  const open = () => openProgress(folder, pathToFileURL(join(folder, ".git/progress.json")));
+  const files = ["a", "b", "c"].map((path) => ({ path, seconds: 1 }));
+  open().add([row("x"), row("x", 1, "passed", "b"), row("y", 0, "skipped", "b")]);
+  t.deepEqual(open().listPending(files), files.slice(1));
+
+  const running = open();
+  writeFileSync(join(folder, "new.ts"), "");
+  t.deepEqual(open().listPending(files), files);
+  running.add([row("x", 1, "passed", "c")]);
+  rmSync(join(folder, "new.ts"));
+  t.deepEqual(open().listPending(files), files.slice(1));
+});
+
+test("a selection that would run nothing is rejected", (t) => {
+  for (const [argument, message] of [
+    ["scenario/", /did you mean scenarios\?/],
+    ["--shard=99", /N from 1 to \d+/],
+    ["--match=x", /unknown flag/],
+    ["cli/version.test.ts", /the full tier has no test in/],
+  ] as const) {
+    const args = ["scripts/run-tests.js", "full", "--list", argument];
+    const { status, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: "utf8" });
+    t.is(status, 254);
+    t.regex(stderr, message);
+  }
+});

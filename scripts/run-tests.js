@@ -108,11 +108,12 @@ function checkTable() {
     // Measuring any file removes the rows of a deleted one.
     testFiles.includes(path) ? path : "scripts/test-tiers.test.ts",
   );
+  const hasFailed = unassigned.length + outdated.length > 0;
+  // A quick test can look fast among all tests, if it reuses the result of a slow one.
+  const command = hasFailed ? "npm run test:all" : "npm test";
   if (affected.length > 0)
-    summary.push(
-      `Update the table: npm run test:all -- --record ${[...new Set(affected)].join(" ")}`,
-    );
-  if (unassigned.length + outdated.length > 0) process.exitCode = 1;
+    summary.push(`Update the table: ${command} -- --record ${[...new Set(affected)].join(" ")}`);
+  if (hasFailed) process.exitCode = 1;
 }
 
 /** @param {string} prefix */

@@ -124,7 +124,7 @@ const mark = "Zq7Mark";
 const small = "workload: { rate: 20/s, keys: 3 }\nduration: 1s\n";
 
 for (const [file, create] of Object.entries(formats)) {
-  test(`no unused or secret value reaches an output, and the run replays: ${file}`, async (t) => {
+  test(`no unused or secret value reaches an output, and the run replays: ${file} [check]`, async (t) => {
     const names = file.endsWith(".json") ? [] : ["Suffix", "Gate", "Tag", "Other"];
     const property = fc.asyncProperty(
       fc.stringMatching(/^[\w.-]{0,100}$/),

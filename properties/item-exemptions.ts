@@ -1,6 +1,8 @@
 /** Limits an exemption from durability to the items that it explains. */
 
 import type { History, Operation } from "../sim/client/history.ts";
+import { getFaultEnd } from "../sim/faults/schedule.ts";
+import { getDestroyedMachine } from "./generators/fault-atlas.ts";
 import { groupBy } from "./group-by.ts";
 import type { RunConditions } from "./guarantee.ts";
 import { type LostWrite, summarizeLostWrites } from "./histories/durability.ts";
@@ -32,6 +34,13 @@ export const exemptEachItem =
 /** Returns when the first lost write began. A counter's sum does not tell which increment that is. */
 export const getLossStart = (lost: readonly ItemLoss[]): number =>
   lost.reduce((min, each) => Math.min(min, each.isCounter ? 0 : each.invoked), Infinity);
+
+/** Drops the wipes and disk faults that ended before the loss, since none can destroy a later write. */
+export function dropEarlierDiskFaults(run: RunConditions, lost: readonly ItemLoss[] = []) {
+  const since = lost.length === 0 ? 0 : getLossStart(lost);
+  const faults = run.faults.filter((it) => !getDestroyedMachine(it) || getFaultEnd(it) >= since);
+  return { ...run, faults };
+}
 
 export const toItemLoss = (
   { key, item = { key }, invoked }: Operation,

@@ -23,7 +23,8 @@ export class LagSeries {
   private readonly permanent: PermanentFaults | undefined;
   /** The longest lag that began and ended while the permanent faults were active. */
   private maxDespiteFaults = 0;
-  private wasHealed = false;
+  /** True once a lag has needed the final healing. */
+  wasHealed = false;
   /** The lags that have no upper bound. Those in `omitted` are not among the `values`. */
   private readonly open: number[] = [];
   private readonly omitted: number[] = [];
@@ -58,22 +59,14 @@ export class LagSeries {
     return this.values.size + this.pending === 0;
   }
 
-  /** Returns the metrics `<name>P50`, `<name>P99` and `<name>Max`, omitting any without data. */
-  measure(name: string): Measures {
+  /** Returns the percentiles, such as `<name>P50`, and `<name>Max`, omitting any without data. */
+  measure(name: string, shares: Record<string, number> = { P50: 0.5, P99: 0.99 }): Measures {
     const { values, max, open, omitted } = this;
     const upper = open.length + omitted.length > 0 ? Number.POSITIVE_INFINITY : max;
     return {
-      ...computeQuantileMetrics(name, values, { P50: 0.5, P99: 0.99 }, omitted, open),
+      ...computeQuantileMetrics(name, values, shares, omitted, open),
       ...(!this.isEmpty && { [`${name}Max`]: toTimeMetric({ lower: max, upper }) }),
     };
-  }
-
-  /** Returns these metrics of a backlog without upper bounds, if the final healing drained it. */
-  boundBacklog(metrics: Measures): Measures {
-    const open = this.wasHealed ? Object.entries(metrics) : [];
-    return Object.fromEntries(
-      open.map(([name, it]) => [name, { ...it, lower: it.value, upper: null }]),
-    );
   }
 
   summarize(): Omit<LagFacts, "kind"> {

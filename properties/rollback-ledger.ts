@@ -4,18 +4,31 @@ import type { History } from "../sim/client/history.ts";
 import type { RequestId } from "../sim/client/operation.ts";
 import { summarizeLostWrites } from "./histories/durability.ts";
 
+/** The first position that the primary of one term wrote. */
+export interface TermStart {
+  readonly term: number;
+  readonly first: number;
+}
+
+/** True if a log has moved on to a later term without the entry. It then never gets it. */
+export const hasSkipped = (starts: readonly TermStart[], term: number, position: number): boolean =>
+  (starts.at(-1)?.term ?? term) > term &&
+  starts.findLast(({ first }) => first <= position)?.term !== term;
+
 export function createRollbackLedger<Entry>() {
   const acknowledgments = new Map<Entry, RequestId>();
   const rolledBack = new Set<Entry>();
   const transactions = new Map<RequestId, RequestId>();
 
-  function findRequests(): ReadonlySet<RequestId> {
+  /** A crash or a wiped disk discards entries without a rollback, which only the final log shows. */
+  function listRequests(isDiscarded: (entry: Entry) => boolean): readonly RequestId[] {
+    for (const entry of acknowledgments.keys()) if (isDiscarded(entry)) rolledBack.add(entry);
     const lost = new Set([...rolledBack].flatMap((entry) => acknowledgments.get(entry) ?? []));
-    if (lost.size === 0) return lost;
+    if (lost.size === 0) return [];
     // A resumed primary may acknowledge a write that its driver has long since repeated elsewhere.
     for (const [entry, request] of acknowledgments)
       if (!rolledBack.has(entry)) lost.delete(request);
-    return lost;
+    return [...lost];
   }
 
   return {
@@ -32,6 +45,6 @@ export function createRollbackLedger<Entry>() {
       const requests = new Set(lost.map(({ request }) => request));
       return { entries: rolledBack.size, acknowledged: requests.size };
     },
-    listRequests: () => [...findRequests()],
+    listRequests,
   };
 }

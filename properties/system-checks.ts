@@ -67,7 +67,7 @@ export interface SystemChecks extends AnimationChecks, ReadChecks {
    * must not refer to `world`, whose states are released. If omitted, only the items of the final
    * reads are checked.
    */
-  readFinalState?(run: Pick<RunConditions, "world" | "faults">): Omit<FinalState, "at">;
+  readFinalState?(run: RunConditions): Omit<FinalState, "at">;
   /**
    * Measures the work that the system still has to do after the workload, in any unit. A run waits
    * for as long as this keeps falling.
@@ -246,7 +246,7 @@ export interface Recorder {
   /** @deprecated This is not called. Use `rolledBackRequests`. */
   rolledBackWrites?(): readonly number[];
   /** The IDs of the acknowledged writes that the system later rolled back. They count as lost. */
-  rolledBackRequests?(): readonly RequestId[];
+  rolledBackRequests?(world: World): readonly RequestId[];
 }
 
 /** The parts of a finished run that a recorder may inspect. */

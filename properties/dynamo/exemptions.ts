@@ -4,19 +4,24 @@
  * "ring-joined". `config.copies`, `config.reads` and `config.writes` are N, R and W.
  */
 
-import { getFaultEnd } from "../../sim/faults/schedule.ts";
 import { node } from "../../sim/systems/dynamo/node.ts";
 import type { NodeSetup } from "../../sim/systems/dynamo/state.ts";
 import type { Version } from "../../sim/systems/dynamo/versions.ts";
 import { allowForDiskBacklog } from "../disk-backlog.ts";
 import { isDueTooLate, type RunConditions } from "../guarantee.ts";
-import { type Exemption, getLossStart, type ItemLoss } from "../item-exemptions.ts";
+import {
+  dropEarlierDiskFaults,
+  type Exemption,
+  type ItemLoss,
+  keepFaultsOf,
+} from "../item-exemptions.ts";
 import {
   boundClockSkew,
   delayCompletion,
   findDeletedKeys,
   isLossExplainedBy,
 } from "../reordered-writes.ts";
+import { listHeld } from "./copies.ts";
 import { isSameVersion } from "./rules/version-replacement.ts";
 import { computeAntiEntropyTime, computeGossipTime, dynamoTiming } from "./timing.ts";
 
@@ -124,18 +129,20 @@ function findRepeatedValues({ world }: RunConditions, key?: string): ReadonlySet
   return repeated;
 }
 
-/** A wipe cannot destroy a later write. */
-function dropEarlierWipes(run: RunConditions, lost: readonly ItemLoss[]): RunConditions {
-  const since = getLossStart(lost);
-  const faults = run.faults.filter((each) => each.kind !== "wipe" || getFaultEnd(each) >= since);
-  return { ...run, faults };
-}
-
 export const explainLoss: Exemption = (run, lost) => {
   if (lost === undefined) return explainWeakFinalReads(run);
-  return countSurvivingCopies(dropEarlierWipes(run, lost)) <= 0
-    ? explainWeakFinalReads(run)
-    : (explainLostFlushedWrites(run) ?? explainConflicts(run));
+  const recent = dropEarlierDiskFaults(run, lost);
+  if (countSurvivingCopies(recent) <= 0) return explainWeakFinalReads(run);
+  // Any machine can hold a hint, but reused version numbers affect only the keys that it coordinates.
+  const holders = run.world
+    .instancesOf(node)
+    .filter(({ state }) => listHeld(state, lost[0]!.key).length > 0)
+    .map(({ address }) => address);
+  return (
+    explainLostFlushedWrites(recent) ??
+    explainLostFlushedWrites(keepFaultsOf(holders, run)) ??
+    explainConflicts(run)
+  );
 };
 
 /** Applies only if Dynamo's conflict resolution explains every lost write. */
@@ -199,5 +206,5 @@ export function explainLostSiblings(
     return "last-writer-wins discards concurrent writes";
   if (!dottedVersionVectors)
     return "a write replaces concurrent writes that had the same coordinator";
-  return explainWeakFinalReads(lost ? dropEarlierWipes(run, lost) : run);
+  return explainWeakFinalReads(dropEarlierDiskFaults(run, lost));
 }

@@ -15,6 +15,7 @@ import { streamConsumer } from "../../sim/systems/dynamodb/streams/consumer/cons
 import { streamServer } from "../../sim/systems/dynamodb/streams/stream-server.ts";
 import { soleTable } from "../../sim/systems/dynamodb/tables.ts";
 import { transactionCoordinator } from "../../sim/systems/dynamodb/transactions/coordinator.ts";
+import { explainLyingDisk } from "../disk-exemptions.ts";
 import { type FaultTargetChecks, groupByRole, type MachineGroup } from "../fault-target-checks.ts";
 import { withReleasedKeys, withStandardNames } from "../metrics/metric-aliases.ts";
 import type { TableFeature } from "../metrics/metric-scope.ts";
@@ -102,7 +103,8 @@ type Partition = Pick<ReplicaState, "range" | "items">;
  * Reads each item from the most up-to-date replica of its partition. A group without a leader
  * cannot be read, because its replicas may not know which records are committed.
  */
-const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world }) => {
+const readFinalState: NonNullable<SystemChecks["readFinalState"]> = (run) => {
+  const { world, settings, faults, lastMarked } = run;
   const tables = new Map<string, RangeIndex<Partition>>();
   for (const { views } of listReplicationGroups(world)) {
     const newest = findNewestReplica(views);
@@ -112,7 +114,10 @@ const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world }) 
     tables.get(table)!.add({ range: newest.range, items: newest.items });
   }
   const salt = findKeySalt(world);
+  const hadFailover = faults.some(({ from }) => from <= (lastMarked.get("election-won") ?? -1));
+  const isUnsafe = (settings.writeQuorum === "1" && hadFailover) || !!explainLyingDisk(run);
   return {
+    mayHaveLostAllCopies: () => isUnsafe,
     read({ table, key, sort }) {
       // A system with a single table stores its keys without encoding them.
       const stored = table === undefined ? key : itemKey(key, sort, salt);

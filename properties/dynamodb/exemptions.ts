@@ -15,7 +15,7 @@ import { isLedger, parseLedgerEntry } from "../../sim/systems/dynamodb/transacti
 import { getDestroyedMachine, isClockFault } from "../generators/fault-atlas.ts";
 import { classifyFinalReads } from "../histories/recovers-after-healing.ts";
 import { splitTransactions } from "../histories/single-item-operations.ts";
-import { type Exemption, keepFaultsOf } from "../item-exemptions.ts";
+import { dropEarlierDiskFaults, type Exemption, keepFaultsOf } from "../item-exemptions.ts";
 import { locateFleetItems } from "./groups/fleet-groups.ts";
 import { listReplicationGroups } from "./groups/replication-groups.ts";
 import { readDuration } from "./timing.ts";
@@ -126,14 +126,16 @@ export const explainLoss: Exemption = (run, lost) => {
   if (!lost) return anyOf(unsafeQuorum, lostGroup, drainedGroup, blockedFinalReads)(run);
   const conflict = regionConflicts(run) ?? skippedWrites(run);
   if (conflict !== undefined) return conflict;
-  // A disk matters only to the partitions on it, but a split or a replacement moves items.
+  // A disk matters only to the partitions that it holds or held.
   const locate = locateFleetItems(run.world);
   const partitions = new Set(lost.map(({ item }) => locate(item)));
-  const groups = listReplicationGroups(run.world).filter((each) => partitions.has(each.partition));
-  const members = groups.flatMap((each) => each.members);
-  const hasMoved = run.marks.has("split-applied") || run.marks.has("join-begun");
-  const isLocal = members.length > 0 && !hasMoved && run.settings.writeQuorum !== "1";
-  return anyOf(unsafeQuorum, lostGroup)(isLocal ? keepFaultsOf(members, run) : run);
+  const members = run.world
+    .instancesOf(replica)
+    .filter(({ state }) => partitions.has(state.setup.partition))
+    .flatMap(({ state }) => [...state.setup.members, ...state.members]);
+  const isLocal = members.length > 0 && run.settings.writeQuorum !== "1";
+  const local = isLocal ? dropEarlierDiskFaults(keepFaultsOf(members, run), lost) : run;
+  return anyOf(unsafeQuorum, lostGroup)(local);
 };
 
 /**

@@ -36,9 +36,6 @@ function listLosses(result: MeasuredWrites): readonly Loss[] {
   const { lost } = result;
   const counts: Partial<Record<LossKind, number>> = {};
   for (const { loss } of lost) counts[loss] = (counts[loss] ?? 0) + 1;
-  // A failover also discards writes without a rollback, if the old primary had not flushed them.
-  if (counts["rolled-back"] && counts.missing)
-    [counts["rolled-back"], counts.missing] = [counts["rolled-back"] + counts.missing, 0];
   // A counter also lacks the lost writes, and overwritten increments are among the conflicts.
   const updates = Math.max(read("lostUpdates"), lost.length === 0 ? read("lostIncrements") : 0);
   if (updates > lost.length) counts["lost-updates"] = updates;
@@ -77,7 +74,7 @@ function explainLoss(kind: LossKind, result: MeasuredWrites): string | undefined
   const { properties, evidence, weakReadCause, overwrites } = result;
   const metrics = getMetrics(result);
   const failures = properties.filter(({ verdict }) => verdict === "broken");
-  if (kind === "rolled-back") return "rolled back, because the new primary had not received them";
+  if (kind === "rolled-back") return "rolled back, because the next primary did not have them";
   // The loss may be a bug, which no documented behavior explains.
   const isSuspect = ({ kind, aspect, expected }: PropertyResult): boolean =>
     expected === "holds" && kind !== "figure" && aspect !== "availability";

@@ -27,6 +27,10 @@ export const withBounds = ({ value, unit }: Measure, { lower, upper }: Bounds): 
   }),
 });
 
+/** Removes the upper bound if the run did not show the end of what the metric measures. */
+export const leaveOpenIf = (isOpen: boolean, measure: Measure): Measure =>
+  isOpen ? { ...measure, lower: measure.value, upper: null } : measure;
+
 /** Converts times in µs to a metric. */
 export const toTimeMetric = ({ lower, upper }: Bounds, value = lower): Measure =>
   withBounds({ value: value / 1_000, unit: "ms" }, { lower: lower / 1_000, upper: upper / 1_000 });
@@ -103,7 +107,7 @@ export function divideMetrics(dividend: Measure, divisor: Measure): Measure {
 function explainBounds(metric: string, { lower, upper }: Bounds): string {
   if (/Outage$|^nines/.test(metric))
     return (metric.endsWith("Outage") ? Number.isFinite(upper) : lower > 0)
-      ? "writes were too rare to measure it more exactly: raise the write rate"
+      ? "the writes did not measure it more exactly: raise the write rate"
       : "no served write showed a recovery before the workload ended: raise the duration or the write rate";
   if (/Latency/.test(metric))
     return "some requests failed: raise the client's attempts or timeout, or limit requestsServed and a LatencyWithFailures metric";

@@ -13,6 +13,7 @@ import type { Measures } from "../property.ts";
 import type { Measure } from "../result.ts";
 import { computeStalenessMetrics } from "../staleness/staleness-metrics.ts";
 import { computePagingMetrics, computeTenantMetrics } from "./admission-metrics.ts";
+import { leaveOpenIf } from "./bounds.ts";
 import type { Span } from "./latency-around-faults.ts";
 import { selectMetrics } from "./metric-labels.ts";
 import { computeSessionMetrics } from "./session-metrics.ts";
@@ -94,7 +95,10 @@ export function measureRun(observed: Observed): {
       loadEnds !== 0 && { transactionsPerSecond: perSecond(transactions.committedInTime) }),
     ...(transactions.attempted > 0 && {
       transactionAttemptsFailed: toCount(transactions.notCommitted),
-      transactionDurationMax: { value: transactions.maxWait / 1_000, unit: "ms" },
+      transactionDurationMax: leaveOpenIf(transactions.neededHealing, {
+        value: transactions.maxWait / 1_000,
+        unit: "ms",
+      }),
     }),
     ...(observed.staleness === undefined && computeSessionMetrics(operations)),
   };

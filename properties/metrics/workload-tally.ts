@@ -63,6 +63,7 @@ export function tallyWorkload(
       notCommitted: 0,
       itemsWritten: 0,
       maxWait: 0,
+      neededHealing: false,
       latency: new LatencyTally(),
     },
     hasPages: false,
@@ -79,6 +80,7 @@ export function tallyWorkload(
       transactions.attempted += 1;
       if (mayWrite(operation)) transactions.latency.add(operation);
       transactions.maxWait = Math.max(transactions.maxWait, completed - operation.invoked);
+      transactions.neededHealing ||= operation.neededHealing === true;
       if (outcome !== "ok") transactions.notCommitted += 1;
       else transactions.itemsWritten += countItemWrites(operation);
       if (outcome === "ok" && completed < loadEnds) transactions.committedInTime += 1;

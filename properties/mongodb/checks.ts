@@ -6,10 +6,14 @@ import {
   mapDocumentName,
 } from "../../sim/systems/mongodb/sharding/cluster-map.ts";
 import { router } from "../../sim/systems/mongodb/sharding/router.ts";
-import type { MemberState } from "../../sim/systems/mongodb/state.ts";
 import { groupByRole } from "../fault-target-checks.ts";
 import type { SystemChecks } from "../system-checks.ts";
-import { describeMongodbCopies, groupReplicaSets, locateDocuments } from "./copies.ts";
+import {
+  describeMongodbCopies,
+  findPrimaries,
+  groupReplicaSets,
+  locateDocuments,
+} from "./copies.ts";
 import { mongodbGuarantees, mongodbTiming } from "./guarantees.ts";
 import { mongodbCommitPointIsSafe } from "./invariants/mongodb-commit-point-is-safe.ts";
 import { mongodbDocumentsMatchOplog } from "./invariants/mongodb-documents-match-oplog.ts";
@@ -33,23 +37,17 @@ import * as pictures from "./visualization.ts";
  * shards do not count.
  */
 const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world }) => {
-  const primaries = new Map<string, MemberState["documents"]>();
+  const primaries = findPrimaries(world);
   const sets = groupReplicaSets(world);
-  for (const [name, members] of sets) {
-    const [primary] = members
-      .filter(({ state }) => state.primaryState !== undefined)
-      .sort((one, other) => other.state.term - one.state.term);
-    if (primary !== undefined) primaries.set(name, primary.state.documents);
-  }
   const isSharded = sets.has("config");
   const salt = sets.get("config")?.[0]?.state.setup.config.keySalt;
-  const map = primaries.get("config")?.get(mapDocumentName)?.at(-1)?.value;
+  const map = primaries.get("config")?.documents.get(mapDocumentName)?.at(-1)?.value;
   const chunks = map === undefined ? [] : (JSON.parse(String(map)) as ClusterMap).chunks;
   return {
     read(item) {
       const token = isSharded ? itemKey(item.key, item.sort, salt) : "";
       const owner = isSharded ? chunks.findLast(({ from }) => from <= token)?.shard : "";
-      const documents = owner === undefined ? undefined : primaries.get(owner);
+      const documents = owner === undefined ? undefined : primaries.get(owner)?.documents;
       return documents === undefined ? [] : [documents.get(itemName(item))?.at(-1)?.value];
     },
   };

@@ -22,6 +22,16 @@ export function groupReplicaSets(world: World): ReadonlyMap<string, Members> {
   return sets;
 }
 
+/** Returns the primary of the latest term in each replica set that has one. */
+export function findPrimaries(world: World): ReadonlyMap<string, MemberState> {
+  const primaries = world
+    .instancesOf(member)
+    .map(({ state }) => state)
+    .filter(({ primaryState }) => primaryState !== undefined)
+    .sort((one, other) => one.term - other.term);
+  return new Map(primaries.map((state) => [getReplicaSetName(state), state]));
+}
+
 /**
  * Entries newer than this may still be replicating. A sharded cluster migrates and cleans up
  * documents even without client requests.

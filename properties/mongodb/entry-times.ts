@@ -20,6 +20,12 @@ export type EntryName = number | string;
 export const getEntryName = ({ setup }: Pick<MemberState, "setup">, time: number): EntryName =>
   setup.cluster === undefined ? time : `${getReplicaSetName({ setup })} ${time}`;
 
+export function parseEntryName(entry: EntryName): readonly [replicaSet: string, time: number] {
+  if (typeof entry === "number") return ["", entry];
+  const [replicaSet, time] = entry.split(" ");
+  return [replicaSet!, Number(time)];
+}
+
 /** A name such as "shard-2" or "config", or "" if there is only one replica set. */
 export const getReplicaSetName = ({ setup: { cluster } }: Pick<MemberState, "setup">): string =>
   cluster === undefined ? "" : (cluster.shard ?? "config");

@@ -23,7 +23,12 @@ import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
 import { scansAreComplete } from "../histories/scans-are-complete.ts";
 import { splitTransactions } from "../histories/single-item-operations.ts";
 import { transactionsSerializable } from "../histories/transactions-serializable.ts";
-import { exemptEachItem, type ItemLoss, keepFaultsOf } from "../item-exemptions.ts";
+import {
+  dropEarlierDiskFaults,
+  exemptEachItem,
+  type ItemLoss,
+  keepFaultsOf,
+} from "../item-exemptions.ts";
 import type { LoggedWrite } from "../linearizability/logged-order.ts";
 import type { World } from "../property.ts";
 import type { Timing } from "../timing.ts";
@@ -148,14 +153,14 @@ export const mongodbGuarantees: readonly Guarantee[] = [
   mongodbProgress,
 ];
 
-function explainLoss(run: RunConditions, [lost]: readonly ItemLoss[] = []): string | undefined {
-  const item = lost?.item;
+function explainLoss(run: RunConditions, lost?: readonly ItemLoss[]): string | undefined {
+  const item = lost?.[0]?.item;
   if (item === undefined || run.history.finalState?.read(item).length === 0)
     return explainRollback(run) ?? explainNoRecovery(run) ?? explainNoReader(run);
   // A disk matters only to its own shard, unless ranges have moved.
   const shard = groupReplicaSets(run.world).get(locateDocuments(run.world)?.(item) ?? "");
   const members = run.marks.has("range-moved") ? undefined : shard?.map(({ address }) => address);
-  return explainRollback(members ? keepFaultsOf(members, run) : run);
+  return explainRollback(dropEarlierDiskFaults(members ? keepFaultsOf(members, run) : run, lost));
 }
 
 const hadFailover = ({ world }: RunConditions): boolean =>

@@ -6,14 +6,22 @@ import { subscribe } from "../../sim/kernel/subscription.ts";
 import { member } from "../../sim/systems/mongodb/member.ts";
 import { withReleasedNames } from "../metrics/metric-aliases.ts";
 import type { Measure, Measures } from "../property.ts";
-import { createRollbackLedger } from "../rollback-ledger.ts";
+import { createRollbackLedger, hasSkipped } from "../rollback-ledger.ts";
 import type { Recorder } from "../system-checks.ts";
 import { readAcknowledged, responseKinds } from "./acknowledged.ts";
-import { type EntryName, getEntryName, toOpTime } from "./entry-times.ts";
+import { findPrimaries } from "./copies.ts";
+import {
+  type EntryName,
+  getEntryName,
+  getOpTimePosition,
+  getOpTimeTerm,
+  parseEntryName,
+  toOpTime,
+} from "./entry-times.ts";
 
 /**
  * Records `elections` and these metrics:
- * - `rolledBack`: writes that some member rolled back.
+ * - `rolledBack`: writes that some member rolled back, or acknowledged and then lost.
  * - `acknowledgedRolledBack`: those that had been acknowledged to a client.
  * - `shardsPerQuery`: the mean number of shards contacted per query.
  * - `documentsCountedTwice`: documents that a query found on two shards.
@@ -22,7 +30,14 @@ export function recordMongodb(): Recorder {
   const acknowledged = readAcknowledged();
   const ledger = createRollbackLedger<EntryName>();
   return {
-    rolledBackRequests: ledger.listRequests,
+    rolledBackRequests(world) {
+      const primaries = findPrimaries(world);
+      return ledger.listRequests((entry) => {
+        const [replicaSet, time] = parseEntryName(entry);
+        const terms = primaries.get(replicaSet)?.terms ?? [];
+        return hasSkipped(terms, getOpTimeTerm(time), getOpTimePosition(time));
+      });
+    },
     observer: {
       watches: [member],
       subscriptions: [

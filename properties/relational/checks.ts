@@ -36,7 +36,7 @@ export const relationalChecks: SystemChecks = {
   guarantees: relationalGuarantees,
   readFinalState,
   timing: relationalTiming,
-  recorders: () => [recordRelational(), recordJobCommits()],
+  recorders: (_loadEnds, permanent) => [recordRelational(permanent), recordJobCommits()],
   copies: describeRelationalCopies,
   headline: {
     marks: { "out-of-transaction-numbers": "out of transaction IDs" },

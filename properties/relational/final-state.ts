@@ -5,17 +5,21 @@ import type { SimTime } from "../../sim/kernel/time.ts";
 import { recordAt, recordsBetween } from "../../sim/parts/replicated-log.ts";
 import type { WalRecord } from "../../sim/systems/relational/log.ts";
 import { server } from "../../sim/systems/relational/server.ts";
+import type { ServerState } from "../../sim/systems/relational/state.ts";
 import type { Step, World } from "../property.ts";
 import type { Recorder, SystemChecks } from "../system-checks.ts";
 import { toWalPosition } from "./log-positions.ts";
 
-/** Reads each row from the primary of the latest timeline. */
-export const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world }) => {
-  const [primary] = world
+/** Returns the primary of the latest timeline. */
+export const findFinalPrimary = (world: World): ServerState | undefined =>
+  world
     .instancesOf(server)
     .map(({ state }) => state)
     .filter(({ primaryState }) => primaryState?.isOpen === true)
-    .sort((one, other) => other.timeline - one.timeline);
+    .sort((one, other) => other.timeline - one.timeline)[0];
+
+export const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world }) => {
+  const primary = findFinalPrimary(world);
   if (primary === undefined) return { read: () => [], ignoresTokens: true };
   const { database, wal, setup } = primary;
   const { rows } = database;

@@ -22,7 +22,7 @@ import { onRewrittenHistory } from "../histories/history-rewrite.ts";
 import { linearizable, linearizableGivenLog } from "../histories/linearizable.ts";
 import { recoversAfterHealing } from "../histories/recovers-after-healing.ts";
 import { transactionsSerializable } from "../histories/transactions-serializable.ts";
-import { exemptEachItem } from "../item-exemptions.ts";
+import { dropEarlierDiskFaults, exemptEachItem } from "../item-exemptions.ts";
 import type { LoggedWrite } from "../linearizability/logged-order.ts";
 import type { World } from "../property.ts";
 import type { Timing } from "../timing.ts";
@@ -121,7 +121,10 @@ export const relationalGuarantees: readonly Guarantee[] = [
     kind: "durability",
     property: acknowledgedWritesSurvive,
     scope: commitScope,
-    exemption: exemptEachItem((run) => explainLostCommits(run) ?? explainNoRecovery(run)),
+    exemption: exemptEachItem((run, lost) => {
+      const recent = dropEarlierDiskFaults(run, lost);
+      return explainLostCommits(recent) ?? explainNoRecovery(recent);
+    }),
     covers: ["no-lost-updates"],
   },
   {

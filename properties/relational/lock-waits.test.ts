@@ -23,16 +23,23 @@ const createMove = (
 
 test("a wait lasts until its transaction gets the lock, regardless of other servers' steps", (t) => {
   const { after, found } = trackLockWaits();
-  after(createMove("primary", 100, { 1: 100 }, "lock-waited-for"));
-  after(createMove("standby", 200, {}));
-  after(createMove("primary", 1_100, {}));
-  t.deepEqual([found.size, found.quantile(1)], [1, 1_000]);
+  after(createMove("primary", 100, { 1: 100 }, "lock-waited-for"), 100);
+  after(createMove("standby", 200, {}), 200);
+  after(createMove("primary", 1_100, {}), 1_100);
+  t.deepEqual([found.values.size, found.values.quantile(1)], [1, 1_000]);
 });
 
 test("a wait that a crash cuts off is not counted after the restart", (t) => {
   const { after, found } = trackLockWaits();
-  after(createMove("primary", 100, { 1: 100 }, "lock-waited-for"));
-  after({ ...createMove("primary", 9_000, {}), event: undefined } as Move);
-  after(createMove("primary", 9_100, {}));
-  t.is(found.size, 0);
+  after(createMove("primary", 100, { 1: 100 }, "lock-waited-for"), 100);
+  after({ ...createMove("primary", 9_000, {}), event: undefined } as Move, 9_000);
+  after(createMove("primary", 9_100, {}), 9_100);
+  t.is(found.values.size, 0);
+});
+
+test("a wait that only the final healing ended has no upper bound", (t) => {
+  const { after, found } = trackLockWaits({ from: 50, healedAt: 1_000 });
+  after(createMove("primary", 100, { 1: 100 }, "lock-waited-for"), 100);
+  after(createMove("primary", 1_100, {}), 1_100);
+  t.like(found.measure("lockWait").lockWaitMax, { lower: 1, upper: null });
 });

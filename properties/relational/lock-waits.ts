@@ -2,20 +2,18 @@
 
 import type { Address } from "../../sim/kernel/role.ts";
 import type { LocalTime } from "../../sim/kernel/time.ts";
-import { CountedValues } from "../../sim/parts/counted-values.ts";
+import { LagSeries } from "../lag-series.ts";
+import type { PermanentFaults } from "../recorders/forced-healing.ts";
 import type { ServerMove } from "./acknowledged.ts";
 
-/**
- * Creates a tracker for one run. Call `after` with every step of a server. `found` collects the
- * durations of the finished waits.
- */
-export function trackLockWaits(): { readonly found: CountedValues; after(move: ServerMove): void } {
-  const found = new CountedValues();
+/** Call `after` with every step of a server. `found` collects the durations of the finished waits. */
+export function trackLockWaits(permanent?: PermanentFaults) {
+  const found = new LagSeries(permanent);
   /** The start time of each open wait, by server and transaction. */
   const waits = new Map<Address, Map<number, LocalTime>>();
   return {
     found,
-    after({ event, effects, actor }) {
+    after({ event, effects, actor }: ServerMove, now: number): void {
       // A step without an event is a restart. Waits that the crash cut off have no duration.
       if (event === undefined) return void waits.delete(actor.address);
       const hasNewWait = effects.some(
@@ -28,7 +26,7 @@ export function trackLockWaits(): { readonly found: CountedValues; after(move: S
       for (const [id, since] of openWaits) {
         if (transactions.get(id)?.waiting?.since === since) continue;
         openWaits.delete(id);
-        found.add(event.at - since);
+        found.add(now - (event.at - since), now);
       }
       if (!hasNewWait) return;
       for (const { id, waiting } of transactions.values()) {

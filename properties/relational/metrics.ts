@@ -1,14 +1,15 @@
 /** Metrics specific to the relational database: promotions, lost commits and lock waits. */
 
 import { server } from "../../sim/systems/relational/server.ts";
-import { computeQuantileMetrics } from "../metrics/latencies.ts";
 import { withReleasedNames } from "../metrics/metric-aliases.ts";
 import type { Measure } from "../property.ts";
-import { createRollbackLedger } from "../rollback-ledger.ts";
+import type { PermanentFaults } from "../recorders/forced-healing.ts";
+import { createRollbackLedger, hasSkipped } from "../rollback-ledger.ts";
 import type { Recorder } from "../system-checks.ts";
 import { readAcknowledged } from "./acknowledged.ts";
+import { findFinalPrimary } from "./final-state.ts";
 import { trackLockWaits } from "./lock-waits.ts";
-import { toWalPosition } from "./log-positions.ts";
+import { getLsn, getTimeline, toWalPosition } from "./log-positions.ts";
 
 /**
  * Records counts of promotions, lock waits, deadlocks, lock timeouts and serialization failures,
@@ -20,15 +21,19 @@ import { toWalPosition } from "./log-positions.ts";
  * - `rowsDeletedByJobs`: rows deleted by scheduled jobs.
  * - `rowLookupsPerQuery`: for index queries, one index lookup plus one per row fetched.
  */
-export function recordRelational(): Recorder {
+export function recordRelational(permanent?: PermanentFaults): Recorder {
   const acknowledged = readAcknowledged();
-  const lockWaits = trackLockWaits();
+  const lockWaits = trackLockWaits(permanent);
   const ledger = createRollbackLedger<number>();
   return {
-    rolledBackRequests: ledger.listRequests,
+    rolledBackRequests(world) {
+      const timelines = findFinalPrimary(world)?.wal.starts ?? [];
+      const starts = timelines.map(({ timeline, first }) => ({ term: timeline, first }));
+      return ledger.listRequests((entry) => hasSkipped(starts, getTimeline(entry), getLsn(entry)));
+    },
     observer: {
       watches: [server],
-      onStep(step) {
+      onStep(step, { now }) {
         const move = step.by(server);
         if (move === undefined) return;
         const { event } = move;
@@ -36,7 +41,7 @@ export function recordRelational(): Recorder {
           ledger.receive(event.message.request);
         for (const { request, position } of acknowledged(step))
           ledger.acknowledge(position, request);
-        lockWaits.after(move);
+        lockWaits.after(move, now);
         if (event?.kind !== "persisted" || event.record.kind !== "rewound") return;
         for (const record of event.record.lost) {
           if (record.changes.length > 0) ledger.rollBack(toWalPosition(record));
@@ -59,7 +64,7 @@ export function recordRelational(): Recorder {
         ...(marks.has("long-scan") ? { queriesCanceled: countMark("scan-canceled") } : {}),
         ...(marks.has("job-done") ? { rowsDeletedByJobs: countMark("row-deleted-by-job") } : {}),
         ...measureIndexLookups(marks),
-        ...computeQuantileMetrics("lockWait", lockWaits.found, { P50: 0.5, Max: 1 }),
+        ...lockWaits.found.measure("lockWait", { P50: 0.5 }),
       });
     },
   };

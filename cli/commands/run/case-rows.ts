@@ -126,13 +126,14 @@ function listStreamProgress(metrics: Measures): readonly Field[] {
   const { streamBacklog, streamBacklogAge, streamRecordsDiscarded } = metrics;
   const processed =
     (metrics.streamRecordsApplied?.value ?? 0) - (metrics.streamRecordsAppliedTwice?.value ?? 0);
-  const total = processed + (streamBacklog?.value ?? 0) + (streamRecordsDiscarded?.value ?? 0);
+  const waiting = streamBacklog?.value ?? 0;
+  const total = processed + waiting + (streamRecordsDiscarded?.value ?? 0);
   if (total === processed) return [];
   const texts = [
     `${countText(processed)} of ${countOf(total, "record")} processed`,
-    (streamBacklog?.value ? streamBacklog : undefined) &&
-      streamBacklogAge &&
-      `${countText(streamBacklog!.value)} still waiting when the run ended, the oldest for ${measureText(streamBacklogAge)}`,
+    waiting > 0 && streamBacklogAge
+      ? `${countText(waiting)} still waiting when the run ended, the oldest for ${measureText(streamBacklogAge)}`
+      : undefined,
     streamRecordsDiscarded &&
       `${countText(streamRecordsDiscarded.value)} discarded after the last retry failed`,
   ];

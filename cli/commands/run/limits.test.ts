@@ -190,3 +190,37 @@ test("a backlog that only the final healing drained has no upper bound", async (
     t.is((await run(t, [...file, faults])).code, 2, bound);
   }
 });
+
+test("a repair that the final healing cut short has no upper bound", async (t) => {
+  const limit = (duration: string, max: string) =>
+    run(t, [
+      "systems: dynamodb",
+      "table: {partitions: 1, stored: 100MB}",
+      "topology: {zones: {a: 3, b: 1, c: 1}, placement: fixed}",
+      "workload: {rate: 10/s, items: 0}",
+      "faults: [{at: 1s, crash: storage-a-1}]",
+      `duration: ${duration}`,
+      `expect: {metrics: {fullyReplicatedAfter: {max: ${max}}}}`,
+    ]);
+  t.is((await limit("30s", "20s")).code, 0);
+  t.is((await limit("7s", "20s")).code, 2);
+  t.is((await limit("7s", "3s")).code, 1);
+});
+
+test("a split brain that lasts until the final healing has no upper bound", async (t) => {
+  const limit = async (duration: string) => {
+    const { text } = await run(
+      t,
+      [
+        "systems: dynamodb-partition",
+        "topology: {leader: a}",
+        "faults: [{at: 1s, clock-drift: storage-a, partsPerMillion: -800000}, {at: 2s, isolate: a}]",
+        `duration: ${duration}`,
+      ],
+      "--metrics=splitBrainDuration",
+    );
+    return text;
+  };
+  t.regex(await limit("6s"), /splitBrainDuration at least \d/);
+  t.regex(await limit("15s"), /splitBrainDuration \d/);
+});

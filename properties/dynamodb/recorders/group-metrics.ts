@@ -32,11 +32,11 @@ export interface GroupMetricsRecorder {
 export function recordGroupMetrics(permanent?: PermanentFaults): GroupMetricsRecorder {
   const replicaLag = createReplicaLagGauge(permanent);
   const indexes = createIndexGauge(permanent);
-  const healing = createHealingGauge();
+  const healing = createHealingGauge(permanent?.healedAt);
   const gauges: readonly Gauge[] = [
     replicaLag,
     createCommitLatencyGauge(),
-    createServingOverlapGauge(),
+    createServingOverlapGauge(permanent?.healedAt),
     gaugeArrivalOrder(),
     healing,
     indexes,

@@ -9,6 +9,7 @@ import { indexTable } from "../../../sim/systems/dynamodb/tables.ts";
 import type { LagFacts } from "../../facts/table-facts.ts";
 import { type LagDistribution, sampleLags, summarizeLags } from "../../lag-distribution.ts";
 import { LagsByDestination } from "../../lag-series.ts";
+import { leaveOpenIf } from "../../metrics/bounds.ts";
 import type { Measure, Measures } from "../../property.ts";
 import type { PermanentFaults } from "../../recorders/forced-healing.ts";
 import type { IndexTimeline } from "../../result.ts";
@@ -128,8 +129,7 @@ export function createIndexGauge(permanent?: PermanentFaults): IndexGauge {
       ...(!lags.all.isEmpty && {
         indexEntries: { value: lags.all.values.size, unit: "count" },
         ...lags.all.measure("indexLag"),
-        ...measureBacklog(queues, tracker.waiting),
-        ...lags.all.boundBacklog(measureBacklog(queues, tracker.waiting)),
+        ...measureBacklog(queues, tracker.waiting, lags.all.wasHealed),
       }),
       ...lifecycles.measure(permanent?.healedAt),
     }),
@@ -139,6 +139,7 @@ export function createIndexGauge(permanent?: PermanentFaults): IndexGauge {
 function measureBacklog(
   queues: ReadonlyMap<string, LengthSamples>,
   waiting: ReadonlyMap<string, number>,
+  wasHealed: boolean,
 ): Measures {
   let longest = 0;
   for (const steps of queues.values()) {
@@ -146,7 +147,7 @@ function measureBacklog(
   }
   let remaining = 0;
   for (const count of waiting.values()) remaining += count;
-  const entries = (value: number): Measure => ({ value, unit: "entries" });
+  const entries = (value: number): Measure => leaveOpenIf(wasHealed, { value, unit: "entries" });
   return { indexBacklogMax: entries(longest), indexBacklogAtEnd: entries(remaining) };
 }
 
@@ -234,7 +235,8 @@ class IndexLifecycles {
   measure(healedAt = Number.POSITIVE_INFINITY): Measures {
     const all = [...this.listBackfills().values()];
     const value = Math.max(...all.map(({ from, until = Number.NaN }) => until - from)) / 1e6;
-    const bounds = all.some(({ until }) => until! > healedAt) && { lower: value, upper: null };
-    return Number.isFinite(value) ? { indexBackfillTime: { value, unit: "s", ...bounds } } : {};
+    if (!Number.isFinite(value)) return {};
+    const isOpen = all.some(({ until }) => until! > healedAt);
+    return { indexBackfillTime: leaveOpenIf(isOpen, { value, unit: "s" }) };
   }
 }

@@ -8,7 +8,8 @@ import type { SimTime } from "../../../sim/kernel/time.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { getHostAddress } from "../../../sim/systems/dynamodb/tables.ts";
 import type { RepairFacts } from "../../facts/table-facts.ts";
-import type { Measures } from "../../property.ts";
+import { leaveOpenIf } from "../../metrics/bounds.ts";
+import type { Measure, Measures } from "../../property.ts";
 import type { Gauge, ReplicaMove } from "./gauge.ts";
 
 /** The crash or disk loss of a machine. */
@@ -30,10 +31,13 @@ interface Healing {
 /**
  * Reports the seconds from a crash until the slowest healing group recovered. `faultToleranceRestoredAfter`
  * ends when the two-of-three quorum has a spare disk again, and `fullyReplicatedAfter` when the new
- * storage replica is complete. Each is omitted while any group is still waiting. `groupsRepaired`
- * counts the finished groups among `groupsNeedingRepair`. A member that returns in time needs no healing.
+ * storage replica is complete. `groupsRepaired` counts the finished groups among `groupsNeedingRepair`.
+ * A member that returns in time needs no healing, unless only the run's final healing brought it back.
  */
-export function createHealingGauge(): Gauge & { facts(): readonly RepairFacts[] } {
+export function createHealingGauge(
+  healedAt = Number.POSITIVE_INFINITY,
+): Gauge & { facts(): readonly RepairFacts[] } {
+  let observedUntil = 0;
   const healings: Healing[] = [];
   /** The unfinished healings of each group, the oldest first. */
   const unfinished = new Map<string, Healing[]>();
@@ -73,7 +77,8 @@ export function createHealingGauge(): Gauge & { facts(): readonly RepairFacts[] 
     after(move, group, now) {
       const replaced = failures.size > 0 ? findReplacedMachine(move) : undefined;
       if (replaced !== undefined) causeByGroup.set(group, failures.get(replaced));
-      cancelIfMemberReturned(move, group);
+      observedUntil = Math.min(now, healedAt);
+      if (now < healedAt) cancelIfMemberReturned(move, group);
       if (pendingMarks.length === 0) return;
       for (const mark of pendingMarks.splice(0)) {
         if (mark === "join-begun") beginHealing(group);
@@ -88,7 +93,7 @@ export function createHealingGauge(): Gauge & { facts(): readonly RepairFacts[] 
       if (change === "crash" || change === "wipe") failures.set(machine, { machine, at });
       else if (change === "restart" && !wiped.delete(machine)) failures.delete(machine);
     },
-    measures: () => computeMetrics(healings),
+    measures: () => computeMetrics(healings, observedUntil),
     facts: () => listRepairFacts(healings),
   };
 }
@@ -150,19 +155,21 @@ function listRepairFacts(healings: readonly Healing[]): readonly RepairFacts[] {
   });
 }
 
-function computeMetrics(healings: readonly Healing[]): Measures {
+function computeMetrics(healings: readonly Healing[], observedUntil: number): Measures {
   if (healings.length === 0) return {};
-  const logRestoreTime = findSlowest(healings, "logRestoredAt");
-  const dataRestoreTime = findSlowest(healings, "dataRestoredAt");
+  const measure = (stage: "logRestoredAt" | "dataRestoredAt"): Measure => {
+    const longest = healings.reduce(
+      (max, each) => Math.max(max, (each[stage] ?? observedUntil) - each.failure.at),
+      0,
+    );
+    const isOpen = healings.some((each) => (each[stage] ?? Infinity) > observedUntil);
+    return leaveOpenIf(isOpen, { value: longest / 1e6, unit: "s" });
+  };
   const groups = new Set(healings.map(({ group }) => group)).size;
   const unfinished = healings.filter((each) => each.dataRestoredAt === undefined).length;
   return {
-    ...(logRestoreTime !== undefined && {
-      faultToleranceRestoredAfter: { value: logRestoreTime / 1e6, unit: "s" },
-    }),
-    ...(dataRestoreTime !== undefined && {
-      fullyReplicatedAfter: { value: dataRestoreTime / 1e6, unit: "s" },
-    }),
+    faultToleranceRestoredAfter: measure("logRestoredAt"),
+    fullyReplicatedAfter: measure("dataRestoredAt"),
     groupsNeedingRepair: { value: groups, unit: "count" },
     groupsRepaired: { value: groups - unfinished, unit: "count" },
   };

@@ -5,6 +5,7 @@ import type { Address } from "../../../sim/kernel/role.ts";
 import type { LocalTime, SimTime } from "../../../sim/kernel/time.ts";
 import { getServingDeadline } from "../../../sim/systems/dynamodb/replication-group/lease.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
+import { leaveOpenIf } from "../../metrics/bounds.ts";
 import type { Gauge } from "./gauge.ts";
 
 /** A replica that considered itself the leader at its last step. */
@@ -27,12 +28,15 @@ interface Group {
  * µs in which a second leader could also have served. A leader serves from its first step under a
  * lease until the lease ends on its own, possibly inaccurate, clock.
  */
-export function createServingOverlapGauge(): Gauge {
+export function createServingOverlapGauge(healedAt = Number.POSITIVE_INFINITY): Gauge {
   const groups = new Map<string, Group>();
   let leaderTerms = 0;
   let overlap = 0;
+  let isOpen = false;
   const accumulateOverlap = (group: Group, now: SimTime): void => {
-    overlap += computeOverlap(group, now);
+    const added = computeOverlap(group, now);
+    overlap += added;
+    isOpen ||= added > 0 && now >= healedAt;
     group.observedAt = now;
     if (group.leaders.size < 2) return;
     for (const leader of group.leaders.values()) leader.clock = leader.actor.clock;
@@ -76,7 +80,7 @@ export function createServingOverlapGauge(): Gauge {
         ? {}
         : {
             leaderTerms: { value: leaderTerms, unit: "count" },
-            splitBrainDuration: { value: Math.round(overlap), unit: "µs" },
+            splitBrainDuration: leaveOpenIf(isOpen, { value: Math.round(overlap), unit: "µs" }),
           },
   };
 }

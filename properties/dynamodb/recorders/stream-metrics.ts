@@ -10,6 +10,7 @@ import { parseShardPartition } from "../../../sim/systems/dynamodb/streams/shard
 import type { SystemFacts } from "../../facts/case-facts.ts";
 import { type LagDistribution, summarizeLags } from "../../lag-distribution.ts";
 import { LagSeries } from "../../lag-series.ts";
+import { leaveOpenIf } from "../../metrics/bounds.ts";
 import type { Measure, Measures } from "../../property.ts";
 import type { PermanentFaults } from "../../recorders/forced-healing.ts";
 import { commitSteps } from "./committed-records.ts";
@@ -100,9 +101,9 @@ export function recordStreams(permanent?: PermanentFaults): StreamRecorder {
         ...replicatorPercentiles,
         ...lags.measure("streamLag"),
         ...backlog,
-        ...lags.boundBacklog({
-          streamBacklog: backlog.streamBacklog ?? { value: 0, unit: "count" },
-          streamBacklogAge: backlog.streamBacklogAge ?? { value: 0, unit: "ms" },
+        ...(lags.wasHealed && {
+          streamBacklog: leaveOpenIf(true, backlog.streamBacklog ?? { value: 0, unit: "count" }),
+          streamBacklogAge: leaveOpenIf(true, backlog.streamBacklogAge ?? { value: 0, unit: "ms" }),
         }),
       };
     },

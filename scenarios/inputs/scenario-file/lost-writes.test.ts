@@ -32,7 +32,22 @@ workload: { rate: 10/s, requests: put, keys: 10000 }
 faults: [{ at: 1s, isolate: a, for: 3s }, { at: 3s, wipe: storage-a-1, for: 1s }]
 duration: 8s`;
 
+/** With three keys, later puts replace every lost write. */
+const hiddenLoss = (system: string, faults: string) => `systems: ${system}
+topology: { leader: a }
+workload: { rate: 10/s, requests: put, keys: 3 }
+faults: [${faults}]
+duration: 50s`;
+
+const wipedPrimary = "{ at: 1s, isolate: a, for: 2s }, { at: 3s, wipe: storage-a, for: 1s }";
+
 for (const [name, file] of Object.entries({
+  "a wiped MongoDB primary": hiddenLoss("mongodb:w:1", wipedPrimary),
+  "a wiped PostgreSQL primary": hiddenLoss("postgres:local", wipedPrimary),
+  "a crash with asynchronous commits": hiddenLoss(
+    "postgres:off",
+    "{ at: 1s, isolate: a, for: 2s }, { at: 3s, crash: storage-a, for: 1s }",
+  ),
   "a MongoDB rollback": rollback("mongodb:w:1"),
   "a rollback of increments": rollback("mongodb:w:1", "add-one"),
   "a PostgreSQL rewind": rollback("postgres:local"),
@@ -61,6 +76,14 @@ for (const [name, file] of Object.entries({
   });
 }
 
+test("later puts do not hide what DynamoDB may have lost with a write quorum of one", async (t) => {
+  const file = hiddenLoss("dynamodb", "{ at: 1s, isolate: a, for: 5s }").replace("50s", "10s");
+  const expect = `expect: { holds: ${survival} }`;
+  t.is(findCheck(await run(`${file}\n${expect}`))?.verdict, "holds");
+  const unsafe = await run(`${file}\nsettings: { writeQuorum: 1 }\n${expect}`);
+  t.is(findCheck(unsafe)?.verdict, "unknown");
+});
+
 /** Runs a file as if the last write that one client sent had been dropped, and returns the exemption. */
 async function explainDroppedWrite(file: string, check = survival): Promise<string | undefined> {
   const scenario = await parseScenario(file);
@@ -76,7 +99,7 @@ async function explainDroppedWrite(file: string, check = survival): Promise<stri
     )!;
     const key = last.key.replace(/\d+(?=\D*$)/, "other");
     const item = { ...last.item, key: (last.item ?? last).key.replace(/(key-)?\d+$/, "other") };
-    const dropped = { ...last, key, item, consistency: "majority" };
+    const dropped = { ...last, key, item, ...(/w:1/.test(file) && { consistency: "majority" }) };
     // The check of sets does not inspect the replicas.
     const reads = operations
       .filter(({ phase }) => phase === "audit" && check.startsWith("set-"))
@@ -93,7 +116,19 @@ async function explainDroppedWrite(file: string, check = survival): Promise<stri
   return reason;
 }
 
+const lyingDisk = (system: string, duration: string) => `systems: ${system}
+topology: { leader: a }
+workload: { rate: 5/s, requests: put, keys: 10000 }
+faults:
+  - { at: 1s, lost-unsynced-writes: storage-a, confirmedToo: true, for: 2s }
+  - { at: 2s, crash: storage-a }
+duration: ${duration}`;
+
 for (const [name, file] of Object.entries({
+  "PostgreSQL's earlier lying disks": lyingDisk("postgres", "45s"),
+  "MongoDB's earlier lying disks": lyingDisk("mongodb", "20s"),
+  "Dynamo's earlier lying disks": lyingDisk("dynamo", "8s").replace("topology: { leader: a }", ""),
+  "DynamoDB's earlier lying disks": lyingDisk("dynamodb", "8s"),
   "conflicts between Regions": globalTable("put,add-one,delete", 2),
   "writes at w:1": rollback("mongodb:w:1"),
   "Cassandra's lost copies": wipe("cassandra:ONE"),

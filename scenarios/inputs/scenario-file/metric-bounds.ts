@@ -220,10 +220,7 @@ function readBound(entry: Entry, { unit }: MetricRecord): number {
 
 const absenceReasons: readonly (readonly [names: RegExp, reason: string])[] = [
   [/^(firstThrottledAfter|throttledLatencyP99)$/, "nothing was throttled"],
-  [
-    /^(faultToleranceRestored|fullyReplicated)After$/,
-    "no replica was replaced, or its replacement did not finish",
-  ],
+  [/^(faultToleranceRestored|fullyReplicated)After$/, "no replica was replaced"],
   [/^indexBackfillTime$/, "the backfill did not finish"],
   [/^indexLag/, "no write changed a GSI"],
   [/^stream/, "no consumer processed a record"],

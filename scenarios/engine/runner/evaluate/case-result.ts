@@ -56,8 +56,8 @@ export function inspectFinalState(
   const checks = getSystemChecks(assembled.system);
   const isComplete = stopped === undefined;
   const invariants = monitor.findings(world);
-  const finalState = isComplete && checks.readFinalState?.({ world, faults: assembled.schedule });
   const unfinished = watch.describeRun();
+  const finalState = isComplete && checks.readFinalState?.(unfinished);
   const indexes = checks.listIndexes?.(unfinished) ?? listQueriedIndexes(unfinished.workloads);
   const weakReadCause = isComplete ? checks.explainWeakFinalReads?.(unfinished) : undefined;
   const overridesFinalReads = weakReadCause !== undefined;

@@ -30,7 +30,7 @@ export function createOutageScopes(
   const sides = listIsolatedSides(schedule, deployment.machines, clients, phases.loadEnds, layout);
   const locate = getSystemChecks(system).locateItems?.(world);
   const findHomeItem = createHomeItemFinder(clientGroups);
-  const rolledBack = recorders.flatMap((recorder) => recorder.rolledBackRequests?.() ?? []);
+  const rolledBack = recorders.flatMap((recorder) => recorder.rolledBackRequests?.(world) ?? []);
   const workloads = clientGroups.flatMap(({ workload }) => findOriginal(workload) ?? []);
   const readsAnyKey = workloads.some(readsOrdinaryKeysFirst);
   const startsWrite = ({ key, item, consistency }: Operation): boolean =>

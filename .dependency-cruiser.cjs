@@ -1,8 +1,7 @@
 // Who may import whom. Tests are exempt. Each rule's comment says what to do instead.
-const systems = require("node:fs").readdirSync(`${__dirname}/sim/systems`).join("|");
 const tests = "\\.(test|test-helper)\\.ts$";
 
-/** Files under `from` may import nothing of this house but what `allowed` matches. */
+/** Files under `from` may import nothing of this project but what `allowed` matches. */
 const only = (name, from, allowed, instead, but = tests) => ({
   name,
   comment: instead,
@@ -46,7 +45,11 @@ module.exports = {
     only(
       "faults-know-the-kernel-alone",
       "^sim/faults/",
-      ["^sim/faults/", "^sim/kernel/", "^sim/parts/(setting|duration-text|nearest)\\.ts$"],
+      [
+        "^sim/faults/",
+        "^sim/kernel/",
+        "^sim/parts/(settings/setting|text/(duration-text|nearest))\\.ts$",
+      ],
       "Faults name machines, zones and links, never a system.",
     ),
     {
@@ -75,22 +78,23 @@ module.exports = {
     ),
     {
       name: "checks-of-any-system-name-none",
-      comment: "What only one system has lives in properties/<system>/; see system-checks.ts.",
+      comment:
+        "What only one system has lives in properties/systems/<name>/; see system-checks.ts.",
       severity: "error",
       from: {
         path: "^properties/",
-        pathNot: [tests, `^properties/(${systems})/`],
+        pathNot: [tests, "^properties/systems/"],
       },
-      to: { path: `^(sim/systems|properties/(${systems}))/` },
+      to: { path: "^(sim|properties)/systems/" },
     },
     {
       name: "checks-of-a-system-name-no-other",
-      comment: "Move what two systems share to properties/ itself, or to sim/parts.",
+      comment: "Move what two systems share to properties/checks, or to sim/parts.",
       severity: "error",
-      from: { path: `^properties/(${systems})/`, pathNot: tests },
+      from: { path: "^properties/systems/([^/]+)/", pathNot: tests },
       to: {
-        path: `^(sim/systems|properties/(${systems}))/`,
-        pathNot: "^(sim/systems|properties)/$1/",
+        path: "^(sim|properties)/systems/",
+        pathNot: "^(sim|properties)/systems/$1/",
       },
     },
     {
@@ -101,7 +105,7 @@ module.exports = {
         path: "^scenarios/engine/",
         pathNot: [tests, "^scenarios/engine/fuzz/"],
       },
-      to: { path: `^(sim/systems|scenarios/systems|properties/(${systems}))/` },
+      to: { path: "^(sim|scenarios|properties)/systems/" },
     },
     {
       name: "ties-of-systems-keep-apart",
@@ -112,8 +116,8 @@ module.exports = {
         pathNot: [tests, "^scenarios/systems/databases\\.ts$"],
       },
       to: {
-        path: `^(sim/systems|scenarios/systems|properties/(${systems}))[/.]`,
-        pathNot: ["^(sim|scenarios)/systems/$1[/.]", "^properties/$1/"],
+        path: "^(sim|scenarios|properties)/systems/",
+        pathNot: "^(sim|scenarios|properties)/systems/$1[/.]",
       },
     },
     only(
@@ -134,10 +138,10 @@ module.exports = {
       "^reports/",
       [
         "^reports/",
-        "^properties/(property|result|evidence|comparison-result|display-names|number-text|operation-text|bills|bill-text|capacity-plan|capacity-answer|check-aliases|metrics/(quantile|metric-labels|metric-aliases)|examples/example-data|lead|animation|request-paths|run-inputs|facts/(stored-facts|table-facts|incident)|(outcome|study)/[a-z-]+)\\.ts$",
+        "^properties/(property|result|capacity/(bills|bill-text|capacity-plan|capacity-answer)|checks/check-aliases|metrics/(quantile|metric-labels|metric-aliases)|examples/example-data|results/(comparison-result|lead|animation|request-paths|run-inputs)|facts/(stored-facts|table-facts|incident)|(outcome|study)/[a-z-]+)\\.ts$",
         "^sim/client/(history|operation|outage|request-classes|request-latency)\\.ts$",
         "^sim/kernel/(time|trace/trace|random/exact-math)\\.ts$",
-        "^sim/parts/(condition|options|setting)\\.ts$",
+        "^sim/parts/(items/condition|settings/(options|setting))\\.ts$",
       ],
       "A report knows no system. It draws what properties/result.ts holds: add there what it lacks, and let systems tell it by properties/system-checks.ts.",
     ),

@@ -3,7 +3,7 @@ import { formatStub, readManifest } from "./scripts/write-stubs.js";
 export default {
   entry: [
     "api/*.{ts,yaml}",
-    "aws/program/events-additions.ts",
+    "aws/async-code/events-additions.ts",
     "cli/catalog/write-index.ts",
     "cli/commands/site/playground/worker.ts",
     "cli/commands/sweep/worker.ts",

@@ -1,7 +1,7 @@
 import test from "ava";
 import fc from "fast-check";
-import { throttledOnlyAtTheLimit } from "../properties/dynamodb/invariants/throttled-only-at-the-limit.ts";
-import leaderCrash from "../scenarios/catalog/failover/leader-crash.generated.ts";
+import { throttledOnlyAtTheLimit } from "../properties/systems/dynamodb/invariants/throttled-only-at-the-limit.ts";
+import leaderCrash from "../scenarios/catalog/generated/leader-crash.generated.ts";
 import { replica } from "../sim/systems/dynamodb/replication-group/replica.ts";
 import { getConsumerBug } from "../sim/systems/dynamodb/streams/consumer/spec.ts";
 import {

@@ -20,7 +20,7 @@ export {
   type Topology,
 } from "../scenarios/engine/scenario.ts";
 export { type Duration, minutes, ms, seconds, us } from "../sim/kernel/time.ts";
-export { region } from "../sim/parts/region.ts";
+export { region } from "../sim/parts/replication/region.ts";
 
 // Databases
 
@@ -74,21 +74,20 @@ export { type ZoneOutage, zoneOutage } from "../sim/faults/zone-outage.ts";
 
 // Checks
 
-export { replicasConverge } from "../properties/dynamodb/finals/replicas-converge.ts";
-export { acknowledgedWritesSurvive } from "../properties/histories/acknowledged-writes-survive.ts";
-export { allServed } from "../properties/histories/all-served.ts";
-export { answeredWithin } from "../properties/histories/answered-within.ts";
-export { linearizable } from "../properties/histories/linearizable.ts";
-export { noLostUpdates } from "../properties/histories/no-lost-updates.ts";
-export { noStaleReads } from "../properties/histories/no-stale-reads.ts";
-export { outageAtMost } from "../properties/histories/outage-at-most.ts";
+export { acknowledgedWritesSurvive } from "../properties/checks/histories/acknowledged-writes-survive.ts";
+export { allServed } from "../properties/checks/histories/all-served.ts";
+export { answeredWithin } from "../properties/checks/histories/answered-within.ts";
+export { linearizable } from "../properties/checks/histories/linearizable.ts";
+export { noLostUpdates } from "../properties/checks/histories/no-lost-updates.ts";
+export { noStaleReads } from "../properties/checks/histories/no-stale-reads.ts";
+export { outageAtMost } from "../properties/checks/histories/outage-at-most.ts";
 export {
   queriesAreCorrect,
   queriesAreCorrect as queriesAgree,
-} from "../properties/histories/queries-are-correct.ts";
-export { recoversAfterHealing } from "../properties/histories/recovers-after-healing.ts";
-export { transactionsSerializable } from "../properties/histories/transactions-serializable.ts";
-export { writesResume } from "../properties/histories/writes-resume.ts";
+} from "../properties/checks/histories/queries-are-correct.ts";
+export { recoversAfterHealing } from "../properties/checks/histories/recovers-after-healing.ts";
+export { transactionsSerializable } from "../properties/checks/histories/transactions-serializable.ts";
+export { writesResume } from "../properties/checks/histories/writes-resume.ts";
 export {
   defineInvariant,
   type InvariantContext,
@@ -108,16 +107,17 @@ export {
   type MetricCheck,
   type Property,
 } from "../properties/property.ts";
+export { replicasConverge } from "../properties/systems/dynamodb/finals/replicas-converge.ts";
 export {
   type MetricBounds,
   metricWithin,
-} from "../scenarios/inputs/scenario-file/metric-within.ts";
+} from "../scenarios/inputs/scenario-file/expect/metric-within.ts";
 
 // Running and testing
 
-export type { SearchEvidence } from "../properties/evidence.ts";
 export type { MetricName } from "../properties/metrics/metric-records.ts";
 export type { Metrics } from "../properties/metrics/metric-values.ts";
+export type { SearchEvidence } from "../properties/outcome/evidence.ts";
 export {
   type CaseOutcome,
   describeOutcome,
@@ -153,7 +153,7 @@ export { type SimulateOptions, simulate } from "../scenarios/engine/testing/simu
 
 // Comparisons and reports
 
-export type { ComparedSystem, Comparison } from "../properties/comparison-result.ts";
+export type { ComparedSystem, Comparison } from "../properties/results/comparison-result.ts";
 export { renderComparison } from "../reports/comparison/page.ts";
 export { renderReport } from "../reports/page.ts";
 export { type CompareOptions, type Contender, compare } from "../scenarios/comparison/compare.ts";
@@ -161,15 +161,15 @@ export { type CompareOptions, type Contender, compare } from "../scenarios/compa
 // Scenarios in YAML or JSON
 
 export { buildScenario } from "../scenarios/inputs/scenario-file/build-scenario.ts";
-export type {
-  ExpectedBounds,
-  ScenarioDescription,
-  TimelineEntry,
-} from "../scenarios/inputs/scenario-file/description-type.ts";
 export {
   type ParseScenarioOptions,
   parseScenario,
 } from "../scenarios/inputs/scenario-file/scenario-file.ts";
+export type {
+  ExpectedBounds,
+  ScenarioDescription,
+  TimelineEntry,
+} from "../scenarios/inputs/scenario-file/schema/description-type.ts";
 
 // Generators for fast-check
 
@@ -231,11 +231,11 @@ export type {
   ProgramResponse,
   ProgramSetup,
   ProgramStorage,
-} from "../aws/program/interface.ts";
-export { type ProgramRole, type ProgramState, program } from "../aws/program/program.ts";
+} from "../aws/async-code/interface.ts";
+export { type ProgramRole, type ProgramState, program } from "../aws/async-code/program.ts";
+export type { LogAccessors } from "../properties/checks/replicated-log/log-accessors.ts";
+export { logInvariants } from "../properties/checks/replicated-log/log-invariants.ts";
 export type { Guarantee, RunConditions } from "../properties/guarantee.ts";
-export type { LogAccessors } from "../properties/replicated-log/log-accessors.ts";
-export { logInvariants } from "../properties/replicated-log/log-invariants.ts";
 export type {
   CommitReader,
   CommittedWrite,
@@ -279,12 +279,12 @@ export {
   applyRequest as carryOut,
   emptyStore,
   type ItemStore,
-} from "../sim/parts/item-store.ts";
+} from "../sim/parts/items/item-store.ts";
 export {
   executeMeteredRequest,
   executeMeteredRequest as answer,
-} from "../sim/parts/metered-request.ts";
-export { choice, count, duration, onOff, share } from "../sim/parts/setting.ts";
+} from "../sim/parts/items/metered-request.ts";
+export { choice, count, duration, onOff, share } from "../sim/parts/settings/setting.ts";
 
 // Supporting types
 

@@ -11,74 +11,74 @@ properties/admission-measures:
   properties/metrics/admission-metrics.ts: computeThrottlingMetrics as throttling
   api/compat/measures.ts: paging, tenantFigures
 properties/admission/account:
-  properties/dynamodb/admission/limit-usage.ts: chargeUsage as account, type LimitUsage as Use
+  properties/systems/dynamodb/admission/limit-usage.ts: chargeUsage as account, type LimitUsage as Use
 properties/admission/nodes-under:
-  properties/dynamodb/admission/admission-events.ts: usesAdmissionMode as nodesUnder
+  properties/systems/dynamodb/admission/admission-events.ts: usesAdmissionMode as nodesUnder
 properties/admission/partition-limits:
-  properties/dynamodb/admission/partition-limits.ts: type AdmissionDecision as Judged, watchPartitions
+  properties/systems/dynamodb/admission/partition-limits.ts: type AdmissionDecision as Judged, watchPartitions
 properties/admission/passages:
-  properties/dynamodb/admission/admission-events.ts: type AdmissionEvent, getAdmissionTracker as followNodes, type AdmissionEvent as Passage, type NodeAdmissions as Passed, type AdmissionRequest as Request
+  properties/systems/dynamodb/admission/admission-events.ts: type AdmissionEvent, getAdmissionTracker as followNodes, type AdmissionEvent as Passage, type NodeAdmissions as Passed, type AdmissionRequest as Request
 properties/admission/reference-bucket:
-  properties/dynamodb/admission/reference-bucket.ts: refillReferenceBucket as advance, mayAdmit as mayPass, mustAdmit as mustPass, type ReferenceBucket, createReferenceBucket as referenceBucket
+  properties/systems/dynamodb/admission/reference-bucket.ts: refillReferenceBucket as advance, mayAdmit as mayPass, mustAdmit as mustPass, type ReferenceBucket, createReferenceBucket as referenceBucket
 properties/always-on:
   api/compat/always-on.ts: alwaysOn
 properties/bill:
   api/compat/measures.ts: bill
 properties/bill-text:
-  properties/bill-text.ts: describeBillCapacity as aboutCapacity, describeBillPrices as aboutPrices, billHeads, billRows
+  properties/capacity/bill-text.ts: describeBillCapacity as aboutCapacity, describeBillPrices as aboutPrices, billHeads, billRows
 properties/billed-units:
   properties/metrics/cost-measures.ts: billedUnits, type BilledUnits
 properties/bills:
-  properties/bills.ts: type Bills, type CaseBill, type RegionalPrices
-  properties/dynamodb/billing/monthly-bill.ts: computeBills as billsOf
+  properties/capacity/bills.ts: type Bills, type CaseBill, type RegionalPrices
+  properties/systems/dynamodb/billing/monthly-bill.ts: computeBills as billsOf
 properties/capacity-figures:
   api/compat/measures.ts: capacityFigures
 properties/cassandra/checks:
-  properties/cassandra/checks.ts: cassandraChecks
+  properties/systems/cassandra/checks.ts: cassandraChecks
 properties/cassandra/copies:
-  properties/cassandra/copies.ts: describeCassandraCopies as copiesOf, countExpectedReplicas as copiesWanted, countDivergent, doReplicasAgree as doAgree
+  properties/systems/cassandra/copies.ts: describeCassandraCopies as copiesOf, countExpectedReplicas as copiesWanted, countDivergent, doReplicasAgree as doAgree
 properties/cassandra/figures:
-  properties/cassandra/metrics.ts: recordCassandra
+  properties/systems/cassandra/metrics.ts: recordCassandra
 properties/cassandra/finals/cassandra-replicas-converge:
-  properties/cassandra/finals/cassandra-replicas-converge.ts: cassandraReplicasConverge
+  properties/systems/cassandra/finals/cassandra-replicas-converge.ts: cassandraReplicasConverge
 properties/cassandra/finals/cassandra-rows-are-as-written:
-  properties/cassandra/finals/cassandra-rows-come-from-one-write.ts: cassandraRowsComeFromOneWrite as cassandraRowsAreAsWritten
+  properties/systems/cassandra/finals/cassandra-rows-come-from-one-write.ts: cassandraRowsComeFromOneWrite as cassandraRowsAreAsWritten
 properties/cassandra/histories/increments-count-once:
-  properties/cassandra/histories/increments-count-once.ts: incrementsCountOnce
+  properties/systems/cassandra/histories/increments-count-once.ts: incrementsCountOnce
 properties/cassandra/histories/no-stale-rows-in-queries:
-  properties/cassandra/histories/no-stale-rows-in-queries.ts: noStaleRowsInQueries
+  properties/systems/cassandra/histories/no-stale-rows-in-queries.ts: noStaleRowsInQueries
 properties/cassandra/histories/serial-reads-settle:
-  properties/cassandra/histories/serial-reads-resolve-timed-out-writes.ts: serialReadsResolveTimedOutWrites as serialReadsSettle
+  properties/systems/cassandra/histories/serial-reads-resolve-timed-out-writes.ts: serialReadsResolveTimedOutWrites as serialReadsSettle
 properties/cassandra/histories/timed-out-writes:
-  properties/cassandra/histories/timed-out-writes.ts: findTimedOutWrites as timedOutWrites
+  properties/systems/cassandra/histories/timed-out-writes.ts: findTimedOutWrites as timedOutWrites
 properties/cassandra/histories/timed-out-writes-do-nothing:
-  properties/cassandra/histories/timed-out-writes-do-nothing.ts: timedOutWritesDoNothing
+  properties/systems/cassandra/histories/timed-out-writes-do-nothing.ts: timedOutWritesDoNothing
 properties/cassandra/invariants/cassandra-agreed-writes-are-seen:
-  properties/cassandra/invariants/cassandra-lwts-see-earlier-commits.ts: cassandraLwtsSeeEarlierCommits as cassandraAgreedWritesAreSeen
+  properties/systems/cassandra/invariants/cassandra-lwts-see-earlier-commits.ts: cassandraLwtsSeeEarlierCommits as cassandraAgreedWritesAreSeen
 properties/cassandra/invariants/cassandra-latest-write-wins:
-  properties/cassandra/invariants/cassandra-latest-write-wins.ts: cassandraLatestWriteWins
+  properties/systems/cassandra/invariants/cassandra-latest-write-wins.ts: cassandraLatestWriteWins
 properties/cassandra/invariants/cassandra-promises-are-kept:
-  properties/cassandra/invariants/cassandra-promises-are-kept.ts: cassandraPromisesAreKept
+  properties/systems/cassandra/invariants/cassandra-promises-are-kept.ts: cassandraPromisesAreKept
 properties/cassandra/invariants/cassandra-reads-see-acknowledged:
-  properties/cassandra/invariants/cassandra-reads-see-acknowledged.ts: cassandraReadsSeeAcknowledged
+  properties/systems/cassandra/invariants/cassandra-reads-see-acknowledged.ts: cassandraReadsSeeAcknowledged
 properties/cassandra/invariants/cassandra-writes-reach-their-level:
-  properties/cassandra/invariants/cassandra-writes-meet-consistency-level.ts: cassandraWritesMeetConsistencyLevel as cassandraWritesReachTheirLevel
+  properties/systems/cassandra/invariants/cassandra-writes-meet-consistency-level.ts: cassandraWritesMeetConsistencyLevel as cassandraWritesReachTheirLevel
 properties/cassandra/pictures:
-  properties/cassandra/checks.ts: copyAt, highlights, messageGroup, status
+  properties/systems/cassandra/checks.ts: copyAt, highlights, messageGroup, status
 properties/cassandra/rules/ballots:
-  properties/cassandra/rules/ballots.ts: mayAcceptBallot as isObeyed
+  properties/systems/cassandra/rules/ballots.ts: mayAcceptBallot as isObeyed
 properties/cassandra/rules/enough-copies:
-  properties/cassandra/rules/quorums.ts: hasEnoughReplicas as areEnough, type ReplicaCounts as CopiesSeen, doLevelsOverlap as doOverlap
+  properties/systems/cassandra/rules/quorums.ts: hasEnoughReplicas as areEnough, type ReplicaCounts as CopiesSeen, doLevelsOverlap as doOverlap
 properties/cassandra/rules/later-write:
-  properties/cassandra/rules/last-write-wins.ts: getLatestTimestamp as latestStamp, findMergeError as wronglyKept
+  properties/systems/cassandra/rules/last-write-wins.ts: getLatestTimestamp as latestStamp, findMergeError as wronglyKept
 properties/cassandra/written:
   api/compat/cassandra-writes.ts: type AcknowledgedReader, readAcknowledged, type WrittenRow
 properties/comparison-result:
-  properties/comparison-result.ts: type ComparedCheck as Check, type ComparedOperation, type ComparedRequests, type ComparedSystem, type Comparison, type ComparisonOverSeeds, type OutcomeSeries as CourseRow, type OutcomeWindow as CourseWindow, type Interval, type LinearizabilityResult as Judged, type SystemOverSeeds, type TradeOff, type TradeOffs
+  properties/results/comparison-result.ts: type ComparedCheck as Check, type ComparedOperation, type ComparedRequests, type ComparedSystem, type Comparison, type ComparisonOverSeeds, type OutcomeSeries as CourseRow, type OutcomeWindow as CourseWindow, type Interval, type LinearizabilityResult as Judged, type SystemOverSeeds, type TradeOff, type TradeOffs
 properties/consumer-progress:
   properties/result.ts: type ConsumerProgress, type ConsumerPosition as ReadSoFar
 properties/count-before:
-  properties/count-before.ts: countBefore
+  sim/parts/collections/count-before.ts: countBefore
 properties/coverage/coverage-recorder:
   properties/coverage/coverage-recorder.ts: type CoverageRecorder, recordCoverage
 properties/coverage/features:
@@ -92,355 +92,355 @@ properties/coverage/moves:
 properties/coverage/numbered:
   properties/coverage/marks-under-faults.ts: createNameTable as numbered, type NameTable as Numbered
 properties/dns-2025/checks:
-  properties/dns-2025/checks.ts: dns2025Checks
+  properties/systems/dns-2025/checks.ts: dns2025Checks
 properties/dns-2025/finals/dns-clients-return:
-  properties/dns-2025/finals/dns-clients-recover.ts: dnsClientsRecover as dnsClientsReturn
+  properties/systems/dns-2025/finals/dns-clients-recover.ts: dnsClientsRecover as dnsClientsReturn
 properties/dns-2025/finals/dns-records-never-go-back:
-  properties/dns-2025/finals/dns-plans-apply-in-order.ts: dnsPlansApplyInOrder as dnsRecordsNeverGoBack
+  properties/systems/dns-2025/finals/dns-plans-apply-in-order.ts: dnsPlansApplyInOrder as dnsRecordsNeverGoBack
 properties/dns-2025/finals/dns-regional-endpoint-resolves:
-  properties/dns-2025/finals/dns-regional-endpoint-resolves.ts: dnsRegionalEndpointResolves
+  properties/systems/dns-2025/finals/dns-regional-endpoint-resolves.ts: dnsRegionalEndpointResolves
 properties/dns-2025/finals/dns-timeline:
-  properties/dns-2025/finals/dns-timeline.ts: findOutageCause as causeOf, type DnsTimeline, buildDnsTimeline as dnsTimelineOf, isFinding, isRaceUntested as nothingHappened, describeOutagePhases as phasesOf, findRejectionPeriod as refusals, formatLogTime as when
+  properties/systems/dns-2025/finals/dns-timeline.ts: findOutageCause as causeOf, type DnsTimeline, buildDnsTimeline as dnsTimelineOf, isFinding, isRaceUntested as nothingHappened, describeOutagePhases as phasesOf, findRejectionPeriod as refusals, formatLogTime as when
   properties/property.ts: createUnknownFinding as unknown
 properties/dns-2025/former:
-  properties/dns-2025/finals/dns-timeline.ts: findOutageCause as causeOf, type DnsTimeline as Course, buildDnsTimeline as dnsCourseOf, type DnsTimeline, buildDnsTimeline as dnsTimelineOf, isFinding, isRaceUntested as nothingHappened, describeOutagePhases as phasesOf, findRejectionPeriod as refusals, formatLogTime as when
+  properties/systems/dns-2025/finals/dns-timeline.ts: findOutageCause as causeOf, type DnsTimeline as Course, buildDnsTimeline as dnsCourseOf, type DnsTimeline, buildDnsTimeline as dnsTimelineOf, isFinding, isRaceUntested as nothingHappened, describeOutagePhases as phasesOf, findRejectionPeriod as refusals, formatLogTime as when
   properties/property.ts: createUnknownFinding as unknown
 properties/dns-2025/invariants/active-plan-exists:
-  properties/dns-2025/invariants/active-plan-exists.ts: activePlanExists
+  properties/systems/dns-2025/invariants/active-plan-exists.ts: activePlanExists
 properties/dns-2025/measures:
   api/compat/measures.ts: dnsMeasures
 properties/dns-2025/pictures:
-  properties/dns-2025/checks.ts: highlights, messageGroup, status
+  properties/systems/dns-2025/checks.ts: highlights, messageGroup, status
 properties/dns-measures:
   api/compat/measures.ts: dnsMeasures
 properties/drawn:
-  properties/diagram-data.ts: type DrawnMark, type DrawnMessage, type StatusStyle as Look, type MessageGroup, type StatusInterval, type Window
+  properties/results/diagram-data.ts: type DrawnMark, type DrawnMessage, type StatusStyle as Look, type MessageGroup, type StatusInterval, type Window
 properties/dynamo/acknowledged:
-  properties/dynamo/acknowledged.ts: readAcknowledged, type WrittenVersion
+  properties/systems/dynamo/acknowledged.ts: readAcknowledged, type WrittenVersion
 properties/dynamo/begun:
-  properties/dynamo/new-versions.ts: findCreatedVersion as begunIn, type NewVersion as BegunVersion, findStoredVersion as storedIn
+  properties/systems/dynamo/new-versions.ts: findCreatedVersion as begunIn, type NewVersion as BegunVersion, findStoredVersion as storedIn
 properties/dynamo/checks:
-  properties/dynamo/checks.ts: dynamoChecks
+  properties/systems/dynamo/checks.ts: dynamoChecks
 properties/dynamo/copies:
-  properties/dynamo/copies.ts: describeDynamoCopies as copiesOf
+  properties/systems/dynamo/copies.ts: describeDynamoCopies as copiesOf
 properties/dynamo/figures:
-  properties/dynamo/metrics.ts: recordDynamo
+  properties/systems/dynamo/metrics.ts: recordDynamo
 properties/dynamo/finals/dynamo-replicas-converge:
-  properties/dynamo/finals/dynamo-replicas-converge.ts: dynamoReplicasConverge
+  properties/systems/dynamo/finals/dynamo-replicas-converge.ts: dynamoReplicasConverge
 properties/dynamo/finals/dynamo-ring-is-known:
-  properties/dynamo/finals/dynamo-ring-membership-converges.ts: dynamoRingMembershipConverges as dynamoRingIsKnown
+  properties/systems/dynamo/finals/dynamo-ring-membership-converges.ts: dynamoRingMembershipConverges as dynamoRingIsKnown
 properties/dynamo/histories/added-things-stay-in:
-  properties/dynamo/histories/set-additions-survive.ts: setAdditionsSurvive as addedThingsStayIn, findCartAdditions as additionsIn
+  properties/systems/dynamo/histories/set-additions-survive.ts: setAdditionsSurvive as addedThingsStayIn, findCartAdditions as additionsIn
 properties/dynamo/histories/cart-changes:
-  properties/dynamo/histories/cart-changes.ts: type CartChange, listCartChanges as cartChanges, isSuccessfulRead as isShown, getCartItems as shownBy
+  properties/systems/dynamo/histories/cart-changes.ts: type CartChange, listCartChanges as cartChanges, isSuccessfulRead as isShown, getCartItems as shownBy
 properties/dynamo/histories/removed-things-stay-out:
-  properties/dynamo/histories/set-removals-survive.ts: setRemovalsSurvive as removedThingsStayOut
+  properties/systems/dynamo/histories/set-removals-survive.ts: setRemovalsSurvive as removedThingsStayOut
 properties/dynamo/invariants/dynamo-keeps-acknowledged:
-  properties/dynamo/invariants/dynamo-acknowledged-versions-survive.ts: dynamoAcknowledgedVersionsSurvive as dynamoKeepsAcknowledged
+  properties/systems/dynamo/invariants/dynamo-acknowledged-versions-survive.ts: dynamoAcknowledgedVersionsSurvive as dynamoKeepsAcknowledged
 properties/dynamo/invariants/dynamo-names-versions-once:
-  properties/dynamo/invariants/dynamo-version-ids-are-unique.ts: dynamoVersionIdsAreUnique as dynamoNamesVersionsOnce
+  properties/systems/dynamo/invariants/dynamo-version-ids-are-unique.ts: dynamoVersionIdsAreUnique as dynamoNamesVersionsOnce
 properties/dynamo/invariants/dynamo-siblings-are-concurrent:
-  properties/dynamo/invariants/dynamo-siblings-are-concurrent.ts: dynamoSiblingsAreConcurrent
+  properties/systems/dynamo/invariants/dynamo-siblings-are-concurrent.ts: dynamoSiblingsAreConcurrent
 properties/dynamo/invariants/dynamo-writes-descend-from-what-was-read:
-  properties/dynamo/invariants/dynamo-vector-clocks-match-context.ts: dynamoVectorClocksMatchContext as dynamoWritesDescendFromWhatWasRead
+  properties/systems/dynamo/invariants/dynamo-vector-clocks-match-context.ts: dynamoVectorClocksMatchContext as dynamoWritesDescendFromWhatWasRead
 properties/dynamo/invariants/dynamo-writes-reach-w-disks:
-  properties/dynamo/invariants/dynamo-writes-reach-w-disks.ts: dynamoWritesReachWDisks
+  properties/systems/dynamo/invariants/dynamo-writes-reach-w-disks.ts: dynamoWritesReachWDisks
 properties/dynamo/pictures:
-  properties/dynamo/checks.ts: copyAt, highlights, messageGroup, status
+  properties/systems/dynamo/checks.ts: copyAt, highlights, messageGroup, status
 properties/dynamo/rules/has-seen:
-  properties/dynamo/rules/vector-clock.ts: descendsFrom as hasSeen
+  properties/systems/dynamo/rules/vector-clock.ts: descendsFrom as hasSeen
 properties/dynamodb/admission/account:
-  properties/dynamodb/admission/limit-usage.ts: chargeUsage as account, type LimitUsage as Use
+  properties/systems/dynamodb/admission/limit-usage.ts: chargeUsage as account, type LimitUsage as Use
 properties/dynamodb/admission/admission-events:
-  properties/dynamodb/admission/admission-events.ts: type AdmissionEvent, getAdmissionTracker as followNodes, type AdmissionEvent as Passage, type NodeAdmissions as Passed, type AdmissionRequest as Request
+  properties/systems/dynamodb/admission/admission-events.ts: type AdmissionEvent, getAdmissionTracker as followNodes, type AdmissionEvent as Passage, type NodeAdmissions as Passed, type AdmissionRequest as Request
 properties/dynamodb/admission/nodes-under:
-  properties/dynamodb/admission/admission-events.ts: usesAdmissionMode as nodesUnder
+  properties/systems/dynamodb/admission/admission-events.ts: usesAdmissionMode as nodesUnder
 properties/dynamodb/admission/partition-limits:
-  properties/dynamodb/admission/partition-limits.ts: type AdmissionDecision as Judged, watchPartitions
+  properties/systems/dynamodb/admission/partition-limits.ts: type AdmissionDecision as Judged, watchPartitions
 properties/dynamodb/admission/reference-bucket:
-  properties/dynamodb/admission/reference-bucket.ts: refillReferenceBucket as advance, mayAdmit as mayPass, mustAdmit as mustPass, type ReferenceBucket, createReferenceBucket as referenceBucket
+  properties/systems/dynamodb/admission/reference-bucket.ts: refillReferenceBucket as advance, mayAdmit as mayPass, mustAdmit as mustPass, type ReferenceBucket, createReferenceBucket as referenceBucket
 properties/dynamodb/batch-measures:
   api/compat/measures.ts: batchFigures
 properties/dynamodb/billing/capacity:
-  properties/dynamodb/billing/capacity.ts: computeBilledCapacity as capacityOf, type CapacityChange as Changed
+  properties/systems/dynamodb/billing/capacity.ts: computeBilledCapacity as capacityOf, type CapacityChange as Changed
 properties/dynamodb/billing/consumption:
-  properties/dynamodb/billing/consumption.ts: type Consumption, computeConsumption as consumptionOf, type Tables
+  properties/systems/dynamodb/billing/consumption.ts: type Consumption, computeConsumption as consumptionOf, type Tables
 properties/dynamodb/billing/meter:
-  properties/dynamodb/billing/meter.ts: meter
+  properties/systems/dynamodb/billing/meter.ts: meter
 properties/dynamodb/billing/paid-copies:
-  properties/dynamodb/billing/billed-replicas.ts: listBilledReplicas as paidCopies
+  properties/systems/dynamodb/billing/billed-replicas.ts: listBilledReplicas as paidCopies
 properties/dynamodb/billing/stored-bytes:
-  properties/dynamodb/billing/stored-bytes.ts: computeStoredBytes as storedIn
+  properties/systems/dynamodb/billing/stored-bytes.ts: computeStoredBytes as storedIn
 properties/dynamodb/checks:
-  properties/dynamodb/checks.ts: dynamodbChecks
+  properties/systems/dynamodb/checks.ts: dynamodbChecks
 properties/dynamodb/commits:
-  properties/dynamodb/commits.ts: readCommits
+  properties/systems/dynamodb/commits.ts: readCommits
 properties/dynamodb/copies:
-  properties/dynamodb/checks.ts: describeDynamodbCopies as copiesOf
+  properties/systems/dynamodb/checks.ts: describeDynamodbCopies as copiesOf
 properties/dynamodb/every-invariant:
-  properties/dynamodb/every-invariant.ts: invariants
+  properties/systems/dynamodb/every-invariant.ts: invariants
 properties/dynamodb/exploration/group-environment:
-  properties/dynamodb/exploration/group-environment.ts: createGroupEnvironment as groupEnvironment
+  properties/systems/dynamodb/exploration/group-environment.ts: createGroupEnvironment as groupEnvironment
 properties/dynamodb/exploration/group-judge:
-  properties/dynamodb/exploration/group-invariants.ts: groupInvariants as checks, type GroupStep, describeRecordAt as textAt
+  properties/systems/dynamodb/exploration/group-invariants.ts: groupInvariants as checks, type GroupStep, describeRecordAt as textAt
 properties/dynamodb/exploration/group-memory:
-  properties/model-checker/calls.ts: type Call
-  properties/dynamodb/exploration/group-memory.ts: createGroupMemory as freshMemory, type GroupMemory
+  properties/checks/model-checker/calls.ts: type Call
+  properties/systems/dynamodb/exploration/group-memory.ts: createGroupMemory as freshMemory, type GroupMemory
 properties/dynamodb/exploration/two-clients:
-  properties/model-checker/two-clients.ts: updateCalls as callsAfter, reader, modelCheckKey as theKey, writer
-  properties/dynamodb/exploration/group-environment.ts: listNextForwardedRequests as nextAskings
+  properties/checks/model-checker/two-clients.ts: updateCalls as callsAfter, reader, modelCheckKey as theKey, writer
+  properties/systems/dynamodb/exploration/group-environment.ts: listNextForwardedRequests as nextAskings
 properties/dynamodb/finals/archive-is-whole:
-  properties/dynamodb/finals/log-archive-is-complete.ts: logArchiveIsComplete as archiveIsWhole
+  properties/systems/dynamodb/finals/log-archive-is-complete.ts: logArchiveIsComplete as archiveIsWhole
 properties/dynamodb/finals/collections-within-limit:
-  properties/dynamodb/finals/item-collections-within-size-limit.ts: itemCollectionsWithinSizeLimit as collectionsWithinLimit
+  properties/systems/dynamodb/finals/item-collections-within-size-limit.ts: itemCollectionsWithinSizeLimit as collectionsWithinLimit
 properties/dynamodb/finals/consumers-agree-with-tables:
-  properties/dynamodb/finals/stream-consumers-match-tables.ts: streamConsumersMatchTables as consumersAgreeWithTables
+  properties/systems/dynamodb/finals/stream-consumers-match-tables.ts: streamConsumersMatchTables as consumersAgreeWithTables
 properties/dynamodb/finals/consumers-caught-up:
-  properties/dynamodb/finals/consumers-caught-up.ts: consumersCaughtUp
+  properties/systems/dynamodb/finals/consumers-caught-up.ts: consumersCaughtUp
 properties/dynamodb/finals/expired-items-are-gone:
-  properties/dynamodb/finals/expired-items-are-gone.ts: expiredItemsAreGone
+  properties/systems/dynamodb/finals/expired-items-are-gone.ts: expiredItemsAreGone
 properties/dynamodb/finals/groups-are-whole:
-  properties/dynamodb/finals/replication-groups-cover-all-keys.ts: replicationGroupsCoverAllKeys as groupsAreWhole
+  properties/systems/dynamodb/finals/replication-groups-cover-all-keys.ts: replicationGroupsCoverAllKeys as groupsAreWhole
 properties/dynamodb/finals/indexes-converge:
-  properties/dynamodb/finals/indexes-converge.ts: indexesConverge
+  properties/systems/dynamodb/finals/indexes-converge.ts: indexesConverge
 properties/dynamodb/finals/no-item-is-prepared-forever:
-  properties/dynamodb/finals/no-item-is-prepared-forever.ts: noItemIsPreparedForever
+  properties/systems/dynamodb/finals/no-item-is-prepared-forever.ts: noItemIsPreparedForever
 properties/dynamodb/finals/partitions-within-size:
-  properties/dynamodb/finals/partitions-within-size.ts: partitionsWithinSize
+  properties/systems/dynamodb/finals/partitions-within-size.ts: partitionsWithinSize
 properties/dynamodb/finals/regions-converge:
-  properties/dynamodb/finals/regions-converge.ts: regionsConverge
+  properties/systems/dynamodb/finals/regions-converge.ts: regionsConverge
 properties/dynamodb/finals/replicas-converge:
-  properties/dynamodb/finals/replicas-converge.ts: replicasConverge
+  properties/systems/dynamodb/finals/replicas-converge.ts: replicasConverge
 properties/dynamodb/finals/routes-converge:
-  properties/dynamodb/finals/routes-converge.ts: routesConverge
+  properties/systems/dynamodb/finals/routes-converge.ts: routesConverge
 properties/dynamodb/groups/fleet-groups:
-  properties/dynamodb/groups/fleet-groups.ts: type FleetGroup, listFleetGroups as fleetGroups
+  properties/systems/dynamodb/groups/fleet-groups.ts: type FleetGroup, listFleetGroups as fleetGroups
 properties/dynamodb/groups/of-each-group:
   api/compat/always-on.ts: ofEachGroup
 properties/dynamodb/groups/replicas-with:
-  properties/dynamodb/groups/replica-filters.ts: withExpiry, withIndexes, withStream, withTransactions, withTransactionsOrLedger
+  properties/systems/dynamodb/groups/replica-filters.ts: withExpiry, withIndexes, withStream, withTransactions, withTransactionsOrLedger
 properties/dynamodb/groups/replication-groups:
-  properties/dynamodb/groups/replication-groups.ts: type ReplicationGroup, listReplicationGroups as replicationGroups, type ReplicaView
+  properties/systems/dynamodb/groups/replication-groups.ts: type ReplicationGroup, listReplicationGroups as replicationGroups, type ReplicaView
 properties/dynamodb/groups/tells-of-promise:
-  properties/dynamodb/groups/promise-messages.ts: sendsPromise as tellsOfPromise
+  properties/systems/dynamodb/groups/promise-messages.ts: sendsPromise as tellsOfPromise
 properties/dynamodb/headline:
-  properties/dynamodb/checks.ts: headline
+  properties/systems/dynamodb/checks.ts: headline
 properties/dynamodb/histories/refused-by-name:
-  properties/dynamodb/histories/throttling-errors-are-correct.ts: throttlingErrorsAreCorrect as refusedByName
+  properties/systems/dynamodb/histories/throttling-errors-are-correct.ts: throttlingErrorsAreCorrect as refusedByName
 properties/dynamodb/histories/sessions-across-regions:
-  properties/dynamodb/histories/sessions-across-regions.ts: type Customers, keepTheirReads, keepTheirWrites
+  properties/systems/dynamodb/histories/sessions-across-regions.ts: type Customers, keepTheirReads, keepTheirWrites
 properties/dynamodb/index-measures:
   api/compat/measures.ts: indexFigures
 properties/dynamodb/indexes/entry-place:
-  properties/dynamodb/indexes/entry-place.ts: type ExpectedEntry, formatEntryLocation as placeOf, formatEntryValue as textOf
+  properties/systems/dynamodb/indexes/entry-place.ts: type ExpectedEntry, formatEntryLocation as placeOf, formatEntryValue as textOf
 properties/dynamodb/indexes/entry-tracker:
-  properties/dynamodb/indexes/entry-tracker.ts: type EntryTracker, type IndexStep, isIndexActiveAt as isCreated, trackEntries
+  properties/systems/dynamodb/indexes/entry-tracker.ts: type EntryTracker, type IndexStep, isIndexActiveAt as isCreated, trackEntries
 properties/dynamodb/indexes/expected-entry:
-  properties/dynamodb/indexes/expected-entry.ts: computeExpectedEntry as expectedEntry
-  properties/dynamodb/indexes/entry-place.ts: type ExpectedEntry, formatEntryLocation as placeOf
+  properties/systems/dynamodb/indexes/expected-entry.ts: computeExpectedEntry as expectedEntry
+  properties/systems/dynamodb/indexes/entry-place.ts: type ExpectedEntry, formatEntryLocation as placeOf
 properties/dynamodb/indexes/expected-of-document:
-  properties/dynamodb/indexes/expected-document-entry.ts: computeExpectedDocumentEntry as expectedOfDocument, computeProjectedSize as shownSize
+  properties/systems/dynamodb/indexes/expected-document-entry.ts: computeExpectedDocumentEntry as expectedOfDocument, computeProjectedSize as shownSize
 properties/dynamodb/invariants/acknowledged-is-durable:
-  properties/dynamodb/invariants/acknowledged-is-durable.ts: acknowledgedIsDurable
+  properties/systems/dynamodb/invariants/acknowledged-is-durable.ts: acknowledgedIsDurable
 properties/dynamodb/invariants/boosts-are-lowered:
-  properties/dynamodb/invariants/adaptive-capacity-boosts-end.ts: adaptiveCapacityBoostsEnd as boostsAreLowered
+  properties/systems/dynamodb/invariants/adaptive-capacity-boosts-end.ts: adaptiveCapacityBoostsEnd as boostsAreLowered
 properties/dynamodb/invariants/bursts-have-room:
-  properties/dynamodb/invariants/bursts-use-spare-capacity.ts: burstsUseSpareCapacity as burstsHaveRoom
+  properties/systems/dynamodb/invariants/bursts-use-spare-capacity.ts: burstsUseSpareCapacity as burstsHaveRoom
 properties/dynamodb/invariants/collections-stay-whole:
-  properties/dynamodb/invariants/item-collections-are-never-split.ts: itemCollectionsAreNeverSplit as collectionsStayWhole
+  properties/systems/dynamodb/invariants/item-collections-are-never-split.ts: itemCollectionsAreNeverSplit as collectionsStayWhole
 properties/dynamodb/invariants/committed-never-regresses:
-  properties/dynamodb/invariants/commit-index-never-regresses.ts: commitIndexNeverRegresses as committedNeverRegresses
+  properties/systems/dynamodb/invariants/commit-index-never-regresses.ts: commitIndexNeverRegresses as committedNeverRegresses
 properties/dynamodb/invariants/index-backlog-bounded:
-  properties/dynamodb/invariants/index-backlog-bounded.ts: indexBacklogBounded
+  properties/systems/dynamodb/invariants/index-backlog-bounded.ts: indexBacklogBounded
 properties/dynamodb/invariants/index-shows-what-was-written:
-  properties/dynamodb/invariants/gsi-entries-match-writes.ts: gsiEntriesMatchWrites as indexShowsWhatWasWritten
+  properties/systems/dynamodb/invariants/gsi-entries-match-writes.ts: gsiEntriesMatchWrites as indexShowsWhatWasWritten
 properties/dynamodb/invariants/keys-have-one-owner:
-  properties/dynamodb/invariants/keys-have-one-owner.ts: keysHaveOneOwner
+  properties/systems/dynamodb/invariants/keys-have-one-owner.ts: keysHaveOneOwner
 properties/dynamodb/invariants/leader-has-all-committed:
-  properties/dynamodb/invariants/leader-has-all-committed.ts: leaderHasAllCommitted
+  properties/systems/dynamodb/invariants/leader-has-all-committed.ts: leaderHasAllCommitted
 properties/dynamodb/invariants/lease-exclusion:
-  properties/dynamodb/invariants/lease-exclusion.ts: leaseExclusion, isServingLeader as serves
+  properties/systems/dynamodb/invariants/lease-exclusion.ts: leaseExclusion, isServingLeader as serves
 properties/dynamodb/invariants/logs-agree:
-  properties/dynamodb/invariants/logs-agree.ts: logsAgree
+  properties/systems/dynamodb/invariants/logs-agree.ts: logsAgree
 properties/dynamodb/invariants/newest-route-wins:
-  properties/dynamodb/invariants/newest-route-wins.ts: newestRouteWins
+  properties/systems/dynamodb/invariants/newest-route-wins.ts: newestRouteWins
 properties/dynamodb/invariants/one-change-at-a-time:
-  properties/dynamodb/invariants/one-membership-change-at-a-time.ts: oneMembershipChangeAtATime as oneChangeAtATime
+  properties/systems/dynamodb/invariants/one-membership-change-at-a-time.ts: oneMembershipChangeAtATime as oneChangeAtATime
 properties/dynamodb/invariants/one-leader-per-ballot:
-  properties/dynamodb/invariants/one-leader-per-ballot.ts: oneLeaderPerBallot
+  properties/systems/dynamodb/invariants/one-leader-per-ballot.ts: oneLeaderPerBallot
 properties/dynamodb/invariants/one-transaction-per-item:
-  properties/dynamodb/invariants/one-transaction-per-item.ts: oneTransactionPerItem
+  properties/systems/dynamodb/invariants/one-transaction-per-item.ts: oneTransactionPerItem
 properties/dynamodb/invariants/only-expired-items-are-removed:
-  properties/dynamodb/invariants/only-expired-items-are-removed.ts: onlyExpiredItemsAreRemoved
+  properties/systems/dynamodb/invariants/only-expired-items-are-removed.ts: onlyExpiredItemsAreRemoved
 properties/dynamodb/invariants/partitions-within-limits:
-  properties/dynamodb/invariants/partitions-within-limits.ts: partitionsWithinLimits
+  properties/systems/dynamodb/invariants/partitions-within-limits.ts: partitionsWithinLimits
 properties/dynamodb/invariants/promises-are-kept:
-  properties/dynamodb/invariants/promises-are-kept.ts: promisesAreKept
+  properties/systems/dynamodb/invariants/promises-are-kept.ts: promisesAreKept
 properties/dynamodb/invariants/shards-serve-two-readers:
-  properties/dynamodb/invariants/stream-shards-limit-readers.ts: streamShardsLimitReaders as shardsServeTwoReaders
+  properties/systems/dynamodb/invariants/stream-shards-limit-readers.ts: streamShardsLimitReaders as shardsServeTwoReaders
 properties/dynamodb/invariants/shares-within-table:
-  properties/dynamodb/invariants/partition-allocations-fit-table.ts: partitionAllocationsFitTable as sharesWithinTable
+  properties/systems/dynamodb/invariants/partition-allocations-fit-table.ts: partitionAllocationsFitTable as sharesWithinTable
 properties/dynamodb/invariants/stamps-rise:
-  properties/dynamodb/invariants/timestamps-increase.ts: timestampsIncrease as stampsRise
+  properties/systems/dynamodb/invariants/timestamps-increase.ts: timestampsIncrease as stampsRise
 properties/dynamodb/invariants/stream-is-exact:
-  properties/dynamodb/invariants/stream-has-each-change-once.ts: streamHasEachChangeOnce as streamIsExact
+  properties/systems/dynamodb/invariants/stream-has-each-change-once.ts: streamHasEachChangeOnce as streamIsExact
 properties/dynamodb/invariants/throttled-only-at-the-limit:
-  properties/dynamodb/invariants/throttled-only-at-the-limit.ts: throttledOnlyAtTheLimit
+  properties/systems/dynamodb/invariants/throttled-only-at-the-limit.ts: throttledOnlyAtTheLimit
 properties/dynamodb/invariants/tokens-within-capacity:
-  properties/dynamodb/invariants/tables-within-capacity.ts: tablesWithinCapacity as tokensWithinCapacity
+  properties/systems/dynamodb/invariants/tables-within-capacity.ts: tablesWithinCapacity as tokensWithinCapacity
 properties/dynamodb/invariants/transactions-are-atomic:
-  properties/dynamodb/invariants/transactions-are-atomic.ts: transactionsAreAtomic
+  properties/systems/dynamodb/invariants/transactions-are-atomic.ts: transactionsAreAtomic
 properties/dynamodb/measures:
   properties/metrics/measures.ts: type Observed
   api/compat/measures.ts: measuresOf, dynamodbMeasures
 properties/dynamodb/path-measures:
   api/compat/measures.ts: requestPath
 properties/dynamodb/pictures:
-  properties/dynamodb/visualization.ts: carriedBy, copyAt, highlights, messageGroup, status
+  properties/systems/dynamodb/visualization.ts: carriedBy, copyAt, highlights, messageGroup, status
 properties/dynamodb/recorders/arrival-order:
   api/compat/measures.ts: gaugeArrivalOrder
 properties/dynamodb/recorders/commit-latency:
-  properties/dynamodb/recorders/commit-latency.ts: createCommitLatencyGauge as gaugeCommits
+  properties/systems/dynamodb/recorders/commit-latency.ts: createCommitLatencyGauge as gaugeCommits
 properties/dynamodb/recorders/committed-records:
-  properties/dynamodb/recorders/committed-records.ts: type CommittedRecords as Committed, followCommitted, isItemRecord as isOfAnItem, type LogCursors as LookedAt, readNewlyCommitted as newlyCommitted
+  properties/systems/dynamodb/recorders/committed-records.ts: type CommittedRecords as Committed, followCommitted, isItemRecord as isOfAnItem, type LogCursors as LookedAt, readNewlyCommitted as newlyCommitted
 properties/dynamodb/recorders/consumer-progress:
-  properties/dynamodb/recorders/consumer-progress.ts: watchConsumers
+  properties/systems/dynamodb/recorders/consumer-progress.ts: watchConsumers
 properties/dynamodb/recorders/gauge:
-  properties/dynamodb/recorders/gauge.ts: type Gauge, type ReplicaMove
+  properties/systems/dynamodb/recorders/gauge.ts: type Gauge, type ReplicaMove
 properties/dynamodb/recorders/group-figures:
-  properties/dynamodb/recorders/group-metrics.ts: type GroupMetricsRecorder as GroupFigures
+  properties/systems/dynamodb/recorders/group-metrics.ts: type GroupMetricsRecorder as GroupFigures
   api/compat/measures.ts: recordGroupFigures
 properties/dynamodb/recorders/healing-times:
   api/compat/measures.ts: gaugeHealing
 properties/dynamodb/recorders/held-at-first:
-  properties/dynamodb/recorders/initial-items.ts: readInitialItems as heldAtFirst
+  properties/systems/dynamodb/recorders/initial-items.ts: readInitialItems as heldAtFirst
 properties/dynamodb/recorders/index-figures:
-  properties/dynamodb/recorders/gsi-lag.ts: type IndexGauge
+  properties/systems/dynamodb/recorders/gsi-lag.ts: type IndexGauge
   api/compat/measures.ts: gaugeIndexes
 properties/dynamodb/recorders/path-recorder:
-  properties/dynamodb/recorders/path-recorder.ts: type PathRecorder, type PathTraffic, recordPath
+  properties/systems/dynamodb/recorders/path-recorder.ts: type PathRecorder, type PathTraffic, recordPath
 properties/dynamodb/recorders/replica-lag:
-  properties/dynamodb/recorders/replica-lag.ts: createReplicaLagGauge as gaugeReplicaLag
+  properties/systems/dynamodb/recorders/replica-lag.ts: createReplicaLagGauge as gaugeReplicaLag
 properties/dynamodb/recorders/replication-figures:
-  properties/dynamodb/recorders/replication-metrics.ts: type ReplicationRecorder as ReplicationFigures
+  properties/systems/dynamodb/recorders/replication-metrics.ts: type ReplicationRecorder as ReplicationFigures
   api/compat/measures.ts: recordReplication
 properties/dynamodb/recorders/serving-overlap:
   api/compat/measures.ts: gaugeServing
 properties/dynamodb/recorders/stream-figures:
-  properties/dynamodb/recorders/stream-metrics.ts: type StreamRecorder as StreamFigures
+  properties/systems/dynamodb/recorders/stream-metrics.ts: type StreamRecorder as StreamFigures
   api/compat/measures.ts: recordStreams
 properties/dynamodb/recorders/table-changes:
   api/compat/measures.ts: recordTableChanges
 properties/dynamodb/recorders/token-levels:
-  properties/dynamodb/recorders/token-levels.ts: watchTokens
+  properties/systems/dynamodb/recorders/token-levels.ts: watchTokens
 properties/dynamodb/recorders/transaction-writes:
-  properties/dynamodb/commits.ts: followTransactionWrites, type TransactionWrite
+  properties/systems/dynamodb/commits.ts: followTransactionWrites, type TransactionWrite
 properties/dynamodb/refusals:
   api/compat/measures.ts: refusals
 properties/dynamodb/rules/capacity:
-  properties/dynamodb/rules/capacity.ts: computeIndexQueueCapacity as queueHolds, computeInstantCapacity as takesAtOnce
+  properties/systems/dynamodb/rules/capacity.ts: computeIndexQueueCapacity as queueHolds, computeInstantCapacity as takesAtOnce
 properties/dynamodb/rules/document-size:
-  properties/dynamodb/rules/document-size.ts: documentSize
+  properties/systems/dynamodb/rules/document-size.ts: documentSize
 properties/dynamodb/rules/expiry-in:
-  properties/dynamodb/rules/item-expiry.ts: getItemExpiry as expiryIn
+  properties/systems/dynamodb/rules/item-expiry.ts: getItemExpiry as expiryIn
 properties/dynamodb/rules/key-range:
-  properties/dynamodb/rules/key-range.ts: owns
+  properties/systems/dynamodb/rules/key-range.ts: owns
 properties/dynamodb/rules/last-writer:
-  properties/dynamodb/rules/last-writer.ts: isLater
+  properties/systems/dynamodb/rules/last-writer.ts: isLater
 properties/dynamodb/rules/request-price:
-  properties/dynamodb/rules/request-price.ts: getRequestDemand as askedBy, getCapacityDirection as sideOf, computeChargedUnits as unitsAfter, estimateRequestUnits as unitsBefore
+  properties/systems/dynamodb/rules/request-price.ts: getRequestDemand as askedBy, getCapacityDirection as sideOf, computeChargedUnits as unitsAfter, estimateRequestUnits as unitsBefore
 properties/dynamodb/rules/write-charge:
-  properties/dynamodb/rules/write-charge.ts: computeChargeFromLog as chargeByLog, entryBytes
+  properties/systems/dynamodb/rules/write-charge.ts: computeChargeFromLog as chargeByLog, entryBytes
 properties/dynamodb/serves-until:
-  properties/dynamodb/leader-lease-end.ts: servesUntil
+  properties/systems/dynamodb/leader-lease-end.ts: servesUntil
 properties/dynamodb/staleness/region-reads:
-  properties/dynamodb/staleness/region-reads.ts: type RegionReads, watchRegionReads
+  properties/systems/dynamodb/staleness/region-reads.ts: type RegionReads, watchRegionReads
 properties/dynamodb/transaction-measures:
   api/compat/measures.ts: transactionFigures
 properties/exploration/group-environment:
-  properties/dynamodb/exploration/group-environment.ts: createGroupEnvironment as groupEnvironment
+  properties/systems/dynamodb/exploration/group-environment.ts: createGroupEnvironment as groupEnvironment
 properties/exploration/group-judge:
-  properties/dynamodb/exploration/group-invariants.ts: groupInvariants as checks, type GroupStep, describeRecordAt as textAt
+  properties/systems/dynamodb/exploration/group-invariants.ts: groupInvariants as checks, type GroupStep, describeRecordAt as textAt
 properties/exploration/group-memory:
-  properties/model-checker/calls.ts: type Call
-  properties/dynamodb/exploration/group-memory.ts: createGroupMemory as freshMemory, type GroupMemory
+  properties/checks/model-checker/calls.ts: type Call
+  properties/systems/dynamodb/exploration/group-memory.ts: createGroupMemory as freshMemory, type GroupMemory
 properties/exploration/no-legal-order:
-  properties/model-checker/call-linearizability.ts: findLinearizabilityViolation as noLegalOrder
+  properties/checks/model-checker/call-linearizability.ts: findLinearizabilityViolation as noLegalOrder
 properties/exploration/two-clients:
-  properties/model-checker/two-clients.ts: updateCalls as callsAfter, reader, modelCheckKey as theKey, writer
-  properties/dynamodb/exploration/group-environment.ts: listNextForwardedRequests as nextAskings
+  properties/checks/model-checker/two-clients.ts: updateCalls as callsAfter, reader, modelCheckKey as theKey, writer
+  properties/systems/dynamodb/exploration/group-environment.ts: listNextForwardedRequests as nextAskings
 properties/figures/above:
-  properties/figures/above.ts: above
+  properties/checks/figures/above.ts: above
 properties/figures/figures:
-  properties/figures/figures.ts: alike, timesThatOf, within
-  properties/number-text.ts: measureText as said
+  properties/checks/figures/figures.ts: alike, timesThatOf, within
+  properties/outcome/number-text.ts: measureText as said
 properties/figures/splits-help:
-  properties/figures/splits-raise-throughput.ts: splitsRaiseThroughput as splitsHelp
+  properties/checks/figures/splits-raise-throughput.ts: splitsRaiseThroughput as splitsHelp
 properties/film:
-  properties/animation.ts: type ReplicaValueChange as CopyRead, type PartitionInterval as CutSeen, type Animation as Film, type AnimationRole as FilmRole, type AnimationStep as FilmStep, type LeaseChange as LeaseHeld
+  properties/results/animation.ts: type ReplicaValueChange as CopyRead, type PartitionInterval as CutSeen, type Animation as Film, type AnimationRole as FilmRole, type AnimationStep as FilmStep, type LeaseChange as LeaseHeld
 properties/finals/archive-is-whole:
-  properties/dynamodb/finals/log-archive-is-complete.ts: logArchiveIsComplete as archiveIsWhole
+  properties/systems/dynamodb/finals/log-archive-is-complete.ts: logArchiveIsComplete as archiveIsWhole
 properties/finals/at-most:
-  properties/finals/at-most.ts: atMost
+  properties/checks/finals/at-most.ts: atMost
 properties/finals/collections-within-limit:
-  properties/dynamodb/finals/item-collections-within-size-limit.ts: itemCollectionsWithinSizeLimit as collectionsWithinLimit
+  properties/systems/dynamodb/finals/item-collections-within-size-limit.ts: itemCollectionsWithinSizeLimit as collectionsWithinLimit
 properties/finals/consumers-agree-with-tables:
-  properties/dynamodb/finals/stream-consumers-match-tables.ts: streamConsumersMatchTables as consumersAgreeWithTables
+  properties/systems/dynamodb/finals/stream-consumers-match-tables.ts: streamConsumersMatchTables as consumersAgreeWithTables
 properties/finals/consumers-caught-up:
-  properties/dynamodb/finals/consumers-caught-up.ts: consumersCaughtUp
+  properties/systems/dynamodb/finals/consumers-caught-up.ts: consumersCaughtUp
 properties/finals/dns-clients-return:
-  properties/dns-2025/finals/dns-clients-recover.ts: dnsClientsRecover as dnsClientsReturn
+  properties/systems/dns-2025/finals/dns-clients-recover.ts: dnsClientsRecover as dnsClientsReturn
 properties/finals/dns-course:
-  properties/dns-2025/finals/dns-timeline.ts: findOutageCause as causeOf, type DnsTimeline as Course, buildDnsTimeline as dnsCourseOf, type DnsTimeline, buildDnsTimeline as dnsTimelineOf, isFinding, isRaceUntested as nothingHappened, describeOutagePhases as phasesOf, findRejectionPeriod as refusals, formatLogTime as when
+  properties/systems/dns-2025/finals/dns-timeline.ts: findOutageCause as causeOf, type DnsTimeline as Course, buildDnsTimeline as dnsCourseOf, type DnsTimeline, buildDnsTimeline as dnsTimelineOf, isFinding, isRaceUntested as nothingHappened, describeOutagePhases as phasesOf, findRejectionPeriod as refusals, formatLogTime as when
   properties/property.ts: createUnknownFinding as unknown
 properties/finals/dns-records-never-go-back:
-  properties/dns-2025/finals/dns-plans-apply-in-order.ts: dnsPlansApplyInOrder as dnsRecordsNeverGoBack
+  properties/systems/dns-2025/finals/dns-plans-apply-in-order.ts: dnsPlansApplyInOrder as dnsRecordsNeverGoBack
 properties/finals/dns-regional-endpoint-resolves:
-  properties/dns-2025/finals/dns-regional-endpoint-resolves.ts: dnsRegionalEndpointResolves
+  properties/systems/dns-2025/finals/dns-regional-endpoint-resolves.ts: dnsRegionalEndpointResolves
 properties/finals/expired-items-are-gone:
-  properties/dynamodb/finals/expired-items-are-gone.ts: expiredItemsAreGone
+  properties/systems/dynamodb/finals/expired-items-are-gone.ts: expiredItemsAreGone
 properties/finals/groups-are-whole:
-  properties/dynamodb/finals/replication-groups-cover-all-keys.ts: replicationGroupsCoverAllKeys as groupsAreWhole
+  properties/systems/dynamodb/finals/replication-groups-cover-all-keys.ts: replicationGroupsCoverAllKeys as groupsAreWhole
 properties/finals/indexes-converge:
-  properties/dynamodb/finals/indexes-converge.ts: indexesConverge
+  properties/systems/dynamodb/finals/indexes-converge.ts: indexesConverge
 properties/finals/metadata-figures:
-  properties/metadata-2015/finals/fleet-metrics.ts: computeTimelyShare as answeredInTime, countOutOfService as awayAt, listDepartures as departures, type Fleet, getMetadataFleet as fleetOf, isFinding, computeOfferedLoad as offeredLoad, formatWholePercent as percent, type SecondRange as Seconds, type ServerView, type ServiceView, toSecondRange as wholeSeconds
+  properties/systems/metadata-2015/finals/fleet-metrics.ts: computeTimelyShare as answeredInTime, countOutOfService as awayAt, listDepartures as departures, type Fleet, getMetadataFleet as fleetOf, isFinding, computeOfferedLoad as offeredLoad, formatWholePercent as percent, type SecondRange as Seconds, type ServerView, type ServiceView, toSecondRange as wholeSeconds
   properties/property.ts: createUnknownFinding as unknown
 properties/finals/metadata-fleet-recovers:
-  properties/metadata-2015/finals/metadata-fleet-recovers.ts: metadataFleetRecovers
+  properties/systems/metadata-2015/finals/metadata-fleet-recovers.ts: metadataFleetRecovers
 properties/finals/metadata-leases-within-grants:
-  properties/metadata-2015/finals/metadata-leases-within-grants.ts: metadataLeasesWithinGrants
+  properties/systems/metadata-2015/finals/metadata-leases-within-grants.ts: metadataLeasesWithinGrants
 properties/finals/metadata-nobody-serves-without-a-lease:
-  properties/metadata-2015/finals/metadata-serving-requires-a-lease.ts: metadataServingRequiresALease as metadataNobodyServesWithoutALease
+  properties/systems/metadata-2015/finals/metadata-serving-requires-a-lease.ts: metadataServingRequiresALease as metadataNobodyServesWithoutALease
 properties/finals/metadata-overload-ends:
-  properties/metadata-2015/finals/metadata-overload-ends.ts: metadataOverloadEnds
+  properties/systems/metadata-2015/finals/metadata-overload-ends.ts: metadataOverloadEnds
 properties/finals/metadata-phases:
-  properties/metadata-2015/finals/storm-phases.ts: describeStormPhases as phasesOf
+  properties/systems/metadata-2015/finals/storm-phases.ts: describeStormPhases as phasesOf
 properties/finals/metadata-work-is-constant:
-  properties/metadata-2015/finals/metadata-work-is-constant.ts: metadataWorkIsConstant
+  properties/systems/metadata-2015/finals/metadata-work-is-constant.ts: metadataWorkIsConstant
 properties/finals/no-item-is-prepared-forever:
-  properties/dynamodb/finals/no-item-is-prepared-forever.ts: noItemIsPreparedForever
+  properties/systems/dynamodb/finals/no-item-is-prepared-forever.ts: noItemIsPreparedForever
 properties/finals/one-primary-one-copy:
-  properties/finals/one-primary-one-copy.ts: onePrimaryOneCopy
+  properties/checks/finals/one-primary-one-copy.ts: onePrimaryOneCopy
 properties/finals/partitions-within-size:
-  properties/dynamodb/finals/partitions-within-size.ts: partitionsWithinSize
+  properties/systems/dynamodb/finals/partitions-within-size.ts: partitionsWithinSize
 properties/finals/regions-converge:
-  properties/dynamodb/finals/regions-converge.ts: regionsConverge
+  properties/systems/dynamodb/finals/regions-converge.ts: regionsConverge
 properties/finals/replicas-converge:
-  properties/dynamodb/finals/replicas-converge.ts: replicasConverge
+  properties/systems/dynamodb/finals/replicas-converge.ts: replicasConverge
 properties/finals/routes-converge:
-  properties/dynamodb/finals/routes-converge.ts: routesConverge
+  properties/systems/dynamodb/finals/routes-converge.ts: routesConverge
 properties/former:
   properties/generators/draw-fault.ts: faultDurations as lasting
   properties/generators/fault-parameters.ts: addedDelay, diskFactor, maxAffectedShare as largestShare, maxPriorityDelay as longestHold, maxFaultFreeTail as longestTail, lyingDiskOdds as oneLiarIn, meanFaultGap as pace, quiet, type RandomFaultKind, randomFaultKinds, recovery, toleratedClocks as tameClocks, type RandomFaultKind as WeatherKind, randomFaultKinds as weatherKinds, wildClocks
   properties/result.ts: type CaseRecording, type CaseResult, type FaultBand, type Headings, type IndexTimeline as IndexCourse, type IndexTimeline, type PropertyResult, type RunChange, type RunRecording, type RunResult, type SettingUsed, type StalenessCurve, type TurningPoint, type BucketLevels, type TokenTimeline, type ConsumerProgress, type ConsumerPosition as ReadSoFar
-  properties/animation.ts: type ReplicaValueChange as CopyRead, type PartitionInterval as CutSeen, type Animation as Film, type AnimationRole as FilmRole, type AnimationStep as FilmStep, type LeaseChange as LeaseHeld
+  properties/results/animation.ts: type ReplicaValueChange as CopyRead, type PartitionInterval as CutSeen, type Animation as Film, type AnimationRole as FilmRole, type AnimationStep as FilmStep, type LeaseChange as LeaseHeld
   properties/recorders/window-recorder.ts: type DiagramOptions as Drawing, type Interval, recordWindow, type Interval as Stretch, type WindowRecorder
-  properties/diagram-data.ts: type DrawnMark, type DrawnMessage, type StatusStyle as Look, type MessageGroup, type StatusInterval as Posture, type StatusInterval, type Window
+  properties/results/diagram-data.ts: type DrawnMark, type DrawnMessage, type StatusStyle as Look, type MessageGroup, type StatusInterval as Posture, type StatusInterval, type Window
   properties/recorders/invariant-monitor.ts: type InvariantMonitor as Guard, monitorInvariants as guard
-  properties/minimal-run.ts: type MinimalRun as LeastRun, type NearestPass, type DivergentEvent as Parting
+  properties/results/minimal-run.ts: type MinimalRun as LeastRun, type NearestPass, type DivergentEvent as Parting
   properties/property.ts: type Measure
-  properties/linearizability/pruning-index.ts: PruningIndex as Outlook, type SearchMode as Temper
+  properties/checks/linearizability/pruning-index.ts: PruningIndex as Outlook, type SearchMode as Temper
   api/compat/recorders.ts: type PostureRecorder, recordPostures
   properties/coverage/coverage-recorder.ts: type GroupStatuses as GroupCourses, recordGroupStatuses as recordGroupCourses
 properties/generators/draw:
@@ -471,149 +471,149 @@ properties/generators/workloads:
   properties/generators/workloads.ts: type RandomWorkloadOptions as DrawnOptions, randomWorkloads as drawnWorkloads, type ScriptedWorkloadOptions as WrittenOptions, scriptedWorkloads as writtenWorkloads
   sim/client/workload/scripted-workload.ts: scriptedWorkload as writtenWorkload
 properties/groups/fleet-groups:
-  properties/dynamodb/groups/fleet-groups.ts: type FleetGroup, listFleetGroups as fleetGroups
+  properties/systems/dynamodb/groups/fleet-groups.ts: type FleetGroup, listFleetGroups as fleetGroups
 properties/groups/of-each-group:
   api/compat/always-on.ts: ofEachGroup
 properties/groups/replicas-with:
-  properties/dynamodb/groups/replica-filters.ts: withExpiry, withIndexes, withStream, withTransactions, withTransactionsOrLedger
+  properties/systems/dynamodb/groups/replica-filters.ts: withExpiry, withIndexes, withStream, withTransactions, withTransactionsOrLedger
 properties/groups/replication-groups:
-  properties/dynamodb/groups/replication-groups.ts: type ReplicationGroup, listReplicationGroups as replicationGroups, type ReplicaView
+  properties/systems/dynamodb/groups/replication-groups.ts: type ReplicationGroup, listReplicationGroups as replicationGroups, type ReplicaView
 properties/groups/tells-of-promise:
-  properties/dynamodb/groups/promise-messages.ts: sendsPromise as tellsOfPromise
+  properties/systems/dynamodb/groups/promise-messages.ts: sendsPromise as tellsOfPromise
 properties/histories/acknowledged-writes-survive:
-  properties/histories/acknowledged-writes-survive.ts: acknowledgedWritesSurvive
-  properties/histories/durability.ts: summarizeLostWrites as lostInParts, findLostWrites as lostWrites
-  properties/histories/final-values.ts: findFinalReads as finalReads
+  properties/checks/histories/acknowledged-writes-survive.ts: acknowledgedWritesSurvive
+  properties/checks/histories/durability.ts: summarizeLostWrites as lostInParts, findLostWrites as lostWrites
+  properties/checks/histories/final-values.ts: findFinalReads as finalReads
 properties/histories/all-served:
-  properties/histories/all-served.ts: allServed
+  properties/checks/histories/all-served.ts: allServed
 properties/histories/answered-within:
-  properties/histories/answered-within.ts: answeredWithin
+  properties/checks/histories/answered-within.ts: answeredWithin
 properties/histories/any-regions:
-  properties/histories/global-item-name.ts: getRegionlessItemName as anyRegions
+  properties/checks/histories/global-item-name.ts: getRegionlessItemName as anyRegions
 properties/histories/by-item:
-  properties/histories/by-item.ts: splitHistoryByItem as partsByItem
+  properties/checks/histories/by-item.ts: splitHistoryByItem as partsByItem
 properties/histories/causal-past:
-  properties/histories/causal-past.ts: createCausalPast as causalPast, type CausalPast, canTrackCausality as isCausalityKnown
+  properties/checks/histories/causal-past.ts: createCausalPast as causalPast, type CausalPast, canTrackCausality as isCausalityKnown
 properties/histories/expected-units:
-  properties/histories/expected-units.ts: iterateExpectedUnits as eachExpected, computeExpectedUnits as expectedUnits
+  properties/checks/histories/expected-units.ts: iterateExpectedUnits as eachExpected, computeExpectedUnits as expectedUnits
 properties/histories/known-versions:
-  properties/histories/known-versions.ts: type ObservedVersion as Known, findVersionBefore as knownBefore, recordObservedVersion as note
+  properties/checks/histories/known-versions.ts: type ObservedVersion as Known, findVersionBefore as knownBefore, recordObservedVersion as note
 properties/histories/linearizable:
-  properties/histories/linearizable.ts: describeOperation as inWords, linearizable, splitIntoKeyHistories as partsOf
+  properties/checks/histories/linearizable.ts: describeOperation as inWords, linearizable, splitIntoKeyHistories as partsOf
 properties/histories/linearizable-in-the-log:
-  properties/histories/log-order-is-linearizable.ts: type LogOrderResult as InTheLog, checkLogOrder as judgedInTheLog, logOrderIsLinearizable as linearizableInTheLog
+  properties/checks/histories/log-order-is-linearizable.ts: type LogOrderResult as InTheLog, checkLogOrder as judgedInTheLog, logOrderIsLinearizable as linearizableInTheLog
 properties/histories/money-moves-once:
-  properties/histories/transfers-apply-once.ts: transfersApplyOnce as moneyMovesOnce
+  properties/checks/histories/transfers-apply-once.ts: transfersApplyOnce as moneyMovesOnce
 properties/histories/never-back-in-time:
-  properties/histories/never-back-in-time.ts: causalReads, neverBackInTime, writesKeepSessionOrder as writesInOrder
+  properties/checks/histories/never-back-in-time.ts: causalReads, neverBackInTime, writesKeepSessionOrder as writesInOrder
 properties/histories/no-lost-updates:
-  properties/histories/no-lost-updates.ts: countLostIncrements as lostIncrements, noLostUpdates
+  properties/checks/histories/no-lost-updates.ts: countLostIncrements as lostIncrements, noLostUpdates
 properties/histories/no-stale-reads:
-  properties/histories/no-stale-reads.ts: noStaleReads
+  properties/checks/histories/no-stale-reads.ts: noStaleReads
 properties/histories/outage-at-most:
-  properties/histories/outage-at-most.ts: outageAtMost
+  properties/checks/histories/outage-at-most.ts: outageAtMost
 properties/histories/overwritten-updates:
-  properties/histories/durability.ts: countOverwrittenUpdates as overwrittenUpdates
+  properties/checks/histories/durability.ts: countOverwrittenUpdates as overwrittenUpdates
 properties/histories/parts-as-operations:
-  properties/histories/expected-units.ts: toItemOperations as partsAsOperations, listTransactionWrites as writesOf
+  properties/checks/histories/expected-units.ts: toItemOperations as partsAsOperations, listTransactionWrites as writesOf
 properties/histories/positions:
-  properties/histories/positions.ts: hasPosition as saysPosition, findItemsWithoutPositions as withoutPositions
+  properties/checks/histories/positions.ts: hasPosition as saysPosition, findItemsWithoutPositions as withoutPositions
 properties/histories/possible-writes:
-  properties/histories/possible-writes.ts: isPossibleValue as isPossible, getOperationItem as itemOf, mayProduce as mayLeave, getCollectionName as partitionName, type PossibleStates as Possible, findPossibleWrites as possibleWrites, groupWritesByItem as writesByItem
+  properties/checks/histories/possible-writes.ts: isPossibleValue as isPossible, getOperationItem as itemOf, mayProduce as mayLeave, getCollectionName as partitionName, type PossibleStates as Possible, findPossibleWrites as possibleWrites, groupWritesByItem as writesByItem
 properties/histories/queries-agree:
-  properties/histories/queries-are-correct.ts: queriesAreCorrect as queriesAgree
+  properties/checks/histories/queries-are-correct.ts: queriesAreCorrect as queriesAgree
 properties/histories/query-fault:
-  properties/histories/query-page-errors.ts: type CollectionWrites as Collection, type PageError as Fault, findPageError as faultOf
+  properties/checks/histories/query-page-errors.ts: type CollectionWrites as Collection, type PageError as Fault, findPageError as faultOf
 properties/histories/refused-by-name:
-  properties/dynamodb/histories/throttling-errors-are-correct.ts: throttlingErrorsAreCorrect as refusedByName
+  properties/systems/dynamodb/histories/throttling-errors-are-correct.ts: throttlingErrorsAreCorrect as refusedByName
 properties/histories/scans-are-whole:
-  properties/histories/scans-are-complete.ts: scansAreComplete as scansAreWhole
+  properties/checks/histories/scans-are-complete.ts: scansAreComplete as scansAreWhole
 properties/histories/second-opinion:
-  properties/histories/linearizability-cross-check.ts: linearizabilityCheckersAgree as judgesAgree, crossCheckLinearizability as secondOpinion
+  properties/checks/histories/linearizability-cross-check.ts: linearizabilityCheckersAgree as judgesAgree, crossCheckLinearizability as secondOpinion
 properties/histories/served-from:
-  properties/histories/served-from.ts: servedFrom
+  properties/checks/histories/served-from.ts: servedFrom
 properties/histories/session-reads:
-  properties/histories/session-reads.ts: type SessionViolation as BackInTime, countSessionReads, type SessionGuarantee as Guarantee, type SessionCounts, checkSessionGuarantees as sessionReads, type SessionReads
+  properties/checks/histories/session-reads.ts: type SessionViolation as BackInTime, countSessionReads, type SessionGuarantee as Guarantee, type SessionCounts, checkSessionGuarantees as sessionReads, type SessionReads
 properties/histories/sessions-across-regions:
-  properties/dynamodb/histories/sessions-across-regions.ts: type Customers, keepTheirReads, keepTheirWrites
+  properties/systems/dynamodb/histories/sessions-across-regions.ts: type Customers, keepTheirReads, keepTheirWrites
 properties/histories/shown-items:
-  properties/histories/read-results.ts: listReturnedItems as itemsShown, type ReadType, getReadType as readTypeOf, readTypes
+  properties/checks/histories/read-results.ts: listReturnedItems as itemsShown, type ReadType, getReadType as readTypeOf, readTypes
 properties/histories/singly:
-  properties/histories/single-item-operations.ts: mergeTokenAttempts as requestsOf, splitTransactions as singly
+  properties/checks/histories/single-item-operations.ts: mergeTokenAttempts as requestsOf, splitTransactions as singly
 properties/histories/sort-order:
-  properties/histories/sort-order.ts: compareSortKeys as compareSorts, matchesSortCondition as isWanted
+  properties/checks/histories/sort-order.ts: compareSortKeys as compareSorts, matchesSortCondition as isWanted
 properties/histories/sums-are-constant:
-  properties/histories/total-balance-is-constant.ts: findOpeningBalance as openingOf, totalBalanceIsConstant as sumsAreConstant
+  properties/checks/histories/total-balance-is-constant.ts: findOpeningBalance as openingOf, totalBalanceIsConstant as sumsAreConstant
 properties/histories/transactions-serializable:
-  properties/histories/transactions-serializable.ts: transactionsSerializable
+  properties/checks/histories/transactions-serializable.ts: transactionsSerializable
 properties/histories/unanswered-writes-vanish:
-  properties/histories/timed-out-writes-are-absent.ts: timedOutWritesAreAbsent as unansweredWritesVanish
+  properties/checks/histories/timed-out-writes-are-absent.ts: timedOutWritesAreAbsent as unansweredWritesVanish
 properties/histories/units-agree:
-  properties/histories/units-agree.ts: unitsAgree
+  properties/checks/histories/units-agree.ts: unitsAgree
 properties/histories/writes-resume:
   sim/client/outage.ts: longestOutage, type Outage
-  properties/histories/writes-resume.ts: writesResume
+  properties/checks/histories/writes-resume.ts: writesResume
 properties/index-measures:
   api/compat/measures.ts: indexFigures
 properties/indexes/entry-tracker:
-  properties/dynamodb/indexes/entry-tracker.ts: type EntryTracker, type IndexStep, isIndexActiveAt as isCreated, trackEntries
+  properties/systems/dynamodb/indexes/entry-tracker.ts: type EntryTracker, type IndexStep, isIndexActiveAt as isCreated, trackEntries
 properties/indexes/expected-entry:
-  properties/dynamodb/indexes/expected-entry.ts: computeExpectedEntry as expectedEntry
-  properties/dynamodb/indexes/entry-place.ts: type ExpectedEntry, formatEntryLocation as placeOf
+  properties/systems/dynamodb/indexes/expected-entry.ts: computeExpectedEntry as expectedEntry
+  properties/systems/dynamodb/indexes/entry-place.ts: type ExpectedEntry, formatEntryLocation as placeOf
 properties/invariants/acknowledged-is-durable:
-  properties/dynamodb/invariants/acknowledged-is-durable.ts: acknowledgedIsDurable
+  properties/systems/dynamodb/invariants/acknowledged-is-durable.ts: acknowledgedIsDurable
 properties/invariants/active-plan-exists:
-  properties/dns-2025/invariants/active-plan-exists.ts: activePlanExists
+  properties/systems/dns-2025/invariants/active-plan-exists.ts: activePlanExists
 properties/invariants/boosts-are-lowered:
-  properties/dynamodb/invariants/adaptive-capacity-boosts-end.ts: adaptiveCapacityBoostsEnd as boostsAreLowered
+  properties/systems/dynamodb/invariants/adaptive-capacity-boosts-end.ts: adaptiveCapacityBoostsEnd as boostsAreLowered
 properties/invariants/bursts-have-room:
-  properties/dynamodb/invariants/bursts-use-spare-capacity.ts: burstsUseSpareCapacity as burstsHaveRoom
+  properties/systems/dynamodb/invariants/bursts-use-spare-capacity.ts: burstsUseSpareCapacity as burstsHaveRoom
 properties/invariants/collections-stay-whole:
-  properties/dynamodb/invariants/item-collections-are-never-split.ts: itemCollectionsAreNeverSplit as collectionsStayWhole
+  properties/systems/dynamodb/invariants/item-collections-are-never-split.ts: itemCollectionsAreNeverSplit as collectionsStayWhole
 properties/invariants/committed-never-regresses:
-  properties/dynamodb/invariants/commit-index-never-regresses.ts: commitIndexNeverRegresses as committedNeverRegresses
+  properties/systems/dynamodb/invariants/commit-index-never-regresses.ts: commitIndexNeverRegresses as committedNeverRegresses
 properties/invariants/index-backlog-bounded:
-  properties/dynamodb/invariants/index-backlog-bounded.ts: indexBacklogBounded
+  properties/systems/dynamodb/invariants/index-backlog-bounded.ts: indexBacklogBounded
 properties/invariants/index-shows-what-was-written:
-  properties/dynamodb/invariants/gsi-entries-match-writes.ts: gsiEntriesMatchWrites as indexShowsWhatWasWritten
+  properties/systems/dynamodb/invariants/gsi-entries-match-writes.ts: gsiEntriesMatchWrites as indexShowsWhatWasWritten
 properties/invariants/keys-have-one-owner:
-  properties/dynamodb/invariants/keys-have-one-owner.ts: keysHaveOneOwner
+  properties/systems/dynamodb/invariants/keys-have-one-owner.ts: keysHaveOneOwner
 properties/invariants/leader-has-all-committed:
-  properties/dynamodb/invariants/leader-has-all-committed.ts: leaderHasAllCommitted
+  properties/systems/dynamodb/invariants/leader-has-all-committed.ts: leaderHasAllCommitted
 properties/invariants/lease-exclusion:
-  properties/dynamodb/invariants/lease-exclusion.ts: leaseExclusion, isServingLeader as serves
+  properties/systems/dynamodb/invariants/lease-exclusion.ts: leaseExclusion, isServingLeader as serves
 properties/invariants/logs-agree:
-  properties/dynamodb/invariants/logs-agree.ts: logsAgree
+  properties/systems/dynamodb/invariants/logs-agree.ts: logsAgree
 properties/invariants/messages-conserved:
-  properties/invariants/messages-conserved.ts: messagesConserved
+  properties/checks/invariants/messages-conserved.ts: messagesConserved
 properties/invariants/newest-route-wins:
-  properties/dynamodb/invariants/newest-route-wins.ts: newestRouteWins
+  properties/systems/dynamodb/invariants/newest-route-wins.ts: newestRouteWins
 properties/invariants/one-change-at-a-time:
-  properties/dynamodb/invariants/one-membership-change-at-a-time.ts: oneMembershipChangeAtATime as oneChangeAtATime
+  properties/systems/dynamodb/invariants/one-membership-change-at-a-time.ts: oneMembershipChangeAtATime as oneChangeAtATime
 properties/invariants/one-leader-per-ballot:
-  properties/dynamodb/invariants/one-leader-per-ballot.ts: oneLeaderPerBallot
+  properties/systems/dynamodb/invariants/one-leader-per-ballot.ts: oneLeaderPerBallot
 properties/invariants/one-transaction-per-item:
-  properties/dynamodb/invariants/one-transaction-per-item.ts: oneTransactionPerItem
+  properties/systems/dynamodb/invariants/one-transaction-per-item.ts: oneTransactionPerItem
 properties/invariants/only-expired-items-are-removed:
-  properties/dynamodb/invariants/only-expired-items-are-removed.ts: onlyExpiredItemsAreRemoved
+  properties/systems/dynamodb/invariants/only-expired-items-are-removed.ts: onlyExpiredItemsAreRemoved
 properties/invariants/partitions-within-limits:
-  properties/dynamodb/invariants/partitions-within-limits.ts: partitionsWithinLimits
+  properties/systems/dynamodb/invariants/partitions-within-limits.ts: partitionsWithinLimits
 properties/invariants/promises-are-kept:
-  properties/dynamodb/invariants/promises-are-kept.ts: promisesAreKept
+  properties/systems/dynamodb/invariants/promises-are-kept.ts: promisesAreKept
 properties/invariants/shards-serve-two-readers:
-  properties/dynamodb/invariants/stream-shards-limit-readers.ts: streamShardsLimitReaders as shardsServeTwoReaders
+  properties/systems/dynamodb/invariants/stream-shards-limit-readers.ts: streamShardsLimitReaders as shardsServeTwoReaders
 properties/invariants/shares-within-table:
-  properties/dynamodb/invariants/partition-allocations-fit-table.ts: partitionAllocationsFitTable as sharesWithinTable
+  properties/systems/dynamodb/invariants/partition-allocations-fit-table.ts: partitionAllocationsFitTable as sharesWithinTable
 properties/invariants/stamps-rise:
-  properties/dynamodb/invariants/timestamps-increase.ts: timestampsIncrease as stampsRise
+  properties/systems/dynamodb/invariants/timestamps-increase.ts: timestampsIncrease as stampsRise
 properties/invariants/stream-is-exact:
-  properties/dynamodb/invariants/stream-has-each-change-once.ts: streamHasEachChangeOnce as streamIsExact
+  properties/systems/dynamodb/invariants/stream-has-each-change-once.ts: streamHasEachChangeOnce as streamIsExact
 properties/invariants/throttled-only-at-the-limit:
-  properties/dynamodb/invariants/throttled-only-at-the-limit.ts: throttledOnlyAtTheLimit
+  properties/systems/dynamodb/invariants/throttled-only-at-the-limit.ts: throttledOnlyAtTheLimit
 properties/invariants/tokens-within-capacity:
-  properties/dynamodb/invariants/tables-within-capacity.ts: tablesWithinCapacity as tokensWithinCapacity
+  properties/systems/dynamodb/invariants/tables-within-capacity.ts: tablesWithinCapacity as tokensWithinCapacity
 properties/invariants/transactions-are-atomic:
-  properties/dynamodb/invariants/transactions-are-atomic.ts: transactionsAreAtomic
+  properties/systems/dynamodb/invariants/transactions-are-atomic.ts: transactionsAreAtomic
 properties/latencies:
   properties/metrics/latencies.ts: computeQuantileMetrics as quantiles
   properties/metrics/quantile.ts: quantile
@@ -622,163 +622,163 @@ properties/latency-around-faults:
   api/compat/request-tallies.ts: computeLatencyAroundFaults as latencyAroundFaults
   properties/metrics/latency-around-faults.ts: type Span
 properties/least-run:
-  properties/minimal-run.ts: type MinimalRun as LeastRun, type NearestPass, type DivergentEvent as Parting
+  properties/results/minimal-run.ts: type MinimalRun as LeastRun, type NearestPass, type DivergentEvent as Parting
 properties/linearizability/bit-window:
-  properties/linearizability/bit-window.ts: BitWindow
+  properties/checks/linearizability/bit-window.ts: BitWindow
 properties/linearizability/breach:
-  properties/linearizability/violation.ts: findLegalPrefix as beginningOf, type LinearizabilityViolation as Breach, explainViolation as breachOf
+  properties/checks/linearizability/violation.ts: findLegalPrefix as beginningOf, type LinearizabilityViolation as Breach, explainViolation as breachOf
 properties/linearizability/brute-force:
-  properties/linearizability/brute-force.ts: isLinearizable
+  properties/checks/linearizability/brute-force.ts: isLinearizable
 properties/linearizability/budget:
-  properties/linearizability/budget.ts: type RemainingBudget as Allowance, type Budget, isSpent, defaultBudget as ordinaryBudget
+  properties/checks/linearizability/budget.ts: type RemainingBudget as Allowance, type Budget, isSpent, defaultBudget as ordinaryBudget
 properties/linearizability/candidates:
-  properties/linearizability/candidates.ts: type Candidates, buildCandidates as candidatesOf, noTwin, type OptionalCalls as Unfinished
+  properties/checks/linearizability/candidates.ts: type Candidates, buildCandidates as candidatesOf, noTwin, type OptionalCalls as Unfinished
 properties/linearizability/check:
-  properties/linearizability/check.ts: type LinearizabilityResult as Answer, checkLinearizable as check, type Order
+  properties/checks/linearizability/check.ts: type LinearizabilityResult as Answer, checkLinearizable as check, type Order
 properties/linearizability/core:
-  properties/linearizability/violation.ts: type Contradicts, findSimpleCore as coreAround
+  properties/checks/linearizability/violation.ts: type Contradicts, findSimpleCore as coreAround
 properties/linearizability/explain:
-  properties/linearizability/explain.ts: explainEarliestViolation as explain
+  properties/checks/linearizability/explain.ts: explainEarliestViolation as explain
 properties/linearizability/extract:
-  properties/linearizability/extract.ts: extract, type Subhistory as Extract, listFinishedCalls as finishedCalls, extractPrefix as owing
+  properties/checks/linearizability/extract.ts: extract, type Subhistory as Extract, listFinishedCalls as finishedCalls, extractPrefix as owing
 properties/linearizability/frontier:
-  properties/linearizability/frontier.ts: type Frontier, findFrontier as frontierOf
+  properties/checks/linearizability/frontier.ts: type Frontier, findFrontier as frontierOf
 properties/linearizability/inspection:
-  properties/linearizability/inspection.ts: Inspection
+  properties/checks/linearizability/inspection.ts: Inspection
 properties/linearizability/minimised:
-  properties/linearizability/minimize.ts: minimize as minimised
+  properties/checks/linearizability/minimize.ts: minimize as minimised
 properties/linearizability/model:
-  properties/linearizability/model.ts: anyFootprint, type Footprint, illegal, type Model
+  properties/checks/linearizability/model.ts: anyFootprint, type Footprint, illegal, type Model
 properties/linearizability/models/bank:
-  properties/linearizability/models/bank.ts: bank, type BankCall
+  properties/checks/linearizability/models/bank.ts: bank, type BankCall
 properties/linearizability/models/cas-register:
-  properties/linearizability/models/cas-register.ts: casRegister, type CasRegisterCall
+  properties/checks/linearizability/models/cas-register.ts: casRegister, type CasRegisterCall
 properties/linearizability/models/counter:
-  properties/linearizability/models/counter.ts: counter, type CounterCall
+  properties/checks/linearizability/models/counter.ts: counter, type CounterCall
 properties/linearizability/models/etcd:
-  properties/linearizability/models/etcd.ts: etcd, type EtcdCall, type EtcdItem, type EtcdOperation, type EtcdRange, type EtcdRequest, type EtcdResult, type EtcdState, isReadOnly
+  properties/checks/linearizability/models/etcd.ts: etcd, type EtcdCall, type EtcdItem, type EtcdOperation, type EtcdRange, type EtcdRequest, type EtcdResult, type EtcdState, isReadOnly
 properties/linearizability/models/grow-set:
-  properties/linearizability/models/grow-set.ts: growSet, type Members, encodeMembers as membersOf, type SetCall
+  properties/checks/linearizability/models/grow-set.ts: growSet, type Members, encodeMembers as membersOf, type SetCall
 properties/linearizability/models/key-value:
-  properties/linearizability/models/key-value.ts: keyValue
+  properties/checks/linearizability/models/key-value.ts: keyValue
 properties/linearizability/models/multi-register:
-  properties/linearizability/models/multi-register.ts: multiRegister, type MultiRegisterCall, type RegisterStep
+  properties/checks/linearizability/models/multi-register.ts: multiRegister, type MultiRegisterCall, type RegisterStep
 properties/linearizability/models/mutex:
-  properties/linearizability/models/mutex.ts: mutex, type MutexCall
+  properties/checks/linearizability/models/mutex.ts: mutex, type MutexCall
 properties/linearizability/models/queue:
-  properties/linearizability/models/queue.ts: maxQueueValues as mostValues, queue, type QueueCall
+  properties/checks/linearizability/models/queue.ts: maxQueueValues as mostValues, queue, type QueueCall
 properties/linearizability/models/register:
-  properties/linearizability/models/register.ts: register, type RegisterCall, type RegisterValue
+  properties/checks/linearizability/models/register.ts: register, type RegisterCall, type RegisterValue
 properties/linearizability/models/several:
-  properties/linearizability/models/multi-object.ts: type ObjectCall as CallOnOne, createMultiObjectModel as several
+  properties/checks/linearizability/models/multi-object.ts: type ObjectCall as CallOnOne, createMultiObjectModel as several
 properties/linearizability/models/text:
-  properties/linearizability/models/text.ts: text, type TextCall
+  properties/checks/linearizability/models/text.ts: text, type TextCall
 properties/linearizability/outlook: properties/former
 properties/linearizability/part:
-  properties/linearizability/part.ts: type Part, createPart as partOf, type TimedCall as Timed
+  properties/checks/linearizability/part.ts: type Part, createPart as partOf, type TimedCall as Timed
 properties/linearizability/pruning-index:
-  properties/linearizability/pruning-index.ts: PruningIndex, type SearchMode
+  properties/checks/linearizability/pruning-index.ts: PruningIndex, type SearchMode
 properties/linearizability/quick-order:
-  properties/linearizability/quick-order.ts: guessOrder as quickOrder
+  properties/checks/linearizability/quick-order.ts: guessOrder as quickOrder
 properties/linearizability/record-set:
-  properties/linearizability/record-set.ts: RecordSet
+  properties/checks/linearizability/record-set.ts: RecordSet
 properties/linearizability/refute:
-  properties/linearizability/refute.ts: findImpossibleWindow as impossibleBefore, isImpossible, widenWindow as widened
+  properties/checks/linearizability/refute.ts: findImpossibleWindow as impossibleBefore, isImpossible, widenWindow as widened
 properties/linearizability/replay:
-  properties/linearizability/replay.ts: replay
+  properties/checks/linearizability/replay.ts: replay
 properties/linearizability/search:
-  properties/linearizability/search.ts: type Progress, Search
+  properties/checks/linearizability/search.ts: type Progress, Search
 properties/linearizability/state-table:
-  properties/linearizability/state-table.ts: noState, StateTable
+  properties/checks/linearizability/state-table.ts: noState, StateTable
 properties/linearizability/timeline:
-  properties/linearizability/timeline.ts: isReturn, operationAt, Timeline
+  properties/checks/linearizability/timeline.ts: isReturn, operationAt, Timeline
 properties/linearizability/trace:
-  properties/linearizability/numbered-footprint.ts: type NumberedFootprint as Trace
+  properties/checks/linearizability/numbered-footprint.ts: type NumberedFootprint as Trace
 properties/linearizability/window:
-  properties/linearizability/window.ts: type Window, Windows
+  properties/checks/linearizability/window.ts: type Window, Windows
 properties/linearizability/zobrist:
-  properties/linearizability/zobrist.ts: zobrist
+  properties/checks/linearizability/zobrist.ts: zobrist
 properties/linearizability/zones:
-  properties/linearizability/zones.ts: rankCalls as placesOf, tightenReturnTimes as returnsAsSeen, type Zones, computeZones as zonesOf
+  properties/checks/linearizability/zones.ts: rankCalls as placesOf, tightenReturnTimes as returnsAsSeen, type Zones, computeZones as zonesOf
 properties/log-order/item-line:
-  properties/log-order/item-order.ts: type LogOrderViolation as Breach, createItemOrder as emptyLine, getCompletionTime as endOf, type ItemOrder as ItemLine, insertByRank as place, getLogPosition as positionOf
+  properties/checks/log-order/item-order.ts: type LogOrderViolation as Breach, createItemOrder as emptyLine, getCompletionTime as endOf, type ItemOrder as ItemLine, insertByRank as place, getLogPosition as positionOf
 properties/log-order/lines-of:
-  properties/log-order/order-builder.ts: buildItemOrders as linesOf
+  properties/checks/log-order/order-builder.ts: buildItemOrders as linesOf
 properties/log-order/place-loose:
-  properties/log-order/unpositioned-operations.ts: checkUnpositioned as placeLoose
+  properties/checks/log-order/unpositioned-operations.ts: checkUnpositioned as placeLoose
 properties/log-order/replay-line:
-  properties/log-order/log-replay.ts: replayItemOrder as replayLine
+  properties/checks/log-order/log-replay.ts: replayItemOrder as replayLine
 properties/measures:
   properties/metrics/measures.ts: type Observed
   api/compat/measures.ts: measuresOf, dynamodbMeasures
 properties/measures-of-calls:
   api/compat/measures.ts: callFigures
 properties/message-groups:
-  properties/message-groups.ts: messageGroups
+  properties/results/message-groups.ts: messageGroups
 properties/metadata-2015/checks:
-  properties/metadata-2015/checks.ts: metadata2015Checks
+  properties/systems/metadata-2015/checks.ts: metadata2015Checks
 properties/metadata-2015/finals/metadata-figures:
-  properties/metadata-2015/finals/fleet-metrics.ts: computeTimelyShare as answeredInTime, countOutOfService as awayAt, listDepartures as departures, type Fleet, getMetadataFleet as fleetOf, isFinding, computeOfferedLoad as offeredLoad, formatWholePercent as percent, type SecondRange as Seconds, type ServerView, type ServiceView, toSecondRange as wholeSeconds
+  properties/systems/metadata-2015/finals/fleet-metrics.ts: computeTimelyShare as answeredInTime, countOutOfService as awayAt, listDepartures as departures, type Fleet, getMetadataFleet as fleetOf, isFinding, computeOfferedLoad as offeredLoad, formatWholePercent as percent, type SecondRange as Seconds, type ServerView, type ServiceView, toSecondRange as wholeSeconds
   properties/property.ts: createUnknownFinding as unknown
 properties/metadata-2015/finals/metadata-fleet-recovers:
-  properties/metadata-2015/finals/metadata-fleet-recovers.ts: metadataFleetRecovers
+  properties/systems/metadata-2015/finals/metadata-fleet-recovers.ts: metadataFleetRecovers
 properties/metadata-2015/finals/metadata-leases-within-grants:
-  properties/metadata-2015/finals/metadata-leases-within-grants.ts: metadataLeasesWithinGrants
+  properties/systems/metadata-2015/finals/metadata-leases-within-grants.ts: metadataLeasesWithinGrants
 properties/metadata-2015/finals/metadata-nobody-serves-without-a-lease:
-  properties/metadata-2015/finals/metadata-serving-requires-a-lease.ts: metadataServingRequiresALease as metadataNobodyServesWithoutALease
+  properties/systems/metadata-2015/finals/metadata-serving-requires-a-lease.ts: metadataServingRequiresALease as metadataNobodyServesWithoutALease
 properties/metadata-2015/finals/metadata-overload-ends:
-  properties/metadata-2015/finals/metadata-overload-ends.ts: metadataOverloadEnds
+  properties/systems/metadata-2015/finals/metadata-overload-ends.ts: metadataOverloadEnds
 properties/metadata-2015/finals/metadata-phases:
-  properties/metadata-2015/finals/storm-phases.ts: describeStormPhases as phasesOf
+  properties/systems/metadata-2015/finals/storm-phases.ts: describeStormPhases as phasesOf
 properties/metadata-2015/finals/metadata-work-is-constant:
-  properties/metadata-2015/finals/metadata-work-is-constant.ts: metadataWorkIsConstant
+  properties/systems/metadata-2015/finals/metadata-work-is-constant.ts: metadataWorkIsConstant
 properties/metadata-2015/pictures:
-  properties/metadata-2015/checks.ts: highlights, messageGroup, status
+  properties/systems/metadata-2015/checks.ts: highlights, messageGroup, status
 properties/model-checker/calls:
-  properties/model-checker/calls.ts: type Call, serializeCalls as callsText, createCalls as freshCalls
+  properties/checks/model-checker/calls.ts: type Call, serializeCalls as callsText, createCalls as freshCalls
 properties/model-checker/client-environment:
-  properties/model-checker/client-environment.ts: clientEnvironment
+  properties/checks/model-checker/client-environment.ts: clientEnvironment
 properties/model-checker/no-legal-order:
-  properties/model-checker/call-linearizability.ts: findLinearizabilityViolation as noLegalOrder
+  properties/checks/model-checker/call-linearizability.ts: findLinearizabilityViolation as noLegalOrder
 properties/model-checker/one-of-each:
-  properties/model-checker/interner.ts: createInterner as oneOfEach
+  properties/checks/model-checker/interner.ts: createInterner as oneOfEach
 properties/model-checker/two-clients:
-  properties/model-checker/two-clients.ts: updateCalls as callsAfter, listNextRequests as nextAskings, reader, modelCheckKey as theKey, writer
+  properties/checks/model-checker/two-clients.ts: updateCalls as callsAfter, listNextRequests as nextAskings, reader, modelCheckKey as theKey, writer
 properties/mongodb/acknowledged:
-  properties/mongodb/acknowledged.ts: type Acknowledged, readAcknowledged
+  properties/systems/mongodb/acknowledged.ts: type Acknowledged, readAcknowledged
 properties/mongodb/checks:
-  properties/mongodb/checks.ts: mongodbChecks
+  properties/systems/mongodb/checks.ts: mongodbChecks
 properties/mongodb/copies:
-  properties/mongodb/copies.ts: describeReplicaSetCopies as copiesIn, describeMongodbCopies as copiesOf, groupReplicaSets as setsOf
+  properties/systems/mongodb/copies.ts: describeReplicaSetCopies as copiesIn, describeMongodbCopies as copiesOf, groupReplicaSets as setsOf
 properties/mongodb/entry-times:
-  properties/mongodb/entry-times.ts: type EntryName, getEntryName as entryName, formatOpTime as opTimeText, getReplicaSetName as setName, toOpTime as timeOf
+  properties/systems/mongodb/entry-times.ts: type EntryName, getEntryName as entryName, formatOpTime as opTimeText, getReplicaSetName as setName, toOpTime as timeOf
 properties/mongodb/figures:
-  properties/mongodb/metrics.ts: recordMongodb
+  properties/systems/mongodb/metrics.ts: recordMongodb
 properties/mongodb/finals/mongodb-members-converge:
-  properties/mongodb/finals/mongodb-members-converge.ts: mongodbMembersConverge
+  properties/systems/mongodb/finals/mongodb-members-converge.ts: mongodbMembersConverge
 properties/mongodb/invariants/mongodb-majority-stays:
-  properties/mongodb/invariants/mongodb-majority-writes-survive.ts: mongodbMajorityWritesSurvive as mongodbMajorityStays
+  properties/systems/mongodb/invariants/mongodb-majority-writes-survive.ts: mongodbMajorityWritesSurvive as mongodbMajorityStays
 properties/mongodb/invariants/mongodb-one-primary-a-term:
-  properties/mongodb/invariants/mongodb-one-primary-per-term.ts: mongodbOnePrimaryPerTerm as mongodbOnePrimaryATerm
+  properties/systems/mongodb/invariants/mongodb-one-primary-per-term.ts: mongodbOnePrimaryPerTerm as mongodbOnePrimaryATerm
 properties/mongodb/invariants/mongodb-primary-reaches-a-majority:
-  properties/mongodb/invariants/mongodb-isolated-primaries-step-down.ts: mongodbIsolatedPrimariesStepDown as mongodbPrimaryReachesAMajority
+  properties/systems/mongodb/invariants/mongodb-isolated-primaries-step-down.ts: mongodbIsolatedPrimariesStepDown as mongodbPrimaryReachesAMajority
 properties/mongodb/invariants/mongodb-priority-0-never-leads:
-  properties/mongodb/invariants/mongodb-priority-0-never-leads.ts: mongodbPriority0NeverLeads
+  properties/systems/mongodb/invariants/mongodb-priority-0-never-leads.ts: mongodbPriority0NeverLeads
 properties/mongodb/invariants/mongodb-writes-reach-their-concern:
-  properties/mongodb/invariants/mongodb-writes-meet-write-concern.ts: mongodbWritesMeetWriteConcern as mongodbWritesReachTheirConcern
+  properties/systems/mongodb/invariants/mongodb-writes-meet-write-concern.ts: mongodbWritesMeetWriteConcern as mongodbWritesReachTheirConcern
 properties/mongodb/pictures:
-  properties/mongodb/visualization.ts: copyAt, highlights, messageGroup, status
+  properties/systems/mongodb/visualization.ts: copyAt, highlights, messageGroup, status
 properties/mongodb/rules/enough-members:
-  properties/mongodb/rules/write-concern.ts: satisfiesWriteConcern as areEnough, type WriteHolders as MembersSeen, getDefaultWriteConcern as usualConcern
+  properties/systems/mongodb/rules/write-concern.ts: satisfiesWriteConcern as areEnough, type WriteHolders as MembersSeen, getDefaultWriteConcern as usualConcern
 properties/monthly-bill:
-  properties/dynamodb/billing/monthly-bill.ts: monthlyBill
-  properties/bills.ts: type CostByMode as BothWays, type CommitmentCost as Committed, type MonthlyBill, type MonthlyLine
+  properties/systems/dynamodb/billing/monthly-bill.ts: monthlyBill
+  properties/capacity/bills.ts: type CostByMode as BothWays, type CommitmentCost as Committed, type MonthlyBill, type MonthlyLine
 properties/nines:
   api/compat/nines.ts: computeNines as nines
 properties/now-on-disk:
-  properties/durable-records.ts: listDurableRecords as nowOnDisk
+  properties/checks/durable-records.ts: listDurableRecords as nowOnDisk
 properties/number-text:
-  properties/number-text.ts: bytesText, countOf, countText, dollarText, instantText, lengthText, linkText, measureText, nameText, plainText, shareText, valueText
+  properties/outcome/number-text.ts: bytesText, countOf, countText, dollarText, instantText, lengthText, linkText, measureText, nameText, plainText, shareText, valueText
 properties/pace:
   api/compat/measures.ts: pace
 properties/path-measures:
@@ -828,13 +828,13 @@ properties/recorders/window-recorder:
 properties/recording/arrival-order:
   api/compat/measures.ts: gaugeArrivalOrder
 properties/recording/commit-latency:
-  properties/dynamodb/recorders/commit-latency.ts: createCommitLatencyGauge as gaugeCommits
+  properties/systems/dynamodb/recorders/commit-latency.ts: createCommitLatencyGauge as gaugeCommits
 properties/recording/committed-records:
-  properties/dynamodb/recorders/committed-records.ts: type CommittedRecords as Committed, followCommitted, isItemRecord as isOfAnItem, type LogCursors as LookedAt, readNewlyCommitted as newlyCommitted
+  properties/systems/dynamodb/recorders/committed-records.ts: type CommittedRecords as Committed, followCommitted, isItemRecord as isOfAnItem, type LogCursors as LookedAt, readNewlyCommitted as newlyCommitted
 properties/recording/gauge:
-  properties/dynamodb/recorders/gauge.ts: type Gauge, type ReplicaMove
+  properties/systems/dynamodb/recorders/gauge.ts: type Gauge, type ReplicaMove
 properties/recording/group-figures:
-  properties/dynamodb/recorders/group-metrics.ts: type GroupMetricsRecorder as GroupFigures
+  properties/systems/dynamodb/recorders/group-metrics.ts: type GroupMetricsRecorder as GroupFigures
   api/compat/measures.ts: recordGroupFigures
 properties/recording/guard: properties/former
 properties/recording/healing-times:
@@ -842,147 +842,147 @@ properties/recording/healing-times:
 properties/recording/history-recorder:
   properties/recorders/history-recorder.ts: type HistoryRecorder, recordHistory
 properties/recording/index-figures:
-  properties/dynamodb/recorders/gsi-lag.ts: type IndexGauge
+  properties/systems/dynamodb/recorders/gsi-lag.ts: type IndexGauge
   api/compat/measures.ts: gaugeIndexes
 properties/recording/path-recorder:
-  properties/dynamodb/recorders/path-recorder.ts: type PathRecorder, type PathTraffic, recordPath
+  properties/systems/dynamodb/recorders/path-recorder.ts: type PathRecorder, type PathTraffic, recordPath
 properties/recording/posture-recorder: properties/former
 properties/recording/replica-lag:
-  properties/dynamodb/recorders/replica-lag.ts: createReplicaLagGauge as gaugeReplicaLag
+  properties/systems/dynamodb/recorders/replica-lag.ts: createReplicaLagGauge as gaugeReplicaLag
 properties/recording/replication-figures:
-  properties/dynamodb/recorders/replication-metrics.ts: type ReplicationRecorder as ReplicationFigures
+  properties/systems/dynamodb/recorders/replication-metrics.ts: type ReplicationRecorder as ReplicationFigures
   api/compat/measures.ts: recordReplication
 properties/recording/serving-overlap:
   api/compat/measures.ts: gaugeServing
 properties/recording/stream-figures:
-  properties/dynamodb/recorders/stream-metrics.ts: type StreamRecorder as StreamFigures
+  properties/systems/dynamodb/recorders/stream-metrics.ts: type StreamRecorder as StreamFigures
   api/compat/measures.ts: recordStreams
 properties/recording/transaction-writes:
-  properties/dynamodb/commits.ts: followTransactionWrites, type TransactionWrite
+  properties/systems/dynamodb/commits.ts: followTransactionWrites, type TransactionWrite
 properties/recording/window-recorder: properties/former
 properties/relational/acknowledged:
-  properties/relational/acknowledged.ts: type Acknowledged, readAcknowledged
+  properties/systems/relational/acknowledged.ts: type Acknowledged, readAcknowledged
 properties/relational/checks:
-  properties/relational/checks.ts: relationalChecks
+  properties/systems/relational/checks.ts: relationalChecks
 properties/relational/copies:
-  properties/relational/copies.ts: describeRelationalCopies as copiesOf
+  properties/systems/relational/copies.ts: describeRelationalCopies as copiesOf
 properties/relational/figures:
-  properties/relational/metrics.ts: recordRelational
+  properties/systems/relational/metrics.ts: recordRelational
 properties/relational/finals/relational-indexes-whole:
-  properties/relational/finals/relational-indexes-match-tables.ts: relationalIndexesMatchTables as relationalIndexesWhole
+  properties/systems/relational/finals/relational-indexes-match-tables.ts: relationalIndexesMatchTables as relationalIndexesWhole
 properties/relational/finals/relational-servers-converge:
-  properties/relational/finals/relational-servers-converge.ts: relationalServersConverge
+  properties/systems/relational/finals/relational-servers-converge.ts: relationalServersConverge
 properties/relational/invariants/relational-commits-reach-their-level:
-  properties/relational/invariants/relational-commits-meet-durability-level.ts: relationalCommitsMeetDurabilityLevel as relationalCommitsReachTheirLevel
+  properties/systems/relational/invariants/relational-commits-meet-durability-level.ts: relationalCommitsMeetDurabilityLevel as relationalCommitsReachTheirLevel
 properties/relational/invariants/relational-indexes-never-lag:
-  properties/relational/invariants/relational-indexes-never-lag.ts: relationalIndexesNeverLag
+  properties/systems/relational/invariants/relational-indexes-never-lag.ts: relationalIndexesNeverLag
 properties/relational/invariants/relational-newest-primary-answers:
-  properties/relational/invariants/relational-old-primaries-are-fenced.ts: relationalOldPrimariesAreFenced as relationalNewestPrimaryAnswers
+  properties/systems/relational/invariants/relational-old-primaries-are-fenced.ts: relationalOldPrimariesAreFenced as relationalNewestPrimaryAnswers
 properties/relational/invariants/relational-one-primary-a-timeline:
-  properties/relational/invariants/relational-one-primary-per-timeline.ts: relationalOnePrimaryPerTimeline as relationalOnePrimaryATimeline
+  properties/systems/relational/invariants/relational-one-primary-per-timeline.ts: relationalOnePrimaryPerTimeline as relationalOnePrimaryATimeline
 properties/relational/invariants/relational-synchronous-commits-stay:
-  properties/relational/invariants/relational-synchronous-commits-survive.ts: relationalSynchronousCommitsSurvive as relationalSynchronousCommitsStay
+  properties/systems/relational/invariants/relational-synchronous-commits-survive.ts: relationalSynchronousCommitsSurvive as relationalSynchronousCommitsStay
 properties/relational/lock-waits:
-  properties/relational/lock-waits.ts: trackLockWaits as readLockWaits
+  properties/systems/relational/lock-waits.ts: trackLockWaits as readLockWaits
 properties/relational/pictures:
-  properties/relational/visualization.ts: copyAt, highlights, messageGroup, status
+  properties/systems/relational/visualization.ts: copyAt, highlights, messageGroup, status
 properties/relational/places:
-  properties/relational/log-positions.ts: getLsn as lsnOf, toWalPosition as placeOf, formatWalPosition as placeText
+  properties/systems/relational/log-positions.ts: getLsn as lsnOf, toWalPosition as placeOf, formatWalPosition as placeText
 properties/relational/rules/enough-servers:
-  properties/relational/rules/commit-level.ts: satisfiesCommitLevel as areEnough, type CommitHolders as ServersSeen
+  properties/systems/relational/rules/commit-level.ts: satisfiesCommitLevel as areEnough, type CommitHolders as ServersSeen
 properties/relational/semi-sync:
-  properties/relational/semi-sync.ts: trackSemiSyncFallback as readSemiSync
+  properties/systems/relational/semi-sync.ts: trackSemiSyncFallback as readSemiSync
 properties/requests-served:
   api/compat/request-tallies.ts: computeServedMetrics as requestsServed
 properties/result: properties/former
 properties/rules/capacity-units:
-  properties/rules/capacity-units.ts: readUnits, writeUnits
+  properties/checks/rules/capacity-units.ts: readUnits, writeUnits
 properties/rules/condition:
-  properties/rules/condition.ts: isConditionMet as isMet
+  properties/checks/rules/condition.ts: isConditionMet as isMet
 properties/rules/majority:
-  properties/rules/majority.ts: isMajority
+  properties/checks/rules/majority.ts: isMajority
 properties/session-measures:
   api/compat/measures.ts: sessions
 properties/single-copy/checks:
-  properties/single-copy/checks.ts: singleCopyChecks
+  properties/systems/single-copy/checks.ts: singleCopyChecks
 properties/staleness/acknowledged:
-  properties/staleness/acknowledged-writes.ts: type AcknowledgedWrite as Acknowledged, indexAcknowledgedWrites as acknowledgedWrites, type AcknowledgedWrites, findLastAcknowledgedBefore as lastBefore, type MissedWrites as Missed, findMissedWrites as missedBy, createVersionResolver as versionsShown
+  properties/checks/staleness/acknowledged-writes.ts: type AcknowledgedWrite as Acknowledged, indexAcknowledgedWrites as acknowledgedWrites, type AcknowledgedWrites, findLastAcknowledgedBefore as lastBefore, type MissedWrites as Missed, findMissedWrites as missedBy, createVersionResolver as versionsShown
 properties/staleness/by-value:
-  properties/staleness/freshness-by-value.ts: classifyFreshness as freshnessOf
+  properties/checks/staleness/freshness-by-value.ts: classifyFreshness as freshnessOf
 properties/staleness/curves:
-  properties/staleness/curves.ts: computeStalenessCurves as stalenessCurves
+  properties/checks/staleness/curves.ts: computeStalenessCurves as stalenessCurves
 properties/staleness/region-reads:
-  properties/dynamodb/staleness/region-reads.ts: type RegionReads, watchRegionReads
+  properties/systems/dynamodb/staleness/region-reads.ts: type RegionReads, watchRegionReads
 properties/staleness/staleness-measures:
   api/compat/measures.ts: staleness
 properties/staleness/tally:
-  properties/staleness/tally.ts: type StalenessTally as Tally, createStalenessTally as tallyOf
+  properties/checks/staleness/tally.ts: type StalenessTally as Tally, createStalenessTally as tallyOf
 properties/stored/awdit-text:
-  properties/stored/awdit-text.ts: awditLine, readAwditText
+  properties/checks/history-files/awdit-text.ts: awditLine, readAwditText
 properties/stored/call-in-words:
-  properties/stored/call-description.ts: describeStoredCall as callInWords
+  properties/checks/history-files/call-description.ts: describeStoredCall as callInWords
 properties/stored/check-text:
-  properties/stored/check-text.ts: type HistoryCheckOptions as Asked, checkDbcop, type HistoryCheckResult as Checked, checkEtcd, checkQuorateHistory as checkOwn, checkText
+  properties/checks/history-files/check-text.ts: type HistoryCheckOptions as Asked, checkDbcop, type HistoryCheckResult as Checked, checkEtcd, checkQuorateHistory as checkOwn, checkText
 properties/stored/checked-calls:
-  properties/stored/event-checker.ts: checkEvents, knossosDialect as knossos, emptyHistoryVerdict as nothing, nothingCompletedVerdict as nothingDone, oldJepsenLogDialect as printed
+  properties/checks/history-files/event-checker.ts: checkEvents, knossosDialect as knossos, emptyHistoryVerdict as nothing, nothingCompletedVerdict as nothingDone, oldJepsenLogDialect as printed
 properties/stored/chosen-model:
-  properties/stored/model-detection.ts: detectModel as modelFor, type ModelName, historyModels as models
+  properties/checks/history-files/model-detection.ts: detectModel as modelFor, type ModelName, historyModels as models
 properties/stored/data-events:
-  properties/stored/data-events.ts: readDataEvents
+  properties/checks/history-files/data-events.ts: readDataEvents
 properties/stored/datum:
-  properties/stored/datum.ts: type Datum, type DatumMap, formatEdn as datumText, isList, isMap, parseExactInteger as wholeNumber
+  properties/checks/history-files/datum.ts: type Datum, type DatumMap, formatEdn as datumText, isList, isMap, parseExactInteger as wholeNumber
 properties/stored/datum-reader:
-  properties/stored/datum-reader.ts: DatumReader
+  properties/checks/history-files/datum-reader.ts: DatumReader
 properties/stored/dbcop-binary:
-  properties/stored/dbcop-binary.ts: isDbcop, readDbcop
+  properties/checks/history-files/dbcop-binary.ts: isDbcop, readDbcop
 properties/stored/etcd-operations:
-  properties/stored/etcd-operations.ts: type EtcdEvent, type EtcdRecord, type EtcdReport, readEtcdReport
+  properties/checks/history-files/etcd-operations.ts: type EtcdEvent, type EtcdRecord, type EtcdReport, readEtcdReport
 properties/stored/format-error:
-  properties/stored/format-error.ts: FormatError, quoteExcerpt as quoted
+  properties/checks/history-files/format-error.ts: FormatError, quoteExcerpt as quoted
 properties/stored/jepsen-log:
-  properties/stored/jepsen-log.ts: isOldLog, jepsenLine, readJepsenLog
+  properties/checks/history-files/jepsen-log.ts: isOldLog, jepsenLine, readJepsenLog
 properties/stored/json-objects:
-  properties/stored/json-objects.ts: isOneObjectPerLine as isLineEach, parseMultilineObjects as objectsApart, parseJsonObjects as objectsIn
+  properties/checks/history-files/json-objects.ts: isOneObjectPerLine as isLineEach, parseMultilineObjects as objectsApart, parseJsonObjects as objectsIn
 properties/stored/judged-object:
-  properties/stored/object-verdict.ts: checkObjectHistory as judgedObject, checkObjectHistories as judgedObjects, type ObjectVerdict
+  properties/checks/history-files/object-verdict.ts: checkObjectHistory as judgedObject, checkObjectHistories as judgedObjects, type ObjectVerdict
 properties/stored/judged-transactions:
-  properties/stored/transaction-verdict.ts: toTransactionVerdict as judgedTransactions, type ReportedIsolationLevel as Level, reportedIsolationLevels as levels, type NamedAnomaly, type HistoryFacts as Told, type TransactionVerdict
+  properties/checks/history-files/transaction-verdict.ts: toTransactionVerdict as judgedTransactions, type ReportedIsolationLevel as Level, reportedIsolationLevels as levels, type NamedAnomaly, type HistoryFacts as Told, type TransactionVerdict
 properties/stored/object-history:
-  properties/stored/object-history.ts: type Contradiction, type Dialect, buildHistoryByObject as objectHistory, type ObjectHistory
+  properties/checks/history-files/object-history.ts: type Contradiction, type Dialect, buildHistoryByObject as objectHistory, type ObjectHistory
 properties/stored/objects/banks:
-  properties/stored/objects/banks.ts: buildBankHistory as bankOf
+  properties/checks/history-files/objects/banks.ts: buildBankHistory as bankOf
 properties/stored/objects/counters:
-  properties/stored/objects/counters.ts: buildCounterHistory as counterOf
+  properties/checks/history-files/objects/counters.ts: buildCounterHistory as counterOf
 properties/stored/objects/etcd-stores:
-  properties/stored/objects/etcd-stores.ts: type EtcdFile, buildEtcdHistory as etcdStoreOf, describeMissingWriters as missingWriters
+  properties/checks/history-files/objects/etcd-stores.ts: type EtcdFile, buildEtcdHistory as etcdStoreOf, describeMissingWriters as missingWriters
 properties/stored/objects/items:
-  properties/stored/objects/items.ts: buildItemHistory as itemsOf
+  properties/checks/history-files/objects/items.ts: buildItemHistory as itemsOf
 properties/stored/objects/multi-registers:
-  properties/stored/objects/multi-registers.ts: buildMultiRegisterHistory as multiRegistersOf, internName as numberOf
+  properties/checks/history-files/objects/multi-registers.ts: buildMultiRegisterHistory as multiRegistersOf, internName as numberOf
 properties/stored/objects/mutexes:
-  properties/stored/objects/mutexes.ts: buildMutexHistory as mutexesOf
+  properties/checks/history-files/objects/mutexes.ts: buildMutexHistory as mutexesOf
 properties/stored/objects/queues:
-  properties/stored/objects/queues.ts: buildQueueHistory as queueOf
+  properties/checks/history-files/objects/queues.ts: buildQueueHistory as queueOf
 properties/stored/objects/registers:
-  properties/stored/objects/registers.ts: buildRegisterHistory as registersOf, toRegisterValue as registerValue, createUnsupportedOperationError as unknownTo
+  properties/checks/history-files/objects/registers.ts: buildRegisterHistory as registersOf, toRegisterValue as registerValue, createUnsupportedOperationError as unknownTo
 properties/stored/objects/sets:
-  properties/stored/objects/sets.ts: buildSetHistory as setOf
+  properties/checks/history-files/objects/sets.ts: buildSetHistory as setOf
 properties/stored/objects/texts:
-  properties/stored/objects/texts.ts: buildTextHistory as textsOf
+  properties/checks/history-files/objects/texts.ts: buildTextHistory as textsOf
 properties/stored/own-history:
-  properties/stored/quorate-history.ts: isLineDelimitedQuorateHistory as isOwnByLine, readQuorateHistory as readOwnHistory, type StoredCase
+  properties/checks/history-files/quorate-history.ts: isLineDelimitedQuorateHistory as isOwnByLine, readQuorateHistory as readOwnHistory, type StoredCase
 properties/stored/paired:
-  properties/stored/event-pairing.ts: callsFromResponses as answersAlone, pairEvents as paired
+  properties/checks/history-files/event-pairing.ts: callsFromResponses as answersAlone, pairEvents as paired
 properties/stored/plume-text:
-  properties/stored/plume-text.ts: plumeLine, readPlumeText
+  properties/checks/history-files/plume-text.ts: plumeLine, readPlumeText
 properties/stored/recognised:
-  properties/stored/format-detection.ts: type HistoryFormat as Format, historyFormats as formats, detectHistoryFormat as recognised
+  properties/checks/history-files/format-detection.ts: type HistoryFormat as Format, historyFormats as formats, detectHistoryFormat as recognised
 properties/stored/stored-call:
-  properties/stored/stored-call.ts: type StoredCall, type StoredEvent
+  properties/checks/history-files/stored-call.ts: type StoredCall, type StoredEvent
 properties/stored/transactions-of:
-  properties/stored/transaction-conversion.ts: hasOperation, toListHistory as listHistoryOf, toRegisterHistory as registerHistoryOf, withoutTimes
+  properties/checks/history-files/transaction-conversion.ts: hasOperation, toListHistory as listHistoryOf, toRegisterHistory as registerHistoryOf, withoutTimes
 properties/stored/unheard-of:
-  properties/stored/implied-writes.ts: addImpliedWrites as withUnheardOf
+  properties/checks/history-files/implied-writes.ts: addImpliedWrites as withUnheardOf
 properties/system-checks:
   properties/system-checks.ts: getSystemChecks as checksOf, type CommitReader, type CommittedWrite, type ConsumedUnits as Consumed, type VisualRecorder as DrawnRecorder, getSystemDriver as driverOf, type Epoch, type GroupMember, type Headline, type Highlight, type Meter, type MeteredRun, type Recorder, type RoleStatus, type ObservedRun as RunSeen, type SmallGroup, type SystemChecks, type SystemUnderTest, underTest
 properties/token-levels:
@@ -990,103 +990,103 @@ properties/token-levels:
 properties/transaction-measures:
   api/compat/measures.ts: transactionFigures
 properties/transactions/anomalies:
-  properties/transactions/anomalies.ts: Anomalies, createTransactionReport as reportOn
+  properties/checks/transactions/anomalies.ts: Anomalies, createTransactionReport as reportOn
 properties/transactions/append-index:
-  properties/transactions/list-append/append-index.ts: buildListIndex as indexOf, type ListIndex, type ListKey, type ListReads
+  properties/checks/transactions/list-append/append-index.ts: buildListIndex as indexOf, type ListIndex, type ListKey, type ListReads
 properties/transactions/brute-force:
-  properties/transactions/brute-force.ts: findModelsByBruteForce as modelsOf, type SmallHistory
+  properties/checks/transactions/brute-force.ts: findModelsByBruteForce as modelsOf, type SmallHistory
 properties/transactions/causal-clocks:
-  properties/transactions/causal-clocks.ts: addCausalWriters, hasRoomForClocks
+  properties/checks/transactions/causal-clocks.ts: addCausalWriters, hasRoomForClocks
 properties/transactions/causal-past:
-  properties/transactions/causal-past.ts: findCausalViolation as causalViolationOf
+  properties/checks/transactions/causal-past.ts: findCausalViolation as causalViolationOf
 properties/transactions/closure:
-  properties/transactions/graph/closure.ts: Closure
+  properties/checks/transactions/graph/closure.ts: Closure
 properties/transactions/commit-order:
-  properties/transactions/commit-order.ts: addCommitCycles, type CommitLevel
+  properties/checks/transactions/commit-order.ts: addCommitCycles, type CommitLevel
 properties/transactions/components:
-  properties/transactions/graph/components.ts: type Components, findStrongComponents as componentsOf, listCyclicComponents as cyclicComponents
+  properties/checks/transactions/graph/components.ts: type Components, findStrongComponents as componentsOf, listCyclicComponents as cyclicComponents
 properties/transactions/cycle-names:
-  properties/transactions/graph/cycle-names.ts: classifyCycle as nameOf
+  properties/checks/transactions/graph/cycle-names.ts: classifyCycle as nameOf
 properties/transactions/cycle-search:
-  properties/transactions/graph/cycle-search.ts: findShortestCycle as shortestCycle, type Walk
+  properties/checks/transactions/graph/cycle-search.ts: findShortestCycle as shortestCycle, type Walk
 properties/transactions/cycles:
-  properties/transactions/graph/cycles.ts: addCycles, type CycleSearch as CycleHunt, type CycleSearch
+  properties/checks/transactions/graph/cycles.ts: addCycles, type CycleSearch as CycleHunt, type CycleSearch
 properties/transactions/dependency-graph:
-  properties/transactions/graph/dependency-graph.ts: extractSubgraph as cutOut, data, Dependencies, type Digraph, process, realtime, rw, through, excludeAdjacentRw as withoutNeighbouringRw, wr, ww
+  properties/checks/transactions/graph/dependency-graph.ts: extractSubgraph as cutOut, data, Dependencies, type Digraph, process, realtime, rw, through, excludeAdjacentRw as withoutNeighbouringRw, wr, ww
 properties/transactions/event-plan:
-  properties/transactions/event-plan.ts: initialStateEvent as beginning, type EventPlan, type PlannedEvent, buildSerialPlan as serialPlan, buildSnapshotPlan as snapshotPlan
+  properties/checks/transactions/event-plan.ts: initialStateEvent as beginning, type EventPlan, type PlannedEvent, buildSerialPlan as serialPlan, buildSnapshotPlan as snapshotPlan
 properties/transactions/event-state:
-  properties/transactions/event-state.ts: EventState
+  properties/checks/transactions/event-state.ts: EventState
 properties/transactions/followers:
-  properties/transactions/unordered-writers.ts: UnorderedWriters as Followers
+  properties/checks/transactions/unordered-writers.ts: UnorderedWriters as Followers
 properties/transactions/footprints:
-  properties/transactions/footprints.ts: type Footprints, collectFootprints as footprintsOf, type VersionPosition as Place
+  properties/checks/transactions/footprints.ts: type Footprints, collectFootprints as footprintsOf, type VersionPosition as Place
 properties/transactions/fractured-reads:
-  properties/transactions/fractured-reads.ts: findFracturedReads as fracturedReadsOf, findMissedWrite as missedOf
+  properties/checks/transactions/fractured-reads.ts: findFracturedReads as fracturedReadsOf, findMissedWrite as missedOf
 properties/transactions/judge:
-  properties/transactions/version-order-checker.ts: checkVersionOrder as judge, type TransactionOptions
+  properties/checks/transactions/version-order-checker.ts: checkVersionOrder as judge, type TransactionOptions
 properties/transactions/known-versions:
-  properties/transactions/known-versions.ts: checkKnownVersions
+  properties/checks/transactions/known-versions.ts: checkKnownVersions
 properties/transactions/likely-order:
-  properties/transactions/serial-order.ts: guessEventOrder as likelyOrder
+  properties/checks/transactions/serial-order.ts: guessEventOrder as likelyOrder
 properties/transactions/list-anomalies:
-  properties/transactions/list-append/list-anomalies.ts: addListAnomalies
+  properties/checks/transactions/list-append/list-anomalies.ts: addListAnomalies
 properties/transactions/list-append:
-  properties/transactions/list-append/list-append.ts: checkListAppend
+  properties/checks/transactions/list-append/list-append.ts: checkListAppend
 properties/transactions/list-reads:
-  properties/transactions/list-append/list-reads.ts: checkIntermediateRead as judgeIntermediate, checkListInternalConsistency as judgeInternal, checkFutureRead as judgeOwnFuture
+  properties/checks/transactions/list-append/list-reads.ts: checkIntermediateRead as judgeIntermediate, checkListInternalConsistency as judgeInternal, checkFutureRead as judgeOwnFuture
 properties/transactions/lost-update:
-  properties/transactions/lost-update.ts: checkLostUpdate as judgeLostUpdate
+  properties/checks/transactions/lost-update.ts: checkLostUpdate as judgeLostUpdate
 properties/transactions/missed:
-  properties/transactions/footprints.ts: type MissedVersion as Missed
+  properties/checks/transactions/footprints.ts: type MissedVersion as Missed
 properties/transactions/observed:
-  properties/transactions/observed-versions.ts: type KeyVersions, incompatiblePosition as notAmong, type ObservedVersions as Observed, type ReadColumns, unknownWriter, type VersionRead
+  properties/checks/transactions/observed-versions.ts: type KeyVersions, incompatiblePosition as notAmong, type ObservedVersions as Observed, type ReadColumns, unknownWriter, type VersionRead
 properties/transactions/order-edges:
-  properties/transactions/order-edges.ts: addProcessOrder, addRealtimeOrder, overlaps
+  properties/checks/transactions/order-edges.ts: addProcessOrder, addRealtimeOrder, overlaps
 properties/transactions/order-search:
-  properties/transactions/order-search.ts: OrderSearch
+  properties/checks/transactions/order-search.ts: OrderSearch
 properties/transactions/register-index:
-  properties/transactions/register-index.ts: type RegisterIndex, buildRegisterIndex as registerIndexOf, type RegisterWrites, type Sessions, writesTo
+  properties/checks/transactions/register-index.ts: type RegisterIndex, buildRegisterIndex as registerIndexOf, type RegisterWrites, type Sessions, writesTo
 properties/transactions/register-inference:
-  properties/transactions/register-inference.ts: addLostUpdates, inferDependencies as inferredDependencies, listVersionsRead as versionsSeen
+  properties/checks/transactions/register-inference.ts: addLostUpdates, inferDependencies as inferredDependencies, listVersionsRead as versionsSeen
 properties/transactions/register-reads:
-  properties/transactions/register-reads.ts: type RegisterOptions, type RegisterReads, resolveRegisterReads as registerReadsOf
+  properties/checks/transactions/register-reads.ts: type RegisterOptions, type RegisterReads, resolveRegisterReads as registerReadsOf
 properties/transactions/registers:
-  properties/transactions/registers.ts: checkRegisters, type RegisterCheckOptions
+  properties/checks/transactions/registers.ts: checkRegisters, type RegisterCheckOptions
 properties/transactions/saturation:
-  properties/transactions/saturation.ts: saturate, type SaturatedOrder as Saturated
+  properties/checks/transactions/saturation.ts: saturate, type SaturatedOrder as Saturated
 properties/transactions/seen-writers:
-  properties/transactions/visible-writers.ts: addVisibleWriters as addSeenWriters, listSessionMembers as membersOf, type AddPrecedence as Precede
+  properties/checks/transactions/visible-writers.ts: addVisibleWriters as addSeenWriters, listSessionMembers as membersOf, type AddPrecedence as Precede
 properties/transactions/serial-order:
-  properties/transactions/serial-order.ts: findOrder, type OrderSearchResult as OrderAnswer
+  properties/checks/transactions/serial-order.ts: findOrder, type OrderSearchResult as OrderAnswer
 properties/transactions/snapshot-order:
-  properties/transactions/snapshot-order.ts: decideSnapshotOrder as snapshotVerdict
+  properties/checks/transactions/snapshot-order.ts: decideSnapshotOrder as snapshotVerdict
 properties/transactions/transaction-history:
-  properties/transactions/transaction-history.ts: type Anomaly, type AnomalyName, type CycleStep, type DependencyKind, type Key, type ListHistory, type ListOperation, type RegisterHistory, type RegisterOperation, type Transaction, type TransactionHistory, type TransactionModel, transactionModels, type TransactionReport, type WrittenValue as Written
+  properties/checks/transactions/transaction-history.ts: type Anomaly, type AnomalyName, type CycleStep, type DependencyKind, type Key, type ListHistory, type ListOperation, type RegisterHistory, type RegisterOperation, type Transaction, type TransactionHistory, type TransactionModel, transactionModels, type TransactionReport, type WrittenValue as Written
 properties/transactions/value-index:
-  properties/transactions/value-index.ts: severalWrites, type ValueIndex, buildValueIndex as valueIndexOf
+  properties/checks/transactions/value-index.ts: severalWrites, type ValueIndex, buildValueIndex as valueIndexOf
 properties/transactions/version-edges:
-  properties/transactions/version-edges.ts: addVersionOrder
+  properties/checks/transactions/version-edges.ts: addVersionOrder
 properties/transactions/version-index:
-  properties/transactions/version-index.ts: severalWriters, type VersionColumns, type VersionIndex, buildVersionIndex as versionIndexOf, type VersionKey
+  properties/checks/transactions/version-index.ts: severalWriters, type VersionColumns, type VersionIndex, buildVersionIndex as versionIndexOf, type VersionKey
 properties/transactions/version-reads:
-  properties/transactions/version-reads.ts: checkVersionRead as judgeVersionRead, checkDuplicateVersionWriters as judgeWriters
+  properties/checks/transactions/version-reads.ts: checkVersionRead as judgeVersionRead, checkDuplicateVersionWriters as judgeWriters
 properties/transactions/visibility:
-  properties/transactions/visibility.ts: addVisibilityAnomalies as addInvisible
+  properties/checks/transactions/visibility.ts: addVisibilityAnomalies as addInvisible
 properties/transactions/words:
-  properties/transactions/explanations.ts: explainDependency as becauseOf, formatValueList as listed, createTransactionNamer as nameIn, toCycleStep as stepOf, toCycleSteps as stepsOf, type ExplanationContext as Subjects, describeTransactionOperation as told
+  properties/checks/transactions/explanations.ts: explainDependency as becauseOf, formatValueList as listed, createTransactionNamer as nameIn, toCycleStep as stepOf, toCycleSteps as stepsOf, type ExplanationContext as Subjects, describeTransactionOperation as told
 properties/turning-points:
-  properties/turning-points.ts: findTurningPoints as turningPoints
+  properties/results/turning-points.ts: findTurningPoints as turningPoints
 properties/usage:
-  properties/bills.ts: type BilledCapacity as BoughtCapacity, type UsageCategory as Purpose, type Usage, type UsedUnits
+  properties/capacity/bills.ts: type BilledCapacity as BoughtCapacity, type UsageCategory as Purpose, type Usage, type UsedUnits
 scenarios/a-batch-that-is-done-in-part:
-  scenarios/catalog/throttling/batch-write-unprocessed-items.generated.ts: default
+  scenarios/catalog/generated/batch-write-unprocessed-items.generated.ts: default
 scenarios/a-burst-on-saved-capacity:
-  scenarios/catalog/throttling/burst-capacity.generated.ts: default
+  scenarios/catalog/generated/burst-capacity.generated.ts: default
 scenarios/a-cart-item-that-comes-back:
   scenarios/catalog/consistency/dynamo-shopping-cart.ts: default
 scenarios/a-commit-that-waits-for-a-standby:
-  scenarios/catalog/failover/synchronous-commit-stall.generated.ts: default
+  scenarios/catalog/generated/synchronous-commit-stall.generated.ts: default
 scenarios/a-cut-at-each-level:
   scenarios/catalog/consistency/cassandra-network-partition.ts: default
 scenarios/a-delete-that-misses-its-rows:
@@ -1094,25 +1094,25 @@ scenarios/a-delete-that-misses-its-rows:
 scenarios/a-deleted-key-that-comes-back:
   scenarios/catalog/consistency/dynamo-resurrected-key.ts: default
 scenarios/a-new-primary-for-mongodb:
-  scenarios/catalog/failover/mongodb-failover.generated.ts: default
+  scenarios/catalog/generated/mongodb-failover.generated.ts: default
 scenarios/a-node-away-for-too-long:
   scenarios/catalog/operations/cassandra-long-node-outage.ts: default
 scenarios/a-primary-that-slows-its-writes:
-  scenarios/catalog/throttling/mongodb-flow-control.generated.ts: default
+  scenarios/catalog/generated/mongodb-flow-control.generated.ts: default
 scenarios/a-queue-in-cassandra:
   scenarios/catalog/operations/cassandra-tombstones.ts: default
 scenarios/a-recorded-day:
-  scenarios/catalog/general/request-log-replay.generated.ts: default
+  scenarios/catalog/generated/request-log-replay.generated.ts: default
 scenarios/a-report-on-a-standby:
   scenarios/catalog/consistency/standby-query-conflicts.ts: default
 scenarios/a-second-transaction-fails-at-once:
-  scenarios/catalog/transactions/mongodb-write-conflicts.generated.ts: default
+  scenarios/catalog/generated/mongodb-write-conflicts.generated.ts: default
 scenarios/a-snapshot-that-is-taken-back:
-  scenarios/catalog/transactions/mongodb-snapshot-rollback.generated.ts: default
+  scenarios/catalog/generated/mongodb-snapshot-rollback.generated.ts: default
 scenarios/a-standby-too-far-behind:
   scenarios/catalog/failover/lagging-standby-failover.ts: default
 scenarios/a-time-out-undoes-nothing:
-  scenarios/catalog/consistency/mongodb-write-timeout.generated.ts: default
+  scenarios/catalog/generated/mongodb-write-timeout.generated.ts: default
 scenarios/a-vector-clock-cut-short:
   scenarios/catalog/consistency/vector-clock-truncation.ts: default
 scenarios/admission-keeps-latency:
@@ -1120,15 +1120,15 @@ scenarios/admission-keeps-latency:
 scenarios/all-at-once:
   scenarios/catalog/general/all-at-once.ts: default
 scenarios/an-arbiter-in-place-of-a-copy:
-  scenarios/catalog/failover/mongodb-arbiter.generated.ts: default
+  scenarios/catalog/generated/mongodb-arbiter.generated.ts: default
 scenarios/an-index-at-each-level:
   scenarios/catalog/indexes/cassandra-index-consistency.ts: default
 scenarios/any-machine-may-die:
-  scenarios/catalog/failover/storage-node-failures.generated.ts: default
+  scenarios/catalog/generated/storage-node-failures.generated.ts: default
 scenarios/any-weather:
-  scenarios/catalog/general/random-faults.generated.ts: default
+  scenarios/catalog/generated/random-faults.generated.ts: default
 scenarios/any-weather-in-a-region:
-  scenarios/catalog/general/random-faults-in-a-region.generated.ts: default
+  scenarios/catalog/generated/random-faults-in-a-region.generated.ts: default
 scenarios/auto-increment-ids:
   scenarios/catalog/keys/auto-increment-ids.ts: default
 scenarios/billing:
@@ -1148,13 +1148,13 @@ scenarios/bug-search/run-reproduction:
 scenarios/bug-search/search:
   scenarios/engine/bug-search/search.ts: type SeedSearchResult as Search, runSearches as searches, type SearchSummary as Searches, createIndependentRunner as seedBySeed, type SeedRunner
 scenarios/choosing-a-consistency-level:
-  scenarios/catalog/consistency/choosing-a-consistency-level.generated.ts: default
+  scenarios/catalog/generated/choosing-a-consistency-level.generated.ts: default
 scenarios/claims:
   scenarios/catalog/claims.ts: claimGroups, claims
 scenarios/clock-drift-against-a-lease:
-  scenarios/catalog/consistency/clock-drift-against-a-lease.generated.ts: default
+  scenarios/catalog/generated/clock-drift-against-a-lease.generated.ts: default
 scenarios/commits-lost-at-a-standby:
-  scenarios/catalog/failover/commits-lost-at-a-standby.generated.ts: default
+  scenarios/catalog/generated/commits-lost-at-a-standby.generated.ts: default
 scenarios/comparison/at-level:
   api/compat/comparison.ts: withConsistencyLevel as atLevel
   scenarios/comparison/consistency-level.ts: type ConsistencyLevel as Level, parseConsistencyLevel as levelNamed, listConsistencyLevels as levelsOf
@@ -1198,7 +1198,7 @@ scenarios/comparison/without-writes:
   scenarios/comparison/requests.ts: hasWritten
   api/compat/write-outage.ts: isChange, hasOnlyWrites as onlyChanges, measureWriteOutage as withoutWrites
 scenarios/conditional-writes:
-  scenarios/catalog/transactions/conditional-writes.generated.ts: default
+  scenarios/catalog/generated/conditional-writes.generated.ts: default
 scenarios/counts-that-are-too-high:
   scenarios/catalog/indexes/mongodb-orphaned-documents.ts: default
 scenarios/described/dynamodb-table:
@@ -1210,11 +1210,11 @@ scenarios/described/table:
 scenarios/dns-outage-of-2025:
   scenarios/catalog/operations/dns-outage-of-2025.ts: default
 scenarios/election-keeps-committed-writes:
-  scenarios/catalog/failover/election-keeps-committed-writes.generated.ts: default
+  scenarios/catalog/generated/election-keeps-committed-writes.generated.ts: default
 scenarios/eventual-reads:
-  scenarios/catalog/consistency/eventual-reads.generated.ts: default
+  scenarios/catalog/generated/eventual-reads.generated.ts: default
 scenarios/expiring-items:
-  scenarios/catalog/streams/expiring-items.generated.ts: default
+  scenarios/catalog/generated/expiring-items.generated.ts: default
 scenarios/exploring/explore:
   scenarios/engine/model-checker/explore.ts: type ModelCheckFailure as BrokenPromise, type Exploration, type ExploreOptions
   api/compat/exploring.ts: explore
@@ -1223,7 +1223,7 @@ scenarios/exploring/group-of:
 scenarios/exploring/step-in-words:
   scenarios/engine/model-checker/explore.ts: formatSearchStep as stepInWords
 scenarios/four-write-concerns-and-one-split:
-  scenarios/catalog/operations/mongodb-write-concerns.generated.ts: default
+  scenarios/catalog/generated/mongodb-write-concerns.generated.ts: default
 scenarios/github-cut-of-2018:
   scenarios/catalog/operations/github-outage-of-2018.ts: default
 scenarios/global-table:
@@ -1233,21 +1233,21 @@ scenarios/global-table-sessions:
 scenarios/global-table-strong:
   scenarios/catalog/global-tables/global-table-strong.ts: default
 scenarios/gray-failure-of-a-leader:
-  scenarios/catalog/failover/gray-failure-of-a-leader.generated.ts: default
+  scenarios/catalog/generated/gray-failure-of-a-leader.generated.ts: default
 scenarios/guided-search/guide:
   scenarios/engine/guided-search/guide.ts: type CoverageGuide as Guide, createCoverageGuide as guideOf, withExtraFaults as underFaults
 scenarios/guiding/guide:
   scenarios/engine/guided-search/guide.ts: type CoverageGuide as Guide, createCoverageGuide as guideOf, withExtraFaults as underFaults
 scenarios/half-a-transfer-is-committed:
-  scenarios/catalog/transactions/mysql-lock-wait-timeout.generated.ts: default
+  scenarios/catalog/generated/mysql-lock-wait-timeout.generated.ts: default
 scenarios/healing-time-by-size:
-  scenarios/catalog/operations/healing-time-by-size.generated.ts: default
+  scenarios/catalog/generated/healing-time-by-size.generated.ts: default
 scenarios/healthy-day:
-  scenarios/catalog/cost/healthy-day.generated.ts: default
+  scenarios/catalog/generated/healthy-day.generated.ts: default
 scenarios/hot-index-partition:
-  scenarios/catalog/indexes/hot-index-partition.generated.ts: default
+  scenarios/catalog/generated/hot-index-partition.generated.ts: default
 scenarios/hot-partition:
-  scenarios/catalog/throttling/hot-partition.generated.ts: default
+  scenarios/catalog/generated/hot-partition.generated.ts: default
 scenarios/hunting/delegation-grounds:
   scenarios/systems/dynamodb/bugs/delegated-leases.ts: delegationReproductions as delegationGrounds
 scenarios/hunting/exhaust:
@@ -1288,13 +1288,13 @@ scenarios/hunting/stream-grounds:
 scenarios/hunting/transaction-grounds:
   scenarios/systems/dynamodb/bugs/transactions.ts: transactionReproductions as transactionGrounds
 scenarios/index-back-pressure:
-  scenarios/catalog/indexes/index-back-pressure.generated.ts: default
+  scenarios/catalog/generated/index-back-pressure.generated.ts: default
 scenarios/index-created-in-use:
-  scenarios/catalog/indexes/index-created-in-use.generated.ts: default
+  scenarios/catalog/generated/index-created-in-use.generated.ts: default
 scenarios/index-does-not-slow-writes:
   scenarios/catalog/indexes/index-does-not-slow-writes.ts: default
 scenarios/index-lag:
-  scenarios/catalog/indexes/index-lag.generated.ts: default
+  scenarios/catalog/generated/index-lag.generated.ts: default
 scenarios/index-over-all-shards:
   scenarios/catalog/indexes/index-over-all-shards.ts: default
 scenarios/index-over-the-whole-ring:
@@ -1302,11 +1302,11 @@ scenarios/index-over-the-whole-ring:
 scenarios/index-that-points-at-its-row:
   scenarios/catalog/indexes/relational-secondary-index.ts: default
 scenarios/index-under-weather:
-  scenarios/catalog/indexes/index-under-random-faults.generated.ts: default
+  scenarios/catalog/generated/index-under-random-faults.generated.ts: default
 scenarios/index-units:
-  scenarios/catalog/indexes/index-units.generated.ts: default
+  scenarios/catalog/generated/index-units.generated.ts: default
 scenarios/inserts-that-deadlock:
-  scenarios/catalog/transactions/inserts-that-deadlock.generated.ts: default
+  scenarios/catalog/generated/inserts-that-deadlock.generated.ts: default
 scenarios/keys-and-values-alone:
   scenarios/catalog/keys/dynamo-key-value-api.ts: default
 scenarios/last-write-wins-in-riak:
@@ -1314,23 +1314,23 @@ scenarios/last-write-wins-in-riak:
 scenarios/latency-flat-in-size-and-rate:
   scenarios/catalog/cost/latency-flat-in-size-and-rate.ts: default
 scenarios/latency-or-consistency:
-  scenarios/catalog/consistency/latency-or-consistency.generated.ts: default
+  scenarios/catalog/generated/latency-or-consistency.generated.ts: default
 scenarios/leader-crash:
-  scenarios/catalog/failover/leader-crash.generated.ts: default
+  scenarios/catalog/generated/leader-crash.generated.ts: default
 scenarios/leader-zone-outage:
-  scenarios/catalog/partitions/leader-zone-outage.generated.ts: default
+  scenarios/catalog/generated/leader-zone-outage.generated.ts: default
 scenarios/lightweight-transactions:
-  scenarios/catalog/transactions/lightweight-transactions.generated.ts: default
+  scenarios/catalog/generated/lightweight-transactions.generated.ts: default
 scenarios/local-index-reads:
-  scenarios/catalog/indexes/local-index-reads.generated.ts: default
+  scenarios/catalog/generated/local-index-reads.generated.ts: default
 scenarios/losing-a-zone:
   scenarios/catalog/partitions/losing-a-zone.ts: default
 scenarios/metadata-load-is-constant:
-  scenarios/catalog/operations/metadata-load-is-constant.generated.ts: default
+  scenarios/catalog/generated/metadata-load-is-constant.generated.ts: default
 scenarios/metadata-storm-of-2015:
   scenarios/catalog/operations/metadata-storm-of-2015.ts: default
 scenarios/minority-cut:
-  scenarios/catalog/partitions/network-partition.generated.ts: default
+  scenarios/catalog/generated/network-partition.generated.ts: default
 scenarios/model-checker/explore:
   scenarios/engine/model-checker/explore.ts: type ModelCheckFailure as BrokenPromise, type Exploration, explore, type ExploreOptions
 scenarios/model-checker/small-group:
@@ -1338,37 +1338,37 @@ scenarios/model-checker/small-group:
 scenarios/model-checker/step-in-words:
   scenarios/engine/model-checker/explore.ts: formatSearchStep as stepInWords
 scenarios/money-moves-once:
-  scenarios/catalog/transactions/money-moves-once.generated.ts: default
+  scenarios/catalog/generated/money-moves-once.generated.ts: default
 scenarios/my-table:
   scenarios/catalog/general/my-table.ts: default
 scenarios/noisy-neighbours:
   scenarios/catalog/throttling/noisy-neighbours.ts: default
 scenarios/on-demand-doubling:
-  scenarios/catalog/throttling/on-demand-doubling.generated.ts: default
+  scenarios/catalog/generated/on-demand-doubling.generated.ts: default
 scenarios/one-leader-at-a-time:
-  scenarios/catalog/failover/one-leader-at-a-time.generated.ts: default
+  scenarios/catalog/generated/one-leader-at-a-time.generated.ts: default
 scenarios/one-leader-orders-all-writes:
-  scenarios/catalog/consistency/one-leader-orders-all-writes.generated.ts: default
+  scenarios/catalog/generated/one-leader-orders-all-writes.generated.ts: default
 scenarios/one-query-for-a-customers-orders:
   scenarios/catalog/keys/one-query-for-a-customers-orders.ts: default
 scenarios/out-of-transaction-numbers:
-  scenarios/catalog/operations/transaction-id-wraparound.generated.ts: default
+  scenarios/catalog/generated/transaction-id-wraparound.generated.ts: default
 scenarios/outage-by-lease-length:
-  scenarios/catalog/failover/outage-by-lease-length.generated.ts: default
+  scenarios/catalog/generated/outage-by-lease-length.generated.ts: default
 scenarios/own-writes-on-a-secondary:
-  scenarios/catalog/consistency/own-writes-on-a-secondary.generated.ts: default
+  scenarios/catalog/generated/own-writes-on-a-secondary.generated.ts: default
 scenarios/path-of-a-request:
-  scenarios/catalog/cost/path-of-a-request.generated.ts: default
+  scenarios/catalog/generated/path-of-a-request.generated.ts: default
 scenarios/poison-record:
-  scenarios/catalog/streams/poison-record.generated.ts: default
+  scenarios/catalog/generated/poison-record.generated.ts: default
 scenarios/queries-in-key-order:
   scenarios/catalog/keys/queries-in-key-order.ts: default
 scenarios/raising-a-tables-throughput:
-  scenarios/catalog/throttling/raising-a-tables-throughput.generated.ts: default
+  scenarios/catalog/generated/raising-a-tables-throughput.generated.ts: default
 scenarios/ranges-that-move-in-use:
-  scenarios/catalog/operations/mongodb-range-migration.generated.ts: default
+  scenarios/catalog/generated/mongodb-range-migration.generated.ts: default
 scenarios/reads-back-in-time:
-  scenarios/catalog/consistency/session-guarantees.generated.ts: default
+  scenarios/catalog/generated/session-guarantees.generated.ts: default
 scenarios/released/exploring:
   scenarios/engine/model-checker/explore.ts: type ModelCheckFailure as BrokenPromise, type Exploration, type ExploreOptions, formatSearchStep as stepInWords
   api/compat/exploring.ts: explore, groupOf
@@ -1410,13 +1410,13 @@ scenarios/released/steps:
   scenarios/systems/dynamodb/step-scripts/show-state.ts: showLeases, showState
   scenarios/engine/step-scripts/clock.ts: tick, timer
 scenarios/repeatable-reads-and-lost-updates:
-  scenarios/catalog/transactions/repeatable-reads-and-lost-updates.generated.ts: default
+  scenarios/catalog/generated/repeatable-reads-and-lost-updates.generated.ts: default
 scenarios/replica-lag:
-  scenarios/catalog/consistency/replica-lag.generated.ts: default
+  scenarios/catalog/generated/replica-lag.generated.ts: default
 scenarios/rollback-after-fail-over:
-  scenarios/catalog/failover/mongodb-rollback.generated.ts: default
+  scenarios/catalog/generated/mongodb-rollback.generated.ts: default
 scenarios/rolling-deployment:
-  scenarios/catalog/operations/rolling-deployment.generated.ts: default
+  scenarios/catalog/generated/rolling-deployment.generated.ts: default
 scenarios/run:
   scenarios/engine/run.ts: type Progress, type RunOptions, type RunOutput, runScenario
   scenarios/engine/runner/record/trace-printer.ts: traceScenario
@@ -1549,7 +1549,7 @@ scenarios/scenario:
 scenarios/serial-reads-through-failures:
   scenarios/catalog/transactions/serial-reads-through-failures.ts: default
 scenarios/shards-under-random-faults:
-  scenarios/catalog/general/shards-under-random-faults.generated.ts: default
+  scenarios/catalog/generated/shards-under-random-faults.generated.ts: default
 scenarios/shrinking/ddmin:
   api/compat/engine.ts: ddmin
 scenarios/shrinking/least-run:
@@ -1575,15 +1575,15 @@ scenarios/shrinking/trial:
 scenarios/shrinking/write-down:
   scenarios/engine/shrinking/script-recorder.ts: recordScript as writeDown
 scenarios/siblings-without-a-failure:
-  scenarios/catalog/consistency/siblings-without-a-failure.generated.ts: default
+  scenarios/catalog/generated/siblings-without-a-failure.generated.ts: default
 scenarios/six-empty-servers-of-2019:
-  scenarios/catalog/operations/six-empty-servers-of-2019.generated.ts: default
+  scenarios/catalog/generated/six-empty-servers-of-2019.generated.ts: default
 scenarios/skew-uses-the-whole-table:
-  scenarios/catalog/throttling/skew-uses-the-whole-table.generated.ts: default
+  scenarios/catalog/generated/skew-uses-the-whole-table.generated.ts: default
 scenarios/sloppy-quorum-is-no-quorum:
-  scenarios/catalog/consistency/sloppy-quorum-is-no-quorum.generated.ts: default
+  scenarios/catalog/generated/sloppy-quorum-is-no-quorum.generated.ts: default
 scenarios/split-for-size:
-  scenarios/catalog/operations/split-for-size.generated.ts: default
+  scenarios/catalog/generated/split-for-size.generated.ts: default
 scenarios/step-scripts/clock:
   scenarios/engine/step-scripts/clock.ts: tick, timer
 scenarios/step-scripts/commands:
@@ -1626,13 +1626,13 @@ scenarios/steps/traffic:
 scenarios/steps/words:
   scenarios/engine/step-scripts/command-arguments.ts: findActor as actorNamed, splitTrailingCount as countAtEnd, isCount, parseDurationArgument as lengthOf, findRunningActor as runningActor, formatStageTime as timeText
 scenarios/stream-aggregate:
-  scenarios/catalog/streams/stream-aggregate.generated.ts: default
+  scenarios/catalog/generated/stream-aggregate.generated.ts: default
 scenarios/stream-readers:
-  scenarios/catalog/streams/stream-readers.generated.ts: default
+  scenarios/catalog/generated/stream-readers.generated.ts: default
 scenarios/stream-through-failover-and-split:
-  scenarios/catalog/streams/stream-through-failover-and-split.generated.ts: default
+  scenarios/catalog/generated/stream-through-failover-and-split.generated.ts: default
 scenarios/strong-reads-through-failover:
-  scenarios/catalog/consistency/strong-reads-through-failover.generated.ts: default
+  scenarios/catalog/generated/strong-reads-through-failover.generated.ts: default
 scenarios/systems/cassandra:
   scenarios/systems/cassandra.ts: cassandra, cassandraAt, cassandraVariants, judgedAsLinearizable
 scenarios/systems/cassandra/bugs:
@@ -1706,19 +1706,19 @@ scenarios/systems/single-copy:
 scenarios/systems/single-copy/bugs:
   scenarios/systems/single-copy/bugs.ts: default
 scenarios/testing/api:
-  properties/histories/acknowledged-writes-survive.ts: acknowledgedWritesSurvive
+  properties/checks/histories/acknowledged-writes-survive.ts: acknowledgedWritesSurvive
   sim/kernel/role.ts: type Address, type Effects, type Event, type Role, type RecoveredDisk as Survived
-  sim/parts/metered-request.ts: executeMeteredRequest as answer
+  sim/parts/items/metered-request.ts: executeMeteredRequest as answer
   scenarios/engine/scenario.ts: breaks, type Case, type Expectation, holds, reached, type Scenario, scenario, type Tenant, type Topology
   scenarios/engine/testing/check-failure.ts: BrokenPromise
   sim/client/call.ts: type Call
-  sim/parts/item-store.ts: applyRequest as carryOut, emptyStore, type ItemStore
+  sim/parts/items/item-store.ts: applyRequest as carryOut, emptyStore, type ItemStore
   properties/result.ts: type CaseResult, type PropertyResult, type RunResult
   properties/generators/setting-changes.ts: type SettingChangeOptions as ChangeOptions, settingChanges
   sim/client/workload/workload.ts: closedLoop, openLoop, type Workload
   properties/system-checks.ts: type CommitReader, type CommittedWrite, type Recorder, type SystemChecks, type SystemUnderTest, underTest
   scenarios/engine/testing/conformance.ts: checkConformance as conformanceOf, type ConformanceOptions, type ConformanceResult
-  sim/parts/setting.ts: count, duration, onOff, share
+  sim/parts/settings/setting.ts: count, duration, onOff, share
   sim/kernel/system.ts: type Deployment, type Plan, type PostureNow, type System, type Zone
   properties/generators/workloads.ts: type RandomWorkloadOptions as DrawnOptions, randomWorkloads as drawnWorkloads, type ScriptedWorkloadOptions as WrittenOptions, scriptedWorkloads as writtenWorkloads
   sim/client/workload/scripted-workload.ts: scriptedWorkload as writtenWorkload
@@ -1732,14 +1732,14 @@ scenarios/testing/api:
   properties/property.ts: type FinalProperty, type HistoryProperty, type Invariant, type Property
   scenarios/engine/testing/generated-scenarios.ts: generatedScenarios, type WorkloadContext as LoadPlace, type ScenarioOptions
   scenarios/engine/testing/random-faults.ts: type RandomFaultOptions as HardshipOptions, randomFaults as hardships, type RandomFaultOptions, randomFaults
-  properties/histories/linearizable.ts: linearizable
+  properties/checks/histories/linearizable.ts: linearizable
   sim/kernel/observer.ts: type Observer, type Step, type World
   properties/generators/operations.ts: type OperationClass, type OperationOptions, operations, singleItemClasses
   sim/kernel/topology.ts: place
   sim/client/workload/arrivals.ts: poisson
   scenarios/engine/testing/protocol.ts: type Protocol, protocol
-  sim/parts/region.ts: region
-  properties/dynamodb/finals/replicas-converge.ts: replicasConverge
+  sim/parts/replication/region.ts: region
+  properties/systems/dynamodb/finals/replicas-converge.ts: replicasConverge
   sim/client/operation.ts: type Request, type RequestId, type Response
   scenarios/engine/run.ts: type RunOptions, type RunOutput, runScenario
   properties/generators/fault-schedule.ts: type ScheduleOptions
@@ -1769,15 +1769,15 @@ scenarios/testing/simulate:
 scenarios/testing/topologies:
   scenarios/engine/testing/topologies.ts: topologies, type TopologyOptions
 scenarios/the-only-knob-is-the-read:
-  scenarios/catalog/consistency/read-consistency-options.generated.ts: default
+  scenarios/catalog/generated/read-consistency-options.generated.ts: default
 scenarios/thinking-inside-a-transaction:
-  scenarios/catalog/transactions/long-running-transactions.generated.ts: default
+  scenarios/catalog/generated/long-running-transactions.generated.ts: default
 scenarios/topics:
   scenarios/catalog/topics.ts: type Topic, topics
 scenarios/transaction-contention:
-  scenarios/catalog/transactions/transaction-contention.generated.ts: default
+  scenarios/catalog/generated/transaction-contention.generated.ts: default
 scenarios/transaction-cost:
-  scenarios/catalog/transactions/transaction-cost.generated.ts: default
+  scenarios/catalog/generated/transaction-cost.generated.ts: default
 scenarios/transactions-with-dying-coordinators:
   scenarios/catalog/transactions/transactions-with-dying-coordinators.ts: default
 scenarios/two-writes-at-one-instant:
@@ -1873,11 +1873,11 @@ scenarios/validation/tables:
 scenarios/validation/validate:
   scenarios/validation/validate.ts: resolveModelConfig as configOf, type ValidationOptions as Parameters, validate
 scenarios/wiped-replica:
-  scenarios/catalog/operations/wiped-replica.generated.ts: default
+  scenarios/catalog/generated/wiped-replica.generated.ts: default
 scenarios/write-quorum:
-  scenarios/catalog/cost/write-quorum.generated.ts: default
+  scenarios/catalog/generated/write-quorum.generated.ts: default
 scenarios/write-skew:
-  scenarios/catalog/transactions/write-skew.generated.ts: default
+  scenarios/catalog/generated/write-skew.generated.ts: default
 sim/client/another-round:
   sim/client/attempts.ts: retryCanceledTransaction as anotherRound
 sim/client/arrivals:
@@ -2101,10 +2101,10 @@ sim/former:
   sim/systems/dynamodb/partitions.ts: initialOnDemandPeaks as firstPeaks, getPreviousPeak as peakOf
   sim/kernel/hardware/machine-faults.ts: MachineFaults as Hardships
   api/compat/simulator.ts: type LineReader, type LogFormat, readerFor, replayUnits, rowOf, splitCsvLine, timesOutOfOrder
-  sim/parts/metered-request.ts: executeMeteredRequest as respond
-  sim/parts/sort-range.ts: toSortRange as sortRange
+  sim/parts/items/metered-request.ts: executeMeteredRequest as respond
+  sim/parts/items/sort-range.ts: toSortRange as sortRange
   scenarios/inputs/request-log/time-outliers.ts: type TimeOutlier as Stray, findTimeOutliers as strayTimes
-  sim/parts/item-store.ts: type ItemStore as TableState
+  sim/parts/items/item-store.ts: type ItemStore as TableState
   sim/client/request-log/recorded-log.ts: type RecordedOperation
   sim/systems/dns-2025/system.ts: table
 sim/kernel/agenda: sim/former
@@ -2273,20 +2273,20 @@ sim/kernel/world:
 sim/parts/adaptive-share:
   sim/systems/dynamodb/admission/adaptive-share.ts: adaptiveShares, type ControllerSettings, equalShare, type PartitionPeriod, countPartitionsNeeded as partitionsFor, staticShares
 sim/parts/attribute-value:
-  sim/parts/decimal.ts: canonicalNumber, type Decimal, parseDecimal as decimalOf
+  sim/parts/items/decimal.ts: canonicalNumber, type Decimal, parseDecimal as decimalOf
   api/compat/attribute-value.ts: type AttributeValue, type Item, findNumberError as whyRefuseNumber
   sim/systems/dynamodb/documents/binary.ts: base64Bytes, isBase64
 sim/parts/ballot:
-  sim/parts/ballot.ts: type Ballot, createNextBallot as ballotAfter, createBallot as ballotOf, formatBallot as ballotText, noBallot, getBallotProposer as proposerOf, getBallotRound as roundOf
+  sim/parts/replication/ballot.ts: type Ballot, createNextBallot as ballotAfter, createBallot as ballotOf, formatBallot as ballotText, noBallot, getBallotProposer as proposerOf, getBallotRound as roundOf
 sim/parts/bucket-map:
-  sim/parts/bucket-map.ts: type BucketMap, emptyBucketMap, listSortedEntries as entriesOf, fromEntries, insert, lookUp, remove
+  sim/parts/collections/bucket-map.ts: type BucketMap, emptyBucketMap, listSortedEntries as entriesOf, fromEntries, insert, lookUp, remove
 sim/parts/burst-bucket:
   sim/systems/dynamodb/admission/burst-bucket.ts: admit, burstBucket, type BurstBucket, type BurstSettings, chargeMore, type PaidBy, reallocate, returnUnused, type BurstConstraints as Surroundings, getAvailableTokens as tokensOf
 sim/parts/capacity-units:
-  sim/parts/capacity-units.ts: conditionCheckUnits, deleteUnits, type EntrySize, expiryUnits, indexWriteUnits, queryUnits, readUnits, failedConditionWriteUnits as refusedWriteUnits, replayedActionUnits, transactReadUnits, transactWriteUnits, writeUnits
+  sim/parts/items/capacity-units.ts: conditionCheckUnits, deleteUnits, type EntrySize, expiryUnits, indexWriteUnits, queryUnits, readUnits, failedConditionWriteUnits as refusedWriteUnits, replayedActionUnits, transactReadUnits, transactWriteUnits, writeUnits
   api/compat/dynamodb.ts: batchReadUnits, batchWriteUnits, fetchingQueryUnits
 sim/parts/condition:
-  sim/parts/condition.ts: type Condition, satisfies, type Value
+  sim/parts/items/condition.ts: type Condition, satisfies, type Value
 sim/parts/consensus/commit:
   sim/parts/consensus/commit.ts: applyUpTo, commit, sendCommitNotice
 sim/parts/consensus/context:
@@ -2332,50 +2332,50 @@ sim/parts/consensus/step-down:
 sim/parts/consensus/taking-over:
   sim/parts/consensus/takeover.ts: takeOver
 sim/parts/counted:
-  sim/parts/counted.ts: counted
+  sim/parts/text/counted.ts: counted
 sim/parts/counted-values:
-  sim/parts/counted-values.ts: CountedValues
+  sim/parts/collections/counted-values.ts: CountedValues
 sim/parts/describe-distribution:
   api/compat/dynamodb.ts: describeDistribution
 sim/parts/distribution-text:
-  sim/parts/distribution-text.ts: distribution, formatDistribution, parseDistribution
+  sim/parts/text/distribution-text.ts: distribution, formatDistribution, parseDistribution
 sim/parts/duration-text:
-  sim/parts/duration-text.ts: formatDuration, parseDuration
+  sim/parts/text/duration-text.ts: formatDuration, parseDuration
 sim/parts/earliest-first:
-  sim/parts/earliest-first.ts: EarliestFirst
+  sim/parts/collections/earliest-first.ts: EarliestFirst
 sim/parts/entry-chunks:
   sim/systems/dynamodb/request-path/entry-chunks.ts: splitIntoChunks as chunked, locateOverlap as overlapping, type OverlapLocation as Place, spliceChunks as spliced, findFloorIndex as startingAtOrBefore
 sim/parts/hash-buckets:
-  sim/parts/hash-buckets.ts: needsMoreBuckets as areFull, getBucketIndex as bucketOf, type Buckets, growBuckets as grown
+  sim/parts/collections/hash-buckets.ts: needsMoreBuckets as areFull, getBucketIndex as bucketOf, type Buckets, growBuckets as grown
 sim/parts/hash-ring:
-  sim/parts/hash-ring.ts: ringSize as circle, type HashRing, listOwnersFrom as ownersFrom, getCachedRingPosition as placeOf, computeRingPosition as positionOf, createHashRing as ringOf, type Token, findTokenIndex as tokenAt
+  sim/parts/replication/hash-ring.ts: ringSize as circle, type HashRing, listOwnersFrom as ownersFrom, getCachedRingPosition as placeOf, computeRingPosition as positionOf, createHashRing as ringOf, type Token, findTokenIndex as tokenAt
 sim/parts/heavy-hitters:
   sim/systems/dynamodb/storage-node/heavy-hitters.ts: countAccess as count, halveCounts as halve, type HeavyHitters, createHeavyHitters as heavyHitters, findHottestKey as hottest
 sim/parts/item-size:
-  sim/parts/item-size.ts: isKeyTooLong as isTooLongFor, itemSizeLimit, nestingLimit, numberSize, storedBytes, updateSize
+  sim/parts/items/item-size.ts: isKeyTooLong as isTooLongFor, itemSizeLimit, nestingLimit, numberSize, storedBytes, updateSize
   api/compat/attribute-value.ts: itemSize, valueSize, findItemError as whyRefuseItem, findKeyError as whyRefuseKey
 sim/parts/item-store:
-  sim/parts/item-store.ts: applyRequest as carryOut, emptyStore, type ItemRequestResult as Found, type ItemStore, readStorePage as pageOf, type StoredItem
+  sim/parts/items/item-store.ts: applyRequest as carryOut, emptyStore, type ItemRequestResult as Found, type ItemStore, readStorePage as pageOf, type StoredItem
 sim/parts/key-hash:
-  sim/parts/key-hash.ts: keyHash, getCachedKeyHash as knownHash, murmur128
+  sim/parts/items/key-hash.ts: keyHash, getCachedKeyHash as knownHash, murmur128
 sim/parts/key-pages:
-  sim/parts/key-pages.ts: insertKey as enter, type KeyPages, removeKey as leave, removeKeysFrom as leaveFrom, createKeyPages as pagesOf, type KeyVisitor as Visit, visitKeys as walk, visitKeysInReverse as walkBack
+  sim/parts/collections/key-pages.ts: insertKey as enter, type KeyPages, removeKey as leave, removeKeysFrom as leaveFrom, createKeyPages as pagesOf, type KeyVisitor as Visit, visitKeys as walk, visitKeysInReverse as walkBack
 sim/parts/key-range:
-  sim/parts/key-range.ts: areAdjacent, areDisjoint, contains, describeRange, evenRanges, inKeyOrder, isEmpty, type KeyRange, pointAt, computeHashSpaceFraction as shareOf, splitAt, wholeRange, findCoverageError as whyNotCovering
+  sim/parts/items/key-range.ts: areAdjacent, areDisjoint, contains, describeRange, evenRanges, inKeyOrder, isEmpty, type KeyRange, pointAt, computeHashSpaceFraction as shareOf, splitAt, wholeRange, findCoverageError as whyNotCovering
 sim/parts/key-sample:
   sim/systems/dynamodb/storage-node/key-sample.ts: defaultSplitRules, createKeySample as emptySample, computeHottestShare as hottestShare, findIsolatingSplitPoint as isolatingPoint, type KeySample, type KeySpan, computeSequentialShare as movingShare, recordKeyAccess as observe, type SampledAccess, findSplitPoint as splitPoint, type SplitRules, findReasonNotToSplit as whyNotSplit
 sim/parts/lines:
-  sim/parts/lines.ts: splitIntoLines as linesIn
+  sim/parts/text/lines.ts: splitIntoLines as linesIn
 sim/parts/longest-rise:
   sim/systems/dynamodb/storage-node/key-sample.ts: measureLongestIncreasingRun as longestRise
 sim/parts/merkle-tree:
-  sim/parts/merkle-tree.ts: compareHashes, emptyTree, hashAt, getLeafIndex as leafOf, type MerkleTree, type NodeHash as PlacedHash, rehash, rootIndex as rootPlace
+  sim/parts/replication/merkle-tree.ts: compareHashes, emptyTree, hashAt, getLeafIndex as leafOf, type MerkleTree, type NodeHash as PlacedHash, rehash, rootIndex as rootPlace
 sim/parts/metered-answer:
-  sim/parts/metered-request.ts: executeMeteredRequest as meteredAnswer
+  sim/parts/items/metered-request.ts: executeMeteredRequest as meteredAnswer
 sim/parts/ordered-map:
-  sim/parts/ordered-map.ts: emptyOrderedMap, entriesBetween, listSortedEntries as entriesOf, type Entry, fromEntries, insert, keepOrder, lookUp, type OrderedMap, type RangeReadOptions as Reading, remove, splitOff, visitBetween
+  sim/parts/collections/ordered-map.ts: emptyOrderedMap, entriesBetween, listSortedEntries as entriesOf, type Entry, fromEntries, insert, keepOrder, lookUp, type OrderedMap, type RangeReadOptions as Reading, remove, splitOff, visitBetween
 sim/parts/ordered-text:
-  sim/parts/ordered-text.ts: decodeOrderedNumber as numberOf, encodeOrderedNumber as orderedNumber, encodeOrderedText as orderedText, decodeOrderedText as textOf
+  sim/parts/items/ordered-text.ts: decodeOrderedNumber as numberOf, encodeOrderedNumber as orderedNumber, encodeOrderedText as orderedText, decodeOrderedText as textOf
 sim/parts/overlay-entry:
   sim/systems/dynamodb/request-path/partition-map.ts: overlayEntry as overlay
 sim/parts/partition-entry:
@@ -2383,43 +2383,43 @@ sim/parts/partition-entry:
 sim/parts/partition-map:
   sim/systems/dynamodb/request-path/partition-map.ts: coversAll, emptyPartitionMap, listTableEntries as entriesOfTable, findPartitionEntry as floor, type PartitionMap, describeCoverageGap as whyNotCovered, withEntries, withTable
 sim/parts/places:
-  sim/parts/slot-pool.ts: releaseSlot as leavePlace, createSlotPool as noPlaces, type SlotPool as Places, acquireSlot as takePlace
+  sim/parts/collections/slot-pool.ts: releaseSlot as leavePlace, createSlotPool as noPlaces, type SlotPool as Places, acquireSlot as takePlace
 sim/parts/prices:
-  sim/parts/prices.ts: type Bill, type BillLine, computeBill as billOf, binaryGigabyte, computeBreakEvenUtilization as breakEvenUtilisation, type Chargeable, type Commitment, commitments, type Consumption, toBilledGigabytes as gigabytesOf, northVirginia, type Price, type PriceList, toDollars
+  sim/parts/items/prices.ts: type Bill, type BillLine, computeBill as billOf, binaryGigabyte, computeBreakEvenUtilization as breakEvenUtilisation, type Chargeable, type Commitment, commitments, type Consumption, toBilledGigabytes as gigabytesOf, northVirginia, type Price, type PriceList, toDollars
 sim/parts/primary-key:
-  sim/parts/primary-key.ts: type Bounds, computeQueryBounds as boundsOf, getItemCollectionKey as collectionOf, type EntryKey, entryKey, itemKey, getKeySuccessor as next, parseEntryKey, parseItemKey, type PrimaryKey, type SortKey, type SortRange
+  sim/parts/items/primary-key.ts: type Bounds, computeQueryBounds as boundsOf, getItemCollectionKey as collectionOf, type EntryKey, entryKey, itemKey, getKeySuccessor as next, parseEntryKey, parseItemKey, type PrimaryKey, type SortKey, type SortRange
 sim/parts/quorum:
-  sim/parts/quorum.ts: majority, positionReachedBy
+  sim/parts/replication/quorum.ts: majority, positionReachedBy
 sim/parts/readable-keys:
   properties/recorders/readable-keys.ts: stripKeyHashes as readableKeys
 sim/parts/recent-map:
-  sim/parts/recent-map.ts: RecentMap, memoizeRecent as remembered
+  sim/parts/collections/recent-map.ts: RecentMap, memoizeRecent as remembered
 sim/parts/region:
-  sim/parts/region.ts: region
+  sim/parts/replication/region.ts: region
 sim/parts/replay-window:
-  sim/parts/replay-window.ts: admitOnce, emptyWindow, type ReplayWindow
+  sim/parts/collections/replay-window.ts: admitOnce, emptyWindow, type ReplayWindow
 sim/parts/replicated-log:
-  sim/parts/replicated-log.ts: append, emptyLog, type Lsn, overwrite, type Positioned, recordAt, recordsBetween, type ReplicatedLog, trimBefore, truncateAfter
+  sim/parts/replication/replicated-log.ts: append, emptyLog, type Lsn, overwrite, type Positioned, recordAt, recordsBetween, type ReplicatedLog, trimBefore, truncateAfter
 sim/parts/ring-layout:
-  sim/parts/ring-layout.ts: type RingLayoutOptions as LayoutAsked, createRingLayout as layRing, listRangeOwners as ownersOf, rangeEnd, type RingLayout, type RingStrategy
+  sim/parts/replication/ring-layout.ts: type RingLayoutOptions as LayoutAsked, createRingLayout as layRing, listRangeOwners as ownersOf, rangeEnd, type RingLayout, type RingStrategy
 sim/parts/setting:
-  sim/parts/setting.ts: choice, count, defaults, duration, onOff, type Setting, type Settings, type DisplayedSetting as SettingShown, share, listDisplayedSettings as shownSettings, type Values
+  sim/parts/settings/setting.ts: choice, count, defaults, duration, onOff, type Setting, type Settings, type DisplayedSetting as SettingShown, share, listDisplayedSettings as shownSettings, type Values
 sim/parts/setting-texts:
-  sim/parts/setting-texts.ts: type InjectedBugTable as Mistakes, type SettingTexts, settingTexts
+  sim/parts/settings/setting-texts.ts: type InjectedBugTable as Mistakes, type SettingTexts, settingTexts
 sim/parts/skewed-delay:
   sim/systems/dynamodb/index-propagation/skewed-delay.ts: type DelayPercentiles as Skew, computeSkewedDelay as skewed
 sim/parts/sort-range:
-  sim/parts/sort-range.ts: toSortRange as sortRange
+  sim/parts/items/sort-range.ts: toSortRange as sortRange
 sim/parts/stored-list:
-  sim/parts/stored-list.ts: type RowGroup as Piece, iterateInGroups as piecesOf, type Rows, storedList
+  sim/parts/collections/stored-list.ts: type RowGroup as Piece, iterateInGroups as piecesOf, type Rows, storedList
 sim/parts/throughput-window:
   sim/systems/dynamodb/admission/throughput-window.ts: getTimeAboveThreshold as aboveFor, consume, isWindowEmpty as isSilent, meanOver, throughputWindow, type ThroughputWindow, type WindowSettings
 sim/parts/token-bucket:
   sim/systems/dynamodb/admission/token-bucket.ts: available, changeRate, charge, emptyBucket, fullBucket, refundTokens as giveBack, hasTokens as holds, refill, take, type TokenBucket
 sim/parts/utf8:
-  sim/parts/utf8.ts: utf8Length, encodeUtf8 as utf8Of
+  sim/parts/items/utf8.ts: utf8Length, encodeUtf8 as utf8Of
 sim/parts/vector-clock:
-  sim/parts/vector-clock.ts: type ClockEntry, internNodeName as clockName, updateClockEntry as counted, getNodeCount as countOf, descends, mergeClocks as merged, type VectorClock
+  sim/parts/replication/vector-clock.ts: type ClockEntry, internNodeName as clockName, updateClockEntry as counted, getNodeCount as countOf, descends, mergeClocks as merged, type VectorClock
 sim/systems/cassandra/batch-log-nodes:
   sim/systems/cassandra/batches.ts: chooseBatchLogNodes as batchLogNodes
 sim/systems/cassandra/batches:
@@ -2843,7 +2843,7 @@ sim/systems/dynamodb/global-tables/versions:
   sim/systems/dynamodb/global-tables/versions.ts: isNewer, nextVersion, type Version
 sim/systems/dynamodb/hardware:
   sim/systems/dynamodb/hardware.ts: storageDisk
-  sim/parts/region.ts: betweenRegions, createMultiRegionTopology as overRegions, region
+  sim/parts/replication/region.ts: betweenRegions, createMultiRegionTopology as overRegions, region
 sim/systems/dynamodb/index-propagation/back-pressure:
   sim/systems/dynamodb/index-propagation/back-pressure.ts: findIndexBackPressure as fullIndex, computeIndexQueueLimit as mostWaiting
 sim/systems/dynamodb/index-propagation/backfill:
@@ -3259,7 +3259,7 @@ sim/systems/metadata-2015/describe:
   sim/systems/metadata-2015/describe.ts: describe
 sim/systems/metadata-2015/former:
   sim/systems/metadata-2015/state.ts: type Absence, buggy, createServerState as newServer, type ServerSetup, type ServerState, addToSecondCounter as tally
-  sim/parts/item-store.ts: type StoredItem as Item
+  sim/parts/items/item-store.ts: type StoredItem as Item
 sim/systems/metadata-2015/items:
   sim/systems/metadata-2015/storage-server.ts: serveItemRequest as answerRequest
 sim/systems/metadata-2015/membership:
@@ -3277,7 +3277,7 @@ sim/systems/metadata-2015/settings:
   api/compat/settings.ts: configureMetadata as configure, metadataSettings as settings
 sim/systems/metadata-2015/state:
   sim/systems/metadata-2015/state.ts: type Absence, buggy, createServerState as newServer, type ServerSetup, type ServerState, addToSecondCounter as tally
-  sim/parts/item-store.ts: type StoredItem as Item
+  sim/parts/items/item-store.ts: type StoredItem as Item
 sim/systems/metadata-2015/storage-server:
   sim/systems/metadata-2015/storage-server.ts: storageServer
 sim/systems/metadata-2015/system:
@@ -3327,7 +3327,7 @@ sim/systems/mongodb/messages:
   sim/systems/mongodb/messages.ts: type SessionResponse as Answer, type RoutedMongoRequest as Ask, type InitialSyncRequest as AskCopy, type MongoRequest as Asked, type Batch, type CannotTail, type InitialSyncData as Copy, type DataSnapshot as DataCopy, type Heartbeat, type Hello, type HelloReply, type LastVote, type MemberMessage, type MongoEffects, type MongoMessage, type MongoRecord, type NotPrimary, type Position, type PrimarySeen, type RequestVote, type StaleConfig, type StepUpRequest as StandNow, type Status, type StopTailing, type Tail, type RollbackRecord as Undone, type Vote
 sim/systems/mongodb/naming:
   sim/systems/mongodb/documents.ts: type DocumentKey
-  sim/parts/item-name.ts: pickKeyFields as keyOf, formatItemName as nameOf
+  sim/parts/items/item-name.ts: pickKeyFields as keyOf, formatItemName as nameOf
 sim/systems/mongodb/one-request:
   sim/systems/mongodb/single-request-transactions.ts: runReadTransaction as readAll, runWriteTransaction as writeAll
 sim/systems/mongodb/oplog:
@@ -3445,7 +3445,7 @@ sim/systems/relational/replay:
 sim/systems/relational/replication:
   sim/systems/relational/replication.ts: createStandbyStates as newStandbys, onLogMismatch as onMisfit, onStandbyStatus as onReceived, probeSilentStandbys as onResend, onStream, reportStandbyStatus as report, streamFlushedRecords as streamNew
 sim/systems/relational/rows:
-  sim/parts/item-name.ts: formatItemName as nameOf, pickKeyFields as rowKeyOf
+  sim/parts/items/item-name.ts: formatItemName as nameOf, pickKeyFields as rowKeyOf
   sim/systems/relational/rows.ts: type Change, type Row, getRowAt as rowAt, type RowKey, type Rows, installRowVersion as showChange
 sim/systems/relational/scans:
   sim/systems/relational/scans.ts: beginScan, cancelScans, computeCleanupLsn as cleanedBy, findFirstRecoveryConflict as firstConflict, getOldestScanLsn as neededByScans, onScanTimer

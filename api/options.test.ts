@@ -1,5 +1,5 @@
 import test from "ava";
-import leaderCrash from "../scenarios/catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../scenarios/catalog/generated/leader-crash.generated.ts";
 import * as aws from "./aws.ts";
 import * as main from "./index.ts";
 import * as tools from "./tools.ts";

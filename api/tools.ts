@@ -6,7 +6,7 @@ export {
   parseTables,
   type TableDefinition,
 } from "../aws/table-definition.ts";
-export type { CapacityPlan } from "../properties/capacity-plan.ts";
+export type { CapacityPlan } from "../properties/capacity/capacity-plan.ts";
 export { elle } from "../properties/export/elle.ts";
 export type { ExportFormat } from "../properties/export/export-format.ts";
 export {
@@ -32,8 +32,8 @@ export type { RecordedLog } from "../sim/client/request-log/recorded-log.ts";
 
 // Supporting types of `quorate/tools`
 
-export type { RegionalPrices } from "../properties/bills.ts";
-export type { TestedOpposite } from "../properties/capacity-answer.ts";
+export type { RegionalPrices } from "../properties/capacity/bills.ts";
+export type { TestedOpposite } from "../properties/capacity/capacity-answer.ts";
 export type {
   Assumption,
   CapacitySeries,
@@ -46,7 +46,7 @@ export type {
   ThrottleCause,
   Unobserved,
   WorstMoment,
-} from "../properties/capacity-plan.ts";
+} from "../properties/capacity/capacity-plan.ts";
 export type { ExportEvent, ExportedOperation } from "../properties/export/export-format.ts";
 export type { Interval } from "../properties/export/shiviz.ts";
 export type { TrialOutcome } from "../scenarios/capacity/advice.ts";
@@ -63,4 +63,4 @@ export type { JsonObject } from "../scenarios/inputs/parsing.ts";
 export type { LogTable } from "../scenarios/inputs/request-log/columns.ts";
 export type { ReadLogOptions } from "../scenarios/inputs/request-log/read-log.ts";
 export type { WorkloadFlagValues } from "../scenarios/inputs/workload/workload-flag-parser.ts";
-export type { Price, PriceList } from "../sim/parts/prices.ts";
+export type { Price, PriceList } from "../sim/parts/items/prices.ts";

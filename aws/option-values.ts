@@ -2,8 +2,8 @@
 
 import { inspect } from "node:util";
 import type { Duration } from "../sim/kernel/time.ts";
-import { parseDuration } from "../sim/parts/duration-text.ts";
-import { acceptKeys, validateOptions } from "../sim/parts/options.ts";
+import { acceptKeys, validateOptions } from "../sim/parts/settings/options.ts";
+import { parseDuration } from "../sim/parts/text/duration-text.ts";
 
 export type OptionRule = readonly [expected: string, isValid: (value: unknown) => boolean];
 

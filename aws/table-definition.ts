@@ -21,7 +21,7 @@ import {
   parseWorkloadFlags,
   type WorkloadFlagValues,
 } from "../scenarios/inputs/workload/workload-flag-parser.ts";
-import { type OptionKeys, validateOptions } from "../sim/parts/options.ts";
+import { type OptionKeys, validateOptions } from "../sim/parts/settings/options.ts";
 import { hclParser } from "./hcl-parser.ts";
 import { ApiError } from "./operations/api-error.ts";
 import { validateConstraints } from "./operations/shapes/constraints.ts";

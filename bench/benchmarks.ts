@@ -1,4 +1,4 @@
-import { createRingLayout } from "../sim/parts/ring-layout.ts";
+import { createRingLayout } from "../sim/parts/replication/ring-layout.ts";
 import { type Benchmark, scaled } from "./benchmark.ts";
 import { catalog } from "./catalog.ts";
 import { checkStored } from "./check-stored.ts";

@@ -1,11 +1,18 @@
 /** Measures checking stored histories: long histories of one object, and many short ones. */
 
-import { checkLinearizable } from "../properties/linearizability/check.ts";
-import { casRegister } from "../properties/linearizability/models/cas-register.ts";
-import { createMultiObjectModel } from "../properties/linearizability/models/multi-object.ts";
-import { type RegisterCall, register } from "../properties/linearizability/models/register.ts";
-import { createPart, type Part, type TimedCall } from "../properties/linearizability/part.ts";
-import { checkText } from "../properties/stored/check-text.ts";
+import { checkText } from "../properties/checks/history-files/check-text.ts";
+import { checkLinearizable } from "../properties/checks/linearizability/check.ts";
+import { casRegister } from "../properties/checks/linearizability/models/cas-register.ts";
+import { createMultiObjectModel } from "../properties/checks/linearizability/models/multi-object.ts";
+import {
+  type RegisterCall,
+  register,
+} from "../properties/checks/linearizability/models/register.ts";
+import {
+  createPart,
+  type Part,
+  type TimedCall,
+} from "../properties/checks/linearizability/part.ts";
 import { createStreams, type RandomStream } from "../sim/kernel/random/random.ts";
 import { type Benchmark, type BenchmarkResult, type Effort, scaled } from "./benchmark.ts";
 import { measureCpuSeconds, measureInterleaved, median } from "./measure.ts";

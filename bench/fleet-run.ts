@@ -12,7 +12,7 @@ import { uniformKeys } from "../sim/client/workload/keys.ts";
 import { type Load, openLoop } from "../sim/client/workload/workload.ts";
 import { createSimulation, type Simulation } from "../sim/kernel/simulation.ts";
 import { seconds } from "../sim/kernel/time.ts";
-import { region } from "../sim/parts/region.ts";
+import { region } from "../sim/parts/replication/region.ts";
 import type { Config } from "../sim/systems/dynamodb/config.ts";
 import type { TableSpec } from "../sim/systems/dynamodb/tables.ts";
 

@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { loadSystemBugs } from "../cli/commands/bugs/bug-catalogs.ts";
 import type { Summary } from "../cli/commands/sweep/summary.ts";
 import { fuzzGenerators } from "../scenarios/engine/fuzz/databases.ts";
-import { didYouMean } from "../sim/parts/nearest.ts";
+import { didYouMean } from "../sim/parts/text/nearest.ts";
 
 const cpuSecondsPerBug = 30;
 

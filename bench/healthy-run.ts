@@ -7,7 +7,7 @@ import type { World } from "../properties/property.ts";
 import { recordHistory } from "../properties/recorders/history-recorder.ts";
 import { monitorInvariants } from "../properties/recorders/invariant-monitor.ts";
 import { getSystemChecks } from "../properties/system-checks.ts";
-import healthyDay from "../scenarios/catalog/cost/healthy-day.generated.ts";
+import healthyDay from "../scenarios/catalog/generated/healthy-day.generated.ts";
 import { selectInvariants } from "../scenarios/engine/runner/evaluate/select-checks.ts";
 import { prepare } from "../scenarios/engine/runner/prepare/prepare.ts";
 import { toSimulationOptions } from "../scenarios/engine/runner/prepare/simulation-options.ts";

@@ -1,7 +1,7 @@
 /** Measures the work that follows a run: checking its history and rendering its report. */
 
-import { linearizable } from "../properties/histories/linearizable.ts";
-import { logOrderIsLinearizable } from "../properties/histories/log-order-is-linearizable.ts";
+import { linearizable } from "../properties/checks/histories/linearizable.ts";
+import { logOrderIsLinearizable } from "../properties/checks/histories/log-order-is-linearizable.ts";
 import { renderReport } from "../reports/page.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import { seconds } from "../sim/kernel/time.ts";

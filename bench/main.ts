@@ -8,7 +8,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { createPaint, getOutputWidth } from "../cli/terminal/terminal.ts";
-import { didYouMean } from "../sim/parts/nearest.ts";
+import { didYouMean } from "../sim/parts/text/nearest.ts";
 import type { Benchmark, BenchmarkResult, Effort } from "./benchmark.ts";
 import { benchmarks } from "./benchmarks.ts";
 import { type BenchmarkRun, replaceFigures } from "./manual-page.ts";

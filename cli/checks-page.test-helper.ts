@@ -1,27 +1,27 @@
 /** Generates docs/checks.md from the checks that the modules of properties/ export. */
 
 import { readdirSync, readFileSync } from "node:fs";
-import { checkAliases, getCheckName } from "../properties/check-aliases.ts";
-import { splitsAndRepairsFinish } from "../properties/dynamodb/background-work.ts";
+import { checkAliases, getCheckName } from "../properties/checks/check-aliases.ts";
+import { above } from "../properties/checks/figures/above.ts";
+import { alike, timesThatOf, within } from "../properties/checks/figures/figures.ts";
+import { atMost } from "../properties/checks/finals/at-most.ts";
+import { answeredWithin } from "../properties/checks/histories/answered-within.ts";
+import { causalReads, neverBackInTime } from "../properties/checks/histories/never-back-in-time.ts";
+import { outageAtMost } from "../properties/checks/histories/outage-at-most.ts";
+import { servedFrom } from "../properties/checks/histories/served-from.ts";
+import { writesResume } from "../properties/checks/histories/writes-resume.ts";
+import { logInvariants } from "../properties/checks/replicated-log/log-invariants.ts";
+import type { Property } from "../properties/property.ts";
+import { splitsAndRepairsFinish } from "../properties/systems/dynamodb/background-work.ts";
 import {
   keepTheirReads,
   keepTheirWrites,
-} from "../properties/dynamodb/histories/sessions-across-regions.ts";
-import { throttlingErrorsAreCorrect } from "../properties/dynamodb/histories/throttling-errors-are-correct.ts";
-import { above } from "../properties/figures/above.ts";
-import { alike, timesThatOf, within } from "../properties/figures/figures.ts";
-import { atMost } from "../properties/finals/at-most.ts";
-import { answeredWithin } from "../properties/histories/answered-within.ts";
-import { causalReads, neverBackInTime } from "../properties/histories/never-back-in-time.ts";
-import { outageAtMost } from "../properties/histories/outage-at-most.ts";
-import { servedFrom } from "../properties/histories/served-from.ts";
-import { writesResume } from "../properties/histories/writes-resume.ts";
-import { metadataFleetRecovers } from "../properties/metadata-2015/finals/metadata-fleet-recovers.ts";
-import { metadataOverloadEnds } from "../properties/metadata-2015/finals/metadata-overload-ends.ts";
-import { metadataWorkIsConstant } from "../properties/metadata-2015/finals/metadata-work-is-constant.ts";
-import type { Property } from "../properties/property.ts";
-import { logInvariants } from "../properties/replicated-log/log-invariants.ts";
-import { servesRequests } from "../scenarios/inputs/scenario-file/expectations.ts";
+} from "../properties/systems/dynamodb/histories/sessions-across-regions.ts";
+import { throttlingErrorsAreCorrect } from "../properties/systems/dynamodb/histories/throttling-errors-are-correct.ts";
+import { metadataFleetRecovers } from "../properties/systems/metadata-2015/finals/metadata-fleet-recovers.ts";
+import { metadataOverloadEnds } from "../properties/systems/metadata-2015/finals/metadata-overload-ends.ts";
+import { metadataWorkIsConstant } from "../properties/systems/metadata-2015/finals/metadata-work-is-constant.ts";
+import { servesRequests } from "../scenarios/inputs/scenario-file/expect/expectations.ts";
 import { ms, seconds } from "../sim/kernel/time.ts";
 
 const withExamples = <Arguments extends unknown[]>(

@@ -5,8 +5,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import test from "ava";
-import { getCheckName } from "../properties/check-aliases.ts";
-import { messagesConserved } from "../properties/invariants/messages-conserved.ts";
+import { getCheckName } from "../properties/checks/check-aliases.ts";
+import { messagesConserved } from "../properties/checks/invariants/messages-conserved.ts";
 import type { SystemChecks } from "../properties/system-checks.ts";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
@@ -34,7 +34,7 @@ const banned: readonly (readonly [pattern: RegExp, instead: string, except?: Reg
     "the event queue",
     // These files import a system's code on demand, before a run starts. The playground's scripts
     // wait for their worker and simulate nothing themselves. The PNG export waits for an image.
-    /^scenarios\/(comparison\/(contenders|port-scenario|deployments)|engine\/study\/(study|edit-scenario)|releases\/adapters|systems\/databases|inputs\/scenario-file\/(scenario-file|scenario-reader|systems))\.ts$|^reports\/browser\/(playground|plan-tab|chart-export)[\w-]*\.ts$/,
+    /^scenarios\/(comparison\/(contenders|port-scenario|deployments)|engine\/study\/(study|edit-scenario)|releases\/adapters|systems\/databases|inputs\/scenario-file\/(scenario-file|scenario-reader|deployment\/systems))\.ts$|^reports\/browser\/(playground|plan-tab|chart-export)[\w-]*\.ts$/,
   ],
   [/\bset(Timeout|Interval|Immediate)\b|\bqueueMicrotask\b/, "effects.setTimer"],
   [/\bMath\.(log|log2|log10|log1p|exp|expm1|sin|cos|tan|pow|cbrt|sinh|tanh)\b/, "exact-math.ts"],
@@ -91,7 +91,7 @@ test("every run checks all invariants of its system and all generic invariants",
     .filter((file) => file.includes("/invariants/"))
     .map((file) => file.replace(/^.*\//, "").replace(".ts", ""));
   const declared = new Set([messagesConserved.name]);
-  for (const file of pure.filter((path) => /^properties\/[^/]+\/checks\.ts$/.test(path))) {
+  for (const file of pure.filter((path) => /^properties\/systems\/[^/]+\/checks\.ts$/.test(path))) {
     const exported: Record<string, Partial<SystemChecks>> = await import(`../${file}`);
     for (const { name } of Object.values(exported).flatMap(({ invariants = [] }) => invariants)) {
       declared.add(getCheckName(name));

@@ -1,5 +1,5 @@
 import { Command, type CommanderError } from "commander";
-import { didYouMean } from "../sim/parts/nearest.ts";
+import { didYouMean } from "../sim/parts/text/nearest.ts";
 import type { ExitCode } from "./exit-code.ts";
 import type { Io } from "./io.ts";
 import { UsageError } from "./usage-error.ts";

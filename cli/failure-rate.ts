@@ -1,4 +1,4 @@
-import { shareText } from "../properties/number-text.ts";
+import { shareText } from "../properties/outcome/number-text.ts";
 import { computeWilsonInterval } from "../reports/wilson.ts";
 
 export interface FailureRateInterval {

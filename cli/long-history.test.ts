@@ -4,17 +4,17 @@
  */
 
 import test from "ava";
+import { checkQuorateHistory } from "../properties/checks/history-files/check-text.ts";
+import {
+  isLineDelimitedQuorateHistory,
+  readQuorateHistory,
+} from "../properties/checks/history-files/quorate-history.ts";
 import { elle } from "../properties/export/elle.ts";
 import { exportHistory } from "../properties/export/exported-lines.ts";
 import { historyLines } from "../properties/export/history-lines.ts";
 import { jepsenEdn } from "../properties/export/jepsen-edn.ts";
 import { porcupine } from "../properties/export/porcupine.ts";
-import { checkQuorateHistory } from "../properties/stored/check-text.ts";
-import {
-  isLineDelimitedQuorateHistory,
-  readQuorateHistory,
-} from "../properties/stored/quorate-history.ts";
-import leaderCrash from "../scenarios/catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../scenarios/catalog/generated/leader-crash.generated.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import { scratchInMemory } from "../sim/kernel/scratch.test-helper.ts";
 

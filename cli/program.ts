@@ -2,7 +2,7 @@ import { CommanderError } from "commander";
 import { resolveScenarioAlias } from "../scenarios/catalog/aliases.ts";
 import { FaultError } from "../sim/faults/fault-error.ts";
 import { getErrorLocation } from "../sim/kernel/assert.ts";
-import { didYouMean } from "../sim/parts/nearest.ts";
+import { didYouMean } from "../sim/parts/text/nearest.ts";
 import { readScenarioIndex } from "./catalog/scenario-index.ts";
 import { isFile } from "./catalog/user-scenario/path.ts";
 import { describeUserCodeError } from "./catalog/user-scenario/user-code-error.ts";

@@ -5,15 +5,15 @@ import { prepare } from "../scenarios/engine/runner/prepare/prepare.ts";
 import type { Scenario } from "../scenarios/engine/scenario.ts";
 import { clientSettings } from "../sim/client/settings.ts";
 import { presets } from "../sim/client/workload/presets.ts";
-import { type AliasScope, listAliases } from "../sim/parts/resolve-aliases.ts";
+import { type AliasScope, listAliases } from "../sim/parts/settings/resolve-aliases.ts";
 import {
   type DisplayedSetting,
   defaults,
   listDisplayedSettings,
   type Settings,
   toStandardSettings,
-} from "../sim/parts/setting.ts";
-import { settingAliases } from "../sim/parts/setting-aliases.ts";
+} from "../sim/parts/settings/setting.ts";
+import { settingAliases } from "../sim/parts/settings/setting-aliases.ts";
 
 export function settingsPage(scenarios: readonly Scenario[]): string {
   const systems = [...settingsBySystem(scenarios)].sort(([one], [other]) => (one < other ? -1 : 1));

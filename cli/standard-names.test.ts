@@ -7,9 +7,9 @@ import {
   findBreakReason,
   getCheckName,
   toCheckId,
-} from "../properties/check-aliases.ts";
-import { within } from "../properties/figures/figures.ts";
-import { queriesAreCorrect } from "../properties/histories/queries-are-correct.ts";
+} from "../properties/checks/check-aliases.ts";
+import { within } from "../properties/checks/figures/figures.ts";
+import { queriesAreCorrect } from "../properties/checks/histories/queries-are-correct.ts";
 import type { RunResult } from "../properties/result.ts";
 import { getSystemChecks, underTest } from "../properties/system-checks.ts";
 import { runScenario } from "../scenarios/engine/run.ts";

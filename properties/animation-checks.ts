@@ -1,7 +1,7 @@
 import type { RoleView } from "../sim/kernel/observer.ts";
 import type { AnyMessage, AnyRole } from "../sim/kernel/role.ts";
-import type { Value } from "../sim/parts/condition.ts";
-import type { LogPositions } from "./animation.ts";
+import type { Value } from "../sim/parts/items/condition.ts";
+import type { LogPositions } from "./results/animation.ts";
 
 /** The members of `SystemChecks` with which an animation shows the protocol. */
 export interface AnimationChecks {

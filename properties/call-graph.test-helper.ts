@@ -10,7 +10,7 @@ import { parseSync } from "@swc/core";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
 
-/** A file and a declaration, such as "sim/parts/quorum.ts majority". */
+/** A file and a declaration, such as "sim/parts/replication/quorum.ts majority". */
 export type DeclarationId = string;
 
 interface Source {

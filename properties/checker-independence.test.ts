@@ -11,13 +11,13 @@ import { type DeclarationId, findCallPath, parseSource } from "./call-graph.test
 
 /** The protocol's decision functions, each with the checker's independent equivalent. */
 const decisionFunctions: Readonly<Record<DeclarationId, string>> = {
-  "sim/parts/quorum.ts majority": "rules/majority.ts",
-  "sim/parts/quorum.ts positionReachedBy": "rules/majority.ts",
-  "sim/parts/condition.ts satisfies": "rules/condition.ts",
-  "sim/parts/capacity-units.ts readUnits": "rules/capacity-units.ts",
-  "sim/parts/capacity-units.ts writeUnits": "rules/capacity-units.ts",
-  "sim/parts/capacity-units.ts indexWriteUnits": "dynamodb/rules/write-charge.ts",
-  "sim/parts/key-range.ts contains": "dynamodb/rules/key-range.ts",
+  "sim/parts/replication/quorum.ts majority": "rules/majority.ts",
+  "sim/parts/replication/quorum.ts positionReachedBy": "rules/majority.ts",
+  "sim/parts/items/condition.ts satisfies": "rules/condition.ts",
+  "sim/parts/items/capacity-units.ts readUnits": "rules/capacity-units.ts",
+  "sim/parts/items/capacity-units.ts writeUnits": "rules/capacity-units.ts",
+  "sim/parts/items/capacity-units.ts indexWriteUnits": "dynamodb/rules/write-charge.ts",
+  "sim/parts/items/key-range.ts contains": "dynamodb/rules/key-range.ts",
   "sim/systems/cassandra/levels.ts computeRequiredResponses": "cassandra/rules/quorums.ts",
   "sim/systems/cassandra/rows.ts mergeRows": "cassandra/rules/later-write.ts",
   "sim/systems/mongodb/concerns.ts getImplicitWriteConcern": "mongodb/rules/enough-members.ts",

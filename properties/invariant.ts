@@ -1,7 +1,7 @@
 import type { RoleStep, Step, World } from "../sim/kernel/observer.ts";
 import type { AnyRole, Role } from "../sim/kernel/role.ts";
-import { type OptionKeys, validateOptions } from "../sim/parts/options.ts";
-import { addReleasedFields } from "../sim/parts/released-fields.ts";
+import { type OptionKeys, validateOptions } from "../sim/parts/settings/options.ts";
+import { addReleasedFields } from "../sim/parts/settings/released-fields.ts";
 import { descriptionKeys, type Finding, type Invariant, type Watcher } from "./property.ts";
 
 /** If an invariant watches one role, a step has the types of that role's state and messages. */

@@ -8,8 +8,8 @@ import type { Step, World } from "../sim/kernel/observer.ts";
 import type { AnyRole } from "../sim/kernel/role.ts";
 import type { Subscription } from "../sim/kernel/subscription.ts";
 import type { SimTime } from "../sim/kernel/time.ts";
-import { validateOptions } from "../sim/parts/options.ts";
-import { addReleasedFields, readField } from "../sim/parts/released-fields.ts";
+import { validateOptions } from "../sim/parts/settings/options.ts";
+import { addReleasedFields, readField } from "../sim/parts/settings/released-fields.ts";
 import type { CaseFacts } from "./facts/case-facts.ts";
 import type { MetricScope } from "./metrics/metric-scope.ts";
 

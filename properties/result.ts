@@ -5,26 +5,32 @@
 
 import type { Operation } from "../sim/client/history.ts";
 import type { EffectiveSetting } from "../sim/kernel/system.ts";
-import type { Animation } from "./animation.ts";
-import type { Bills, Usage } from "./bills.ts";
-import type { CapacityAnswer } from "./capacity-answer.ts";
-import type { DemandTimeline } from "./capacity-demand.ts";
-import type { ClientImpact } from "./client-impact.ts";
-import type { StatusInterval, Window } from "./diagram-data.ts";
+import type { Bills, Usage } from "./capacity/bills.ts";
+import type { CapacityAnswer } from "./capacity/capacity-answer.ts";
+import type { DemandTimeline } from "./capacity/capacity-demand.ts";
 import type { Examples } from "./examples/example-data.ts";
 import type { CaseFacts } from "./facts/case-facts.ts";
 import type { IncidentRequests, RelatedWrites } from "./facts/incident.ts";
 import type { SkippedCheck } from "./guarantee.ts";
-import type { LagDistribution } from "./lag-distribution.ts";
-import type { Lead } from "./lead.ts";
 import type { Metrics } from "./metrics/metric-values.ts";
-import type { MinimalRun } from "./minimal-run.ts";
 import type { Topic } from "./outcome/outcome-types.ts";
 import type { CheckDescription, FoundAnomaly, Measure, Verdict } from "./property.ts";
-import type { ConsumerProgress, IndexTimeline, TokenTimeline } from "./recorded-timelines.ts";
-import type { RequestPaths } from "./request-paths.ts";
-import type { CaseInputs, RecordedInputs } from "./run-inputs.ts";
+import type { Animation } from "./results/animation.ts";
+import type { ClientImpact } from "./results/client-impact.ts";
+import type { StatusInterval, Window } from "./results/diagram-data.ts";
+import type { LagDistribution } from "./results/lag-distribution.ts";
+import type { Lead } from "./results/lead.ts";
+import type { MinimalRun } from "./results/minimal-run.ts";
+import type {
+  ConsumerProgress,
+  IndexTimeline,
+  TokenTimeline,
+} from "./results/recorded-timelines.ts";
+import type { RequestPaths } from "./results/request-paths.ts";
+import type { CaseInputs, RecordedInputs } from "./results/run-inputs.ts";
 
+export type { DemandSeries, ResourceDemand, ThrottlingCause } from "./capacity/capacity-demand.ts";
+export type { Measure } from "./property.ts";
 export type {
   Animation,
   AnimationRole,
@@ -32,9 +38,8 @@ export type {
   LeaseChange,
   PartitionInterval,
   ReplicaValueChange,
-} from "./animation.ts";
-export type { DemandSeries, ResourceDemand, ThrottlingCause } from "./capacity-demand.ts";
-export type { NetworkSide } from "./client-impact.ts";
+} from "./results/animation.ts";
+export type { NetworkSide } from "./results/client-impact.ts";
 export type {
   DrawnMark,
   DrawnMessage,
@@ -42,17 +47,16 @@ export type {
   StatusInterval,
   StatusStyle,
   Window,
-} from "./diagram-data.ts";
-export type { LagDistribution } from "./lag-distribution.ts";
-export type { DivergentEvent, MinimalRun, NearestPass } from "./minimal-run.ts";
-export type { Measure } from "./property.ts";
+} from "./results/diagram-data.ts";
+export type { LagDistribution } from "./results/lag-distribution.ts";
+export type { DivergentEvent, MinimalRun, NearestPass } from "./results/minimal-run.ts";
 export type {
   BucketLevels,
   ConsumerPosition,
   ConsumerProgress,
   IndexTimeline,
   TokenTimeline,
-} from "./recorded-timelines.ts";
+} from "./results/recorded-timelines.ts";
 
 /** Results that versions 0.1.0 and 0.2.0 stored lack the fields of `CheckDescription`. */
 export interface PropertyResult extends CheckDescription {

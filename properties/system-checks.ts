@@ -13,19 +13,18 @@ import type { Environment } from "../sim/kernel/search/environment.ts";
 import type { Stored, System } from "../sim/kernel/system.ts";
 import type { LocalTime, SimTime } from "../sim/kernel/time.ts";
 import type { Placement } from "../sim/kernel/topology.ts";
-import type { Value } from "../sim/parts/condition.ts";
-import { indexSettingValues } from "../sim/parts/setting.ts";
+import type { Value } from "../sim/parts/items/condition.ts";
+import { indexSettingValues } from "../sim/parts/settings/setting.ts";
 import type { AnimationChecks } from "./animation-checks.ts";
-import type { Usage } from "./bills.ts";
+import type { Usage } from "./capacity/bills.ts";
+import type { ReadChecks } from "./checks/read-checks.ts";
 import type { VersionRecorder } from "./examples/key-history.ts";
 import type { SystemFacts } from "./facts/case-facts.ts";
 import type { IncidentEvidence } from "./facts/incident.ts";
 import type { FaultTargetChecks } from "./fault-target-checks.ts";
 import type { Guarantee, RunConditions, SettingValues } from "./guarantee.ts";
-import type { LagDistribution } from "./lag-distribution.ts";
 import type { TableFeature } from "./metrics/metric-scope.ts";
 import type { Invariant, Measures, Property } from "./property.ts";
-import type { ReadChecks } from "./read-checks.ts";
 import type { PermanentFaults } from "./recorders/forced-healing.ts";
 import type {
   CaseRecording,
@@ -34,6 +33,7 @@ import type {
   MessageGroup,
   StalenessCurve,
 } from "./result.ts";
+import type { LagDistribution } from "./results/lag-distribution.ts";
 import { defaultTiming, type Timing } from "./timing.ts";
 
 /** A protocol together with the checks that it must pass. Each case of a scenario specifies one. */

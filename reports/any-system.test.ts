@@ -1,6 +1,6 @@
 import test from "ava";
-import { acknowledgedWritesSurvive } from "../properties/histories/acknowledged-writes-survive.ts";
-import leaderCrash from "../scenarios/catalog/failover/leader-crash.generated.ts";
+import { acknowledgedWritesSurvive } from "../properties/checks/histories/acknowledged-writes-survive.ts";
+import leaderCrash from "../scenarios/catalog/generated/leader-crash.generated.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import { holds, type Scenario, scenario } from "../scenarios/engine/scenario.ts";
 import { dynamo } from "../scenarios/systems/dynamo.ts";

@@ -5,9 +5,9 @@ import { describeCaseOutcome, describeOutcome } from "../properties/outcome/outc
 import type { CaseResult } from "../properties/result.ts";
 import cassandraPartition from "../scenarios/catalog/consistency/cassandra-network-partition.ts";
 import shoppingCart from "../scenarios/catalog/consistency/dynamo-shopping-cart.ts";
-import networkPartition from "../scenarios/catalog/partitions/network-partition.generated.ts";
-import conditionalWrites from "../scenarios/catalog/transactions/conditional-writes.generated.ts";
-import writeSkew from "../scenarios/catalog/transactions/write-skew.generated.ts";
+import conditionalWrites from "../scenarios/catalog/generated/conditional-writes.generated.ts";
+import networkPartition from "../scenarios/catalog/generated/network-partition.generated.ts";
+import writeSkew from "../scenarios/catalog/generated/write-skew.generated.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import type { Scenario } from "../scenarios/engine/scenario.ts";
 import { renderReport } from "./page.ts";

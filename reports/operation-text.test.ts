@@ -1,5 +1,9 @@
 import test from "ava";
-import { formatOperation, formatOutcome, formatRequest } from "../properties/operation-text.ts";
+import {
+  formatOperation,
+  formatOutcome,
+  formatRequest,
+} from "../properties/outcome/operation-text.ts";
 import { createShortHistory } from "./sample/short-history.ts";
 
 const only = (entry: Parameters<typeof createShortHistory>[0][number]) =>

@@ -3,8 +3,8 @@
 import test, { type ExecutionContext } from "ava";
 import type { Browser, Page } from "playwright-core";
 import type { RunRecording } from "../properties/result.ts";
-import leaderCrash from "../scenarios/catalog/failover/leader-crash.generated.ts";
-import minorityCut from "../scenarios/catalog/partitions/network-partition.generated.ts";
+import leaderCrash from "../scenarios/catalog/generated/leader-crash.generated.ts";
+import minorityCut from "../scenarios/catalog/generated/network-partition.generated.ts";
 import { compare } from "../scenarios/comparison/compare.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import type { Scenario } from "../scenarios/engine/scenario.ts";

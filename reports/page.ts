@@ -2,11 +2,16 @@
  * Renders a run as a single HTML file that opens from disk. The same seed produces the same bytes.
  */
 
-import { applyDisplayNames } from "../properties/display-names.ts";
-import { findLeadLabel, getCaseLabel, type Lead, selectLeadCases } from "../properties/lead.ts";
+import { applyDisplayNames } from "../properties/outcome/display-names.ts";
 import { describeOutcome } from "../properties/outcome/outcome.ts";
 import type { CaseRecording, RunRecording } from "../properties/result.ts";
-import { validateOptions } from "../sim/parts/options.ts";
+import {
+  findLeadLabel,
+  getCaseLabel,
+  type Lead,
+  selectLeadCases,
+} from "../properties/results/lead.ts";
+import { validateOptions } from "../sim/parts/settings/options.ts";
 import { type CaseView, createCaseView } from "./case-view.ts";
 import { type Markup, markup } from "./escape.ts";
 import { type PageOptions, renderChartPage } from "./html-page.ts";

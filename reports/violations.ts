@@ -1,6 +1,6 @@
-import { getCheckLabel } from "../properties/lead.ts";
 import { addStoredDescription } from "../properties/outcome/stored-checks.ts";
 import type { PropertyResult } from "../properties/result.ts";
+import { getCheckLabel } from "../properties/results/lead.ts";
 
 /** The first time at which a check was violated. */
 export interface Violation {

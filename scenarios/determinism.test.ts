@@ -8,15 +8,15 @@ import { fileURLToPath } from "node:url";
 import test from "ava";
 import { loaderArguments } from "../scripts/node-arguments.ts";
 import { seconds } from "../sim/kernel/time.ts";
-import clockDrift from "./catalog/consistency/clock-drift-against-a-lease.generated.ts";
-import healthyDay from "./catalog/cost/healthy-day.generated.ts";
-import grayFailure from "./catalog/failover/gray-failure-of-a-leader.generated.ts";
-import leaderCrash from "./catalog/failover/leader-crash.generated.ts";
-import anyWeather from "./catalog/general/random-faults.generated.ts";
-import rollingDeployment from "./catalog/operations/rolling-deployment.generated.ts";
-import wipedReplica from "./catalog/operations/wiped-replica.generated.ts";
-import leaderZoneOutage from "./catalog/partitions/leader-zone-outage.generated.ts";
-import minorityCut from "./catalog/partitions/network-partition.generated.ts";
+import clockDrift from "./catalog/generated/clock-drift-against-a-lease.generated.ts";
+import grayFailure from "./catalog/generated/gray-failure-of-a-leader.generated.ts";
+import healthyDay from "./catalog/generated/healthy-day.generated.ts";
+import leaderCrash from "./catalog/generated/leader-crash.generated.ts";
+import leaderZoneOutage from "./catalog/generated/leader-zone-outage.generated.ts";
+import minorityCut from "./catalog/generated/network-partition.generated.ts";
+import anyWeather from "./catalog/generated/random-faults.generated.ts";
+import rollingDeployment from "./catalog/generated/rolling-deployment.generated.ts";
+import wipedReplica from "./catalog/generated/wiped-replica.generated.ts";
 import { runScenario } from "./engine/run.ts";
 import type { Scenario } from "./engine/scenario.ts";
 
@@ -67,7 +67,7 @@ for (const scenario of [leaderCrash, anyWeather, wipedReplica, rollingDeployment
 test("leader-crash produces the same run in another process", (t) => {
   const code = `
     import { runScenario } from "./scenarios/engine/run.ts";
-    import scenario from "./scenarios/catalog/failover/leader-crash.generated.ts";
+    import scenario from "./scenarios/catalog/generated/leader-crash.generated.ts";
     const options = { seed: 5, changes: {}, mode: "fast", record: false, hashStates: true };
     console.log(JSON.stringify(runScenario(scenario, options).fingerprints));
   `;

@@ -1,11 +1,11 @@
 /**
  * Usage: node scripts/compile-catalog.js
  *
- * Writes NAME.generated.ts beside each YAML file of scenarios/catalog/. A scenario's module imports
- * only its own systems, so it can export the scenario without waiting for anything.
+ * Writes a module into scenarios/catalog/generated/ for each YAML file of the catalog. A scenario's
+ * module imports only its own systems, so it can export the scenario without waiting.
  */
 
-import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { root, toScenarioName } from "./paths.js";
 
@@ -34,7 +34,9 @@ function formatScenarioModule(path, text, data) {
   const usesReader = names.includes("dynamodb") || text.includes("drain-node");
   const modules = `{ ${systems.join(", ")} }${usesReader ? ", reader" : ""}`;
   return [
-    ...(usesReader ? ['import * as reader from "../../inputs/scenario-file/dynamodb.ts";'] : []),
+    ...(usesReader
+      ? ['import * as reader from "../../inputs/scenario-file/deployment/dynamodb.ts";']
+      : []),
     ...systems.map((system) => `import { ${system} } from "../../systems/${system}.ts";`),
     'import { readCatalogFile } from "../catalog-file.ts";',
     `export const text: string = ${JSON.stringify(text.replace(/\n+catalog:.*/s, "\n"))};`,
@@ -49,15 +51,17 @@ export async function compileCatalog() {
   const paths = readdirSync(folder, { recursive: true, encoding: "utf8" }).map((path) =>
     path.replaceAll("\\", "/"),
   );
-  const suffix = ".generated.ts";
-  for (const path of paths.filter((each) => each.endsWith(suffix)))
-    if (!paths.includes(path.replace(suffix, ".yaml"))) rmSync(new URL(path, folder));
+  const sources = paths.filter((each) => each.endsWith(".yaml"));
+  const targets = sources.map(
+    (path) =>
+      `generated/${path.includes("/") ? "" : "tables/"}${toScenarioName(path)}.generated.ts`,
+  );
+  for (const path of paths.filter((each) => each.endsWith(".generated.ts")))
+    if (!targets.includes(path)) rmSync(new URL(path, folder));
+  mkdirSync(new URL("generated/tables/", folder), { recursive: true });
   const ownTime = getChangeTime(new URL(import.meta.url));
-  for (const path of paths.filter((each) => each.endsWith(".yaml"))) {
-    const [source, target] = [
-      new URL(path, folder),
-      new URL(path.replace(".yaml", suffix), folder),
-    ];
+  for (const [index, path] of sources.entries()) {
+    const [source, target] = [new URL(path, folder), new URL(targets[index] ?? "", folder)];
     if (getChangeTime(target) > Math.max(getChangeTime(source), ownTime)) continue;
     const text = readFileSync(source, "utf8");
     const data = (await import("yaml")).parse(text);

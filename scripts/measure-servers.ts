@@ -10,9 +10,9 @@ import Table from "cli-table3";
 import { Command, InvalidArgumentError } from "commander";
 import { parse } from "yaml";
 import { exitCode } from "../cli/exit-code.ts";
-import { formatFile } from "../cli/generated-files/file-data.test-helper.ts";
-import { generateServerFile } from "../cli/generated-files/server-files.test-helper.ts";
-import { didYouMean } from "../sim/parts/nearest.ts";
+import { formatFile } from "../cli/file-fuzzer/file-data.test-helper.ts";
+import { generateServerFile } from "../cli/file-fuzzer/server-files.test-helper.ts";
+import { didYouMean } from "../sim/parts/text/nearest.ts";
 import {
   comparisonHeadings,
   formatComparison,

@@ -12,9 +12,9 @@ import {
   classifyFailure,
   oracleNames,
   shrinkFile,
-} from "../cli/generated-files/check-file.test-helper.ts";
-import { formatFile } from "../cli/generated-files/file-data.test-helper.ts";
-import { generateFile } from "../cli/generated-files/generator.test-helper.ts";
+} from "../cli/file-fuzzer/check-file.test-helper.ts";
+import { formatFile } from "../cli/file-fuzzer/file-data.test-helper.ts";
+import { generateFile } from "../cli/file-fuzzer/generator.test-helper.ts";
 import { tuneV8 } from "../cli/v8-flags.ts";
 
 const { values, positionals } = parseArgs({

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import test from "ava";
-import leaderCrash from "../../scenarios/catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../scenarios/catalog/generated/leader-crash.generated.ts";
 import { prepare } from "../../scenarios/engine/runner/prepare/prepare.ts";
 import { rerunWithObservers } from "../../scenarios/engine/runner/record/rerun.ts";
 import { formatScript, parseScript } from "../../scenarios/engine/step-scripts/script.ts";

@@ -1,12 +1,12 @@
-import { cassandraChecks } from "../../properties/cassandra/checks.ts";
-import { activePlanExists } from "../../properties/dns-2025/invariants/active-plan-exists.ts";
-import { dynamoChecks } from "../../properties/dynamo/checks.ts";
-import { invariants } from "../../properties/dynamodb/every-invariant.ts";
-import { getGroupName } from "../../properties/dynamodb/groups/replica-filters.ts";
-import { messagesConserved } from "../../properties/invariants/messages-conserved.ts";
-import { mongodbChecks } from "../../properties/mongodb/checks.ts";
+import { messagesConserved } from "../../properties/checks/invariants/messages-conserved.ts";
 import type { Invariant, Watcher, World } from "../../properties/property.ts";
-import { relationalChecks } from "../../properties/relational/checks.ts";
+import { cassandraChecks } from "../../properties/systems/cassandra/checks.ts";
+import { activePlanExists } from "../../properties/systems/dns-2025/invariants/active-plan-exists.ts";
+import { dynamoChecks } from "../../properties/systems/dynamo/checks.ts";
+import { invariants } from "../../properties/systems/dynamodb/every-invariant.ts";
+import { getGroupName } from "../../properties/systems/dynamodb/groups/replica-filters.ts";
+import { mongodbChecks } from "../../properties/systems/mongodb/checks.ts";
+import { relationalChecks } from "../../properties/systems/relational/checks.ts";
 
 /** @deprecated Each system declares its own invariants; see `system-checks.ts`. */
 export const alwaysOn: readonly Invariant[] = [

@@ -1,7 +1,7 @@
 import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
-import { canonicalNumber } from "../../sim/parts/decimal.ts";
-import { itemSizeLimit, numberSize, storedBytes } from "../../sim/parts/item-size.ts";
+import { canonicalNumber } from "../../sim/parts/items/decimal.ts";
+import { itemSizeLimit, numberSize, storedBytes } from "../../sim/parts/items/item-size.ts";
 import {
   type AttributeValue,
   findItemError,

@@ -4,9 +4,14 @@
  */
 
 import { assertNever } from "../../sim/kernel/assert.ts";
-import { canonicalNumber, parseDecimal } from "../../sim/parts/decimal.ts";
-import { itemSizeLimit, keyLimits, nestingLimit, numberSize } from "../../sim/parts/item-size.ts";
-import { utf8Length } from "../../sim/parts/utf8.ts";
+import { canonicalNumber, parseDecimal } from "../../sim/parts/items/decimal.ts";
+import {
+  itemSizeLimit,
+  keyLimits,
+  nestingLimit,
+  numberSize,
+} from "../../sim/parts/items/item-size.ts";
+import { utf8Length } from "../../sim/parts/items/utf8.ts";
 import { base64Bytes, isBase64 } from "../../sim/systems/dynamodb/documents/binary.ts";
 
 export type AttributeValue =

@@ -1,7 +1,7 @@
 /** Reports the write that a step acknowledged, for custom invariants. */
 
-import { getTracker } from "../../properties/cassandra/tracking/cluster-tracker.ts";
 import type { Step, World } from "../../properties/property.ts";
+import { getTracker } from "../../properties/systems/cassandra/tracking/cluster-tracker.ts";
 import type { LocalTime } from "../../sim/kernel/time.ts";
 import type { WriteLevel } from "../../sim/systems/cassandra/levels.ts";
 import type { Row } from "../../sim/systems/cassandra/rows.ts";

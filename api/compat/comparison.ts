@@ -1,12 +1,15 @@
 /** Released functions of comparisons that Quorate itself no longer calls. */
 
-import type { Comparison, ComparisonOverSeeds } from "../../properties/comparison-result.ts";
+import { listStaleReads } from "../../properties/checks/staleness/stale-reads.ts";
 import type { LogicalRequest } from "../../properties/metrics/availability.ts";
 import type {
   ClientPartitions,
   NetworkPartition,
 } from "../../properties/metrics/client-partitions.ts";
-import { listStaleReads } from "../../properties/staleness/stale-reads.ts";
+import type {
+  Comparison,
+  ComparisonOverSeeds,
+} from "../../properties/results/comparison-result.ts";
 import { applyLevel, type ConsistencyLevel } from "../../scenarios/comparison/consistency-level.ts";
 import { createComparisonStudy } from "../../scenarios/comparison/seed-statistics.ts";
 import {

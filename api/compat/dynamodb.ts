@@ -5,8 +5,8 @@ import { assertNever } from "../../sim/kernel/assert.ts";
 import type { Distribution } from "../../sim/kernel/random/distribution.ts";
 import { computeDistributionQuantile } from "../../sim/kernel/random/distribution-statistics.ts";
 import { us } from "../../sim/kernel/time.ts";
-import { queryUnits, readUnits, writeUnits } from "../../sim/parts/capacity-units.ts";
-import { formatDuration } from "../../sim/parts/duration-text.ts";
+import { queryUnits, readUnits, writeUnits } from "../../sim/parts/items/capacity-units.ts";
+import { formatDuration } from "../../sim/parts/text/duration-text.ts";
 import type { NodeAdmission } from "../../sim/systems/dynamodb/admission/node-admission.ts";
 import type {
   NewValue,

@@ -1,6 +1,6 @@
 /** Adapters for `quorate/scenarios/exploring/*`, which supported only DynamoDB replication groups. */
 
-import { dynamodbChecks } from "../../properties/dynamodb/checks.ts";
+import { dynamodbChecks } from "../../properties/systems/dynamodb/checks.ts";
 import {
   type Exploration,
   type ExploreOptions,

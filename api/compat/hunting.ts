@@ -5,7 +5,7 @@
  * "exhibit" is a bug report.
  */
 
-import leaderCrash from "../../scenarios/catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../scenarios/catalog/generated/leader-crash.generated.ts";
 import { type BugReport, buildBugReport } from "../../scenarios/engine/bug-search/bug-report.ts";
 import { modelCheckBug } from "../../scenarios/engine/bug-search/exhaustive-search.ts";
 import {

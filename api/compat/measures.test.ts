@@ -1,6 +1,6 @@
 import test from "ava";
+import { readSample } from "../../properties/checks/samples/read-sample.test-helper.ts";
 import { computeLatencyMetrics } from "../../properties/metrics/latencies.ts";
-import { readSample } from "../../properties/samples/read-sample.test-helper.ts";
 import { callFigures, latencies } from "./measures.ts";
 
 test("released functions report metrics under their released names", (t) => {

@@ -1,20 +1,4 @@
-import { computeDnsMetrics } from "../../properties/dns-2025/checks.ts";
-import {
-  computeBatchMetrics,
-  computeDynamodbMetrics,
-  computeIndexMetrics,
-  countSizeLimitErrors,
-} from "../../properties/dynamodb/measures.ts";
-import { computePathMetrics } from "../../properties/dynamodb/path-metrics.ts";
-import { gaugeArrivalOrder as presentGaugeArrivalOrder } from "../../properties/dynamodb/recorders/arrival-order.ts";
-import { recordGroupMetrics } from "../../properties/dynamodb/recorders/group-metrics.ts";
-import { createIndexGauge } from "../../properties/dynamodb/recorders/gsi-lag.ts";
-import { createHealingGauge } from "../../properties/dynamodb/recorders/healing-times.ts";
-import { recordReplication as presentRecordReplication } from "../../properties/dynamodb/recorders/replication-metrics.ts";
-import { createServingOverlapGauge } from "../../properties/dynamodb/recorders/serving-overlap.ts";
-import { recordStreams as presentRecordStreams } from "../../properties/dynamodb/recorders/stream-metrics.ts";
-import { recordTableChanges as presentRecordTableChanges } from "../../properties/dynamodb/recorders/table-changes.ts";
-import { computeTransactionMetrics } from "../../properties/dynamodb/transaction-metrics.ts";
+import { computeStalenessMetrics } from "../../properties/checks/staleness/staleness-metrics.ts";
 import {
   computePagingMetrics,
   computeTenantMetrics,
@@ -32,7 +16,23 @@ import { computeRequestMetrics } from "../../properties/metrics/request-metrics.
 import { computeRateMetrics } from "../../properties/metrics/request-rates.ts";
 import { computeSessionMetrics } from "../../properties/metrics/session-metrics.ts";
 import type { Measure, Measures } from "../../properties/property.ts";
-import { computeStalenessMetrics } from "../../properties/staleness/staleness-metrics.ts";
+import { computeDnsMetrics } from "../../properties/systems/dns-2025/checks.ts";
+import {
+  computeBatchMetrics,
+  computeDynamodbMetrics,
+  computeIndexMetrics,
+  countSizeLimitErrors,
+} from "../../properties/systems/dynamodb/measures.ts";
+import { computePathMetrics } from "../../properties/systems/dynamodb/path-metrics.ts";
+import { gaugeArrivalOrder as presentGaugeArrivalOrder } from "../../properties/systems/dynamodb/recorders/arrival-order.ts";
+import { recordGroupMetrics } from "../../properties/systems/dynamodb/recorders/group-metrics.ts";
+import { createIndexGauge } from "../../properties/systems/dynamodb/recorders/gsi-lag.ts";
+import { createHealingGauge } from "../../properties/systems/dynamodb/recorders/healing-times.ts";
+import { recordReplication as presentRecordReplication } from "../../properties/systems/dynamodb/recorders/replication-metrics.ts";
+import { createServingOverlapGauge } from "../../properties/systems/dynamodb/recorders/serving-overlap.ts";
+import { recordStreams as presentRecordStreams } from "../../properties/systems/dynamodb/recorders/stream-metrics.ts";
+import { recordTableChanges as presentRecordTableChanges } from "../../properties/systems/dynamodb/recorders/table-changes.ts";
+import { computeTransactionMetrics } from "../../properties/systems/dynamodb/transaction-metrics.ts";
 import type { Operation } from "../../sim/client/history.ts";
 
 type DynamodbMetricsInput = Parameters<typeof computeDynamodbMetrics>[0];

@@ -2,7 +2,7 @@ import test from "ava";
 import { EffectBuffer } from "../../sim/kernel/effect-buffer.ts";
 import type { Address } from "../../sim/kernel/role.ts";
 import type { LocalTime } from "../../sim/kernel/time.ts";
-import type { Ballot } from "../../sim/parts/ballot.ts";
+import type { Ballot } from "../../sim/parts/replication/ballot.ts";
 import { createLeaderHarness } from "../../sim/systems/dynamodb/replication-group/leader-harness.test-helper.ts";
 import { onPrepare, stepDown } from "./replication-group.ts";
 

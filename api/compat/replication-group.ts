@@ -2,7 +2,6 @@
 
 import type { Address } from "../../sim/kernel/role.ts";
 import type { LocalTime } from "../../sim/kernel/time.ts";
-import { type Ballot, noBallot } from "../../sim/parts/ballot.ts";
 import * as committing from "../../sim/parts/consensus/commit.ts";
 import type { Context } from "../../sim/parts/consensus/context.ts";
 import * as detection from "../../sim/parts/consensus/detection.ts";
@@ -22,7 +21,8 @@ import * as replies from "../../sim/parts/consensus/replies.ts";
 import type { Candidacy as AnyCandidacy } from "../../sim/parts/consensus/state.ts";
 import * as stepping from "../../sim/parts/consensus/step-down.ts";
 import { takeOver as takeOverGroup } from "../../sim/parts/consensus/takeover.ts";
-import type { Lsn } from "../../sim/parts/replicated-log.ts";
+import { type Ballot, noBallot } from "../../sim/parts/replication/ballot.ts";
+import type { Lsn } from "../../sim/parts/replication/replicated-log.ts";
 import type { LogRecord } from "../../sim/systems/dynamodb/messages/records.ts";
 import type { ReplicaEffects } from "../../sim/systems/dynamodb/messages.ts";
 import { createGroupContext } from "../../sim/systems/dynamodb/replication-group/group.ts";

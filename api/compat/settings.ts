@@ -6,7 +6,7 @@ import {
   listAliases,
   resolveAliases,
   type WithAliases,
-} from "../../sim/parts/resolve-aliases.ts";
+} from "../../sim/parts/settings/resolve-aliases.ts";
 import * as cassandra from "../../sim/systems/cassandra/settings.ts";
 import * as dns from "../../sim/systems/dns-2025/settings.ts";
 import * as dynamo from "../../sim/systems/dynamo/settings.ts";

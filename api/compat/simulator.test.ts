@@ -2,8 +2,8 @@
 
 import test from "ava";
 import type { RequestId } from "../../sim/client/operation.ts";
-import { emptyStore } from "../../sim/parts/item-store.ts";
-import { executeMeteredRequest as respond } from "../../sim/parts/metered-request.ts";
+import { emptyStore } from "../../sim/parts/items/item-store.ts";
+import { executeMeteredRequest as respond } from "../../sim/parts/items/metered-request.ts";
 import { readerFor, rowOf, splitCsvLine, timesOutOfOrder } from "./simulator.ts";
 
 test("the lines of a log can be parsed one at a time", (t) => {

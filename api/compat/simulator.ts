@@ -10,7 +10,7 @@ import {
 } from "../../scenarios/inputs/request-log/log-entry.ts";
 import { createTimeReader } from "../../scenarios/inputs/request-log/time-reader.ts";
 import type { TimeUnit } from "../../scenarios/inputs/request-log/timestamp.ts";
-import { readUnits } from "../../sim/parts/capacity-units.ts";
+import { readUnits } from "../../sim/parts/items/capacity-units.ts";
 import type { LedgerEntry } from "../../sim/systems/dynamodb/transactions/ledger.ts";
 
 /** @deprecated Use `readLog` from `sim/client/recorded-log`, which reads whole files. */

@@ -1,14 +1,14 @@
 // Types for database options
 
-export type { TableKeyNames } from "../../sim/parts/primary-key.ts";
+export type { TableKeyNames } from "../../sim/parts/items/primary-key.ts";
+export type { SecondaryIndex } from "../../sim/parts/items/secondary-index.ts";
 export type {
   AliasPairs,
   AliasScope,
   OldSettingValue,
   SplitText,
   WithAliases,
-} from "../../sim/parts/resolve-aliases.ts";
-export type { SecondaryIndex } from "../../sim/parts/secondary-index.ts";
+} from "../../sim/parts/settings/resolve-aliases.ts";
 export type { Bug as CassandraBug } from "../../sim/systems/cassandra/bugs.ts";
 export type {
   AliasedConfig as CassandraConfig,

@@ -1,11 +1,16 @@
 // Types for protocols and checks
 
-export type { LogChange, LogPositions } from "../../properties/animation.ts";
 export type {
   AnimationChecks,
   LogView,
   PropagatedUpdate,
 } from "../../properties/animation-checks.ts";
+export type { OutageScope } from "../../properties/checks/histories/outage-at-most.ts";
+export type { ReadChecks } from "../../properties/checks/read-checks.ts";
+export type {
+  IndexDefinition,
+  IndexEntry,
+} from "../../properties/checks/staleness/index-definition.ts";
 export type {
   FaultTargetChecks,
   MachineGroup,
@@ -19,7 +24,6 @@ export type {
   SkipCause,
   SkippedCheck,
 } from "../../properties/guarantee.ts";
-export type { OutageScope } from "../../properties/histories/outage-at-most.ts";
 export type {
   CheckAspect,
   CheckDescription,
@@ -34,9 +38,8 @@ export type {
   Verdict,
   Watcher,
 } from "../../properties/property.ts";
-export type { ReadChecks } from "../../properties/read-checks.ts";
 export type { PermanentFaults } from "../../properties/recorders/forced-healing.ts";
-export type { IndexDefinition, IndexEntry } from "../../properties/staleness/index-definition.ts";
+export type { LogChange, LogPositions } from "../../properties/results/animation.ts";
 export type {
   ConsumedUnits,
   Epoch,
@@ -93,11 +96,11 @@ export type {
 } from "../../sim/kernel/system.ts";
 export type { LocalTime, SimTime } from "../../sim/kernel/time.ts";
 export type { ConnectionSpec, MachineSpec, Placement } from "../../sim/kernel/topology.ts";
-export type { ItemRequestResult, StoredItem } from "../../sim/parts/item-store.ts";
+export type { ItemRequestResult, StoredItem } from "../../sim/parts/items/item-store.ts";
 export type {
   Bounds,
   Setting,
   SettingDefinition,
   Settings,
   Values,
-} from "../../sim/parts/setting.ts";
+} from "../../sim/parts/settings/setting.ts";

@@ -1,31 +1,11 @@
 // Types for recordings and reports
 
 export type {
-  Animation,
-  Animation as Film,
-  AnimationRole,
-  AnimationRole as FilmRole,
-  AnimationStep,
-  AnimationStep as FilmStep,
-  LeaseChange,
-  PartitionInterval,
-  ReplicaValueChange,
-} from "../../properties/animation.ts";
-export type {
   DemandSeries,
   DemandTimeline,
   ResourceDemand,
   ThrottlingCause,
-} from "../../properties/capacity-demand.ts";
-export type { ClientImpact, NetworkSide, SideInPartition } from "../../properties/client-impact.ts";
-export type {
-  DrawnMark,
-  DrawnMessage,
-  MessageGroup,
-  StatusInterval,
-  StatusStyle,
-  Window as DiagramWindow,
-} from "../../properties/diagram-data.ts";
+} from "../../properties/capacity/capacity-demand.ts";
 export type {
   Columns,
   Dependency,
@@ -42,17 +22,49 @@ export type {
   VersionWrite,
 } from "../../properties/examples/example-data.ts";
 export type { VersionDetails, VersionRecorder } from "../../properties/examples/key-history.ts";
-export type { LagDistribution, LagTimeline } from "../../properties/lag-distribution.ts";
-export type { Lead, LeadPicture } from "../../properties/lead.ts";
-export type { DivergentEvent, MinimalRun, NearestPass } from "../../properties/minimal-run.ts";
+export type {
+  Animation,
+  Animation as Film,
+  AnimationRole,
+  AnimationRole as FilmRole,
+  AnimationStep,
+  AnimationStep as FilmStep,
+  LeaseChange,
+  PartitionInterval,
+  ReplicaValueChange,
+} from "../../properties/results/animation.ts";
+export type {
+  ClientImpact,
+  NetworkSide,
+  SideInPartition,
+} from "../../properties/results/client-impact.ts";
+export type {
+  DrawnMark,
+  DrawnMessage,
+  MessageGroup,
+  StatusInterval,
+  StatusStyle,
+  Window as DiagramWindow,
+} from "../../properties/results/diagram-data.ts";
+export type { LagDistribution, LagTimeline } from "../../properties/results/lag-distribution.ts";
+export type { Lead, LeadPicture } from "../../properties/results/lead.ts";
+export type {
+  DivergentEvent,
+  MinimalRun,
+  NearestPass,
+} from "../../properties/results/minimal-run.ts";
 export type {
   BucketLevels,
   ConsumerPosition,
   ConsumerProgress,
   TokenTimeline,
-} from "../../properties/recorded-timelines.ts";
-export type { AttemptPath, Hop, RequestPaths } from "../../properties/request-paths.ts";
-export type { CaseInputs, NeededFile, RecordedInputs } from "../../properties/run-inputs.ts";
+} from "../../properties/results/recorded-timelines.ts";
+export type { AttemptPath, Hop, RequestPaths } from "../../properties/results/request-paths.ts";
+export type {
+  CaseInputs,
+  NeededFile,
+  RecordedInputs,
+} from "../../properties/results/run-inputs.ts";
 export type { Markup } from "../../reports/escape.ts";
 export type { PageOptions } from "../../reports/html-page.ts";
 export type { Trace, TraceKind, TraceRecord } from "../../sim/kernel/trace/trace.ts";

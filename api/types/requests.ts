@@ -49,4 +49,4 @@ export type {
   Write,
 } from "../../sim/client/operation.ts";
 export type { Failure, FailureCause } from "../../sim/client/request-classes.ts";
-export type { Condition, Value } from "../../sim/parts/condition.ts";
+export type { Condition, Value } from "../../sim/parts/items/condition.ts";

@@ -13,23 +13,8 @@ export type {
   Usage,
   UsageCategory,
   UsedUnits,
-} from "../../properties/bills.ts";
-export type { CapacityAnswer } from "../../properties/capacity-answer.ts";
-export type {
-  CheckOutcome,
-  CheckResult,
-  ComparedCheck,
-  ComparedExpectation,
-  ComparedOperation,
-  ComparedRequests,
-  ComparedSetup,
-  ControlRun,
-  Leadership,
-  LinearizabilityResult,
-  OutcomeSeries,
-  OutcomeWindow,
-} from "../../properties/comparison-result.ts";
-export type { SeedEvidence } from "../../properties/evidence.ts";
+} from "../../properties/capacity/bills.ts";
+export type { CapacityAnswer } from "../../properties/capacity/capacity-answer.ts";
 export type {
   CaseFacts,
   FailureCount,
@@ -78,6 +63,7 @@ export type {
   TimeMetricName,
 } from "../../properties/metrics/metric-records.ts";
 export type { MetricScope, TableFeature } from "../../properties/metrics/metric-scope.ts";
+export type { SeedEvidence } from "../../properties/outcome/evidence.ts";
 export type {
   Availability,
   OutcomeEntry,
@@ -99,10 +85,24 @@ export type {
   TurningPoint,
 } from "../../properties/result.ts";
 export type {
+  CheckOutcome,
+  CheckResult,
+  ComparedCheck,
+  ComparedExpectation,
+  ComparedOperation,
+  ComparedRequests,
+  ComparedSetup,
+  ControlRun,
+  Leadership,
+  LinearizabilityResult,
+  OutcomeSeries,
+  OutcomeWindow,
+} from "../../properties/results/comparison-result.ts";
+export type {
   CaseSample,
   FindingCount,
   SampleFinding,
   SampleMeasure,
   Statistic,
 } from "../../properties/study/study-types.ts";
-export type { Chargeable } from "../../sim/parts/prices.ts";
+export type { Chargeable } from "../../sim/parts/items/prices.ts";

@@ -33,13 +33,13 @@ export type { CaseSetup, MissingFeature, Transport } from "../../scenarios/engin
 export type { ScenarioOrigin } from "../../scenarios/engine/study/variants.ts";
 export type { TableNote } from "../../scenarios/engine/table-note.ts";
 export type { FailedCheck, FailedRun } from "../../scenarios/engine/testing/check-failure.ts";
+export type { TableReader } from "../../scenarios/inputs/scenario-file/deployment/table.ts";
 export type {
   FaultAlias,
   FaultFieldName,
   SchemaNames,
   SchemaValue,
-} from "../../scenarios/inputs/scenario-file/description-type.ts";
-export type { TableReader } from "../../scenarios/inputs/scenario-file/table.ts";
+} from "../../scenarios/inputs/scenario-file/schema/description-type.ts";
 export type { RegionRouting } from "../../sim/client/client-state.ts";
 export type { Between as FaultLinks, Place as FaultLocation } from "../../sim/faults/field.ts";
 export type { FaultKindName } from "../../sim/faults/kinds.ts";

@@ -4,8 +4,8 @@
  */
 
 import { ms } from "../../sim/kernel/time.ts";
-import { counted } from "../../sim/parts/counted.ts";
-import { formatDuration } from "../../sim/parts/duration-text.ts";
+import { counted } from "../../sim/parts/text/counted.ts";
+import { formatDuration } from "../../sim/parts/text/duration-text.ts";
 
 export type BackgroundEffect =
   /** The open shards close before the call's records are written. */

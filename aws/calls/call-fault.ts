@@ -3,8 +3,8 @@
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { describeFault } from "../../sim/faults/schedule.ts";
 import { ms } from "../../sim/kernel/time.ts";
-import { counted } from "../../sim/parts/counted.ts";
-import { formatDuration } from "../../sim/parts/duration-text.ts";
+import { counted } from "../../sim/parts/text/counted.ts";
+import { formatDuration } from "../../sim/parts/text/duration-text.ts";
 import { findSource } from "./api-behaviors.ts";
 import {
   type BackgroundEffect,

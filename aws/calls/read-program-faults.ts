@@ -3,7 +3,7 @@
 import { isObject } from "../../scenarios/inputs/parsing.ts";
 import { faultKindNames } from "../../sim/faults/kinds.ts";
 import { readFaults } from "../../sim/faults/read-schedule.ts";
-import { findNearestName, oneOf, suggestNearest } from "../../sim/parts/nearest.ts";
+import { findNearestName, oneOf, suggestNearest } from "../../sim/parts/text/nearest.ts";
 import { booleanRule, type OptionRule } from "../option-values.ts";
 import {
   type CallFault,

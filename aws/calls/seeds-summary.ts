@@ -1,6 +1,6 @@
 /** What a passing test has tried. */
 
-import { counted } from "../../sim/parts/counted.ts";
+import { counted } from "../../sim/parts/text/counted.ts";
 import type { ProgramFault } from "./call-fault.ts";
 
 export interface SeedsSummary {

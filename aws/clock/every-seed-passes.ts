@@ -1,7 +1,7 @@
 /** Runs a program in this process on many seeds, and reports the first failure in detail. */
 
-import { counted } from "../../sim/parts/counted.ts";
-import { suggestNearest } from "../../sim/parts/nearest.ts";
+import { counted } from "../../sim/parts/text/counted.ts";
+import { suggestNearest } from "../../sim/parts/text/nearest.ts";
 import { describeCallFault, findLag, isCallFault, type ProgramFault } from "../calls/call-fault.ts";
 import { addBackgroundFaults } from "../calls/draw-background-faults.ts";
 import { PagingCoverage } from "../calls/paging-coverage.ts";

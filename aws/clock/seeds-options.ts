@@ -2,7 +2,7 @@
 
 import { inspect } from "node:util";
 import { toMs } from "../../sim/kernel/time.ts";
-import { didYouMean } from "../../sim/parts/nearest.ts";
+import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import type { ProgramFault } from "../calls/call-fault.ts";
 import { readProgramFaults } from "../calls/read-program-faults.ts";
 import {

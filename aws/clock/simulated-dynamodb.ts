@@ -1,4 +1,4 @@
-import { validateOptions } from "../../sim/parts/options.ts";
+import { validateOptions } from "../../sim/parts/settings/options.ts";
 import { openServedRegion, type ServedRegion } from "../http/served-region.ts";
 import { parseDurationOption } from "../option-values.ts";
 import { loadTables, type TableSource } from "../table-files.ts";

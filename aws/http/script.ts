@@ -3,8 +3,8 @@
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
-import { parseDuration } from "../../sim/parts/duration-text.ts";
-import { suggestNearest } from "../../sim/parts/nearest.ts";
+import { parseDuration } from "../../sim/parts/text/duration-text.ts";
+import { suggestNearest } from "../../sim/parts/text/nearest.ts";
 
 export interface ServerScriptStep {
   /** Simulated time since the server started. */

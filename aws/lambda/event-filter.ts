@@ -1,7 +1,7 @@
 /** Lambda's event filters (Lambda Developer Guide, "Control which events Lambda sends to your function"). */
 
 import { isObject } from "../../scenarios/inputs/parsing.ts";
-import { suggestNearest } from "../../sim/parts/nearest.ts";
+import { suggestNearest } from "../../sim/parts/text/nearest.ts";
 
 export interface FilterCriteria {
   /** A record is delivered if it matches any pattern. Each pattern is JSON text. */

@@ -1,6 +1,6 @@
 /** Connects a Lambda handler to a table's stream, as an event source mapping does. */
 
-import { suggestNearest } from "../../sim/parts/nearest.ts";
+import { suggestNearest } from "../../sim/parts/text/nearest.ts";
 import { type ProcessContext, runInProcessContext } from "../clock/process-context.ts";
 import { listStoredNames } from "../operations/account.ts";
 import type { ApiResponse } from "../operations/call.ts";

@@ -2,7 +2,7 @@
 
 import type { Response } from "../../sim/client/operation.ts";
 import { toMs } from "../../sim/kernel/time.ts";
-import { counted } from "../../sim/parts/counted.ts";
+import { counted } from "../../sim/parts/text/counted.ts";
 import type { TableSpec } from "../../sim/systems/dynamodb/tables.ts";
 import {
   type BackgroundEffect,

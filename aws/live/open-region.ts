@@ -19,7 +19,7 @@ import type { SimulationOptions } from "../../sim/kernel/simulation-options.ts";
 import type { Deployment, Stored } from "../../sim/kernel/system.ts";
 import { at, type Duration, ms, type SimTime, seconds } from "../../sim/kernel/time.ts";
 import { type MachineSpec, place } from "../../sim/kernel/topology.ts";
-import { region } from "../../sim/parts/region.ts";
+import { region } from "../../sim/parts/replication/region.ts";
 import { dynamodbDriver } from "../../sim/systems/dynamodb/driver.ts";
 import type { RegionRequest } from "../operations/region-request.ts";
 import type { Region } from "../region.ts";

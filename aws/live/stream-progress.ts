@@ -1,8 +1,8 @@
 /** Determines the progress of a table's stream by inspecting its replicas and stream servers. */
 
-import { listReplicationGroups } from "../../properties/dynamodb/groups/replication-groups.ts";
+import { listReplicationGroups } from "../../properties/systems/dynamodb/groups/replication-groups.ts";
 import type { World } from "../../sim/kernel/observer.ts";
-import { findCoverageError } from "../../sim/parts/key-range.ts";
+import { findCoverageError } from "../../sim/parts/items/key-range.ts";
 import type { ReplicaState } from "../../sim/systems/dynamodb/replication-group/state.ts";
 import type { PartitionShards } from "../../sim/systems/dynamodb/streams/shards.ts";
 import { streamServer } from "../../sim/systems/dynamodb/streams/stream-server.ts";

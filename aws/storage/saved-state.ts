@@ -5,7 +5,7 @@
  */
 
 import type { Stored } from "../../sim/kernel/system.ts";
-import { itemKey } from "../../sim/parts/primary-key.ts";
+import { itemKey } from "../../sim/parts/items/primary-key.ts";
 import type { Document } from "../../sim/systems/dynamodb/documents/document.ts";
 import { documentSize } from "../../sim/systems/dynamodb/documents/item-size.ts";
 import { getAttribute } from "../../sim/systems/dynamodb/documents/path.ts";

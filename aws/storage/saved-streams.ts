@@ -5,7 +5,7 @@
  */
 
 import type { LocalTime } from "../../sim/kernel/time.ts";
-import type { Lsn } from "../../sim/parts/replicated-log.ts";
+import type { Lsn } from "../../sim/parts/replication/replicated-log.ts";
 import type {
   GetIterator,
   GetRecords,

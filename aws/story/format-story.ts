@@ -1,6 +1,6 @@
 /** Lists a program's calls as lines of text, for a failure message. */
 
-import { counted } from "../../sim/parts/counted.ts";
+import { counted } from "../../sim/parts/text/counted.ts";
 import type { CallRecord } from "../calls/call-record.ts";
 import { describeCall } from "./describe-call.ts";
 import { selectCalls } from "./select-calls.ts";

@@ -3,7 +3,7 @@
 import { existsSync, statSync } from "node:fs";
 import { dirname, isAbsolute, relative, win32 } from "node:path";
 import { pathToFileURL } from "node:url";
-import { escapeRegExp } from "../../sim/parts/escape-regexp.ts";
+import { escapeRegExp } from "../../sim/parts/text/escape-regexp.ts";
 
 /** How a path is written in plain text, in a shell command, in JSON and in quoted YAML. */
 const spellings: readonly ((path: string) => string)[] = [

@@ -4,8 +4,8 @@ import { resolveScenarioAlias, scenarioAliases } from "../../scenarios/catalog/a
 import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { databaseNames } from "../../scenarios/systems/databases.ts";
-import { counted } from "../../sim/parts/counted.ts";
-import { findNearestName } from "../../sim/parts/nearest.ts";
+import { counted } from "../../sim/parts/text/counted.ts";
+import { findNearestName } from "../../sim/parts/text/nearest.ts";
 import type { Io } from "../io.ts";
 import { splitSystemSuffix } from "../options/system-flag.ts";
 import { toUsageError, UsageError } from "../usage-error.ts";

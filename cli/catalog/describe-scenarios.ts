@@ -1,6 +1,6 @@
-import { toCheckId } from "../../properties/check-aliases.ts";
-import { getCaseLabel } from "../../properties/lead.ts";
+import { toCheckId } from "../../properties/checks/check-aliases.ts";
 import { toReleasedMetric } from "../../properties/metrics/metric-aliases.ts";
+import { getCaseLabel } from "../../properties/results/lead.ts";
 import { explainNotComparable } from "../../scenarios/comparison/comparable.ts";
 import { formatCaseName } from "../../scenarios/engine/runner/prepare/prepare.ts";
 import { type Case, resolveScenario, type Scenario } from "../../scenarios/engine/scenario.ts";

@@ -1,9 +1,9 @@
 /** `--max-throttled` and `--max-cost`, which turn a capacity answer into an exit code for CI. */
 
 import { Option } from "commander";
-import type { CapacityTargets } from "../../properties/capacity-answer.ts";
-import type { CapacityPlan } from "../../properties/capacity-plan.ts";
-import { exceedsMaxCost } from "../../properties/cost-answer.ts";
+import type { CapacityTargets } from "../../properties/capacity/capacity-answer.ts";
+import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
+import { exceedsMaxCost } from "../../properties/capacity/cost-answer.ts";
 import { parseAmount, parseShare } from "../../scenarios/inputs/workload/quantities.ts";
 import { UsageError } from "../usage-error.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import { claimGroups, claims } from "../../scenarios/catalog/claims.ts";
-import { findNearestName } from "../../sim/parts/nearest.ts";
+import { findNearestName } from "../../sim/parts/text/nearest.ts";
 import { UsageError } from "../usage-error.ts";
 
 export interface SelectedClaim {

@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
-import { lengthText } from "../../properties/number-text.ts";
+import { lengthText } from "../../properties/outcome/number-text.ts";
 import { findIneffectiveFaults } from "../../scenarios/engine/runner/prepare/ineffective-faults.ts";
 import { type PrepareOptions, prepare } from "../../scenarios/engine/runner/prepare/prepare.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";

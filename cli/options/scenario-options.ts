@@ -20,7 +20,7 @@ import {
   type WorkloadFlagValues,
 } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
-import { parseDuration } from "../../sim/parts/duration-text.ts";
+import { parseDuration } from "../../sim/parts/text/duration-text.ts";
 import type { RunParameters } from "../run-store/replay-command.ts";
 import type { UserTable } from "../run-store/stored-table.ts";
 import { UsageError, withRangeErrorsAsUsage, withUsageErrors } from "../usage-error.ts";

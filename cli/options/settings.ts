@@ -7,13 +7,13 @@ import { isPath, omitEdits, pathRoots } from "../../scenarios/engine/study/varia
 import { optionsByPath, toFlagName } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import { didYouMean, findNearestName } from "../../sim/parts/nearest.ts";
 import {
   type DisplayedSetting,
   hasName,
   respellOldName,
   type StandardSetting,
-} from "../../sim/parts/setting.ts";
+} from "../../sim/parts/settings/setting.ts";
+import { didYouMean, findNearestName } from "../../sim/parts/text/nearest.ts";
 import { UsageError, withRangeErrorsAsUsage } from "../usage-error.ts";
 
 /**

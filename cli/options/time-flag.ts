@@ -1,5 +1,5 @@
 import type { Duration } from "../../sim/kernel/time.ts";
-import { parseDuration } from "../../sim/parts/duration-text.ts";
+import { parseDuration } from "../../sim/parts/text/duration-text.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** Parses the simulated time of `--from` or `--until`. */

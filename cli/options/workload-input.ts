@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
-import { bytesText, countText } from "../../properties/number-text.ts";
+import { bytesText, countText } from "../../properties/outcome/number-text.ts";
 import { averageItemBytes, type DescribedTable } from "../../scenarios/engine/described-table.ts";
 import { detectFileKind, type FileKind } from "../../scenarios/inputs/file-kind.ts";
 import { metricsAsLog } from "../../scenarios/inputs/metrics/metrics-as-log.ts";
@@ -19,7 +19,7 @@ import {
 import type { ColumnMapping, RecordedLog } from "../../sim/client/request-log/recorded-log.ts";
 import { presets } from "../../sim/client/workload/presets.ts";
 import { recorded, type Workload } from "../../sim/client/workload/workload.ts";
-import { didYouMean } from "../../sim/parts/nearest.ts";
+import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import type { Io } from "../io.ts";
 import { locateSecrets, readSecrets, type SecretPositions } from "../reading/secret-positions.ts";
 import { readInDetectedMode } from "../reading/text-file.ts";

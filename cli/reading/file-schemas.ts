@@ -5,7 +5,7 @@
 
 import * as v from "valibot";
 import { isObject } from "../../scenarios/inputs/parsing.ts";
-import { didYouMean } from "../../sim/parts/nearest.ts";
+import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { UsageError } from "../usage-error.ts";
 
 /**

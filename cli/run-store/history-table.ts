@@ -1,6 +1,6 @@
 import { getEventValue, historyEvents } from "../../properties/export/history-events.ts";
 import { encodeText, TextWriter } from "../../properties/export/text-writer.ts";
-import { countOf } from "../../properties/number-text.ts";
+import { countOf } from "../../properties/outcome/number-text.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { printable } from "../terminal/printable.ts";
 

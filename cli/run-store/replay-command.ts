@@ -1,5 +1,5 @@
 import type { Variation } from "../../properties/study/study-types.ts";
-import { shellQuote } from "../../sim/parts/shell-quote.ts";
+import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
 import type { SeedRange } from "../options/seed.ts";
 import { splitSystemSuffix } from "../options/system-flag.ts";
 import { formatTableArgs, formatWorkloadArgs } from "../options/workload/load-flags.ts";

@@ -10,7 +10,7 @@ import { isObject } from "../../scenarios/inputs/parsing.ts";
 import type { WorkloadFlagValues } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
-import { parseDuration } from "../../sim/parts/duration-text.ts";
+import { parseDuration } from "../../sim/parts/text/duration-text.ts";
 import {
   between,
   count,

@@ -3,7 +3,7 @@
  * each case.
  */
 
-import { countOf } from "../../properties/number-text.ts";
+import { countOf } from "../../properties/outcome/number-text.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 import { decodeTrace, encodeTrace } from "../../sim/kernel/trace/trace-codec.ts";
 

@@ -1,7 +1,7 @@
 /** The terminal text of a study. With its outcome, it takes at most 26 lines of 100 columns. */
 
 import { getMetricLabel, isHigherBetter } from "../../properties/metrics/metric-labels.ts";
-import { countOf } from "../../properties/number-text.ts";
+import { countOf } from "../../properties/outcome/number-text.ts";
 import { toneColors, toneSymbols } from "../../properties/outcome/outcome.ts";
 import { sortByWorst, summarizeOutcome, toneOrder } from "../../properties/study/study-outcome.ts";
 import type { FormatReplay, Study, StudyPoint } from "../../properties/study/study-types.ts";

@@ -1,4 +1,4 @@
-import { countOf, countText } from "../../properties/number-text.ts";
+import { countOf, countText } from "../../properties/outcome/number-text.ts";
 import type { ColumnMapping } from "../../sim/client/request-log/recorded-log.ts";
 import { getLogParseStats, type WorkloadInput } from "../options/workload-input.ts";
 import { type Field, renderFields } from "./terminal.ts";

@@ -2,8 +2,8 @@
 
 import { precedes } from "../../sim/client/event-order.ts";
 import type { History, Operation } from "../../sim/client/history.ts";
-import { findDependencyCycles } from "../histories/transactions-serializable.ts";
-import type { CycleStep } from "../transactions/transaction-history.ts";
+import { findDependencyCycles } from "../checks/histories/transactions-serializable.ts";
+import type { CycleStep } from "../checks/transactions/transaction-history.ts";
 import type {
   Dependency,
   ExampleTransaction,

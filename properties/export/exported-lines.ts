@@ -1,8 +1,11 @@
 import { isPaged, isWeak, type Operation } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/client/operation.ts";
-import { groupBy } from "../group-by.ts";
-import { splitHistoryByItem } from "../histories/by-item.ts";
-import { mergeTokenAttempts, splitTransactions } from "../histories/single-item-operations.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { splitHistoryByItem } from "../checks/histories/by-item.ts";
+import {
+  mergeTokenAttempts,
+  splitTransactions,
+} from "../checks/histories/single-item-operations.ts";
 import type { ExportedOperation, ExportFormat } from "./export-format.ts";
 import { historyEvents } from "./history-events.ts";
 

@@ -2,7 +2,7 @@
 
 import { getEnd, getStart } from "../../sim/client/event-order.ts";
 import type { Operation } from "../../sim/client/history.ts";
-import { EarliestFirst } from "../../sim/parts/earliest-first.ts";
+import { EarliestFirst } from "../../sim/parts/collections/earliest-first.ts";
 
 export interface HistoryEvent {
   /** Simulated time in microseconds. */

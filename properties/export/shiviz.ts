@@ -1,5 +1,5 @@
 import type { Trace, TraceRecord } from "../../sim/kernel/trace/trace.ts";
-import { validateOptions } from "../../sim/parts/options.ts";
+import { validateOptions } from "../../sim/parts/settings/options.ts";
 
 /** Selects the trace records to export. */
 export interface Interval {

@@ -1,6 +1,6 @@
 /** Divides the requests that suffered the same harm into periods, and relates them to the faults. */
 
-import { groupBy } from "../group-by.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import type { Incident } from "./incident.ts";
 
 export type Period = Pick<Incident, "from" | "until">;

@@ -2,13 +2,13 @@
 
 import type { History, Operation } from "../../sim/client/history.ts";
 import { mayWrite } from "../../sim/client/request-classes.ts";
-import { groupBy } from "../group-by.ts";
-import { assessDurability } from "../histories/durability.ts";
-import type { LagTimeline } from "../lag-distribution.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { assessDurability } from "../checks/histories/durability.ts";
 import { getNotableLag, listNotableLags } from "../outcome/lag-text.ts";
 import { isCountedAsLoss } from "../outcome/loss.ts";
 import { hasInjectedBug, listViolations } from "../outcome/violations.ts";
 import type { CaseResult } from "../result.ts";
+import type { LagTimeline } from "../results/lag-distribution.ts";
 import type { CaseFacts, Loss } from "./case-facts.ts";
 import type {
   Incident,

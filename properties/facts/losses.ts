@@ -1,6 +1,6 @@
 /** Counts what became of a case's acknowledged writes, and explains it. */
 
-import type { OverwriteCounts } from "../histories/overwrite-causes.ts";
+import type { OverwriteCounts } from "../checks/histories/overwrite-causes.ts";
 import { getMetrics } from "../metrics/metric-aliases.ts";
 import type { Measures } from "../property.ts";
 import type { CaseResult, PropertyResult } from "../result.ts";

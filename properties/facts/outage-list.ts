@@ -10,7 +10,7 @@ import {
   type Trouble,
 } from "../../sim/client/outage.ts";
 import { type Attempt, slowWait } from "../../sim/client/outage-attempts.ts";
-import { countLeading } from "../../sim/parts/binary-search.ts";
+import { countLeading } from "../../sim/parts/collections/binary-search.ts";
 import { quantile } from "../metrics/quantile.ts";
 import type { OutageFacts } from "./incident.ts";
 import { overlaps } from "./incident-periods.ts";

@@ -9,7 +9,7 @@ import {
   selectConnected,
 } from "../../sim/client/outage.ts";
 import { type Attempt, slowWait } from "../../sim/client/outage-attempts.ts";
-import { groupBy } from "../group-by.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { toTimeMetric } from "../metrics/bounds.ts";
 import { measureNines } from "../metrics/nines.ts";
 import type { Measures } from "../property.ts";

@@ -4,7 +4,7 @@ import type { History, Operation } from "../../sim/client/history.ts";
 import { isOnMinoritySide, minOutage } from "../../sim/client/outage.ts";
 import { classifyFailure, isServed, mayWrite } from "../../sim/client/request-classes.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import { appendTo } from "../group-by.ts";
+import { appendTo } from "../../sim/parts/collections/group-by.ts";
 import type { CaseFacts } from "./case-facts.ts";
 import {
   type AffectedRequest,

@@ -8,11 +8,11 @@ import {
   type SentRequest,
   selectDuringPartitions,
 } from "../../sim/client/request-latency.ts";
-import type { NetworkSide } from "../client-impact.ts";
-import { groupBy } from "../group-by.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { quantile } from "../metrics/quantile.ts";
 import { listWorkloadOperations } from "../metrics/workload-operations.ts";
 import type { Measures } from "../property.ts";
+import type { NetworkSide } from "../results/client-impact.ts";
 import { overlaps } from "./incident-periods.ts";
 import { getShortestOutage, listOutages } from "./outage-list.ts";
 import { toPartial } from "./outages.ts";

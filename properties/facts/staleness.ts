@@ -1,7 +1,7 @@
 /** Selects the one share of stale reads that describes a case. */
 
+import type { CheckedReads } from "../checks/staleness/stale-reads.ts";
 import type { Measures } from "../property.ts";
-import type { CheckedReads } from "../staleness/stale-reads.ts";
 import type { StalenessFacts } from "./case-facts.ts";
 
 export const staleCauses = {

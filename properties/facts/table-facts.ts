@@ -1,6 +1,6 @@
 /** The facts of a case about lag, throttling, network partitions and repairs. Times are in µs. */
 
-import type { SideInPartition } from "../client-impact.ts";
+import type { SideInPartition } from "../results/client-impact.ts";
 
 /** The time from a write's commit until it reaches a GSI, another Region or a stream consumer. */
 export interface LagFacts {

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import { createStreams } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
-import { validateOptions } from "../../sim/parts/options.ts";
+import { validateOptions } from "../../sim/parts/settings/options.ts";
 import { faultDurations } from "./draw-fault.ts";
 import { drawSchedule, type ScheduleOptions } from "./fault-schedule.ts";
 import { scheduleKeys } from "./schedule-keys.ts";

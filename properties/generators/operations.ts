@@ -3,7 +3,7 @@ import type { Call } from "../../sim/client/call.ts";
 import type { ItemKey } from "../../sim/client/item-key.ts";
 import type { Consistency } from "../../sim/client/operation.ts";
 import type { MixKind } from "../../sim/client/workload/mix.ts";
-import { type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
+import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
 
 /** Request kinds, named as in a workload's mix. */
 export type OperationClass = Exclude<

@@ -1,4 +1,4 @@
-import { acceptKeys, type OptionKeys } from "../../sim/parts/options.ts";
+import { acceptKeys, type OptionKeys } from "../../sim/parts/settings/options.ts";
 import { defaultTiming } from "../timing.ts";
 import type { ScheduleOptions } from "./fault-schedule.ts";
 

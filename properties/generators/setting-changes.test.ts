@@ -1,7 +1,7 @@
 import test from "ava";
 import fc from "fast-check";
 import { dynamodb } from "../../scenarios/systems/dynamodb.ts";
-import { findSettingValue } from "../../sim/parts/setting.ts";
+import { findSettingValue } from "../../sim/parts/settings/setting.ts";
 import { settingChanges } from "./setting-changes.ts";
 
 const names = ["leaderLease", "maxAppendBatchSize", "eventualReadsAtLeader", "handOver"];

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import type { EffectiveSetting, System } from "../../sim/kernel/system.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
-import { formatDuration, parseDuration } from "../../sim/parts/duration-text.ts";
-import { validateOptions } from "../../sim/parts/options.ts";
-import { hasName } from "../../sim/parts/setting.ts";
+import { validateOptions } from "../../sim/parts/settings/options.ts";
+import { hasName } from "../../sim/parts/settings/setting.ts";
+import { formatDuration, parseDuration } from "../../sim/parts/text/duration-text.ts";
 
 export interface SettingChangeOptions {
   /** The settings that may change, named as in `quorate run --verbose`. */

@@ -13,7 +13,7 @@ import {
   type RecordedWorkload,
 } from "../../sim/client/workload/workload.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
-import { validateOptions } from "../../sim/parts/options.ts";
+import { validateOptions } from "../../sim/parts/settings/options.ts";
 import {
   type OperationClass,
   type OperationOptions,

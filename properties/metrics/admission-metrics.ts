@@ -12,7 +12,7 @@ import {
   getClientOutcome,
   isThrottled,
 } from "../../sim/client/request-classes.ts";
-import { groupBy } from "../group-by.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import type { Measure } from "../result.ts";
 import { computeLatencyMetrics } from "./latencies.ts";
 import { computeRateMetrics } from "./request-rates.ts";

@@ -6,7 +6,7 @@ import {
   isThrottled,
   mayWrite,
 } from "../../sim/client/request-classes.ts";
-import { CountedValues } from "../../sim/parts/counted-values.ts";
+import { CountedValues } from "../../sim/parts/collections/counted-values.ts";
 import { getShortestOutage } from "../facts/outage-list.ts";
 import type { Measures } from "../property.ts";
 import { type ClientPartitions, findPartitionSide } from "./client-partitions.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import test from "ava";
-import { timesThatOf, within } from "../figures/figures.ts";
-import { measureText } from "../number-text.ts";
+import { timesThatOf, within } from "../checks/figures/figures.ts";
+import { measureText } from "../outcome/number-text.ts";
 import { estimateDifference } from "../study/distribution.ts";
 
 const between = (lower: number, upper: number | null) => ({

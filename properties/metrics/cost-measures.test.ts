@@ -1,6 +1,6 @@
 import test from "ava";
 import type { Operation } from "../../sim/client/history.ts";
-import { readSample } from "../samples/read-sample.test-helper.ts";
+import { readSample } from "../checks/samples/read-sample.test-helper.ts";
 import { measureConsumption, provisionedBill } from "./cost-measures.ts";
 
 const [base] = readSample("# an operation\nclient-1 put k=1 0..1 ok").history.operations;

@@ -4,9 +4,9 @@
  */
 
 import { consumesWriteUnits, type History, type Operation } from "../../sim/client/history.ts";
-import { computeBill } from "../../sim/parts/prices.ts";
-import { splitHistoryByItem } from "../histories/by-item.ts";
-import { iterateExpectedUnits } from "../histories/expected-units.ts";
+import { computeBill } from "../../sim/parts/items/prices.ts";
+import { splitHistoryByItem } from "../checks/histories/by-item.ts";
+import { iterateExpectedUnits } from "../checks/histories/expected-units.ts";
 import type { Measure } from "../result.ts";
 
 /** Returns the predicted units and the on-demand cost, or no metrics if nothing was consumed. */

@@ -1,5 +1,5 @@
 import type { UnservedRequest } from "../../sim/client/request-latency.ts";
-import { CountedValues } from "../../sim/parts/counted-values.ts";
+import { CountedValues } from "../../sim/parts/collections/counted-values.ts";
 import type { Measure } from "../result.ts";
 import { computeQuantileMetrics } from "./latencies.ts";
 

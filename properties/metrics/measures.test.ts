@@ -1,7 +1,7 @@
 import test from "ava";
 import { measuresOf } from "../../api/compat/measures.ts";
 import { at, ms } from "../../sim/kernel/time.ts";
-import { readSample } from "../samples/read-sample.test-helper.ts";
+import { readSample } from "../checks/samples/read-sample.test-helper.ts";
 import { quantile } from "./quantile.ts";
 
 test("quantiles use the nearest rank", (t) => {

@@ -6,12 +6,12 @@
 import type { History } from "../../sim/client/history.ts";
 import type { Traffic } from "../../sim/kernel/observer.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
+import { assessDurability } from "../checks/histories/durability.ts";
+import { computeStalenessMetrics } from "../checks/staleness/staleness-metrics.ts";
 import type { CaseFacts, RequestFacts } from "../facts/case-facts.ts";
 import { measureOutages, type OutageContext, type ScopedOutage } from "../facts/outages.ts";
-import { assessDurability } from "../histories/durability.ts";
 import type { Measures } from "../property.ts";
 import type { Measure } from "../result.ts";
-import { computeStalenessMetrics } from "../staleness/staleness-metrics.ts";
 import { computePagingMetrics, computeTenantMetrics } from "./admission-metrics.ts";
 import { leaveOpenIf } from "./bounds.ts";
 import type { Span } from "./latency-around-faults.ts";

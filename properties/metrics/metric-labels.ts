@@ -1,6 +1,5 @@
 /** Labels, formats and selects metrics for readers. It needs only a result, which may be stored. */
 
-import { findLeadLabel, type Lead } from "../lead.ts";
 import {
   lengthText,
   measureText,
@@ -8,8 +7,9 @@ import {
   plainText,
   trimZeros,
   valueText,
-} from "../number-text.ts";
+} from "../outcome/number-text.ts";
 import type { Measure, Measures } from "../property.ts";
+import { findLeadLabel, type Lead } from "../results/lead.ts";
 import { isPrecise, selectExtreme } from "./bounds.ts";
 import { getMetrics, toStandardMetric, withStandardNames } from "./metric-aliases.ts";
 import { count, harmful, type MetricRecord } from "./metric-record.ts";

@@ -1,8 +1,8 @@
 import test from "ava";
 import type { Operation } from "../../sim/client/history.ts";
 import { at, seconds } from "../../sim/kernel/time.ts";
-import { computeBreakEvenUtilization } from "../../sim/parts/prices.ts";
-import { readSample } from "../samples/read-sample.test-helper.ts";
+import { computeBreakEvenUtilization } from "../../sim/parts/items/prices.ts";
+import { readSample } from "../checks/samples/read-sample.test-helper.ts";
 import { provisionedBill } from "./cost-measures.ts";
 
 const [base] = readSample("# an operation\nclient-1 put k=1 0..1 ok").history.operations;

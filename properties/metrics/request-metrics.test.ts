@@ -1,5 +1,5 @@
 import test from "ava";
-import { readSample } from "../samples/read-sample.test-helper.ts";
+import { readSample } from "../checks/samples/read-sample.test-helper.ts";
 import { computeRequestMetrics } from "./request-metrics.ts";
 
 test("reports request kinds, units by consistency, failed conditions and lost increments", (t) => {

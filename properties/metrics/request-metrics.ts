@@ -1,8 +1,8 @@
 /** Metrics that show the effect of API choices, such as read consistency and conditional writes. */
 
 import type { History, Operation } from "../../sim/client/history.ts";
-import { countLostIncrements, countLostUpdates } from "../histories/no-lost-updates.ts";
-import { countRepeatedIncrements } from "../histories/repeated-increments.ts";
+import { countLostIncrements, countLostUpdates } from "../checks/histories/no-lost-updates.ts";
+import { countRepeatedIncrements } from "../checks/histories/repeated-increments.ts";
 import type { Measures } from "../property.ts";
 import { listWorkloadOperations } from "./workload-operations.ts";
 

@@ -1,6 +1,6 @@
 import test from "ava";
 import type { Operation } from "../../sim/client/history.ts";
-import { readSample } from "../samples/read-sample.test-helper.ts";
+import { readSample } from "../checks/samples/read-sample.test-helper.ts";
 import { computeRateMetrics } from "./request-rates.ts";
 
 const { history } =

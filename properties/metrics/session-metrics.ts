@@ -1,12 +1,12 @@
 /** Metrics of session guarantee violations, by type of read. */
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
-import { getReadType, type ReadType, readTypes } from "../histories/read-results.ts";
+import { getReadType, type ReadType, readTypes } from "../checks/histories/read-results.ts";
 import {
   countSessionReads,
   type SessionCounts,
   type SessionGuarantee,
-} from "../histories/session-reads.ts";
+} from "../checks/histories/session-reads.ts";
 import type { Measure } from "../result.ts";
 
 /** The items that a read should have returned and did not. They have no version to compare. */

@@ -1,6 +1,6 @@
 import test from "ava";
 import type { Operation } from "../../sim/client/history.ts";
-import { readSample } from "../samples/read-sample.test-helper.ts";
+import { readSample } from "../checks/samples/read-sample.test-helper.ts";
 import { listWorkloadOperations } from "./workload-operations.ts";
 import { tallyWorkload } from "./workload-tally.ts";
 

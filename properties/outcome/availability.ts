@@ -1,7 +1,6 @@
 /** Whether the application's requests were served, and if not, why. */
 
 import type { CaseFacts, FailureCount } from "../facts/case-facts.ts";
-import { countOf, lengthText, shareText } from "../number-text.ts";
 import {
   countFailures,
   describeDeniedRetries,
@@ -12,6 +11,7 @@ import {
   groupFailures,
 } from "./fact-text.ts";
 import { degraded, type Harm, type MeasuredCase, readMetric } from "./findings.ts";
+import { countOf, lengthText, shareText } from "./number-text.ts";
 import type { Availability } from "./outcome-types.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
 import type { Violation } from "./violations.ts";

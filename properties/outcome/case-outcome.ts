@@ -6,8 +6,7 @@
 
 import type { CaseFacts } from "../facts/case-facts.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
-import { getCheckLabel } from "../lead.ts";
-import { countOf } from "../number-text.ts";
+import { getCheckLabel } from "../results/lead.ts";
 import {
   type AvailabilityFindings,
   describeAvailability,
@@ -30,6 +29,7 @@ import {
 } from "./findings.ts";
 import { findAssumedLag, listLagHarms } from "./lag-text.ts";
 import { describeSurvival, listLosses, summarizeLosses } from "./loss.ts";
+import { countOf } from "./number-text.ts";
 import type { CaseOutcome, OutcomeTone } from "./outcome-types.ts";
 import { areRegionsWritable } from "./side-text.ts";
 import { describeUntestedEvent } from "./topology-text.ts";

@@ -3,7 +3,6 @@
 import type { CaseFacts } from "../facts/case-facts.ts";
 import { staleCauses } from "../facts/staleness.ts";
 import { getMetrics } from "../metrics/metric-aliases.ts";
-import { countOf, lengthText } from "../number-text.ts";
 import type { StalenessCurve } from "../result.ts";
 import { describeRepeats, describeStaleness } from "./fact-text.ts";
 import {
@@ -17,6 +16,7 @@ import {
   summarizeHarms,
 } from "./findings.ts";
 import { findAssumedDelay } from "./lag-text.ts";
+import { countOf, lengthText } from "./number-text.ts";
 import type { OutcomeEntry } from "./outcome-types.ts";
 import { describeStaleQueries } from "./query-text.ts";
 import type { Violation } from "./violations.ts";

@@ -1,8 +1,8 @@
 /** Wording for how results compare with the scenario's expectations, which is not the outcome. */
 
-import { expectsFailure, getCaseLabel } from "../lead.ts";
 import type { Verdict } from "../property.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../result.ts";
+import { expectsFailure, getCaseLabel } from "../results/lead.ts";
 import { examineCase } from "./case-outcome.ts";
 import { describeOutcome } from "./outcome.ts";
 import { hasInjectedBug, isPrediction } from "./violations.ts";

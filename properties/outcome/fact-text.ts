@@ -13,7 +13,7 @@ import type {
 import type { LossKind, OutageFacts } from "../facts/incident.ts";
 import type { SideFacts } from "../facts/table-facts.ts";
 import { areClose, type Bounds, formatBounds } from "../metrics/bounds.ts";
-import { countOf, countText, lengthText, shareText } from "../number-text.ts";
+import { countOf, countText, lengthText, shareText } from "./number-text.ts";
 
 export const sumFailures = (failures: readonly FailureCount[]): number =>
   failures.reduce((sum, { count }) => sum + count, 0);

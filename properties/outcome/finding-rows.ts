@@ -6,7 +6,6 @@
 import type { CaseFacts } from "../facts/case-facts.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
 import type { LagFacts, RepairFacts } from "../facts/table-facts.ts";
-import { countText, lengthText } from "../number-text.ts";
 import type { CaseResult } from "../result.ts";
 import {
   describeAssumedSettings,
@@ -14,6 +13,7 @@ import {
   describeLagSpread,
   isAssumed,
 } from "./lag-text.ts";
+import { countText, lengthText } from "./number-text.ts";
 import { describeQueryCounts, querySubjects } from "./query-text.ts";
 import { describeSide } from "./side-text.ts";
 import {

@@ -1,11 +1,10 @@
 /** Ranks and words the incidents of a case. The order follows the findings of its outcome. */
 
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import type { CaseFacts } from "../facts/case-facts.ts";
 import type { Incident, IncidentKind } from "../facts/incident.ts";
-import { groupBy } from "../group-by.ts";
-import { type LeadPicture, selectLeadCases } from "../lead.ts";
-import { countOf, countText, lengthText } from "../number-text.ts";
 import type { CaseResult, RunResult } from "../result.ts";
+import { type LeadPicture, selectLeadCases } from "../results/lead.ts";
 import { examineCase } from "./case-outcome.ts";
 import {
   describeLoss,
@@ -18,6 +17,7 @@ import {
 } from "./fact-text.ts";
 import { capitalize, type Harm } from "./findings.ts";
 import { getLossTone } from "./loss.ts";
+import { countOf, countText, lengthText } from "./number-text.ts";
 import { findHeadlineAnswer, listTableHarms } from "./outcome.ts";
 import { nameLimit, summarizeThrottling } from "./throttling-text.ts";
 import { listViolations, type Violation } from "./violations.ts";

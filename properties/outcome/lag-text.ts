@@ -2,8 +2,8 @@
 
 import type { CaseFacts } from "../facts/case-facts.ts";
 import type { LagFacts } from "../facts/table-facts.ts";
-import { countOf, lengthText } from "../number-text.ts";
 import { degraded, type Harm } from "./findings.ts";
+import { countOf, lengthText } from "./number-text.ts";
 
 /** In µs. A shorter lag is never a finding, and a longer one always is. */
 const [minNotableLag, alwaysNotableLag] = [1_000_000, 10_000_000];

@@ -1,10 +1,9 @@
 /** Whether acknowledged writes survived. */
 
-import { toCheckId } from "../check-aliases.ts";
+import { toCheckId } from "../checks/check-aliases.ts";
 import type { Loss, WriteFacts } from "../facts/case-facts.ts";
 import type { LossKind } from "../facts/incident.ts";
 import { survivalCheck } from "../facts/losses.ts";
-import { countOf, countText } from "../number-text.ts";
 import { describeLoss } from "./fact-text.ts";
 import {
   bad,
@@ -14,6 +13,7 @@ import {
   readMetric,
   summarizeHarms,
 } from "./findings.ts";
+import { countOf, countText } from "./number-text.ts";
 import type { OutcomeEntry } from "./outcome-types.ts";
 import type { Violation } from "./violations.ts";
 

@@ -5,9 +5,9 @@
  * the main case.
  */
 
-import { getCaseLabel, selectLeadCases } from "../lead.ts";
 import type { Verdict } from "../property.ts";
 import type { RunCapacity, RunResult, RunSubject } from "../result.ts";
+import { getCaseLabel, selectLeadCases } from "../results/lead.ts";
 import { type CaseFindings, examineCase } from "./case-outcome.ts";
 import { capitalize, formatHarm } from "./findings.ts";
 import type { Outcome, OutcomeTone } from "./outcome-types.ts";

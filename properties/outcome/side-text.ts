@@ -1,11 +1,11 @@
 /** The wording of the sides of a network partition. */
 
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
-import type { SideInPartition } from "../client-impact.ts";
 import type { CaseFacts } from "../facts/case-facts.ts";
 import type { SideFacts } from "../facts/table-facts.ts";
-import { countOf, lengthText, shareText } from "../number-text.ts";
+import type { SideInPartition } from "../results/client-impact.ts";
 import { describePlaces, formatOutageLength } from "./fact-text.ts";
+import { countOf, lengthText, shareText } from "./number-text.ts";
 
 export const positionNames: Readonly<Record<SideInPartition["position"], string>> = {
   majority: "majority side",

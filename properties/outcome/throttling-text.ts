@@ -6,7 +6,7 @@ import type {
   SplitFacts,
   ThrottlingFacts,
 } from "../facts/table-facts.ts";
-import { countOf, countText, lengthText, plainText, shareText } from "../number-text.ts";
+import { countOf, countText, lengthText, plainText, shareText } from "./number-text.ts";
 
 function nameResource({ kind, name, region }: ResourceName): string {
   const subject = kind === "gsi" ? `GSI ${name}` : `table ${name}`;

@@ -1,9 +1,9 @@
 /** Describes a case's voters, its joins and removals, and its clients' Region switches. */
 
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import type { CaseFacts, MembershipFacts } from "../facts/case-facts.ts";
-import { groupBy } from "../group-by.ts";
-import { countOf, lengthText } from "../number-text.ts";
+import { countOf, lengthText } from "./number-text.ts";
 
 export function listTopologyRows({ voters = {}, membership = [], regionSwitches = [] }: CaseFacts) {
   const places = Object.entries(voters).map(([zone, count]) => `${count} in ${zone}`);

@@ -1,14 +1,14 @@
 import test from "ava";
 import { toPropertyResult } from "../../scenarios/engine/runner/evaluate/check-result.ts";
-import { leaseExclusion } from "../dynamodb/invariants/lease-exclusion.ts";
-import { acknowledgedWritesSurvive } from "../histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../histories/linearizable.ts";
-import { noStaleReads } from "../histories/no-stale-reads.ts";
-import { transactionsSerializable } from "../histories/transactions-serializable.ts";
-import { getCheckLabel } from "../lead.ts";
-import { mongodbMajorityWritesSurvive } from "../mongodb/invariants/mongodb-majority-writes-survive.ts";
+import { acknowledgedWritesSurvive } from "../checks/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../checks/histories/linearizable.ts";
+import { noStaleReads } from "../checks/histories/no-stale-reads.ts";
+import { transactionsSerializable } from "../checks/histories/transactions-serializable.ts";
 import type { Finding } from "../property.ts";
 import type { PropertyResult, SettingUsed } from "../result.ts";
+import { getCheckLabel } from "../results/lead.ts";
+import { leaseExclusion } from "../systems/dynamodb/invariants/lease-exclusion.ts";
+import { mongodbMajorityWritesSurvive } from "../systems/mongodb/invariants/mongodb-majority-writes-survive.ts";
 import { listViolations } from "./violations.ts";
 
 const fail = (

@@ -1,10 +1,10 @@
 /** Describes failed checks in plain words, from the fields that the checks declare. */
 
-import { getCheckLabel } from "../lead.ts";
-import { countOf } from "../number-text.ts";
 import type { CheckAspect } from "../property.ts";
 import type { CaseResult, PropertyResult } from "../result.ts";
+import { getCheckLabel } from "../results/lead.ts";
 import { bad, degraded, type Harm } from "./findings.ts";
+import { countOf } from "./number-text.ts";
 import { addStoredDescription } from "./stored-checks.ts";
 
 export interface Violation extends Harm {

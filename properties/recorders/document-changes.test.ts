@@ -4,10 +4,10 @@ import type { Change, RequestId } from "../../sim/client/operation.ts";
 import type { Step, World } from "../../sim/kernel/observer.ts";
 import type { Address } from "../../sim/kernel/role.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import type { Value } from "../../sim/parts/condition.ts";
-import { documentSize } from "../dynamodb/rules/document-size.ts";
-import { linearizable } from "../histories/linearizable.ts";
+import type { Value } from "../../sim/parts/items/condition.ts";
+import { linearizable } from "../checks/histories/linearizable.ts";
 import type { CommittedWrite } from "../system-checks.ts";
+import { documentSize } from "../systems/dynamodb/rules/document-size.ts";
 import { recordHistory } from "./history-recorder.ts";
 
 const client = "client" as Address;

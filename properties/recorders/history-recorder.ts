@@ -19,8 +19,8 @@ import type { Observer } from "../../sim/kernel/observer.ts";
 import type { Address, AnyMessage } from "../../sim/kernel/role.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import type { Value } from "../../sim/parts/condition.ts";
-import { parseItemKey } from "../../sim/parts/primary-key.ts";
+import type { Value } from "../../sim/parts/items/condition.ts";
+import { parseItemKey } from "../../sim/parts/items/primary-key.ts";
 import type { CommitReader, CommittedWrite, ConsumedUnits } from "../system-checks.ts";
 import {
   changesDocuments,

@@ -10,7 +10,7 @@ import {
   listenPerInstance,
   type StepListener,
 } from "../../sim/kernel/subscription.ts";
-import { readField } from "../../sim/parts/released-fields.ts";
+import { readField } from "../../sim/parts/settings/released-fields.ts";
 import type { Finding, Invariant, Watcher } from "../property.ts";
 
 export interface InvariantMonitor {

@@ -1,6 +1,6 @@
 import type { Operation } from "../../sim/client/history.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
-import { storedList } from "../../sim/parts/stored-list.ts";
+import { storedList } from "../../sim/parts/collections/stored-list.ts";
 import { StoredOperations } from "./stored-operations.ts";
 
 export interface OperationBuffer {

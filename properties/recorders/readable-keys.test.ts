@@ -1,5 +1,5 @@
 import test from "ava";
-import { entryKey, itemKey } from "../../sim/parts/primary-key.ts";
+import { entryKey, itemKey } from "../../sim/parts/items/primary-key.ts";
 import { stripKeyHashes } from "./readable-keys.ts";
 
 test("hash prefixes are removed from item keys", (t) => {

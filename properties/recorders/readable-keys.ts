@@ -4,8 +4,8 @@
  * an index entry continues with a separator and the stored key of its item.
  */
 
-import { computeSaltedHash, readKeySalt } from "../../sim/parts/key-hash.ts";
-import { decodeOrderedNumber } from "../../sim/parts/ordered-text.ts";
+import { computeSaltedHash, readKeySalt } from "../../sim/parts/items/key-hash.ts";
+import { decodeOrderedNumber } from "../../sim/parts/items/ordered-text.ts";
 
 const hashDigits = 32;
 /** A key ends with the text, or before a character that cannot continue a word. */

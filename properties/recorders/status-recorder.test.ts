@@ -1,5 +1,5 @@
 import test from "ava";
-import minorityCut from "../../scenarios/catalog/partitions/network-partition.generated.ts";
+import minorityCut from "../../scenarios/catalog/generated/network-partition.generated.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
 import type { StatusInterval } from "../result.ts";

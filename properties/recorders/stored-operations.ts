@@ -1,9 +1,9 @@
 import type { Operation } from "../../sim/client/history.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import { StoredNumbers } from "../../sim/kernel/stored-numbers.ts";
-import { getBucketIndex } from "../../sim/parts/hash-buckets.ts";
-import type { RowGroup, Rows } from "../../sim/parts/stored-list.ts";
-import { getRegionlessItemName } from "../histories/global-item-name.ts";
+import { getBucketIndex } from "../../sim/parts/collections/hash-buckets.ts";
+import type { RowGroup, Rows } from "../../sim/parts/collections/stored-list.ts";
+import { getRegionlessItemName } from "../checks/histories/global-item-name.ts";
 import { column, columnCount, RowFormat } from "./operation-row.ts";
 
 /**

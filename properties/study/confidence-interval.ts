@@ -1,4 +1,4 @@
-import type { Interval } from "../comparison-result.ts";
+import type { Interval } from "../results/comparison-result.ts";
 
 /**
  * Computes the mean and its 95% Student's t confidence interval. A single seed gives no interval.

@@ -3,7 +3,6 @@
 import type { CaseFacts } from "../facts/case-facts.ts";
 import type { LossKind } from "../facts/incident.ts";
 import { staleCauses } from "../facts/staleness.ts";
-import { getCheckLabel } from "../lead.ts";
 import { isPrecise, toTimeMetric } from "../metrics/bounds.ts";
 import { getMetrics, toStandardMetric } from "../metrics/metric-aliases.ts";
 import { isHigherBetter } from "../metrics/metric-labels.ts";
@@ -16,6 +15,7 @@ import type { Topic } from "../outcome/outcome-types.ts";
 import { describeViolation, type Violation } from "../outcome/violations.ts";
 import type { Measure, Measures } from "../property.ts";
 import type { CaseResult } from "../result.ts";
+import { getCheckLabel } from "../results/lead.ts";
 import type { SampleFinding, SampleMeasure } from "./study-types.ts";
 
 /** The first metric that a run has shows the loss. */

@@ -1,13 +1,13 @@
 /** Reduces the result of a run to what a study keeps. */
 
 import { getCaseFacts } from "../facts/stored-facts.ts";
-import { getCaseLabel } from "../lead.ts";
 import { getMetrics, toStandardMetric } from "../metrics/metric-aliases.ts";
 import { listScenarioMetrics, selectMetrics } from "../metrics/metric-labels.ts";
 import { examineCase, findEarlyStop } from "../outcome/case-outcome.ts";
 import { isControlRun } from "../outcome/expectations.ts";
 import { findHeadlineAnswer } from "../outcome/outcome.ts";
 import type { CaseResult, RunResult } from "../result.ts";
+import { getCaseLabel } from "../results/lead.ts";
 import { listFindings, toSampleMeasure } from "./findings.ts";
 import type { CaseSample, SampleMeasure } from "./study-types.ts";
 

@@ -1,8 +1,8 @@
 /** Chooses the headline of a study, its worst run and the metrics that answer its question. */
 
 import { isHigherBetter } from "../metrics/metric-labels.ts";
-import { countOf, countText, measureText } from "../number-text.ts";
 import { capitalize } from "../outcome/findings.ts";
+import { countOf, countText, measureText } from "../outcome/number-text.ts";
 import { topicNames } from "./findings.ts";
 import type { FindingCount, SampleFinding, Study, StudyPoint } from "./study-types.ts";
 import { formatPointName, isOnlyLatency, isSameFinding } from "./study-wording.ts";

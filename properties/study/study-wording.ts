@@ -1,8 +1,8 @@
 /** The wording of a study's figures, which the terminal and the page share. */
 
 import { findMetricRecord, formatMetric, getMetricLabel } from "../metrics/metric-labels.ts";
-import { countOf, countText, plainText, trimZeros } from "../number-text.ts";
 import { describeAssumedSettings } from "../outcome/lag-text.ts";
+import { countOf, countText, plainText, trimZeros } from "../outcome/number-text.ts";
 import type { MeanEstimate, SampleFinding, Statistic, Study, StudyPoint } from "./study-types.ts";
 
 /** Names the scenario and case of a point, unless its values identify it among the points. */

@@ -3,8 +3,12 @@
  * whether they are a millisecond or a minute apart.
  */
 
-import { countOf, lengthText } from "../../properties/number-text.ts";
-import { formatOperation, formatOutcome, formatRequest } from "../../properties/operation-text.ts";
+import { countOf, lengthText } from "../../properties/outcome/number-text.ts";
+import {
+  formatOperation,
+  formatOutcome,
+  formatRequest,
+} from "../../properties/outcome/operation-text.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { fitText } from "../drawing/text-fit.ts";
 import { type Markup, markup } from "../escape.ts";

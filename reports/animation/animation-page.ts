@@ -1,4 +1,4 @@
-import { applyDisplayNames } from "../../properties/display-names.ts";
+import { applyDisplayNames } from "../../properties/outcome/display-names.ts";
 import type { RunRecording } from "../../properties/result.ts";
 import { markup, trusted } from "../escape.ts";
 import { renderPlainPage } from "../html-page.ts";

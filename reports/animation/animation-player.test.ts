@@ -1,6 +1,6 @@
 import test from "ava";
 import type { Animation } from "../../properties/result.ts";
-import leaderCrash from "../../scenarios/catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../scenarios/catalog/generated/leader-crash.generated.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { markup } from "../escape.ts";

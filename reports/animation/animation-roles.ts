@@ -1,7 +1,7 @@
 /** Draws a role in an animation (a `Animation`), with its status, its copy of the item and its lease. */
 
-import type { Animation, LogChange } from "../../properties/animation.ts";
-import { lengthText } from "../../properties/number-text.ts";
+import { lengthText } from "../../properties/outcome/number-text.ts";
+import type { Animation, LogChange } from "../../properties/results/animation.ts";
 import { measureText } from "../drawing/text-fit.ts";
 import { type Markup, markup } from "../escape.ts";
 import type { RolePeriod } from "./animation-labels.ts";

@@ -1,9 +1,9 @@
 import test from "ava";
 import type { Animation } from "../../properties/result.ts";
-import leaderCrash from "../../scenarios/catalog/failover/leader-crash.generated.ts";
-import rollback from "../../scenarios/catalog/failover/mongodb-rollback.generated.ts";
-import indexLag from "../../scenarios/catalog/indexes/index-lag.generated.ts";
-import leaderZoneOutage from "../../scenarios/catalog/partitions/leader-zone-outage.generated.ts";
+import indexLag from "../../scenarios/catalog/generated/index-lag.generated.ts";
+import leaderCrash from "../../scenarios/catalog/generated/leader-crash.generated.ts";
+import leaderZoneOutage from "../../scenarios/catalog/generated/leader-zone-outage.generated.ts";
+import rollback from "../../scenarios/catalog/generated/mongodb-rollback.generated.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";

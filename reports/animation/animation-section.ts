@@ -1,6 +1,6 @@
-import { getCaseLabel, type Lead } from "../../properties/lead.ts";
-import { instantText } from "../../properties/number-text.ts";
+import { instantText } from "../../properties/outcome/number-text.ts";
 import type { Animation, AnimationStep, CaseRecording } from "../../properties/result.ts";
+import { getCaseLabel, type Lead } from "../../properties/results/lead.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { playerScript } from "../page-scripts.generated.ts";

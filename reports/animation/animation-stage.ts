@@ -1,5 +1,5 @@
 /** Draws an animation (a `Animation`) as one animated SVG image, and each of its steps as a still image. */
-import { instantText } from "../../properties/number-text.ts";
+import { instantText } from "../../properties/outcome/number-text.ts";
 import type { Animation, AnimationStep } from "../../properties/result.ts";
 import { measureText } from "../drawing/text-fit.ts";
 import { type Markup, markup } from "../escape.ts";

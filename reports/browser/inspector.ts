@@ -1,6 +1,11 @@
 /** Filters the list of requests, and shows the selected one. */
 
-import { countOf, countText, instantText, lengthText } from "../../properties/number-text.ts";
+import {
+  countOf,
+  countText,
+  instantText,
+  lengthText,
+} from "../../properties/outcome/number-text.ts";
 import { markup } from "../escape.ts";
 import { drawMessageRow } from "../inspector/message-row.ts";
 import { linkRequest } from "../inspector/path-text.ts";

@@ -2,8 +2,8 @@ import type {
   CheckOutcome,
   CheckResult,
   ComparedSystem,
-} from "../../properties/comparison-result.ts";
-import { getCheckLabel } from "../../properties/lead.ts";
+} from "../../properties/results/comparison-result.ts";
+import { getCheckLabel } from "../../properties/results/lead.ts";
 
 export const listCheckNames = (systems: readonly ComparedSystem[]): readonly string[] => [
   ...new Set(systems.flatMap(({ checks }) => checks.map(({ name }) => name))),

@@ -1,5 +1,12 @@
 /** Describes the setup and events of each column of a comparison. A column is one database configuration. */
 
+import {
+  countOf,
+  instantText,
+  lengthText,
+  shareText,
+} from "../../properties/outcome/number-text.ts";
+import type { FaultBand } from "../../properties/result.ts";
 import type {
   CheckResult,
   ComparedCheck,
@@ -10,10 +17,8 @@ import type {
   ControlRun,
   Leadership,
   SystemOverSeeds,
-} from "../../properties/comparison-result.ts";
-import { getCheckLabel } from "../../properties/lead.ts";
-import { countOf, instantText, lengthText, shareText } from "../../properties/number-text.ts";
-import type { FaultBand } from "../../properties/result.ts";
+} from "../../properties/results/comparison-result.ts";
+import { getCheckLabel } from "../../properties/results/lead.ts";
 import { checkResultLabels } from "./check-names.ts";
 
 /** Longer lists of takeovers and faults end with the number of the others. */

@@ -1,9 +1,9 @@
 /** Summarizes a comparison in one sentence per distinct behavior. */
 
-import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
 import { withStandardNames } from "../../properties/metrics/metric-aliases.ts";
-import { countOf, lengthText } from "../../properties/number-text.ts";
+import { countOf, lengthText } from "../../properties/outcome/number-text.ts";
 import type { Measure } from "../../properties/property.ts";
+import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import { minOutage } from "../../sim/client/outage.ts";
 import { groupBy } from "../collections.ts";
 import { findCheckLabel, getCheckResult, listCheckNames } from "./check-names.ts";

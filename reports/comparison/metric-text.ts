@@ -1,7 +1,7 @@
-import type { ComparedSystem } from "../../properties/comparison-result.ts";
 import { withStandardNames } from "../../properties/metrics/metric-aliases.ts";
-import { measureText, plainText } from "../../properties/number-text.ts";
+import { measureText, plainText } from "../../properties/outcome/number-text.ts";
 import type { Measure } from "../../properties/property.ts";
+import type { ComparedSystem } from "../../properties/results/comparison-result.ts";
 
 /** Formats a metric, omitting the unit if the metric's label already includes it. */
 export const formatComparisonMetric = (metric: Measure): string =>

@@ -1,11 +1,11 @@
 /** Renders a page that compares several databases under the same requests and faults. */
 
-import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
 import { withStandardNames } from "../../properties/metrics/metric-aliases.ts";
 import { comparedMetrics, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
-import { countOf, lengthText } from "../../properties/number-text.ts";
-import type { RecordedInputs } from "../../properties/run-inputs.ts";
-import { validateOptions } from "../../sim/parts/options.ts";
+import { countOf, lengthText } from "../../properties/outcome/number-text.ts";
+import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
+import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
+import { validateOptions } from "../../sim/parts/settings/options.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { type PageOptions, renderChartPage } from "../html-page.ts";
 import { renderCaseSwitcher } from "../panels/case-switcher.ts";

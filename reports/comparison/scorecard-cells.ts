@@ -1,13 +1,13 @@
 /** Describes one database's availability, consistency and loss in a few words each. */
 
+import { withStandardNames } from "../../properties/metrics/metric-aliases.ts";
+import { countOf } from "../../properties/outcome/number-text.ts";
+import type { OutcomeEntry } from "../../properties/outcome/outcome.ts";
 import type {
   CheckOutcome,
   ComparedCheck,
   ComparedSystem,
-} from "../../properties/comparison-result.ts";
-import { withStandardNames } from "../../properties/metrics/metric-aliases.ts";
-import { countOf } from "../../properties/number-text.ts";
-import type { OutcomeEntry } from "../../properties/outcome/outcome.ts";
+} from "../../properties/results/comparison-result.ts";
 import { minOutage } from "../../sim/client/outage.ts";
 import { capitalizeFirst } from "../panels/verdict-badge.ts";
 import { findCheckLabel, isPromised } from "./check-names.ts";

@@ -1,5 +1,5 @@
-import type { Comparison } from "../../properties/comparison-result.ts";
 import type { OutcomeEntry } from "../../properties/outcome/outcome.ts";
+import type { Comparison } from "../../properties/results/comparison-result.ts";
 import { type Markup, markup, trusted } from "../escape.ts";
 import { createScorecard, type ScorecardRow } from "./scorecard.ts";
 

@@ -3,7 +3,7 @@ import type {
   ComparedCheck,
   ComparedSystem,
   Comparison,
-} from "../../properties/comparison-result.ts";
+} from "../../properties/results/comparison-result.ts";
 import { createScorecard } from "./scorecard.ts";
 import { renderScorecard } from "./scorecard-table.ts";
 

@@ -1,9 +1,14 @@
 /** Summarizes a comparison as a table of the availability, consistency and loss of each database. */
 
-import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
-import { countOf, countText, instantText, lengthText } from "../../properties/number-text.ts";
+import {
+  countOf,
+  countText,
+  instantText,
+  lengthText,
+} from "../../properties/outcome/number-text.ts";
 import type { OutcomeEntry } from "../../properties/outcome/outcome.ts";
 import type { FaultBand } from "../../properties/result.ts";
+import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import { groupBy } from "../collections.ts";
 import { describeFaultBand } from "../fault-descriptions.ts";
 import { describeMissingFeatures } from "./column-text.ts";

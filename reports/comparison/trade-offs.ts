@@ -3,8 +3,8 @@
  * run with a network partition, and `otherwise` is the run without one.
  */
 
-import type { TradeOff } from "../../properties/comparison-result.ts";
 import type { Measure, Measures } from "../../properties/property.ts";
+import type { TradeOff } from "../../properties/results/comparison-result.ts";
 
 /** A database that is 50% slower than a single server is assumed to wait for another zone. */
 const slowFactor = 1.5;

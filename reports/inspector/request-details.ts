@@ -3,7 +3,7 @@
  * most fields are arrays with one entry per row, and texts are indexes into `texts`. Times are in µs.
  */
 
-import type { Hop, RequestPaths } from "../../properties/request-paths.ts";
+import type { Hop, RequestPaths } from "../../properties/results/request-paths.ts";
 import type { Span } from "../viewer/chart.ts";
 import type { RequestTable } from "../viewer/request-table.ts";
 

@@ -2,8 +2,8 @@
 
 import type { Incident } from "../../properties/facts/incident.ts";
 import type { LimitKind } from "../../properties/facts/table-facts.ts";
-import { countOf, countText, instantText } from "../../properties/number-text.ts";
-import { formatLevel } from "../../properties/operation-text.ts";
+import { countOf, countText, instantText } from "../../properties/outcome/number-text.ts";
+import { formatLevel } from "../../properties/outcome/operation-text.ts";
 import { formatDemand } from "../../properties/outcome/throttling-text.ts";
 import type { CaseResult } from "../../properties/result.ts";
 import { isStrong, isWeak, type Operation } from "../../sim/client/history.ts";

@@ -1,10 +1,10 @@
 /** The panels for single requests and messages. `browser/inspector.ts` fills them. */
 
-import { getCheckLabel } from "../../properties/lead.ts";
-import { countOf, countText, instantText } from "../../properties/number-text.ts";
-import { formatRequest } from "../../properties/operation-text.ts";
 import { describeIncident } from "../../properties/outcome/incidents.ts";
+import { countOf, countText, instantText } from "../../properties/outcome/number-text.ts";
+import { formatRequest } from "../../properties/outcome/operation-text.ts";
 import type { PropertyResult, RunRecording, RunResult } from "../../properties/result.ts";
+import { getCheckLabel } from "../../properties/results/lead.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderCollapsedPanel, renderDisclosure } from "../panels/collapsed-panel.ts";

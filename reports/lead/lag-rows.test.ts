@@ -1,8 +1,8 @@
 import test from "ava";
 import type { Incident } from "../../properties/facts/incident.ts";
-import { summarizeLags } from "../../properties/lag-distribution.ts";
 import type { CaseRecording } from "../../properties/result.ts";
-import { CountedValues } from "../../sim/parts/counted-values.ts";
+import { summarizeLags } from "../../properties/results/lag-distribution.ts";
+import { CountedValues } from "../../sim/parts/collections/counted-values.ts";
 import { createCaseView } from "../case-view.ts";
 import { sampleOutage } from "../sample/recording.ts";
 import type { SeriesRow } from "../viewer/chart.ts";

@@ -1,7 +1,7 @@
 /** The chart rows about lag: over time, and as distributions. */
 
 import { getMetrics } from "../../properties/metrics/metric-aliases.ts";
-import { countOf, lengthText, shareText } from "../../properties/number-text.ts";
+import { countOf, lengthText, shareText } from "../../properties/outcome/number-text.ts";
 import type { CaseResult, LagDistribution, StalenessCurve } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { findMax } from "../collections.ts";

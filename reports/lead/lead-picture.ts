@@ -1,10 +1,10 @@
 /** The types and layout that all lead pictures share. A lead picture is the one that opens a report. */
 
 import type { Incident } from "../../properties/facts/incident.ts";
-import { getCaseLabel, type LeadPicture } from "../../properties/lead.ts";
 import { isControlRun } from "../../properties/outcome/expectations.ts";
 import { describeCaseOutcome } from "../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../properties/result.ts";
+import { getCaseLabel, type LeadPicture } from "../../properties/results/lead.ts";
 import type { CaseView } from "../case-view.ts";
 import { chartWidth } from "../drawing/frame.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";

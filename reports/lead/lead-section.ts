@@ -1,12 +1,12 @@
 /** Renders the list of incidents, with the picture and animation of the selected one. */
 
 import type { Incident } from "../../properties/facts/incident.ts";
-import { getCaseLabel, selectLeadCases } from "../../properties/lead.ts";
 import { listFindingRows } from "../../properties/outcome/finding-rows.ts";
 import { findHeadlineIncident, rankIncidents } from "../../properties/outcome/incidents.ts";
 import { findEarlyStop, findHeadlineAnswer } from "../../properties/outcome/outcome.ts";
 import type { Animation, RunResult } from "../../properties/result.ts";
-import type { RecordedInputs } from "../../properties/run-inputs.ts";
+import { getCaseLabel, selectLeadCases } from "../../properties/results/lead.ts";
+import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
 import { animationScript, renderAnimation } from "../animation/animation-section.ts";
 import type { CaseView } from "../case-view.ts";
 import type { Markup } from "../escape.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { Lead } from "../../properties/lead.ts";
+import type { Lead } from "../../properties/results/lead.ts";
 import { createCaseView } from "../case-view.ts";
 import { sampleNothing } from "../sample/recording.ts";
 import { renderMetricsLead } from "./metrics-lead.ts";

@@ -1,9 +1,9 @@
 /** Lists the pictures that can show an incident. The first one that has data is drawn. */
 
 import type { Incident, IncidentKind } from "../../properties/facts/incident.ts";
-import type { LeadPicture } from "../../properties/lead.ts";
 import { findHeadlineAnswer } from "../../properties/outcome/outcome.ts";
 import type { CaseRecording, RunResult } from "../../properties/result.ts";
+import type { LeadPicture } from "../../properties/results/lead.ts";
 
 export type Picture = LeadPicture | "loss";
 

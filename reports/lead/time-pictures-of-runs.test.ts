@@ -1,16 +1,16 @@
 /** The availability, partition and lag pictures must agree with the metrics of real runs. */
 
 import test from "ava";
-import type { LeadPicture } from "../../properties/lead.ts";
-import { countText, lengthText, shareText } from "../../properties/number-text.ts";
+import { countText, lengthText, shareText } from "../../properties/outcome/number-text.ts";
 import type { RunRecording } from "../../properties/result.ts";
+import type { LeadPicture } from "../../properties/results/lead.ts";
 import cassandraPartition from "../../scenarios/catalog/consistency/cassandra-network-partition.ts";
-import eventualReads from "../../scenarios/catalog/consistency/eventual-reads.generated.ts";
-import strongReads from "../../scenarios/catalog/consistency/strong-reads-through-failover.generated.ts";
+import eventualReads from "../../scenarios/catalog/generated/eventual-reads.generated.ts";
+import indexLag from "../../scenarios/catalog/generated/index-lag.generated.ts";
+import writeConcerns from "../../scenarios/catalog/generated/mongodb-write-concerns.generated.ts";
+import strongReads from "../../scenarios/catalog/generated/strong-reads-through-failover.generated.ts";
 import globalTable from "../../scenarios/catalog/global-tables/global-table.ts";
-import indexLag from "../../scenarios/catalog/indexes/index-lag.generated.ts";
 import githubOutage from "../../scenarios/catalog/operations/github-outage-of-2018.ts";
-import writeConcerns from "../../scenarios/catalog/operations/mongodb-write-concerns.generated.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";

@@ -1,8 +1,8 @@
 /** The availability and partition pictures, on histories whose figures are worked out here. */
 
 import test from "ava";
+import { readSample } from "../../properties/checks/samples/read-sample.test-helper.ts";
 import type { CaseRecording, NetworkSide } from "../../properties/result.ts";
-import { readSample } from "../../properties/samples/read-sample.test-helper.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { createCaseView } from "../case-view.ts";
 import { emptyCase } from "../sample/case.ts";

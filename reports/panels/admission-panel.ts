@@ -1,4 +1,4 @@
-import { countOf, countText, lengthText, shareText } from "../../properties/number-text.ts";
+import { countOf, countText, lengthText, shareText } from "../../properties/outcome/number-text.ts";
 import type { BucketLevels, TurningPoint } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { isThrottled } from "../../sim/client/request-classes.ts";

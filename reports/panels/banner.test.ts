@@ -1,5 +1,5 @@
 import test from "ava";
-import leaderCrash from "../../scenarios/catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../scenarios/catalog/generated/leader-crash.generated.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";

@@ -1,8 +1,7 @@
-import { getExplanation } from "../../properties/capacity-answer.ts";
-import { selectLeadCases } from "../../properties/lead.ts";
-import { countText, instantText, lengthText } from "../../properties/number-text.ts";
+import { getExplanation } from "../../properties/capacity/capacity-answer.ts";
 import { describeVerdict, explainVerdict } from "../../properties/outcome/expectations.ts";
 import { findHeadlineIncident } from "../../properties/outcome/incidents.ts";
+import { countText, instantText, lengthText } from "../../properties/outcome/number-text.ts";
 import {
   describeOutcome,
   findHeadlineAnswer,
@@ -11,7 +10,8 @@ import {
 } from "../../properties/outcome/outcome.ts";
 import { hasInjectedBug } from "../../properties/outcome/violations.ts";
 import type { RunResult } from "../../properties/result.ts";
-import type { RecordedInputs } from "../../properties/run-inputs.ts";
+import { selectLeadCases } from "../../properties/results/lead.ts";
+import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { timeId } from "../links.ts";

@@ -3,8 +3,8 @@ import {
   billRows,
   describeBillCapacity,
   describeBillPrices,
-} from "../../properties/bill-text.ts";
-import type { Bills, CaseBill } from "../../properties/bills.ts";
+} from "../../properties/capacity/bill-text.ts";
+import type { Bills, CaseBill } from "../../properties/capacity/bills.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderDisclosure } from "./collapsed-panel.ts";
 import { type HtmlColumn, renderHtmlTable } from "./table.ts";

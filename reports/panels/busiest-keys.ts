@@ -1,4 +1,4 @@
-import { countText, shareText } from "../../properties/number-text.ts";
+import { countText, shareText } from "../../properties/outcome/number-text.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { isThrottled } from "../../sim/client/request-classes.ts";
 import { type Markup, markup } from "../escape.ts";

@@ -1,9 +1,9 @@
-import { describeRunEvidence } from "../../properties/evidence.ts";
-import { getCaseLabel } from "../../properties/lead.ts";
 import { getMetrics } from "../../properties/metrics/metric-aliases.ts";
-import { countOf } from "../../properties/number-text.ts";
+import { describeRunEvidence } from "../../properties/outcome/evidence.ts";
+import { countOf } from "../../properties/outcome/number-text.ts";
 import { allowsCheckMark, describeCaseOutcome } from "../../properties/outcome/outcome.ts";
 import type { CaseResult, RunRecording, RunResult } from "../../properties/result.ts";
+import { getCaseLabel } from "../../properties/results/lead.ts";
 import { requestClasses } from "../../sim/client/request-classes.ts";
 import type { CaseView } from "../case-view.ts";
 import { findMax } from "../collections.ts";

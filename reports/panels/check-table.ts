@@ -1,6 +1,6 @@
-import { getCheckName } from "../../properties/check-aliases.ts";
-import { countText, instantText } from "../../properties/number-text.ts";
+import { getCheckName } from "../../properties/checks/check-aliases.ts";
 import { type CheckStatus, describeCheckStatus } from "../../properties/outcome/expectations.ts";
+import { countText, instantText } from "../../properties/outcome/number-text.ts";
 import type { PropertyResult } from "../../properties/result.ts";
 import { type Markup, markup } from "../escape.ts";
 import { linkRequest } from "../inspector/path-text.ts";

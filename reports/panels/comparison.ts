@@ -1,6 +1,5 @@
 /** The summary of a run: availability, consistency, data loss and key metrics, one row per case. */
 
-import { getCaseLabel } from "../../properties/lead.ts";
 import { getMetrics } from "../../properties/metrics/metric-aliases.ts";
 import {
   findMetricRecord,
@@ -17,6 +16,7 @@ import {
   type OutcomeEntry,
 } from "../../properties/outcome/outcome.ts";
 import type { CaseResult, RunResult } from "../../properties/result.ts";
+import { getCaseLabel } from "../../properties/results/lead.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderAnnouncements } from "./announcements.ts";

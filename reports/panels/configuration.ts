@@ -1,7 +1,12 @@
-import { getCheckName } from "../../properties/check-aliases.ts";
-import { countOf, countText, instantText, lengthText } from "../../properties/number-text.ts";
+import { getCheckName } from "../../properties/checks/check-aliases.ts";
+import {
+  countOf,
+  countText,
+  instantText,
+  lengthText,
+} from "../../properties/outcome/number-text.ts";
 import type { CaseRecording, CaseResult, FaultBand, SettingUsed } from "../../properties/result.ts";
-import type { CaseInputs } from "../../properties/run-inputs.ts";
+import type { CaseInputs } from "../../properties/results/run-inputs.ts";
 import { type Markup, markup } from "../escape.ts";
 import { describeFaultBand } from "../fault-descriptions.ts";
 import { renderCollapsedPanel } from "./collapsed-panel.ts";

@@ -1,4 +1,4 @@
-import type { EvidenceLines } from "../../properties/evidence.ts";
+import type { EvidenceLines } from "../../properties/outcome/evidence.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderHtmlTable } from "./table.ts";
 import { capitalizeFirst } from "./verdict-badge.ts";

@@ -1,6 +1,6 @@
-import { getCaseLabel, getCheckLabel, quoteCheckLabel } from "../../properties/lead.ts";
-import { countOf, instantText } from "../../properties/number-text.ts";
+import { countOf, instantText } from "../../properties/outcome/number-text.ts";
 import type { MinimalRun, NearestPass, RunResult } from "../../properties/result.ts";
+import { getCaseLabel, getCheckLabel, quoteCheckLabel } from "../../properties/results/lead.ts";
 import { drawOperationOrder } from "../animation/animation-operations.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderCollapsedPanel } from "./collapsed-panel.ts";

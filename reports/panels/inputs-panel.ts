@@ -1,4 +1,4 @@
-import type { RecordedInputs } from "../../properties/run-inputs.ts";
+import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderDisclosure } from "./collapsed-panel.ts";
 

@@ -1,7 +1,7 @@
-import type { Lead } from "../../properties/lead.ts";
 import { formatMetric, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
-import { countOf, countText, lengthText, shareText } from "../../properties/number-text.ts";
+import { countOf, countText, lengthText, shareText } from "../../properties/outcome/number-text.ts";
 import type { Measure } from "../../properties/result.ts";
+import type { Lead } from "../../properties/results/lead.ts";
 import { type Markup, markup } from "../escape.ts";
 import type { Quantiles } from "../quantile.ts";
 import type { ClassSummary, ErrorCount, Summary } from "../summary.ts";

@@ -1,5 +1,5 @@
 import { getMetrics } from "../../properties/metrics/metric-aliases.ts";
-import { countText, lengthText, shareText } from "../../properties/number-text.ts";
+import { countText, lengthText, shareText } from "../../properties/outcome/number-text.ts";
 import type { Measure, StalenessCurve } from "../../properties/result.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";

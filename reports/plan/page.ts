@@ -1,6 +1,6 @@
 /** Renders the result of `quorate plan` as a single HTML file that opens from disk. */
 
-import type { Bills } from "../../properties/bills.ts";
+import type { Bills } from "../../properties/capacity/bills.ts";
 import {
   type CapacityTargets,
   formatLongTime,
@@ -8,15 +8,15 @@ import {
   getExplanation,
   isThrottled,
   type TestedOpposite,
-} from "../../properties/capacity-answer.ts";
-import type { CapacityPlan, StreamBacklog } from "../../properties/capacity-plan.ts";
+} from "../../properties/capacity/capacity-answer.ts";
+import type { CapacityPlan, StreamBacklog } from "../../properties/capacity/capacity-plan.ts";
 import {
   countOf,
   countText,
   dollarText,
   plainText,
   shareText,
-} from "../../properties/number-text.ts";
+} from "../../properties/outcome/number-text.ts";
 import { findMax } from "../collections.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderChartPage } from "../html-page.ts";

@@ -3,7 +3,7 @@
  * are listed below it, so that it is also readable as a still image.
  */
 
-import { instantText } from "../../properties/number-text.ts";
+import { instantText } from "../../properties/outcome/number-text.ts";
 import type { Animation } from "../../properties/result.ts";
 import type { AnimationSheet } from "../animation/animation-sheet.ts";
 import { drawAnimationStage, drawClock, listLegendLines } from "../animation/animation-stage.ts";

@@ -1,7 +1,7 @@
 /** Renders a plan's answer and the chart of its table's writes as a standalone SVG file. */
 
-import { formatPlanAnswer } from "../../properties/capacity-answer.ts";
-import type { CapacityPlan } from "../../properties/capacity-plan.ts";
+import { formatPlanAnswer } from "../../properties/capacity/capacity-answer.ts";
+import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
 import { markup } from "../escape.ts";
 import { buildCapacityChart } from "../plan/capacity-panel.ts";
 import { viewerStyle } from "../style/viewer-style.ts";

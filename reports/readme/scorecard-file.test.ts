@@ -1,5 +1,5 @@
 import test from "ava";
-import type { ComparedSystem } from "../../properties/comparison-result.ts";
+import type { ComparedSystem } from "../../properties/results/comparison-result.ts";
 import { renderScorecardFile } from "./scorecard-file.ts";
 
 const createSystem = (name: string, verdict: "holds" | "broken"): ComparedSystem => ({

@@ -1,6 +1,6 @@
 /** Renders the scorecard of a comparison as a standalone SVG file. */
 
-import type { Comparison } from "../../properties/comparison-result.ts";
+import type { Comparison } from "../../properties/results/comparison-result.ts";
 import { createScorecard, type ScorecardRow } from "../comparison/scorecard.ts";
 import { type Markup, markup } from "../escape.ts";
 import { drawParagraph, pictureTop, pictureWidth, renderPictureFile } from "./picture-file.ts";

@@ -3,7 +3,7 @@
  * Developer Guide. It contains no simulated figures: those come from each stop's run.
  */
 
-import type { LeadPicture } from "../../properties/lead.ts";
+import type { LeadPicture } from "../../properties/results/lead.ts";
 
 export interface TourStop {
   /** The fragment of the stop's URL. */

@@ -1,6 +1,6 @@
 /** Renders an index page that links the stored runs in a folder. */
 
-import { countOf, countText } from "../../properties/number-text.ts";
+import { countOf, countText } from "../../properties/outcome/number-text.ts";
 import type { Verdict } from "../../properties/property.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { renderPlainPage } from "../html-page.ts";

@@ -1,7 +1,7 @@
 /** Selects the data that a study's page embeds. Its size is bounded for any number of runs. */
 
 import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
-import { countOf, countText } from "../../properties/number-text.ts";
+import { countOf, countText } from "../../properties/outcome/number-text.ts";
 import type {
   FormatReplay,
   PointRuns,

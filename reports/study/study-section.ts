@@ -1,7 +1,7 @@
 /** A study's outcome, table and controls. `reports/browser/study.ts` adds the charts. */
 
 import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
-import { countText } from "../../properties/number-text.ts";
+import { countText } from "../../properties/outcome/number-text.ts";
 import { toneColors } from "../../properties/outcome/outcome.ts";
 import type { FormatReplay, Study, StudyPoint } from "../../properties/study/study-types.ts";
 import { formatDifference } from "../../properties/study/study-wording.ts";

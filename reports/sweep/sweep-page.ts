@@ -3,8 +3,8 @@
  * each kind of failure.
  */
 
-import { describeSearchEvidence } from "../../properties/evidence.ts";
-import { countOf, countText, instantText } from "../../properties/number-text.ts";
+import { describeSearchEvidence } from "../../properties/outcome/evidence.ts";
+import { countOf, countText, instantText } from "../../properties/outcome/number-text.ts";
 import { toneSymbols } from "../../properties/outcome/outcome.ts";
 import { describeAssumedDelay } from "../../properties/study/study-wording.ts";
 import { patternSheet } from "../drawing/patterns.ts";

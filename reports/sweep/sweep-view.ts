@@ -1,6 +1,6 @@
 /** The input of the sweep page. A sweep runs one or more scenarios on a range of seeds. */
 
-import type { SearchEvidence } from "../../properties/evidence.ts";
+import type { SearchEvidence } from "../../properties/outcome/evidence.ts";
 import type { Verdict } from "../../properties/property.ts";
 import type { StudyView } from "../study/study-page.ts";
 

@@ -1,6 +1,6 @@
 /** Draws a chart as SVG text. It needs no DOM, so Node and the browser draw the same picture. */
 
-import { lengthText, linkText } from "../../properties/number-text.ts";
+import { lengthText, linkText } from "../../properties/outcome/number-text.ts";
 import { ln } from "../../sim/kernel/random/exact-math.ts";
 import { groupBy } from "../collections.ts";
 import { measureText } from "../drawing/text-fit.ts";

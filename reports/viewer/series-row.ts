@@ -1,6 +1,6 @@
 /** Draws steps, stacked areas, lines and points on one value scale. */
 
-import { lengthText, plainText } from "../../properties/number-text.ts";
+import { lengthText, plainText } from "../../properties/outcome/number-text.ts";
 import { ln } from "../../sim/kernel/random/exact-math.ts";
 import { findMax, sum } from "../collections.ts";
 import { fitText, measureText } from "../drawing/text-fit.ts";

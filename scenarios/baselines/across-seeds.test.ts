@@ -6,10 +6,10 @@
 
 import test, { type ExecutionContext } from "ava";
 import type { CaseResult } from "../../properties/result.ts";
-import choosingALevel from "../catalog/consistency/choosing-a-consistency-level.generated.ts";
 import allAtOnce from "../catalog/general/all-at-once.ts";
-import sixEmptyServers from "../catalog/operations/six-empty-servers-of-2019.generated.ts";
-import raisingThroughput from "../catalog/throttling/raising-a-tables-throughput.generated.ts";
+import choosingALevel from "../catalog/generated/choosing-a-consistency-level.generated.ts";
+import raisingThroughput from "../catalog/generated/raising-a-tables-throughput.generated.ts";
+import sixEmptyServers from "../catalog/generated/six-empty-servers-of-2019.generated.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import { simulate } from "../engine/testing/simulate.ts";
 

@@ -1,4 +1,4 @@
-import { toCheckId } from "../../properties/check-aliases.ts";
+import { toCheckId } from "../../properties/checks/check-aliases.ts";
 import type { Property } from "../../properties/property.ts";
 import type { Scenario } from "../engine/scenario.ts";
 

@@ -2,11 +2,11 @@
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
-import { within } from "../../properties/figures/figures.ts";
-import { linearizable } from "../../properties/histories/linearizable.ts";
-import { servedFrom } from "../../properties/histories/served-from.ts";
+import { within } from "../../properties/checks/figures/figures.ts";
+import { linearizable } from "../../properties/checks/histories/linearizable.ts";
+import { servedFrom } from "../../properties/checks/histories/served-from.ts";
 import { seconds } from "../../sim/kernel/time.ts";
-import leaderCrash from "../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../catalog/generated/leader-crash.generated.ts";
 import { breaks, type Expectation, holds, reached, type Scenario } from "../engine/scenario.ts";
 import { formatChecks, omitAddedChecks } from "./checks.test-helper.ts";
 import { findWeakened, listExpectations } from "./expectations.test-helper.ts";

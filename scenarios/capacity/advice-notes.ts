@@ -4,10 +4,14 @@ import {
   describePlacementRisk,
   describeShortfall,
   formatLongTime,
-} from "../../properties/capacity-answer.ts";
-import type { Assumption, CapacityPlan, ReachedLimit } from "../../properties/capacity-plan.ts";
-import { describeFreeTier, listCostWarnings } from "../../properties/cost-answer.ts";
-import { bytesText, countText, dollarText } from "../../properties/number-text.ts";
+} from "../../properties/capacity/capacity-answer.ts";
+import type {
+  Assumption,
+  CapacityPlan,
+  ReachedLimit,
+} from "../../properties/capacity/capacity-plan.ts";
+import { describeFreeTier, listCostWarnings } from "../../properties/capacity/cost-answer.ts";
+import { bytesText, countText, dollarText } from "../../properties/outcome/number-text.ts";
 import { listDimensions } from "./dimensions.ts";
 import { listInputWarnings } from "./input-warnings.ts";
 import { needsCopies, needsTimeBuckets } from "./on-demand-search.ts";

@@ -4,7 +4,7 @@
  * again.
  */
 
-import type { TestedOpposite } from "../../properties/capacity-answer.ts";
+import type { TestedOpposite } from "../../properties/capacity/capacity-answer.ts";
 import { testOppositeAssumptions } from "./opposite-assumptions.ts";
 import type { PlanOptions } from "./plan/plan.ts";
 import type { Recommendation } from "./recommendation.ts";

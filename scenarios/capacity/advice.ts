@@ -1,17 +1,17 @@
 /** Turns the capacity search into advice: what to deploy, what is cheapest, and what was assumed. */
 
-import type { RegionalPrices } from "../../properties/bills.ts";
+import type { RegionalPrices } from "../../properties/capacity/bills.ts";
 import type {
   Assumption,
   FullCollection,
   ReachedLimit,
   WorstMoment,
-} from "../../properties/capacity-plan.ts";
+} from "../../properties/capacity/capacity-plan.ts";
 import { getMetrics } from "../../properties/metrics/metric-aliases.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
-import { validateOptions } from "../../sim/parts/options.ts";
-import { resolveAliases } from "../../sim/parts/resolve-aliases.ts";
+import { validateOptions } from "../../sim/parts/settings/options.ts";
+import { resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import myTable from "../catalog/general/my-table.ts";
 import type { DescribedTable } from "../engine/described-table.ts";
 import { shortenScenario } from "../engine/overrides/shorten-scenario.ts";

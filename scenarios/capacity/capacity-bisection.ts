@@ -4,7 +4,7 @@
  * fixed capacity or an auto scaling minimum.
  */
 
-import type { CapacityPlan, CapacitySeries } from "../../properties/capacity-plan.ts";
+import type { CapacityPlan, CapacitySeries } from "../../properties/capacity/capacity-plan.ts";
 import { autoScaled, type Capacities, type Dimension, holdCapacity } from "./dimensions.ts";
 import { sumBy } from "./plan/timeline.ts";
 import type { Trial } from "./trials.ts";

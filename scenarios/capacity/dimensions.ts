@@ -4,7 +4,7 @@
  * fixed.
  */
 
-import type { CapacityPlan } from "../../properties/capacity-plan.ts";
+import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
 import type { DescribedCapacity, DescribedScaling } from "../engine/described-table.ts";
 import { countClientRegions } from "./plan/options.ts";
 import type { Change, TrialRunner } from "./trials.ts";

@@ -1,7 +1,7 @@
 /** The ways in which a plan or advice is not about the user's table or traffic. */
 
-import type { Assumption, CapacityPlan } from "../../properties/capacity-plan.ts";
-import { listMetricsWarnings } from "../../properties/recorded-metrics-text.ts";
+import type { Assumption, CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
+import { listMetricsWarnings } from "../../properties/capacity/recorded-metrics-text.ts";
 import type { DescribedTable } from "../engine/described-table.ts";
 import { formatTableNote } from "../engine/table-note.ts";
 import type { PlanOptions } from "./plan/plan.ts";

@@ -3,9 +3,9 @@
  * traffic, and sharding or a cache for a hot key. A hot key throttles in every capacity mode.
  */
 
-import { formatLongTime } from "../../properties/capacity-limit-text.ts";
-import type { CapacityPlan, HotKey } from "../../properties/capacity-plan.ts";
-import { countText } from "../../properties/number-text.ts";
+import { formatLongTime } from "../../properties/capacity/capacity-limit-text.ts";
+import type { CapacityPlan, HotKey } from "../../properties/capacity/capacity-plan.ts";
+import { countText } from "../../properties/outcome/number-text.ts";
 import { defaultSortKeys } from "../inputs/tables/table-workload.ts";
 import { parseCount } from "../inputs/workload/quantities.ts";
 import { chooseMaximum } from "./dimensions.ts";

@@ -9,8 +9,8 @@ import {
   formatLongTime,
   formatPlanAnswer,
   type TestedOpposite,
-} from "../../properties/capacity-answer.ts";
-import type { CapacityPlan } from "../../properties/capacity-plan.ts";
+} from "../../properties/capacity/capacity-answer.ts";
+import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
 import {
   defaultItemCount,
   maxPreloadedItems,

@@ -3,8 +3,8 @@
  * dimension is the reads or writes of a table or GSI, and a trial plans one configuration.
  */
 
-import type { CapacityPlan } from "../../properties/capacity-plan.ts";
-import { countText } from "../../properties/number-text.ts";
+import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
+import { countText } from "../../properties/outcome/number-text.ts";
 import type { DescribedScaling } from "../engine/described-table.ts";
 import { findLowestFixed, tuneAutoScaling } from "./capacity-bisection.ts";
 import {

@@ -3,9 +3,9 @@
  * traffic and with the peak at another time, because a workload is only a sample.
  */
 
-import type { CapacityPlan } from "../../properties/capacity-plan.ts";
-import { countText, plainText } from "../../properties/number-text.ts";
-import { resolveAliases } from "../../sim/parts/resolve-aliases.ts";
+import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
+import { countText, plainText } from "../../properties/outcome/number-text.ts";
+import { resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { type Dimension, isFixed, isWellAbove, listDimensions, toFlags } from "./dimensions.ts";
 import { raiseMaximum, searchOnDemand } from "./on-demand-search.ts";
 import type { Planner } from "./plan/plan.ts";

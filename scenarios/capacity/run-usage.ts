@@ -4,9 +4,9 @@
  * charges that follow from the table's definition.
  */
 
-import type { Usage, UsedUnits } from "../../properties/bills.ts";
+import type { Usage, UsedUnits } from "../../properties/capacity/bills.ts";
 import { billedUnits } from "../../properties/metrics/cost-measures.ts";
-import { bytesText } from "../../properties/number-text.ts";
+import { bytesText } from "../../properties/outcome/number-text.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { countArrivals } from "../../sim/client/workload/arrivals.ts";
 import type { MixKind } from "../../sim/client/workload/mix.ts";

@@ -1,6 +1,6 @@
 /** Searches with `planCapacity` for the cheapest configurations that meet a throttling target. */
 
-import type { CapacityPlan } from "../../properties/capacity-plan.ts";
+import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
 import { raiseMaximum, searchOnDemand } from "./on-demand-search.ts";
 import { type OnSkipped, searchProvisioned } from "./provisioned-search.ts";
 import {

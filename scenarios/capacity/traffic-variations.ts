@@ -1,6 +1,6 @@
 /** The variations of a workload under which a recommendation must still meet its target. */
 
-import type { CapacityPlan } from "../../properties/capacity-plan.ts";
+import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
 import { type Planner, type PlanOptions, planVariation } from "./plan/plan.ts";
 import { findMax, type Timeline } from "./plan/timeline.ts";
 

@@ -1,6 +1,6 @@
 /** Runs the capacity plan with one set of flags after another, and keeps the results. */
 
-import type { CapacityPlan } from "../../properties/capacity-plan.ts";
+import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
 import type { Config } from "../../sim/systems/dynamodb/config.ts";
 import type { DescribedTable } from "../engine/described-table.ts";
 import { applyTableOverrides } from "../inputs/workload/table-overrides.ts";

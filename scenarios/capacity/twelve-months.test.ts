@@ -1,5 +1,5 @@
 import test from "ava";
-import { formatPlanAnswer } from "../../properties/capacity-answer.ts";
+import { formatPlanAnswer } from "../../properties/capacity/capacity-answer.ts";
 import { recorded } from "../../sim/client/workload/workload.ts";
 import type { DescribedTable } from "../engine/described-table.ts";
 import { readMetrics } from "../inputs/metrics/metrics-file.ts";

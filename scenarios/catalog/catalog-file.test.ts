@@ -5,7 +5,7 @@ import { parse } from "yaml";
 import { scenarioFiles } from "../baselines/scenario-names.test-helper.ts";
 import { runScenario } from "../engine/run.ts";
 import { parseScenario } from "../inputs/scenario-file/scenario-file.ts";
-import { table as aliases } from "./case-aliases.generated.ts";
+import { table as aliases } from "./generated/tables/case-aliases.generated.ts";
 
 const names = readdirSync(new URL("./", import.meta.url), { recursive: true, encoding: "utf8" })
   .flatMap((path) => /[/\\]([\w-]+)\.yaml$/.exec(path)?.[1] ?? [])

@@ -5,13 +5,13 @@
 
 import { resolveClientSettings } from "../engine/runner/prepare/client-settings.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
-import { servesRequests } from "../inputs/scenario-file/expectations.ts";
-import { openSource, readScenarioSource } from "../inputs/scenario-file/scenario-reader.ts";
 import {
   type SystemFactories,
   type SystemModules,
   toSystemModules,
-} from "../inputs/scenario-file/systems.ts";
+} from "../inputs/scenario-file/deployment/systems.ts";
+import { servesRequests } from "../inputs/scenario-file/expect/expectations.ts";
+import { openSource, readScenarioSource } from "../inputs/scenario-file/scenario-reader.ts";
 import { catalogScenario } from "./catalog-scenario.ts";
 import type { Topic } from "./topics.ts";
 

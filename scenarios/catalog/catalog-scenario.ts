@@ -3,7 +3,7 @@
 import { defineMetricCheck, type MetricProperty, runCheck } from "../../properties/property.ts";
 import { type AnswerPart, hasParts } from "../engine/runner/evaluate/answer.ts";
 import { type Case, type ScenarioInput, scenario } from "../engine/scenario.ts";
-import { table as aliasesByScenario } from "./case-aliases.generated.ts";
+import { table as aliasesByScenario } from "./generated/tables/case-aliases.generated.ts";
 
 /** Like `scenario`, but a case that has an alias gets it as its name, and its name as its label. */
 export function catalogScenario(input: ScenarioInput): ReturnType<typeof scenario> {

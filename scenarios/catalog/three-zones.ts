@@ -1,4 +1,4 @@
-import { region } from "../../sim/parts/region.ts";
+import { region } from "../../sim/parts/replication/region.ts";
 import type { Scenario } from "../engine/scenario.ts";
 
 interface ZoneSizes {

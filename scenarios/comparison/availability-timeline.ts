@@ -1,11 +1,11 @@
 /** Builds the report's timeline of served requests, for each side of a network partition. */
 
-import type { OutcomeSeries, OutcomeWindow } from "../../properties/comparison-result.ts";
 import { isServedWithin, type LogicalRequest } from "../../properties/metrics/availability.ts";
 import {
   type ClientPartitions,
   findPartitionSide,
 } from "../../properties/metrics/client-partitions.ts";
+import type { OutcomeSeries, OutcomeWindow } from "../../properties/results/comparison-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { mayWrite } from "../../sim/client/request-classes.ts";
 

@@ -4,7 +4,7 @@ import { getSettingValues, getSystemTiming } from "../../properties/system-check
 import { type Workload, withDefaultTable } from "../../sim/client/workload/workload.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
-import { toStandardSettings } from "../../sim/parts/setting.ts";
+import { toStandardSettings } from "../../sim/parts/settings/setting.ts";
 import { isSound } from "../engine/overrides/under-random-faults.ts";
 import { type Case, defaultSettle, type Scenario } from "../engine/scenario.ts";
 import { getComparisonProfile } from "./system-profiles.ts";

@@ -3,18 +3,18 @@
  * did not go wrong in this run.
  */
 
-import { toCheckId } from "../../properties/check-aliases.ts";
+import { toCheckId } from "../../properties/checks/check-aliases.ts";
+import { acknowledgedWritesSurvive } from "../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../properties/checks/histories/linearizable.ts";
+import { noStaleReads } from "../../properties/checks/histories/no-stale-reads.ts";
+import { transactionsSerializable } from "../../properties/checks/histories/transactions-serializable.ts";
+import { type HistoryProperty, type Measures, runCheck } from "../../properties/property.ts";
+import type { CaseResult } from "../../properties/result.ts";
 import type {
   CheckOutcome,
   ComparedCheck,
   ComparedSystem,
-} from "../../properties/comparison-result.ts";
-import { acknowledgedWritesSurvive } from "../../properties/histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../../properties/histories/linearizable.ts";
-import { noStaleReads } from "../../properties/histories/no-stale-reads.ts";
-import { transactionsSerializable } from "../../properties/histories/transactions-serializable.ts";
-import { type HistoryProperty, type Measures, runCheck } from "../../properties/property.ts";
-import type { CaseResult } from "../../properties/result.ts";
+} from "../../properties/results/comparison-result.ts";
 import { getSettingValues, getSystemDriver } from "../../properties/system-checks.ts";
 import { type History, isWeak, isWrite, type Operation } from "../../sim/client/history.ts";
 import { mayWrite } from "../../sim/client/request-classes.ts";

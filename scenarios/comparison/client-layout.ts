@@ -5,7 +5,7 @@
 
 import type { AnyCall } from "../../sim/client/call.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
-import type { SortKey } from "../../sim/parts/primary-key.ts";
+import type { SortKey } from "../../sim/parts/items/primary-key.ts";
 import {
   type Case,
   type Scenario,

@@ -1,24 +1,24 @@
 /** Runs one column of a comparison, which is one database at one consistency level. */
 
-import type {
-  ComparedSetup,
-  ComparedSystem,
-  ControlRun,
-} from "../../properties/comparison-result.ts";
-import { seedEvidence } from "../../properties/evidence.ts";
 import { findFaultTargets } from "../../properties/generators/fault-targets.ts";
-import { getCheckLabel } from "../../properties/lead.ts";
+import { seedEvidence } from "../../properties/outcome/evidence.ts";
 import {
   describeAssumedSettings,
   findAssumedDelay,
   lagSubjects,
 } from "../../properties/outcome/lag-text.ts";
 import type { CaseResult } from "../../properties/result.ts";
+import type {
+  ComparedSetup,
+  ComparedSystem,
+  ControlRun,
+} from "../../properties/results/comparison-result.ts";
+import { getCheckLabel } from "../../properties/results/lead.ts";
 import { sampleCase } from "../../properties/study/sample.ts";
 import type { CaseSample } from "../../properties/study/study-types.ts";
 import { getSettingValues, type SystemUnderTest } from "../../properties/system-checks.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
-import { hasName, toStandardSettings } from "../../sim/parts/setting.ts";
+import { hasName, toStandardSettings } from "../../sim/parts/settings/setting.ts";
 import type { Progress } from "../engine/run.ts";
 import { describeFaultBands } from "../engine/runner/evaluate/fault-bands.ts";
 import type { Assembled } from "../engine/runner/prepare/assemble.ts";

@@ -11,7 +11,7 @@ import {
 import { isRecorded, type Workload, withDefaultTable } from "../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { System } from "../../sim/kernel/system.ts";
-import { hasName } from "../../sim/parts/setting.ts";
+import { hasName } from "../../sim/parts/settings/setting.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { findBaseCase, findLeaderZone, isBuiltIn, listWorkloads } from "./base-case.ts";

@@ -3,10 +3,10 @@
  * pure function.
  */
 
-import type { ComparedSystem, Comparison } from "../../properties/comparison-result.ts";
+import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
-import { type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
+import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
 import type { Progress } from "../engine/run.ts";
 import { describeFaultBands } from "../engine/runner/evaluate/fault-bands.ts";
 import { tool, version } from "../engine/runner/version.ts";

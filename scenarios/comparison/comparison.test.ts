@@ -4,7 +4,7 @@ import {
   findStaleReads,
   findZonePartitions,
 } from "../../api/compat/comparison.ts";
-import { countRepeatedIncrements } from "../../properties/histories/repeated-increments.ts";
+import { countRepeatedIncrements } from "../../properties/checks/histories/repeated-increments.ts";
 import {
   countDivergentKeys,
   findPartitionSide,
@@ -14,8 +14,8 @@ import type { Operation } from "../../sim/client/history.ts";
 import { crash } from "../../sim/faults/crash.ts";
 import { cut } from "../../sim/faults/cut.ts";
 import { seconds } from "../../sim/kernel/time.ts";
-import leaderCrash from "../catalog/failover/leader-crash.generated.ts";
-import moneyMovesOnce from "../catalog/transactions/money-moves-once.generated.ts";
+import leaderCrash from "../catalog/generated/leader-crash.generated.ts";
+import moneyMovesOnce from "../catalog/generated/money-moves-once.generated.ts";
 import { listedSystems } from "../systems/databases.ts";
 import { explainNotComparable } from "./comparable.ts";
 import { compare } from "./compare.ts";

@@ -3,7 +3,7 @@
 import type { AnyCall } from "../../sim/client/call.ts";
 import type { Driver } from "../../sim/client/driver.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
-import { findNearestName } from "../../sim/parts/nearest.ts";
+import { findNearestName } from "../../sim/parts/text/nearest.ts";
 
 /** Consistency levels for reads and writes. An omitted level defaults to the scenario's. */
 export interface ConsistencyLevel {

@@ -3,13 +3,13 @@
  * guarantees.
  */
 
-import type { LinearizabilityResult } from "../../properties/comparison-result.ts";
-import { linearizable } from "../../properties/histories/linearizable.ts";
+import { linearizable } from "../../properties/checks/histories/linearizable.ts";
 import {
   findCounterBounds,
   groupByCounter,
-} from "../../properties/histories/repeated-increments.ts";
+} from "../../properties/checks/histories/repeated-increments.ts";
 import type { Finding } from "../../properties/property.ts";
+import type { LinearizabilityResult } from "../../properties/results/comparison-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { buildCounterexample } from "./counterexample.ts";
 import { hasWritten } from "./requests.ts";

@@ -8,7 +8,7 @@ import {
   underTest,
 } from "../../properties/system-checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
-import { didYouMean } from "../../sim/parts/nearest.ts";
+import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { isSound } from "../engine/overrides/under-random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import {

@@ -1,18 +1,18 @@
 /** Completes the checker's conflicting operations, so that a reader can verify the violation. */
 
-import type {
-  ComparedOperation,
-  LinearizabilityResult,
-} from "../../properties/comparison-result.ts";
 import {
   findCounterBounds,
   groupByCounter,
-} from "../../properties/histories/repeated-increments.ts";
-import { splitTransactions } from "../../properties/histories/single-item-operations.ts";
+} from "../../properties/checks/histories/repeated-increments.ts";
+import { splitTransactions } from "../../properties/checks/histories/single-item-operations.ts";
 import type { Finding } from "../../properties/property.ts";
+import type {
+  ComparedOperation,
+  LinearizabilityResult,
+} from "../../properties/results/comparison-result.ts";
 import { precedes } from "../../sim/client/event-order.ts";
 import { isWrite, type Operation } from "../../sim/client/history.ts";
-import { counted } from "../../sim/parts/counted.ts";
+import { counted } from "../../sim/parts/text/counted.ts";
 
 /** @param stale the stale reads, which replace a conflict that consists of one operation */
 export function buildCounterexample(

@@ -5,7 +5,7 @@
 
 import type { SystemUnderTest } from "../../properties/system-checks.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
-import { hasName } from "../../sim/parts/setting.ts";
+import { hasName } from "../../sim/parts/settings/setting.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
 import { resolveClientSettings } from "../engine/runner/prepare/client-settings.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";

@@ -1,9 +1,12 @@
 /** Reports whether a column met the expectations of its scenario file. */
 
-import type { ComparedExpectation, ComparedSystem } from "../../properties/comparison-result.ts";
-import { getCheckLabel } from "../../properties/lead.ts";
 import type { Verdict } from "../../properties/property.ts";
 import type { CaseResult } from "../../properties/result.ts";
+import type {
+  ComparedExpectation,
+  ComparedSystem,
+} from "../../properties/results/comparison-result.ts";
+import { getCheckLabel } from "../../properties/results/lead.ts";
 import { expectationVerdict, worstVerdict } from "../engine/runner/evaluate/case-verdict.ts";
 import type { Case } from "../engine/scenario.ts";
 

@@ -3,9 +3,9 @@
  * systems that react slowly: they never change leaders, so they never lose a write.
  */
 
-import type { Leadership } from "../../properties/comparison-result.ts";
 import { findFaultTargets } from "../../properties/generators/fault-targets.ts";
-import { lengthText } from "../../properties/number-text.ts";
+import { lengthText } from "../../properties/outcome/number-text.ts";
+import type { Leadership } from "../../properties/results/comparison-result.ts";
 import { getSystemTiming } from "../../properties/system-checks.ts";
 import { isRecorded } from "../../sim/client/workload/workload.ts";
 import { endOfWorkload } from "../../sim/faults/fault-interval.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
 import { readSchedule } from "../../sim/faults/read-schedule.ts";
-import leaderCrash from "../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../catalog/generated/leader-crash.generated.ts";
 import { mongodb } from "../systems/mongodb.ts";
 import { findIneffectiveColumnFaults } from "./fault-effects.ts";
 

@@ -2,7 +2,7 @@ import test from "ava";
 import { crash } from "../../sim/faults/crash.ts";
 import { packetLoss } from "../../sim/faults/packet-loss.ts";
 import { seconds } from "../../sim/kernel/time.ts";
-import leaderCrash from "../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../catalog/generated/leader-crash.generated.ts";
 import { portScenario } from "./port-scenario.ts";
 
 test("faults on one replication group hit the corresponding machines of the fleet", async (t) => {

@@ -1,8 +1,8 @@
 import test from "ava";
 import { getSettingValues } from "../../properties/system-checks.ts";
-import leaderCrash from "../catalog/failover/leader-crash.generated.ts";
-import mongodbArbiter from "../catalog/failover/mongodb-arbiter.generated.ts";
-import writeSkew from "../catalog/transactions/write-skew.generated.ts";
+import leaderCrash from "../catalog/generated/leader-crash.generated.ts";
+import mongodbArbiter from "../catalog/generated/mongodb-arbiter.generated.ts";
+import writeSkew from "../catalog/generated/write-skew.generated.ts";
 import { runScenario } from "../engine/run.ts";
 import { portScenario } from "./port-scenario.ts";
 

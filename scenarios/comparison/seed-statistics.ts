@@ -1,13 +1,13 @@
 /** Collects a comparison over many seeds as a study whose cases are systems. */
 
+import { withReleasedNames, withStandardNames } from "../../properties/metrics/metric-aliases.ts";
 import type {
   CheckResult,
   ComparedSystem,
   Comparison,
   ComparisonOverSeeds,
   SystemOverSeeds,
-} from "../../properties/comparison-result.ts";
-import { withReleasedNames, withStandardNames } from "../../properties/metrics/metric-aliases.ts";
+} from "../../properties/results/comparison-result.ts";
 import { StudyCollector } from "../../properties/study/collector.ts";
 import { computeConfidenceInterval } from "../../properties/study/confidence-interval.ts";
 import { estimateDifference, listDifferences } from "../../properties/study/distribution.ts";

@@ -1,8 +1,8 @@
 /** Distributes `--set` values among the contenders of a comparison, which are its databases. */
 
 import { getSettingValues } from "../../properties/system-checks.ts";
-import { didYouMean, findNearestName } from "../../sim/parts/nearest.ts";
-import { respellOldName } from "../../sim/parts/setting.ts";
+import { respellOldName } from "../../sim/parts/settings/setting.ts";
+import { didYouMean, findNearestName } from "../../sim/parts/text/nearest.ts";
 import { listAllSettings } from "../engine/runner/prepare/client-settings.ts";
 import { listedSystems, singlePartitionName, systemNames } from "../systems/databases.ts";
 import type { Contender } from "./contenders.ts";

@@ -1,8 +1,8 @@
 /** Summarizes one system's run for a comparison. */
 
-import type { ComparedSystem } from "../../properties/comparison-result.ts";
+import { mergeRegionalReplicas } from "../../properties/checks/histories/history-rewrite.ts";
+import { listStaleReads } from "../../properties/checks/staleness/stale-reads.ts";
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
-import { mergeRegionalReplicas } from "../../properties/histories/history-rewrite.ts";
 import { iterateRequests, type LogicalRequest } from "../../properties/metrics/availability.ts";
 import { isPrecise } from "../../properties/metrics/bounds.ts";
 import type { ClientPartitions } from "../../properties/metrics/client-partitions.ts";
@@ -16,7 +16,7 @@ import {
 import { minSample } from "../../properties/outcome/case-outcome.ts";
 import type { Measures } from "../../properties/property.ts";
 import type { CaseResult } from "../../properties/result.ts";
-import { listStaleReads } from "../../properties/staleness/stale-reads.ts";
+import type { ComparedSystem } from "../../properties/results/comparison-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { mayWrite } from "../../sim/client/request-classes.ts";
 import type { CaseDetails } from "../engine/runner/run-case.ts";

@@ -7,7 +7,7 @@ import type {
   Comparison,
   TradeOff,
   TradeOffs,
-} from "../../properties/comparison-result.ts";
+} from "../../properties/results/comparison-result.ts";
 import { type Cut, cut } from "../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { withFixedLeaders } from "../engine/placement.ts";

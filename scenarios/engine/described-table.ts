@@ -1,7 +1,7 @@
 /** A user's description of a table, independent of the file format that it came from. */
 
 import type { Duration } from "../../sim/kernel/time.ts";
-import type { OptionKeys } from "../../sim/parts/options.ts";
+import type { OptionKeys } from "../../sim/parts/settings/options.ts";
 import type { TableNote } from "./table-note.ts";
 
 export interface DescribedTable {

@@ -1,6 +1,6 @@
 import test from "ava";
-import { formatPlanAnswer } from "../../properties/capacity-answer.ts";
-import { itemKey } from "../../sim/parts/primary-key.ts";
+import { formatPlanAnswer } from "../../properties/capacity/capacity-answer.ts";
+import { itemKey } from "../../sim/parts/items/primary-key.ts";
 import { planCapacity } from "../capacity/plan/plan.ts";
 import { runEachSystem } from "../inputs/scenario-file/run-file.test-helper.ts";
 import { parseScenario } from "../inputs/scenario-file/scenario-file.ts";

@@ -5,8 +5,8 @@ import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { listFaultTargets } from "../../sim/faults/unknown-targets.ts";
 import { createStreams } from "../../sim/kernel/random/random.ts";
 import type { Plan } from "../../sim/kernel/system.ts";
-import { toKeySalt } from "../../sim/parts/key-hash.ts";
-import { suggestNearest } from "../../sim/parts/nearest.ts";
+import { toKeySalt } from "../../sim/parts/items/key-hash.ts";
+import { suggestNearest } from "../../sim/parts/text/nearest.ts";
 import { placementModes, type Topology } from "./scenario.ts";
 
 /** With several Regions, an operator chooses the leader's Region, so it is not drawn. */

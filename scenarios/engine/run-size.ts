@@ -6,8 +6,8 @@ import {
   drawThinkTime,
 } from "../../sim/client/workload/arrivals.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
-import { parseDuration } from "../../sim/parts/duration-text.ts";
-import { findSettingValue } from "../../sim/parts/setting.ts";
+import { findSettingValue } from "../../sim/parts/settings/setting.ts";
+import { parseDuration } from "../../sim/parts/text/duration-text.ts";
 import type { Assembled } from "./runner/prepare/assemble.ts";
 import type { ClientGroup } from "./runner/prepare/client-placement.ts";
 

@@ -11,7 +11,7 @@ import type { Observer } from "../../sim/kernel/observer.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import { combineFingerprints } from "../../sim/kernel/trace/fingerprint.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
-import { type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
+import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
 import { chooseDeadline } from "./runner/evaluate/availability-metrics.ts";
 import { describeCaseInputs } from "./runner/evaluate/case-inputs.ts";
 import { worstVerdict } from "./runner/evaluate/case-verdict.ts";

@@ -8,8 +8,8 @@ import { clientSettings } from "../../sim/client/settings.ts";
 import { rateStepKeys } from "../../sim/client/workload/arrivals.ts";
 import { workloadKeys } from "../../sim/client/workload/workload.ts";
 import { faultKinds } from "../../sim/faults/kinds.ts";
-import { acceptKeys } from "../../sim/parts/options.ts";
-import { acceptAliases } from "../../sim/parts/resolve-aliases.ts";
+import { acceptKeys } from "../../sim/parts/settings/options.ts";
+import { acceptAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 
 const topologyKeys = {
   transport: true,

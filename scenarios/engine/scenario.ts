@@ -3,8 +3,8 @@
 import type { ScheduleOptions } from "../../properties/generators/fault-schedule.ts";
 import type { MessageFaultForm } from "../../properties/generators/message-faults.ts";
 import type { SkippedCheck } from "../../properties/guarantee.ts";
-import type { Lead } from "../../properties/lead.ts";
 import type { Property } from "../../properties/property.ts";
+import type { Lead } from "../../properties/results/lead.ts";
 import type { AliasedClientSettings } from "../../sim/client/settings.ts";
 import type { RateStep } from "../../sim/client/workload/arrivals.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
@@ -12,8 +12,8 @@ import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { DrawSource } from "../../sim/kernel/random/draw-source.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
-import { omitUndefined } from "../../sim/parts/omit-undefined.ts";
-import { validateOptions } from "../../sim/parts/options.ts";
+import { omitUndefined } from "../../sim/parts/settings/omit-undefined.ts";
+import { validateOptions } from "../../sim/parts/settings/options.ts";
 import type { Topic } from "../catalog/topics.ts";
 import type { DeployedTable, DescribedTable } from "./described-table.ts";
 import {

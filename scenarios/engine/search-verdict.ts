@@ -7,8 +7,8 @@ import {
   type SearchEvidence,
   type SeedEvidence,
   seedEvidence,
-} from "../../properties/evidence.ts";
-import { countOf, countText } from "../../properties/number-text.ts";
+} from "../../properties/outcome/evidence.ts";
+import { countOf, countText } from "../../properties/outcome/number-text.ts";
 import type { Verdict } from "../../properties/property.ts";
 import type { PropertyResult, RunResult } from "../../properties/result.ts";
 import { worstVerdict } from "./runner/evaluate/case-verdict.ts";

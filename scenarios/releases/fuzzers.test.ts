@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import test from "ava";
-import { toReleasedKeys } from "../../sim/parts/resolve-aliases.ts";
-import leaderCrash from "../catalog/failover/leader-crash.generated.ts";
+import { toReleasedKeys } from "../../sim/parts/settings/resolve-aliases.ts";
+import leaderCrash from "../catalog/generated/leader-crash.generated.ts";
 import { fuzzer as fuzzer020 } from "./fuzzer-0.2.0.ts";
 import { fuzzer as fuzzer030 } from "./fuzzer-0.3.0.ts";
 

@@ -1,5 +1,5 @@
 import test from "ava";
-import transactionCost from "../catalog/transactions/transaction-cost.generated.ts";
+import transactionCost from "../catalog/generated/transaction-cost.generated.ts";
 import { getReleaseAdapter } from "./adapters.ts";
 
 test("stored runs of 0.3.0 have no delay for large transactions", (t) => {

@@ -1,14 +1,14 @@
 /** Cassandra 5.0 with its checks and client driver. */
 
-import { cassandraChecks } from "../../properties/cassandra/checks.ts";
 import {
   getSystemDriver,
   type SystemUnderTest,
   underTest,
 } from "../../properties/system-checks.ts";
+import { cassandraChecks } from "../../properties/systems/cassandra/checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
-import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
-import { acceptAliases, resolveAliases } from "../../sim/parts/resolve-aliases.ts";
+import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
+import { acceptAliases, resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { cassandraDriver } from "../../sim/systems/cassandra/driver.ts";
 import {
   type ReadLevel,

@@ -1,9 +1,9 @@
 /** Dynamo as published in 2007, with its checks and client driver. */
 
-import { dynamoChecks } from "../../properties/dynamo/checks.ts";
 import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
-import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
-import { acceptAliases } from "../../sim/parts/resolve-aliases.ts";
+import { dynamoChecks } from "../../properties/systems/dynamo/checks.ts";
+import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
+import { acceptAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { dynamoDriver } from "../../sim/systems/dynamo/driver.ts";
 import type { AliasedConfig } from "../../sim/systems/dynamo/settings.ts";
 import { settings } from "../../sim/systems/dynamo/settings.ts";

@@ -1,8 +1,8 @@
 /** DynamoDB with its checks: one partition (`dynamodb`), or tables on a fleet of storage nodes (`fleet`). */
 
-import { dynamodbChecks } from "../../properties/dynamodb/checks.ts";
 import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
-import { validateOptions } from "../../sim/parts/options.ts";
+import { dynamodbChecks } from "../../properties/systems/dynamodb/checks.ts";
+import { validateOptions } from "../../sim/parts/settings/options.ts";
 import { dynamodbDriver } from "../../sim/systems/dynamodb/driver.ts";
 import { fleet as createFleet, type FleetOptions } from "../../sim/systems/dynamodb/fleet.ts";
 import { dynamodb as createGroup, type DynamoOptions } from "../../sim/systems/dynamodb/system.ts";

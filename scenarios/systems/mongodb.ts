@@ -1,10 +1,10 @@
 /** MongoDB 8.0 with its checks and client driver. */
 
-import { mongodbChecks } from "../../properties/mongodb/checks.ts";
 import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
+import { mongodbChecks } from "../../properties/systems/mongodb/checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
-import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
-import { acceptAliases } from "../../sim/parts/resolve-aliases.ts";
+import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
+import { acceptAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { mongodbDriver } from "../../sim/systems/mongodb/driver.ts";
 import { settings } from "../../sim/systems/mongodb/settings.ts";
 import { mongodb as createSystem, type Options } from "../../sim/systems/mongodb/system.ts";

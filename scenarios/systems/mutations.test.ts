@@ -2,7 +2,7 @@
 
 import test from "ava";
 import type { Step, World } from "../../properties/property.ts";
-import { relationalOldPrimariesAreFenced } from "../../properties/relational/invariants/relational-old-primaries-are-fenced.ts";
+import { relationalOldPrimariesAreFenced } from "../../properties/systems/relational/invariants/relational-old-primaries-are-fenced.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { node as cassandraNode } from "../../sim/systems/cassandra/node.ts";
 import { node as dynamoNode } from "../../sim/systems/dynamo/node.ts";

@@ -1,10 +1,10 @@
 /** A relational database modeled on PostgreSQL and MySQL, with its checks and client driver. */
 
-import { relationalChecks } from "../../properties/relational/checks.ts";
 import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
+import { relationalChecks } from "../../properties/systems/relational/checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
-import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/options.ts";
-import { acceptAliases } from "../../sim/parts/resolve-aliases.ts";
+import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
+import { acceptAliases } from "../../sim/parts/settings/resolve-aliases.ts";
 import { relationalDriver } from "../../sim/systems/relational/driver.ts";
 import { settings } from "../../sim/systems/relational/settings.ts";
 import { relational as createSystem, type Options } from "../../sim/systems/relational/system.ts";

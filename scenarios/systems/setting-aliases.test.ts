@@ -5,8 +5,8 @@ import { getClientSettingDefinitions } from "../../sim/client/sdk.ts";
 import { ms, seconds } from "../../sim/kernel/time.ts";
 import { registerSettings } from "../../sim/parts/consensus/register.test-helper.ts";
 import { getSettings, type ReleasedConsensusSettings } from "../../sim/parts/consensus/settings.ts";
-import { listAliases, toReleasedKeys } from "../../sim/parts/resolve-aliases.ts";
-import { hasName, type Settings, type StandardSetting } from "../../sim/parts/setting.ts";
+import { listAliases, toReleasedKeys } from "../../sim/parts/settings/resolve-aliases.ts";
+import { hasName, type Settings, type StandardSetting } from "../../sim/parts/settings/setting.ts";
 import { settings as cassandraTable } from "../../sim/systems/cassandra/settings.ts";
 import { settings as dnsTable } from "../../sim/systems/dns-2025/settings.ts";
 import { settings as dynamoTable } from "../../sim/systems/dynamo/settings.ts";
@@ -14,7 +14,7 @@ import { settings as dynamodbTable } from "../../sim/systems/dynamodb/config.ts"
 import { settings as metadataTable } from "../../sim/systems/metadata-2015/settings.ts";
 import { settings as mongodbTable } from "../../sim/systems/mongodb/settings.ts";
 import { settings as relationalTable } from "../../sim/systems/relational/settings.ts";
-import leaderCrash from "../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../catalog/generated/leader-crash.generated.ts";
 import {
   listAllSettings,
   resolveClientSettings,

@@ -3,8 +3,8 @@
  * conformance suite.
  */
 
-import { singleCopyChecks } from "../../properties/single-copy/checks.ts";
 import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
+import { singleCopyChecks } from "../../properties/systems/single-copy/checks.ts";
 import { singleCopy as createSystem } from "../../sim/systems/single-copy/system.ts";
 
 export const singleCopy = (): SystemUnderTest => underTest(createSystem(), singleCopyChecks);

@@ -5,7 +5,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import test from "ava";
-import { logsAgree } from "../../properties/dynamodb/invariants/logs-agree.ts";
+import { logsAgree } from "../../properties/systems/dynamodb/invariants/logs-agree.ts";
 import { StepRouter } from "../../sim/kernel/step-router.ts";
 import { subscribe } from "../../sim/kernel/subscription.ts";
 import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts";

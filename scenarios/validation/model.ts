@@ -5,7 +5,7 @@
 
 import type { Address, AnyMessage, Role } from "../../sim/kernel/role.ts";
 import { place } from "../../sim/kernel/topology.ts";
-import type { Setting, Settings, Values } from "../../sim/parts/setting.ts";
+import type { Setting, Settings, Values } from "../../sim/parts/settings/setting.ts";
 import type { Estimate } from "./estimates.ts";
 
 /** More samples would take minutes and too much memory. */

@@ -3,7 +3,7 @@
  * results.
  */
 
-import { defaults, type Settings } from "../../sim/parts/setting.ts";
+import { defaults, type Settings } from "../../sim/parts/settings/setting.ts";
 import { type Estimate, exactEstimate } from "./estimates.ts";
 import type { AnyModel } from "./model.ts";
 import { validationModels } from "./models.ts";

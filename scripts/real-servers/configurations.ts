@@ -1,6 +1,6 @@
 /** Named clusters and their default faults. A cluster with one fault is a shorthand for a file. */
 
-import { parseDuration } from "../../sim/parts/duration-text.ts";
+import { parseDuration } from "../../sim/parts/text/duration-text.ts";
 
 /** A timeline entry without `at`, such as `{ kill: "primary", for: "40s" }`. */
 export type FaultEntry = Readonly<Record<string, string>>;

@@ -5,9 +5,9 @@ import type { Case, Scenario } from "../../scenarios/engine/scenario.ts";
 import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { type DrawnWorkload, isRecorded } from "../../sim/client/workload/workload.ts";
 import { describeFault, type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
-import { parseDuration } from "../../sim/parts/duration-text.ts";
-import { didYouMean } from "../../sim/parts/nearest.ts";
-import { toStandardSettings } from "../../sim/parts/setting.ts";
+import { toStandardSettings } from "../../sim/parts/settings/setting.ts";
+import { parseDuration } from "../../sim/parts/text/duration-text.ts";
+import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { type Machine, planFault } from "./fault-plan.ts";
 
 /** One case of a file, as plain data. */

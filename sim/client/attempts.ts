@@ -7,8 +7,8 @@
  */
 
 import { type Duration, type LocalTime, ms } from "../kernel/time.ts";
-import { emptyBucketMap, insert } from "../parts/bucket-map.ts";
-import type { Value } from "../parts/condition.ts";
+import { emptyBucketMap, insert } from "../parts/collections/bucket-map.ts";
+import type { Value } from "../parts/items/condition.ts";
 import { onBatchResponse, startBatch } from "./batches.ts";
 import type { AnyCall, Call } from "./call.ts";
 import {

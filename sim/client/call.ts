@@ -1,5 +1,5 @@
 import type { Duration } from "../kernel/time.ts";
-import type { Condition, Value } from "../parts/condition.ts";
+import type { Condition, Value } from "../parts/items/condition.ts";
 import type { ItemKey } from "./item-key.ts";
 import type { Move } from "./move.ts";
 import type {

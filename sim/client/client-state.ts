@@ -2,8 +2,8 @@
 
 import type { Address, Effects } from "../kernel/role.ts";
 import type { Duration, LocalTime } from "../kernel/time.ts";
-import type { BucketMap } from "../parts/bucket-map.ts";
-import type { Value } from "../parts/condition.ts";
+import type { BucketMap } from "../parts/collections/bucket-map.ts";
+import type { Value } from "../parts/items/condition.ts";
 import type { BatchedCall, Call, InteractiveCall, WriteCall } from "./call.ts";
 import type { Driver, ReportedOutcome } from "./driver.ts";
 import type { PartOperation } from "./history.ts";

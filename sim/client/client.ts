@@ -11,7 +11,7 @@
 import type { Role } from "../kernel/role.ts";
 import type { Duration, LocalTime } from "../kernel/time.ts";
 import { ms } from "../kernel/time.ts";
-import { emptyBucketMap } from "../parts/bucket-map.ts";
+import { emptyBucketMap } from "../parts/collections/bucket-map.ts";
 import { onAttemptTimeout, onResponse, sendAttempt, sendNextFinalRead } from "./attempts.ts";
 import { isBatchTimer, onBatchTimer } from "./batches.ts";
 import type {

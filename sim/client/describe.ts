@@ -1,7 +1,7 @@
 /** Formats requests and responses for traces, such as "put r42 key-1=42" and "done r42 42". */
 
-import type { Value } from "../parts/condition.ts";
-import { counted } from "../parts/counted.ts";
+import type { Value } from "../parts/items/condition.ts";
+import { counted } from "../parts/text/counted.ts";
 import { itemName } from "./item-key.ts";
 import type {
   Batch,

@@ -2,7 +2,7 @@ import test from "ava";
 import { EffectBuffer } from "../kernel/effect-buffer.ts";
 import type { Address, DisconnectReason } from "../kernel/role.ts";
 import { type LocalTime, seconds } from "../kernel/time.ts";
-import { defaults } from "../parts/setting.ts";
+import { defaults } from "../parts/settings/setting.ts";
 import { startRequest } from "./attempts.ts";
 import type { AnyCall } from "./call.ts";
 import { client } from "./client.ts";

@@ -3,7 +3,7 @@
  * pairs into operations.
  */
 
-import type { Value } from "../parts/condition.ts";
+import type { Value } from "../parts/items/condition.ts";
 import type { Operation, Outcome, PartOperation } from "./history.ts";
 import type {
   Change,

@@ -6,7 +6,7 @@
  */
 
 import type { SimTime } from "../kernel/time.ts";
-import type { Condition, Value } from "../parts/condition.ts";
+import type { Condition, Value } from "../parts/items/condition.ts";
 import type { ConsistencyGuarantee } from "./driver.ts";
 import type { ItemKey } from "./item-key.ts";
 import type {

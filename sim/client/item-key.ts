@@ -1,4 +1,4 @@
-import { RecentMap } from "../parts/recent-map.ts";
+import { RecentMap } from "../parts/collections/recent-map.ts";
 import type { SortKey } from "./operation.ts";
 
 /** Identifies an item by its table, partition key and sort key. */

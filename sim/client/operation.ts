@@ -1,6 +1,6 @@
 /** The requests and responses that all systems, workloads, histories and checkers share. */
 
-import type { Condition, Value } from "../parts/condition.ts";
+import type { Condition, Value } from "../parts/items/condition.ts";
 import type { FailReason, RejectReason, Throttle } from "./error-reasons.ts";
 
 export type { FailReason, RejectReason, Throttle };

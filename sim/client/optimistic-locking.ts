@@ -3,7 +3,7 @@
  * reads an item, writes it on the condition that it is unchanged, and starts over if it has changed.
  */
 
-import type { Value } from "../parts/condition.ts";
+import type { Value } from "../parts/items/condition.ts";
 import { type Call, resolveCondition, type WriteCall } from "./call.ts";
 import type { Rejected } from "./operation.ts";
 

@@ -1,4 +1,4 @@
-import type { Condition, Value } from "../parts/condition.ts";
+import type { Condition, Value } from "../parts/items/condition.ts";
 import {
   type Call,
   isPageCall,

@@ -1,5 +1,5 @@
 import test from "ava";
-import { defaults } from "../parts/setting.ts";
+import { defaults } from "../parts/settings/setting.ts";
 import { computeMaxBackoff, earnQuota, spendQuota } from "./retry.ts";
 import { clientSettings } from "./settings.ts";
 

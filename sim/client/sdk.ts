@@ -4,8 +4,8 @@
  */
 
 import { seconds } from "../kernel/time.ts";
-import { resolveAliases } from "../parts/resolve-aliases.ts";
-import { choice, defaults, type Settings } from "../parts/setting.ts";
+import { resolveAliases } from "../parts/settings/resolve-aliases.ts";
+import { choice, defaults, type Settings } from "../parts/settings/setting.ts";
 import {
   type DriverDefaults,
   plainRetries,

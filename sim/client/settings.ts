@@ -1,8 +1,8 @@
 /** The client settings, each with its meaning, unit, default and source. */
 
 import { ms, seconds } from "../kernel/time.ts";
-import type { WithAliases } from "../parts/resolve-aliases.ts";
-import { choice, count, duration, onOff, type Values } from "../parts/setting.ts";
+import type { WithAliases } from "../parts/settings/resolve-aliases.ts";
+import { choice, count, duration, onOff, type Values } from "../parts/settings/setting.ts";
 
 const jitters = ["full", "half", "none"] as const;
 

@@ -7,7 +7,7 @@
  * In the code, a `Move` is a transfer in progress, and a `mark` is a transfer ID.
  */
 
-import type { Value } from "../parts/condition.ts";
+import type { Value } from "../parts/items/condition.ts";
 import type { Call, GetCall } from "./call.ts";
 import type { Move } from "./move.ts";
 import type { RequestId } from "./operation.ts";

@@ -1,7 +1,7 @@
 /** Derives a write's condition, value and version context from what the client has read. */
 
-import { lookUp } from "../parts/bucket-map.ts";
-import type { Condition, Value } from "../parts/condition.ts";
+import { lookUp } from "../parts/collections/bucket-map.ts";
+import type { Condition, Value } from "../parts/items/condition.ts";
 import { type Call, resolveCondition } from "./call.ts";
 import type { ClientState, LogicalRequest } from "./client-state.ts";
 import { itemName } from "./item-key.ts";

@@ -1,7 +1,7 @@
 /** The timeline action `heal`, which gives an end to the faults that are active at its time. */
 
 import type { Duration } from "../kernel/time.ts";
-import { oneOf } from "../parts/nearest.ts";
+import { oneOf } from "../parts/text/nearest.ts";
 import { FaultError, type FaultLocation, withKind } from "./fault-error.ts";
 import { formatExactDuration } from "./fault-formatting.ts";
 import { endOfWorkload } from "./fault-interval.ts";

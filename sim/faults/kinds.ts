@@ -1,4 +1,4 @@
-import { suggestNearest } from "../parts/nearest.ts";
+import { suggestNearest } from "../parts/text/nearest.ts";
 import { bridgeKind } from "./bridge.ts";
 import { clockDriftKind } from "./clock-drift.ts";
 import { clockJumpKind } from "./clock-jump.ts";

@@ -1,5 +1,5 @@
 import type { Fault } from "../kernel/fault.ts";
-import { suggestNearest } from "../parts/nearest.ts";
+import { suggestNearest } from "../parts/text/nearest.ts";
 import { FaultError, type FaultLocation } from "./fault-error.ts";
 import type { NamePlaces } from "./fault-formatting.ts";
 import { type FaultInterval, toSimTimes } from "./fault-interval.ts";

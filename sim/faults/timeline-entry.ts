@@ -3,8 +3,8 @@
  * `{ "at": "10s", "crash": "leader", "for": "5s" }`. Its action is the key that names the fault.
  */
 
-import { parseDuration } from "../parts/duration-text.ts";
-import { suggestNearest } from "../parts/nearest.ts";
+import { parseDuration } from "../parts/text/duration-text.ts";
+import { suggestNearest } from "../parts/text/nearest.ts";
 import { FaultError, type FaultLocation, withKind } from "./fault-error.ts";
 import { endOfWorkload } from "./fault-interval.ts";
 import type { Field } from "./field.ts";

@@ -1,4 +1,4 @@
-import { suggestNearest } from "../parts/nearest.ts";
+import { suggestNearest } from "../parts/text/nearest.ts";
 import { FaultError, type FaultLocation } from "./fault-error.ts";
 import type { Field } from "./field.ts";
 import { faultKinds, parseFaultKind } from "./kinds.ts";

@@ -1,7 +1,7 @@
 /** The size limits of a `BatchGetItem` response (API reference, BatchGetItem). */
 
-import { contains, type KeyRange } from "../../../sim/parts/key-range.ts";
-import { itemKey } from "../../../sim/parts/primary-key.ts";
+import { contains, type KeyRange } from "../../../sim/parts/items/key-range.ts";
+import { itemKey } from "../../../sim/parts/items/primary-key.ts";
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
 import type { Context } from "../context.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { evenRanges } from "../../../sim/parts/key-range.ts";
+import { evenRanges } from "../../../sim/parts/items/key-range.ts";
 import { call } from "../call.ts";
 import { withTable } from "../region.test-helper.ts";
 

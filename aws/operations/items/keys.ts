@@ -1,6 +1,6 @@
 /** An item's table and key attributes. The keys are encoded as strings that sort in key order. */
 
-import { isKeyTooLong } from "../../../sim/parts/item-size.ts";
+import { isKeyTooLong } from "../../../sim/parts/items/item-size.ts";
 import { base64Bytes } from "../../../sim/systems/dynamodb/documents/binary.ts";
 import type { AttributeValue, Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import { findIndexKeyViolation } from "../../../sim/systems/dynamodb/documents/index-key-rules.ts";

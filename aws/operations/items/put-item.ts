@@ -1,4 +1,4 @@
-import { itemSizeLimit } from "../../../sim/parts/item-size.ts";
+import { itemSizeLimit } from "../../../sim/parts/items/item-size.ts";
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
 import { invalid } from "../api-error.ts";

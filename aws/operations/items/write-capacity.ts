@@ -4,8 +4,8 @@
  */
 
 import type { Done } from "../../../sim/client/operation.ts";
-import type { Value } from "../../../sim/parts/condition.ts";
-import { itemKey } from "../../../sim/parts/primary-key.ts";
+import type { Value } from "../../../sim/parts/items/condition.ts";
+import { itemKey } from "../../../sim/parts/items/primary-key.ts";
 import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
 import {
   computeEntryChange,

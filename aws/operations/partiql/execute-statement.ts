@@ -1,4 +1,4 @@
-import { keyHash } from "../../../sim/parts/key-hash.ts";
+import { keyHash } from "../../../sim/parts/items/key-hash.ts";
 import { parseStatement } from "../../../sim/systems/dynamodb/documents/partiql/parse-statement.ts";
 import type { Statement } from "../../../sim/systems/dynamodb/documents/partiql/statement.ts";
 import { readDocument } from "../../../sim/systems/dynamodb/documents/read-value.ts";

@@ -1,6 +1,6 @@
 /** The key schema that a query or scan uses: that of the table or of one of its indexes. */
 
-import { entryKey, itemKey } from "../../../sim/parts/primary-key.ts";
+import { entryKey, itemKey } from "../../../sim/parts/items/primary-key.ts";
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import { encodeKeyAttributes } from "../../../sim/systems/dynamodb/documents/key-text.ts";
 import { getAttribute } from "../../../sim/systems/dynamodb/documents/path.ts";

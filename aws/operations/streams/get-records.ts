@@ -1,4 +1,4 @@
-import { keyHash } from "../../../sim/parts/key-hash.ts";
+import { keyHash } from "../../../sim/parts/items/key-hash.ts";
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
 import type {

@@ -1,8 +1,8 @@
 /** The shards of a stream, and the API's forms of their IDs and positions. */
 
-import { keyHash } from "../../../sim/parts/key-hash.ts";
-import { inKeyOrder } from "../../../sim/parts/key-range.ts";
-import type { Lsn } from "../../../sim/parts/replicated-log.ts";
+import { keyHash } from "../../../sim/parts/items/key-hash.ts";
+import { inKeyOrder } from "../../../sim/parts/items/key-range.ts";
+import type { Lsn } from "../../../sim/parts/replication/replicated-log.ts";
 import type { ShardInfo } from "../../../sim/systems/dynamodb/streams/messages.ts";
 import { parseShardPartition } from "../../../sim/systems/dynamodb/streams/shard-placement.ts";
 import { getTableKey } from "../account.ts";

@@ -1,4 +1,4 @@
-import { inKeyOrder } from "../../../sim/parts/key-range.ts";
+import { inKeyOrder } from "../../../sim/parts/items/key-range.ts";
 import { listStoredNames } from "../account.ts";
 import type { Handler } from "../context.ts";
 import { findTableAt } from "./status.ts";

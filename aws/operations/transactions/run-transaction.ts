@@ -6,8 +6,8 @@ import {
   replayedActionUnits,
   transactReadUnits,
   transactWriteUnits,
-} from "../../../sim/parts/capacity-units.ts";
-import type { Value } from "../../../sim/parts/condition.ts";
+} from "../../../sim/parts/items/capacity-units.ts";
+import type { Value } from "../../../sim/parts/items/condition.ts";
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import type {
   Condition,

@@ -16,7 +16,7 @@ import {
   scenario,
 } from "../../../scenarios/engine/scenario.ts";
 import type { System } from "../../../sim/kernel/system.ts";
-import { oneOf } from "../../../sim/parts/nearest.ts";
+import { oneOf } from "../../../sim/parts/text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 import { describeLoadError, describeUserCodeError } from "./user-code-error.ts";
 

@@ -74,7 +74,7 @@ const isUserCode = (location: SourceLocation | undefined): location is SourceLoc
   existsSync(location.file);
 
 const quorateFolders = [
-  "aws/program",
+  "aws/async-code",
   "bundles",
   "cli",
   "properties",

@@ -8,9 +8,9 @@ import {
   describeShortfall,
   formatOpposite,
   isDeciding,
-} from "../../../properties/capacity-answer.ts";
-import { describeCostRange } from "../../../properties/cost-answer.ts";
-import { dollarText, shareText } from "../../../properties/number-text.ts";
+} from "../../../properties/capacity/capacity-answer.ts";
+import { describeCostRange } from "../../../properties/capacity/cost-answer.ts";
+import { dollarText, shareText } from "../../../properties/outcome/number-text.ts";
 import type {
   CapacityAdvice,
   TestedFix,

@@ -1,7 +1,7 @@
 /** The terminal output of capacity advice. */
 
-import { formatLongTime, isDeciding } from "../../../properties/capacity-answer.ts";
-import { countText, dollarText, shareText } from "../../../properties/number-text.ts";
+import { formatLongTime, isDeciding } from "../../../properties/capacity/capacity-answer.ts";
+import { countText, dollarText, shareText } from "../../../properties/outcome/number-text.ts";
 import type { TrialOutcome } from "../../../scenarios/capacity/advice.ts";
 import { formatAssumption } from "../../../scenarios/capacity/advice-notes.ts";
 import { listTableWarnings } from "../../../scenarios/capacity/input-warnings.ts";

@@ -1,5 +1,5 @@
-import { getCheckName } from "../../../properties/check-aliases.ts";
-import { countText, lengthText } from "../../../properties/number-text.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
+import { countText, lengthText } from "../../../properties/outcome/number-text.ts";
 import type { SearchCost } from "../../../scenarios/engine/bug-search/bug-report.ts";
 import { type Cell, type Paint, table } from "../../terminal/terminal.ts";
 import type { NamedReport } from "./bugs-verdict.ts";

@@ -1,6 +1,6 @@
 /** Derives a verdict on the checks themselves from a search for injected bugs. */
 
-import { getCheckName } from "../../../properties/check-aliases.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import type { BugReport } from "../../../scenarios/engine/bug-search/bug-report.ts";
 

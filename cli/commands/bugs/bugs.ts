@@ -1,10 +1,10 @@
-import { getCheckName } from "../../../properties/check-aliases.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import { buildReproduction } from "../../../scenarios/engine/bug-search/injected-bug.ts";
 import { toPublicBugReport } from "../../../scenarios/engine/bug-search/released-report.ts";
 import { runReproduction } from "../../../scenarios/engine/bug-search/run-reproduction.ts";
 import { tool, version } from "../../../scenarios/engine/runner/version.ts";
-import { counted } from "../../../sim/parts/counted.ts";
+import { counted } from "../../../sim/parts/text/counted.ts";
 import {
   type CommandFactory,
   createCommand,

@@ -1,6 +1,6 @@
-import type { ObjectVerdict } from "../../../properties/stored/object-verdict.ts";
-import type { TransactionVerdict } from "../../../properties/stored/transaction-verdict.ts";
-import { counted } from "../../../sim/parts/counted.ts";
+import type { ObjectVerdict } from "../../../properties/checks/history-files/object-verdict.ts";
+import type { TransactionVerdict } from "../../../properties/checks/history-files/transaction-verdict.ts";
+import { counted } from "../../../sim/parts/text/counted.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   type Field,

@@ -6,10 +6,10 @@ import {
   checkText,
   type HistoryCheckOptions,
   type HistoryCheckResult,
-} from "../../../properties/stored/check-text.ts";
-import { readEtcdReport } from "../../../properties/stored/etcd-operations.ts";
-import { detectHistoryFormat } from "../../../properties/stored/format-detection.ts";
-import type { EtcdFile } from "../../../properties/stored/objects/etcd-stores.ts";
+} from "../../../properties/checks/history-files/check-text.ts";
+import { readEtcdReport } from "../../../properties/checks/history-files/etcd-operations.ts";
+import { detectHistoryFormat } from "../../../properties/checks/history-files/format-detection.ts";
+import type { EtcdFile } from "../../../properties/checks/history-files/objects/etcd-stores.ts";
 import type { Io } from "../../io.ts";
 import { heldByReader, scratchFile } from "../../run-store/scratch-file.ts";
 import { displayPath } from "../../run-store/store.ts";

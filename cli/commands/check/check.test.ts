@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import test from "ava";
-import { dbcopBytes } from "../../../properties/stored/dbcop.test-helper.ts";
+import { dbcopBytes } from "../../../properties/checks/history-files/dbcop.test-helper.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
-const samples = new URL("../../../properties/stored/samples/", import.meta.url);
+const samples = new URL("../../../properties/checks/history-files/samples/", import.meta.url);
 
 /** Creates a test CLI whose directory contains the named sample files. */
 function createCliWithSamples(t: Parameters<typeof createTestCli>[0], ...names: readonly string[]) {

@@ -1,13 +1,19 @@
-import type { Verdict } from "../../../properties/property.ts";
-import type { HistoryCheckOptions } from "../../../properties/stored/check-text.ts";
-import { type HistoryFormat, historyFormats } from "../../../properties/stored/format-detection.ts";
-import { historyModels, type ModelName } from "../../../properties/stored/model-detection.ts";
+import type { HistoryCheckOptions } from "../../../properties/checks/history-files/check-text.ts";
+import {
+  type HistoryFormat,
+  historyFormats,
+} from "../../../properties/checks/history-files/format-detection.ts";
+import {
+  historyModels,
+  type ModelName,
+} from "../../../properties/checks/history-files/model-detection.ts";
 import {
   type ReportedIsolationLevel,
   reportedIsolationLevels,
-} from "../../../properties/stored/transaction-verdict.ts";
+} from "../../../properties/checks/history-files/transaction-verdict.ts";
+import type { Verdict } from "../../../properties/property.ts";
 import { worstVerdict } from "../../../scenarios/engine/runner/evaluate/case-verdict.ts";
-import { findNearestName } from "../../../sim/parts/nearest.ts";
+import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import {
   type CommandFactory,
   createCommand,

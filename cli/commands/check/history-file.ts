@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { isDbcop } from "../../../properties/stored/dbcop-binary.ts";
-import { FormatError } from "../../../properties/stored/format-error.ts";
-import { isLineDelimitedQuorateHistory } from "../../../properties/stored/quorate-history.ts";
+import { isDbcop } from "../../../properties/checks/history-files/dbcop-binary.ts";
+import { FormatError } from "../../../properties/checks/history-files/format-error.ts";
+import { isLineDelimitedQuorateHistory } from "../../../properties/checks/history-files/quorate-history.ts";
 import type { Io } from "../../io.ts";
 import { readInDetectedMode } from "../../reading/text-file.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";

@@ -8,7 +8,7 @@ import type {
   Comparison,
   ComparisonOverSeeds,
   SystemOverSeeds,
-} from "../../../properties/comparison-result.ts";
+} from "../../../properties/results/comparison-result.ts";
 
 type Units = Readonly<Record<string, string>>;
 

@@ -1,6 +1,6 @@
-import { getCheckName } from "../../../properties/check-aliases.ts";
-import type { TradeOff, TradeOffs } from "../../../properties/comparison-result.ts";
-import { countOf, lengthText } from "../../../properties/number-text.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
+import { countOf, lengthText } from "../../../properties/outcome/number-text.ts";
+import type { TradeOff, TradeOffs } from "../../../properties/results/comparison-result.ts";
 import {
   describeControl,
   describeExpectations,

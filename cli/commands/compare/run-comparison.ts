@@ -1,6 +1,6 @@
 /** Runs comparisons as parallel tasks: one per column for one seed, or one per seed for a range. */
 
-import type { ComparedSystem, Comparison } from "../../../properties/comparison-result.ts";
+import type { ComparedSystem, Comparison } from "../../../properties/results/comparison-result.ts";
 import { type ColumnPlan, compare, planComparison } from "../../../scenarios/comparison/compare.ts";
 import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
 import type { Progress as RunProgress } from "../../../scenarios/engine/run.ts";

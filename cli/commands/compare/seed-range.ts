@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import type { Comparison } from "../../../properties/comparison-result.ts";
 import { comparedMetrics } from "../../../properties/metrics/metric-labels.ts";
-import { countOf } from "../../../properties/number-text.ts";
+import { countOf } from "../../../properties/outcome/number-text.ts";
+import type { Comparison } from "../../../properties/results/comparison-result.ts";
 import type { FormatReplay } from "../../../properties/study/study-types.ts";
 import { omitRepeatedMetrics } from "../../../properties/study/study-wording.ts";
 import { describeSeedResults, describeSetup } from "../../../reports/comparison/column-text.ts";

@@ -1,7 +1,7 @@
 import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
-import { getCheckName } from "../../../properties/check-aliases.ts";
-import type { ComparedSystem, Comparison } from "../../../properties/comparison-result.ts";
-import { countOf, lengthText } from "../../../properties/number-text.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
+import { countOf, lengthText } from "../../../properties/outcome/number-text.ts";
+import type { ComparedSystem, Comparison } from "../../../properties/results/comparison-result.ts";
 import { checkResultLegend } from "../../../reports/comparison/check-names.ts";
 import {
   describeEvents,

@@ -1,5 +1,5 @@
-import type { ComparedSystem } from "../../../properties/comparison-result.ts";
 import { comparedMetrics, getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
+import type { ComparedSystem } from "../../../properties/results/comparison-result.ts";
 import {
   findCheck,
   findCheckLabel,

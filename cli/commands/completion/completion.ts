@@ -1,4 +1,4 @@
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";

@@ -1,4 +1,4 @@
-import { countOf } from "../../../properties/number-text.ts";
+import { countOf } from "../../../properties/outcome/number-text.ts";
 import type { ExploreOptions } from "../../../scenarios/engine/model-checker/explore.ts";
 import {
   buildSmallGroup,

@@ -1,5 +1,5 @@
 import test from "ava";
-import leaderCrash from "../../../scenarios/catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../../scenarios/catalog/generated/leader-crash.generated.ts";
 import { singleCopy } from "../../../scenarios/systems/single-copy.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { readExploration } from "./explore-request.ts";

@@ -1,6 +1,6 @@
 import { Option } from "commander";
-import { getCheckName } from "../../../properties/check-aliases.ts";
-import { countOf, countText } from "../../../properties/number-text.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
+import { countOf, countText } from "../../../properties/outcome/number-text.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import { type Exploration, explore } from "../../../scenarios/engine/model-checker/explore.ts";
 import { findScenario } from "../../catalog/catalog.ts";

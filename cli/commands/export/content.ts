@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { findLeadLabel, type Lead } from "../../../properties/lead.ts";
+import { findLeadLabel, type Lead } from "../../../properties/results/lead.ts";
 import type { Case } from "../../../scenarios/engine/scenario.ts";
 import { tryParseJson } from "../../../scenarios/inputs/parsing.ts";
-import { findNearestName } from "../../../sim/parts/nearest.ts";
+import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
 export interface ExportContent {

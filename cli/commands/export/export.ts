@@ -1,13 +1,13 @@
 import { resolve } from "node:path";
+import { detectHistoryFormat } from "../../../properties/checks/history-files/format-detection.ts";
+import { readQuorateHistory } from "../../../properties/checks/history-files/quorate-history.ts";
 import { elle } from "../../../properties/export/elle.ts";
 import type { ExportFormat } from "../../../properties/export/export-format.ts";
 import { exportHistory } from "../../../properties/export/exported-lines.ts";
 import { jepsenEdn } from "../../../properties/export/jepsen-edn.ts";
 import { porcupine } from "../../../properties/export/porcupine.ts";
-import { countOf } from "../../../properties/number-text.ts";
-import { detectHistoryFormat } from "../../../properties/stored/format-detection.ts";
-import { readQuorateHistory } from "../../../properties/stored/quorate-history.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { countOf } from "../../../properties/outcome/number-text.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";

@@ -1,10 +1,10 @@
 import { resolve } from "node:path";
 import type { Command } from "commander";
 import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
-import { applyDisplayNames } from "../../../properties/display-names.ts";
-import { selectLeadCases } from "../../../properties/lead.ts";
-import { lengthText } from "../../../properties/number-text.ts";
+import { applyDisplayNames } from "../../../properties/outcome/display-names.ts";
 import { findHeadlineIncident, rankIncidents } from "../../../properties/outcome/incidents.ts";
+import { lengthText } from "../../../properties/outcome/number-text.ts";
+import { selectLeadCases } from "../../../properties/results/lead.ts";
 import { renderAnimationPage } from "../../../reports/animation/animation-page.ts";
 import {
   type AnimationInput,
@@ -12,7 +12,7 @@ import {
 } from "../../../reports/animation/animation-section.ts";
 import { type RunOptions, type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";

@@ -2,7 +2,7 @@ import { type FuzzGenerator, fuzzScenario } from "../../../scenarios/engine/fuzz
 import { withLastingFault } from "../../../scenarios/engine/fuzz/lasting-fault.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { type DatabaseName, databaseNames } from "../../../scenarios/systems/databases.ts";
-import { findNearestName } from "../../../sim/parts/nearest.ts";
+import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import { loadUserScenario } from "../../catalog/user-scenario/load.ts";
 import { isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
 import { UsageError } from "../../usage-error.ts";

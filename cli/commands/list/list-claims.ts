@@ -1,4 +1,4 @@
-import { countOf } from "../../../properties/number-text.ts";
+import { countOf } from "../../../properties/outcome/number-text.ts";
 import { claimGroups, claims } from "../../../scenarios/catalog/claims.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
 import { claimGroupLetter } from "../../options/claim-ids.ts";

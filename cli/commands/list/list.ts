@@ -1,5 +1,5 @@
-import { getCheckName } from "../../../properties/check-aliases.ts";
-import { countOf } from "../../../properties/number-text.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
+import { countOf } from "../../../properties/outcome/number-text.ts";
 import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
 import { claims as allClaims } from "../../../scenarios/catalog/claims.ts";
 import { type Topic, topics } from "../../../scenarios/catalog/topics.ts";

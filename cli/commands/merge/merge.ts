@@ -1,6 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { countText } from "../../../properties/number-text.ts";
+import { countText } from "../../../properties/outcome/number-text.ts";
 import {
   type CommandFactory,
   createCommand,

@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { basename, extname, resolve } from "node:path";
-import { didYouMean, oneOf } from "../../../sim/parts/nearest.ts";
+import { didYouMean, oneOf } from "../../../sim/parts/text/nearest.ts";
 import { findScenario, readCatalogText } from "../../catalog/catalog.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";

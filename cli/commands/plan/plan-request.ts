@@ -1,12 +1,15 @@
 /** Reads the flags of `quorate plan`, and formats the commands that its output suggests. */
 
-import type { CapacityTargets, TestedOpposite } from "../../../properties/capacity-answer.ts";
-import type { CapacityPlan } from "../../../properties/capacity-plan.ts";
+import type {
+  CapacityTargets,
+  TestedOpposite,
+} from "../../../properties/capacity/capacity-answer.ts";
+import type { CapacityPlan } from "../../../properties/capacity/capacity-plan.ts";
 import { listInputWarnings } from "../../../scenarios/capacity/input-warnings.ts";
 import { testOppositeAssumptions } from "../../../scenarios/capacity/opposite-assumptions.ts";
 import { type PlanOptions, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { resolveAliases } from "../../../sim/parts/resolve-aliases.ts";
+import { resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
 import type { OutputFlags } from "../../command.ts";
 import type { Io } from "../../io.ts";
 import { readTargets, type TargetFlags } from "../../options/capacity-targets.ts";

@@ -12,19 +12,19 @@ import {
   isDeciding,
   isThrottled,
   type TestedOpposite,
-} from "../../../properties/capacity-answer.ts";
+} from "../../../properties/capacity/capacity-answer.ts";
 import type {
   Assumption,
   CapacityPlan,
   CapacitySeries,
-} from "../../../properties/capacity-plan.ts";
+} from "../../../properties/capacity/capacity-plan.ts";
 import {
   bytesText,
   countText,
   dollarText,
   plainText,
   shareText,
-} from "../../../properties/number-text.ts";
+} from "../../../properties/outcome/number-text.ts";
 import { isRateAssumption, listTableWarnings } from "../../../scenarios/capacity/input-warnings.ts";
 import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
 import { listStatedFlags } from "../../../scenarios/inputs/tables/table-text.ts";

@@ -2,7 +2,7 @@ import { mkdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { Option } from "commander";
 import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
-import { formatPlanAnswer } from "../../../properties/capacity-answer.ts";
+import { formatPlanAnswer } from "../../../properties/capacity/capacity-answer.ts";
 import { isDataFile } from "../../catalog/user-scenario/path.ts";
 import { type CommandFactory, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";

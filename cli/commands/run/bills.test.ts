@@ -1,7 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { computeBills, defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
+import {
+  computeBills,
+  defaultPrices,
+} from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
 import myTable from "../../../scenarios/catalog/general/my-table.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { createTestCli } from "../../commands.test-helper.ts";

@@ -1,7 +1,7 @@
 /** Formats the results of a sweep as the JSON document of `run --seeds`. */
 
 import { createHash } from "node:crypto";
-import { EvidenceTotals, type SearchEvidence } from "../../../properties/evidence.ts";
+import { EvidenceTotals, type SearchEvidence } from "../../../properties/outcome/evidence.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import type { SeedRange } from "../../options/seed.ts";
 import { applyVariant } from "../../options/vary.ts";

@@ -4,8 +4,8 @@ import {
   formatPlanAnswer,
   formatRunAnswer,
   type RunOutcome,
-} from "../../../properties/capacity-answer.ts";
-import type { CapacityPlan } from "../../../properties/capacity-plan.ts";
+} from "../../../properties/capacity/capacity-answer.ts";
+import type { CapacityPlan } from "../../../properties/capacity/capacity-plan.ts";
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import {
   describeReasons,

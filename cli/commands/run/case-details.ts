@@ -1,11 +1,11 @@
-import { getCheckName } from "../../../properties/check-aliases.ts";
-import { describeRunEvidence } from "../../../properties/evidence.ts";
-import { getCaseLabel } from "../../../properties/lead.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import { getMetrics, toReleasedMetric } from "../../../properties/metrics/metric-aliases.ts";
-import { countText, valueText } from "../../../properties/number-text.ts";
+import { describeRunEvidence } from "../../../properties/outcome/evidence.ts";
 import { describeCheckStatus, describeVerdict } from "../../../properties/outcome/expectations.ts";
+import { countText, valueText } from "../../../properties/outcome/number-text.ts";
 import { allowsCheckMark, describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
+import { getCaseLabel } from "../../../properties/results/lead.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   type Cell,

@@ -9,7 +9,6 @@ import {
   getMetricLabel,
   listScenarioMetrics,
 } from "../../../properties/metrics/metric-labels.ts";
-import { countOf, countText, measureText } from "../../../properties/number-text.ts";
 import {
   describeDeniedRetries,
   describeOutages,
@@ -21,6 +20,7 @@ import {
 import { listFindingRows } from "../../../properties/outcome/finding-rows.ts";
 import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
 import { describeRecurrences } from "../../../properties/outcome/incidents.ts";
+import { countOf, countText, measureText } from "../../../properties/outcome/number-text.ts";
 import {
   describeCaseOutcome,
   findEarlyStop,

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import test, { type ExecutionContext } from "ava";
-import { timesThatOf } from "../../../properties/figures/figures.ts";
+import { timesThatOf } from "../../../properties/checks/figures/figures.ts";
 import { planRun, runScenario } from "../../../scenarios/engine/run.ts";
 import { holds } from "../../../scenarios/engine/scenario.ts";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";

@@ -2,7 +2,6 @@
 
 import type { CaseFacts } from "../../../properties/facts/case-facts.ts";
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
-import { getCaseLabel, getCheckLabel, selectLeadCases } from "../../../properties/lead.ts";
 import { getMetrics } from "../../../properties/metrics/metric-aliases.ts";
 import {
   findMetricRecord,
@@ -10,7 +9,6 @@ import {
   getMetricLabel,
   listKeyMetrics,
 } from "../../../properties/metrics/metric-labels.ts";
-import { countOf, shareText } from "../../../properties/number-text.ts";
 import { examineCase } from "../../../properties/outcome/case-outcome.ts";
 import {
   countFailures,
@@ -27,6 +25,7 @@ import {
   findAssumedDelay,
   lagSubjects,
 } from "../../../properties/outcome/lag-text.ts";
+import { countOf, shareText } from "../../../properties/outcome/number-text.ts";
 import {
   findEarlyStop,
   type OutcomeTone,
@@ -35,6 +34,7 @@ import {
 import { describeThrottlingCauses } from "../../../properties/outcome/throttling-text.ts";
 import { listTopologyRows } from "../../../properties/outcome/topology-text.ts";
 import type { CaseResult, RunResult } from "../../../properties/result.ts";
+import { getCaseLabel, getCheckLabel, selectLeadCases } from "../../../properties/results/lead.ts";
 import { isDataFile } from "../../catalog/user-scenario/path.ts";
 import { type Cell, type Paint, renderColumns, widestCell } from "../../terminal/terminal.ts";
 

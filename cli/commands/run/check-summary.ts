@@ -1,12 +1,12 @@
 /** Summarizes the checks of a run, and shows in full those that did not end as expected. */
 
-import { getCheckName } from "../../../properties/check-aliases.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import { survivalCheck } from "../../../properties/facts/losses.ts";
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import type { SkipCause } from "../../../properties/guarantee.ts";
-import { getCaseLabel, getCheckLabel } from "../../../properties/lead.ts";
-import { countOf, countText, instantText } from "../../../properties/number-text.ts";
+import { countOf, countText, instantText } from "../../../properties/outcome/number-text.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
+import { getCaseLabel, getCheckLabel } from "../../../properties/results/lead.ts";
 import { indented, type Paint, renderParagraph, verdictSymbols } from "../../terminal/terminal.ts";
 
 const skipWordings: Readonly<Record<SkipCause, string>> = {

@@ -1,6 +1,6 @@
-import { getCheckName } from "../../../properties/check-aliases.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import { toStandardMetric } from "../../../properties/metrics/metric-aliases.ts";
-import { countText, measureText, nameText } from "../../../properties/number-text.ts";
+import { countText, measureText, nameText } from "../../../properties/outcome/number-text.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   type Cell,

@@ -1,11 +1,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
+import { readQuorateHistory } from "../../../properties/checks/history-files/quorate-history.ts";
 import { withStandardNames } from "../../../properties/metrics/metric-aliases.ts";
-import { readQuorateHistory } from "../../../properties/stored/quorate-history.ts";
 import { createTestCli, type TestCli } from "../../commands.test-helper.ts";
-import { type FileRun, runFile } from "../../generated-files/file-run.test-helper.ts";
-import { type Attempt, selectWorkload } from "../../generated-files/recount.test-helper.ts";
+import { type FileRun, runFile } from "../../file-fuzzer/file-run.test-helper.ts";
+import { type Attempt, selectWorkload } from "../../file-fuzzer/recount.test-helper.ts";
 import type { CasePair } from "../replay/case-pairs.ts";
 import { compareHistories } from "../replay/history-comparison.ts";
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import scenario from "../../../scenarios/catalog/general/my-table.ts";
-import healing from "../../../scenarios/catalog/operations/healing-time-by-size.generated.ts";
+import healing from "../../../scenarios/catalog/generated/healing-time-by-size.generated.ts";
 import { parseScenario } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";

@@ -1,12 +1,12 @@
 /** Reads the prices of another Region or date from a user's file, for `--prices`. */
 
 import { resolve } from "node:path";
-import type { RegionalPrices } from "../../../properties/bills.ts";
-import { defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
+import type { RegionalPrices } from "../../../properties/capacity/bills.ts";
+import { defaultPrices } from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
 import { isObject } from "../../../scenarios/inputs/parsing.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
-import { type Chargeable, northVirginia, type PriceList } from "../../../sim/parts/prices.ts";
+import { type Chargeable, northVirginia, type PriceList } from "../../../sim/parts/items/prices.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import type { Io } from "../../io.ts";
 import { parseJson } from "../../reading/file-schemas.ts";
 import { readText } from "../../reading/text-file.ts";

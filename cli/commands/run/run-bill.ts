@@ -1,9 +1,12 @@
 /** Computes the bill of a run. For `my-table`, a capacity plan adds what the run is too short to show. */
 
-import type { Bills, RegionalPrices, Usage } from "../../../properties/bills.ts";
-import { computeBills, defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
-import { bytesText } from "../../../properties/number-text.ts";
+import type { Bills, RegionalPrices, Usage } from "../../../properties/capacity/bills.ts";
+import { bytesText } from "../../../properties/outcome/number-text.ts";
 import type { CaseRecording } from "../../../properties/result.ts";
+import {
+  computeBills,
+  defaultPrices,
+} from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
 import { type PlanOptions, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
 import {
   completeRunUsage,

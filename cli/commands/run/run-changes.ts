@@ -1,6 +1,6 @@
 import type { RunChange } from "../../../properties/result.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
-import { formatDuration } from "../../../sim/parts/duration-text.ts";
+import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import { parseLength } from "../../options/scenario-options.ts";
 import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
 import { describeUserTable } from "../../options/workload/user-table.ts";

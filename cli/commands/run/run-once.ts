@@ -3,23 +3,23 @@ import {
   billRows,
   describeBillCapacity,
   describeBillPrices,
-} from "../../../properties/bill-text.ts";
-import type { Bills, CaseBill } from "../../../properties/bills.ts";
-import { applyDisplayNames } from "../../../properties/display-names.ts";
-import { getCaseLabel } from "../../../properties/lead.ts";
+} from "../../../properties/capacity/bill-text.ts";
+import type { Bills, CaseBill } from "../../../properties/capacity/bills.ts";
 import { getMetrics, toReleasedMetric } from "../../../properties/metrics/metric-aliases.ts";
+import { applyDisplayNames } from "../../../properties/outcome/display-names.ts";
 import {
   bytesText,
   countText,
   lengthText,
   plainText,
   valueText,
-} from "../../../properties/number-text.ts";
+} from "../../../properties/outcome/number-text.ts";
 import { describeOutcome, nameCapacityAnswer } from "../../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../../properties/result.ts";
+import { getCaseLabel } from "../../../properties/results/lead.ts";
 import { listInjectedBugs } from "../../../reports/panels/announcements.ts";
 import { listUnknownLeadNames } from "../../../scenarios/engine/runner/evaluate/lead.ts";
-import { findNearestName } from "../../../sim/parts/nearest.ts";
+import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";

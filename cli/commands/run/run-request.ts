@@ -1,9 +1,9 @@
-import type { RegionalPrices } from "../../../properties/bills.ts";
-import type { CapacityTargets } from "../../../properties/capacity-answer.ts";
-import { defaultPrices } from "../../../properties/dynamodb/billing/monthly-bill.ts";
+import type { RegionalPrices } from "../../../properties/capacity/bills.ts";
+import type { CapacityTargets } from "../../../properties/capacity/capacity-answer.ts";
+import { defaultPrices } from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
 import type { RunOptions } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { formatDuration } from "../../../sim/parts/duration-text.ts";
+import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { OutputFlags } from "../../command.ts";
 import type { Io } from "../../io.ts";
 import { readTargets, type TargetFlags } from "../../options/capacity-targets.ts";

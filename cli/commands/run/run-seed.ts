@@ -1,4 +1,4 @@
-import { countText } from "../../../properties/number-text.ts";
+import { countText } from "../../../properties/outcome/number-text.ts";
 import type { RunRecording, RunResult } from "../../../properties/result.ts";
 import { type Progress, type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";

@@ -1,10 +1,10 @@
 /** The default output of a run: its faults, one table, the explanation and one line about the checks. */
 
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
-import { getCaseLabel, selectLeadCases } from "../../../properties/lead.ts";
-import { countOf, lengthText } from "../../../properties/number-text.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
+import { countOf, lengthText } from "../../../properties/outcome/number-text.ts";
 import type { CaseResult, FaultBand, RunResult } from "../../../properties/result.ts";
+import { getCaseLabel, selectLeadCases } from "../../../properties/results/lead.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { isDataFile } from "../../catalog/user-scenario/path.ts";
 import { indented, type Paint, renderFields, renderParagraph } from "../../terminal/terminal.ts";

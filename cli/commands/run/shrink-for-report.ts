@@ -1,4 +1,4 @@
-import { countOf } from "../../../properties/number-text.ts";
+import { countOf } from "../../../properties/outcome/number-text.ts";
 import type { MinimalRun, RunResult } from "../../../properties/result.ts";
 import { findMinimalRun } from "../../../scenarios/engine/shrinking/minimal-run.ts";
 import type { Io } from "../../io.ts";

@@ -1,5 +1,5 @@
 import { tool, version } from "../../../scenarios/engine/runner/version.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import {
   type Engine,
   engines,

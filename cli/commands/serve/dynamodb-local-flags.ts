@@ -1,6 +1,6 @@
 /** Accepts the command line of DynamoDB Local, whose long flags begin with a single hyphen. */
 
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /** The equivalent of each flag. An empty list means that `serve` behaves that way by default. */

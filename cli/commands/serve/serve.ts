@@ -7,7 +7,7 @@ import { serveApi } from "../../../aws/http/serve-api.ts";
 import { openServedRegion, type ServedOptions } from "../../../aws/http/served-region.ts";
 import { Leniency } from "../../../aws/operations/leniency.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
-import { parseDuration } from "../../../sim/parts/duration-text.ts";
+import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { type CommandFactory, createCommand } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";

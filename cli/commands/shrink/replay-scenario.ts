@@ -1,5 +1,5 @@
-import { quoteCheckLabel } from "../../../properties/lead.ts";
 import type { CaseResult } from "../../../properties/result.ts";
+import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import { getSystemChecks } from "../../../properties/system-checks.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
@@ -13,7 +13,7 @@ import {
   scriptOptions,
 } from "../../../scenarios/engine/shrinking/trial.ts";
 import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { checkChanges } from "../../options/settings.ts";
 import { UsageError, withRangeErrorsAsUsage } from "../../usage-error.ts";

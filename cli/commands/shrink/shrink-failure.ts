@@ -1,4 +1,4 @@
-import { quoteCheckLabel } from "../../../properties/lead.ts";
+import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import { withExtraFaults } from "../../../scenarios/engine/guided-search/guide.ts";
 import { resolveScenario, type Scenario } from "../../../scenarios/engine/scenario.ts";
 import { describeScript } from "../../../scenarios/engine/shrinking/script-text.ts";

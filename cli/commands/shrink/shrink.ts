@@ -1,8 +1,8 @@
 import { join, resolve } from "node:path";
 import type { Command } from "commander";
-import { getCheckName, isSameCheck } from "../../../properties/check-aliases.ts";
-import { logOrderIsLinearizable } from "../../../properties/histories/log-order-is-linearizable.ts";
-import { quoteCheckLabel } from "../../../properties/lead.ts";
+import { getCheckName, isSameCheck } from "../../../properties/checks/check-aliases.ts";
+import { logOrderIsLinearizable } from "../../../properties/checks/histories/log-order-is-linearizable.ts";
+import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
 import { findScenario, readFileSeed } from "../../catalog/catalog.ts";
 import { isCodeFile } from "../../catalog/user-scenario/path.ts";

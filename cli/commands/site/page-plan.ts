@@ -3,7 +3,7 @@
 import { frontPageComparison, frontPageScenario } from "../../../reports/site/site-model.ts";
 import { tourStops } from "../../../reports/site/tour-stops.ts";
 import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
 import { UsageError } from "../../usage-error.ts";
 

@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { join, relative } from "node:path";
-import { countOf } from "../../../properties/number-text.ts";
+import { countOf } from "../../../properties/outcome/number-text.ts";
 import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { formatRunOptions } from "../../run-store/replay-command.ts";

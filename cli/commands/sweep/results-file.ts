@@ -6,7 +6,7 @@
 
 import * as v from "valibot";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
-import { splitIntoLines } from "../../../sim/parts/lines.ts";
+import { splitIntoLines } from "../../../sim/parts/text/lines.ts";
 import {
   count,
   listOf,

@@ -1,4 +1,4 @@
-import { countText } from "../../../properties/number-text.ts";
+import { countText } from "../../../properties/outcome/number-text.ts";
 import { watchInterruption } from "../../interruption.ts";
 import type { Io } from "../../io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";

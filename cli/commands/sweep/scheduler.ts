@@ -1,4 +1,4 @@
-import { countText, plainText } from "../../../properties/number-text.ts";
+import { countText, plainText } from "../../../properties/outcome/number-text.ts";
 import { createCoverageGuide } from "../../../scenarios/engine/guided-search/guide.ts";
 import type { Io } from "../../io.ts";
 import { createProgress } from "../../terminal/progress.ts";

@@ -1,11 +1,11 @@
 /** The result of one run of a sweep, stored as one line of the journal and of the results file. */
 
 import * as v from "valibot";
-import { type SeedEvidence, seedEvidence } from "../../../properties/evidence.ts";
 import { skipCauses } from "../../../properties/guarantee.ts";
-import { getCheckLabel } from "../../../properties/lead.ts";
+import { type SeedEvidence, seedEvidence } from "../../../properties/outcome/evidence.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
+import { getCheckLabel } from "../../../properties/results/lead.ts";
 import type { CaseSample } from "../../../properties/study/study-types.ts";
 import { seedVerdict } from "../../../scenarios/engine/search-verdict.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";

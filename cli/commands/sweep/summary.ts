@@ -1,12 +1,12 @@
 /** Summarizes a sweep from its plan and result lines alone. */
 
-import type { SearchEvidence } from "../../../properties/evidence.ts";
-import { groupBy } from "../../../properties/group-by.ts";
-import { quoteCheckLabel } from "../../../properties/lead.ts";
-import { countOf, countText } from "../../../properties/number-text.ts";
+import type { SearchEvidence } from "../../../properties/outcome/evidence.ts";
+import { countOf, countText } from "../../../properties/outcome/number-text.ts";
 import type { Verdict } from "../../../properties/property.ts";
+import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import type { Study } from "../../../properties/study/study-types.ts";
 import { decideSearch, type SearchVerdict } from "../../../scenarios/engine/search-verdict.ts";
+import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import { estimateFailureRate, type FailureRateInterval } from "../../failure-rate.ts";
 import { type Coverage, computeCoverage } from "./coverage.ts";

@@ -1,7 +1,7 @@
 /** The output of `quorate sweep` and `quorate fuzz`. */
 
 import { join } from "node:path";
-import { countOf, countText, plainText } from "../../../properties/number-text.ts";
+import { countOf, countText, plainText } from "../../../properties/outcome/number-text.ts";
 import type { Study } from "../../../properties/study/study-types.ts";
 import type { Io } from "../../io.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";

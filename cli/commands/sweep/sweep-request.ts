@@ -1,5 +1,5 @@
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { formatDuration, parseDuration } from "../../../sim/parts/duration-text.ts";
+import { formatDuration, parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
 import type { OutputFlags } from "../../command.ts";
 import type { Io } from "../../io.ts";

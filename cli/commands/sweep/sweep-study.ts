@@ -2,7 +2,7 @@
 
 import { StudyCollector } from "../../../properties/study/collector.ts";
 import type { FormatReplay, Study } from "../../../properties/study/study-types.ts";
-import { findNearestName } from "../../../sim/parts/nearest.ts";
+import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import type { Io } from "../../io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { renderStudy } from "../../terminal/study-text.ts";

@@ -1,9 +1,9 @@
 /** Formats the new failures, the failure groups and the verdict of a sweep for the terminal. */
 
-import { getCheckName } from "../../../properties/check-aliases.ts";
-import { describeSearchEvidence } from "../../../properties/evidence.ts";
-import { quoteCheckLabel } from "../../../properties/lead.ts";
-import { countOf, countText, instantText } from "../../../properties/number-text.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
+import { describeSearchEvidence } from "../../../properties/outcome/evidence.ts";
+import { countOf, countText, instantText } from "../../../properties/outcome/number-text.ts";
+import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import type { Study } from "../../../properties/study/study-types.ts";
 import { describeFailureRate, formatFailureRate } from "../../failure-rate.ts";
 import { printable } from "../../terminal/printable.ts";

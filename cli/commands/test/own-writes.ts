@@ -6,7 +6,7 @@ import type { SeedFailure, SeedRun } from "../../../aws/calls/seed-search.ts";
 import { findEarlyRejections } from "../../../aws/calls/table-reliance.ts";
 import { formatName } from "../../../aws/story/value-text.ts";
 import { asObject } from "../../../scenarios/inputs/parsing.ts";
-import { counted } from "../../../sim/parts/counted.ts";
+import { counted } from "../../../sim/parts/text/counted.ts";
 
 /** The stale reads with the same operation, table and index. */
 export interface StaleReadGroup {

@@ -14,7 +14,7 @@ import { formatStory } from "../../../aws/story/format-story.ts";
 import { escapeControls, truncate } from "../../../aws/story/value-text.ts";
 import { writeFailurePage } from "../../../aws/story/write-failure-page.ts";
 import type { Verdict } from "../../../properties/property.ts";
-import { counted } from "../../../sim/parts/counted.ts";
+import { counted } from "../../../sim/parts/text/counted.ts";
 import type { Io } from "../../io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { type Paint, renderVerdict } from "../../terminal/terminal.ts";

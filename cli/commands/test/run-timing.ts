@@ -8,7 +8,7 @@ import { formatMilliseconds } from "../../../aws/calls/call-fault.ts";
 import type { SeedRun } from "../../../aws/calls/seed-search.ts";
 import type { Pauses, Sleeps } from "../../../aws/http/client-sleeps.ts";
 import type { ServedCalls, TestServerOptions } from "../../../aws/http/test-server.ts";
-import { counted } from "../../../sim/parts/counted.ts";
+import { counted } from "../../../sim/parts/text/counted.ts";
 import type { SeedRange } from "../../options/seed.ts";
 
 export type Timing = Pick<

@@ -7,7 +7,7 @@ import { PagingCoverage } from "../../../aws/calls/paging-coverage.ts";
 import { formatAddress } from "../../../aws/calls/request-counter.ts";
 import { TableReliance } from "../../../aws/calls/table-reliance.ts";
 import type { ServedCalls } from "../../../aws/http/test-server.ts";
-import { counted } from "../../../sim/parts/counted.ts";
+import { counted } from "../../../sim/parts/text/counted.ts";
 import type { TestPlan } from "./options.ts";
 
 export interface Untested {

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import type { TraceRecord } from "../../../sim/kernel/trace/trace.ts";
-import { splitIntoLines } from "../../../sim/parts/lines.ts";
+import { splitIntoLines } from "../../../sim/parts/text/lines.ts";
 import type { Io } from "../../io.ts";
 import { readTextChunks } from "../../reading/text-file.ts";
 import { UsageError } from "../../usage-error.ts";

@@ -1,14 +1,14 @@
 import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import type { Command } from "commander";
-import { toDisplayName } from "../../../properties/display-names.ts";
+import { toDisplayName } from "../../../properties/outcome/display-names.ts";
 import { traceScenario } from "../../../scenarios/engine/run.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import { InvariantViolation } from "../../../sim/kernel/assert.ts";
 import { formatTraceRecord } from "../../../sim/kernel/trace/trace-text.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";

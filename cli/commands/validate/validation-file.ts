@@ -10,7 +10,7 @@ import {
   resolveModelConfig,
   type ValidationOptions,
 } from "../../../scenarios/validation/validate.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import type { Io } from "../../io.ts";
 import {
   count,

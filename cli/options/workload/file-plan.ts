@@ -9,7 +9,7 @@ import {
   parseWorkloadFlags,
   type WorkloadFlagValues,
 } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
-import { resolveAliases } from "../../../sim/parts/resolve-aliases.ts";
+import { resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
 import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import type { UserTable } from "../../run-store/stored-table.ts";
 import { UsageError, withUsageErrors } from "../../usage-error.ts";

@@ -10,10 +10,10 @@ import resurrectedKey from "../../../scenarios/catalog/consistency/dynamo-resurr
 import shoppingCart from "../../../scenarios/catalog/consistency/dynamo-shopping-cart.ts";
 import sameInstant from "../../../scenarios/catalog/consistency/two-writes-at-one-instant.ts";
 import truncation from "../../../scenarios/catalog/consistency/vector-clock-truncation.ts";
-import gapLocks from "../../../scenarios/catalog/transactions/inserts-that-deadlock.generated.ts";
-import clockSkew from "../../../scenarios/catalog/transactions/lightweight-transactions.generated.ts";
-import lockTimeout from "../../../scenarios/catalog/transactions/mysql-lock-wait-timeout.generated.ts";
-import writeSkew from "../../../scenarios/catalog/transactions/write-skew.generated.ts";
+import gapLocks from "../../../scenarios/catalog/generated/inserts-that-deadlock.generated.ts";
+import clockSkew from "../../../scenarios/catalog/generated/lightweight-transactions.generated.ts";
+import lockTimeout from "../../../scenarios/catalog/generated/mysql-lock-wait-timeout.generated.ts";
+import writeSkew from "../../../scenarios/catalog/generated/write-skew.generated.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../../browser.test-helper.ts";

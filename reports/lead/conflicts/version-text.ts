@@ -1,8 +1,8 @@
 /** The wording of the "versions" picture. */
 
 import type { VersionExample, VersionWrite } from "../../../properties/examples/example-data.ts";
-import { countOf, lengthText } from "../../../properties/number-text.ts";
-import type { Value } from "../../../sim/parts/condition.ts";
+import { countOf, lengthText } from "../../../properties/outcome/number-text.ts";
+import type { Value } from "../../../sim/parts/items/condition.ts";
 
 export const writeNames = ["A", "B"] as const;
 

@@ -2,13 +2,13 @@
 
 import type { Incident } from "../../../properties/facts/incident.ts";
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
-import { countOf, countText, shareText } from "../../../properties/number-text.ts";
 import {
   describeLoss,
   describePlaces,
   formatOutageLength,
 } from "../../../properties/outcome/fact-text.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
+import { countOf, countText, shareText } from "../../../properties/outcome/number-text.ts";
 import { positionNames } from "../../../properties/outcome/side-text.ts";
 import type { CaseRecording, NetworkSide } from "../../../properties/result.ts";
 import type { CaseView } from "../../case-view.ts";

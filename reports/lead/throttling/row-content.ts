@@ -1,6 +1,11 @@
 /** Computes the series, the heading and the annotations of one row of the throttling picture. */
 
-import { countOf, countText, plainText, shareText } from "../../../properties/number-text.ts";
+import {
+  countOf,
+  countText,
+  plainText,
+  shareText,
+} from "../../../properties/outcome/number-text.ts";
 import type { CaseRecording, DemandSeries, ResourceDemand } from "../../../properties/result.ts";
 import { findMax } from "../../collections.ts";
 import { capitalizeFirst } from "../../panels/verdict-badge.ts";

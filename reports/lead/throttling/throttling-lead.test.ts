@@ -1,6 +1,6 @@
 import test from "ava";
-import { recordTableRun } from "../../../properties/dynamodb/demand/table-run.test-helper.ts";
 import type { RunRecording } from "../../../properties/result.ts";
+import { recordTableRun } from "../../../properties/systems/dynamodb/demand/table-run.test-helper.ts";
 import { hotSpot, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { createCaseView } from "../../case-view.ts";
 import { sampleNothing } from "../../sample/recording.ts";

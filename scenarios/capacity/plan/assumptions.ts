@@ -1,7 +1,7 @@
 /** Lists the defaults that a plan used, each with the flag that changes it. */
 
-import type { Assumption } from "../../../properties/capacity-plan.ts";
-import { bytesText, countText, shareText } from "../../../properties/number-text.ts";
+import type { Assumption } from "../../../properties/capacity/capacity-plan.ts";
+import { bytesText, countText, shareText } from "../../../properties/outcome/number-text.ts";
 import { defaultItemCount } from "../../../sim/client/request-log/initial-table-state.ts";
 import type { KeyChoice } from "../../../sim/client/workload/keys.ts";
 import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";

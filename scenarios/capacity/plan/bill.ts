@@ -1,10 +1,13 @@
 /** Prices a plan: the first month, month 12, pre-warming, and the cost without throttling. */
 
-import { describeUnpricedRegions } from "../../../properties/bill-text.ts";
-import type { RegionalPrices, UnitRates, Usage } from "../../../properties/bills.ts";
-import type { Assumption, CapacityPlan } from "../../../properties/capacity-plan.ts";
-import { computeBills, priceUsage } from "../../../properties/dynamodb/billing/monthly-bill.ts";
-import { northVirginia } from "../../../sim/parts/prices.ts";
+import { describeUnpricedRegions } from "../../../properties/capacity/bill-text.ts";
+import type { RegionalPrices, UnitRates, Usage } from "../../../properties/capacity/bills.ts";
+import type { Assumption, CapacityPlan } from "../../../properties/capacity/capacity-plan.ts";
+import {
+  computeBills,
+  priceUsage,
+} from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
+import { northVirginia } from "../../../sim/parts/items/prices.ts";
 import { initialOnDemandPeaks } from "../../../sim/systems/dynamodb/partitions.ts";
 import type { DescribedCapacity, DescribedTable } from "../../engine/described-table.ts";
 import { computeCapacities } from "./billed-capacity.ts";

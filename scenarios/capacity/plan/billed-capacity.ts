@@ -1,7 +1,7 @@
 /** The provisioned capacity that a plan is billed for, as simulated and in steady state. */
 
-import type { BilledCapacity, UnitRates } from "../../../properties/bills.ts";
-import { computeBilledCapacity } from "../../../properties/dynamodb/billing/capacity.ts";
+import type { BilledCapacity, UnitRates } from "../../../properties/capacity/bills.ts";
+import { computeBilledCapacity } from "../../../properties/systems/dynamodb/billing/capacity.ts";
 import { advanceControl, type CapacityControl, createCapacityControl } from "./capacity-changes.ts";
 import { roundRate } from "./limits.ts";
 import type { PlanState } from "./setup.ts";

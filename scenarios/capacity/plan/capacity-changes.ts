@@ -1,6 +1,6 @@
 /** Changes a table's or GSI's capacity, by auto scaling and `--update-table`. `at` is in µs. */
 
-import type { CapacityChange } from "../../../properties/dynamodb/billing/capacity.ts";
+import type { CapacityChange } from "../../../properties/systems/dynamodb/billing/capacity.ts";
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { countPartitionsNeeded } from "../../../sim/systems/dynamodb/admission/adaptive-share.ts";

@@ -1,10 +1,13 @@
 /** Runs a case in the event simulation and as a plan, and compares the results. */
 
-import type { Usage } from "../../../properties/bills.ts";
-import type { CapacityPlan } from "../../../properties/capacity-plan.ts";
-import { defaultPrices, priceUsage } from "../../../properties/dynamodb/billing/monthly-bill.ts";
+import type { Usage } from "../../../properties/capacity/bills.ts";
+import type { CapacityPlan } from "../../../properties/capacity/capacity-plan.ts";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
 import { getSystemChecks, getSystemDriver } from "../../../properties/system-checks.ts";
+import {
+  defaultPrices,
+  priceUsage,
+} from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";

@@ -5,7 +5,7 @@ import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
 import { usesCounters } from "../../../sim/client/workload/transactions.ts";
 import { computeMaxItemSize } from "../../../sim/client/workload/value-size.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
-import { itemKey } from "../../../sim/parts/primary-key.ts";
+import { itemKey } from "../../../sim/parts/items/primary-key.ts";
 import {
   buildIndexModels,
   computeBilledBytes,

@@ -6,10 +6,10 @@ import {
 } from "../../../sim/client/workload/attributes.ts";
 import { keyName } from "../../../sim/client/workload/keys.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
-import { indexWriteUnits } from "../../../sim/parts/capacity-units.ts";
-import { itemSizeLimit, storedBytes } from "../../../sim/parts/item-size.ts";
-import { isKeyInSample } from "../../../sim/parts/key-hash.ts";
-import { itemKey } from "../../../sim/parts/primary-key.ts";
+import { indexWriteUnits } from "../../../sim/parts/items/capacity-units.ts";
+import { itemSizeLimit, storedBytes } from "../../../sim/parts/items/item-size.ts";
+import { isKeyInSample } from "../../../sim/parts/items/key-hash.ts";
+import { itemKey } from "../../../sim/parts/items/primary-key.ts";
 import { projectIndexEntry } from "../../../sim/systems/dynamodb/index-propagation/entries.ts";
 import type { IndexSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import {

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { CapacityPlan } from "../../../properties/capacity-plan.ts";
+import type { CapacityPlan } from "../../../properties/capacity/capacity-plan.ts";
 import type { DescribedIndex } from "../../engine/described-table.ts";
 import { planCapacity } from "./plan.ts";
 

@@ -3,7 +3,7 @@
  * tighter one throttles the requests. `arrivals` is the number of new requests in a time step.
  */
 
-import type { ReachedLimit } from "../../../properties/capacity-plan.ts";
+import type { ReachedLimit } from "../../../properties/capacity/capacity-plan.ts";
 import { type ExceededLimit, throttle } from "../../../sim/systems/dynamodb/admission/throttles.ts";
 import { findDominantKey } from "./partitions.ts";
 import type { Resource } from "./resource.ts";

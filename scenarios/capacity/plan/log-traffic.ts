@@ -1,11 +1,11 @@
 /** The traffic of a request log: its requests counted per time step, and its busiest keys. */
 
-import { formatLongTime } from "../../../properties/capacity-limit-text.ts";
-import { secondsPerMonth } from "../../../properties/dynamodb/billing/monthly-bill.ts";
+import { formatLongTime } from "../../../properties/capacity/capacity-limit-text.ts";
+import { secondsPerMonth } from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
 import { computePreviousPeak } from "../../../sim/client/request-log/initial-table-state.ts";
 import type { RecordedOperation } from "../../../sim/client/request-log/recorded-log.ts";
 import type { RecordedWorkload } from "../../../sim/client/workload/workload.ts";
-import { readUnits, writeUnits } from "../../../sim/parts/capacity-units.ts";
+import { readUnits, writeUnits } from "../../../sim/parts/items/capacity-units.ts";
 import {
   addIndexWrites,
   buildIndexModels,

@@ -1,7 +1,7 @@
 import test from "ava";
-import { formatPlanAnswer } from "../../../properties/capacity-answer.ts";
-import type { CapacityPlan } from "../../../properties/capacity-plan.ts";
-import { listMetricsWarnings } from "../../../properties/recorded-metrics-text.ts";
+import { formatPlanAnswer } from "../../../properties/capacity/capacity-answer.ts";
+import type { CapacityPlan } from "../../../properties/capacity/capacity-plan.ts";
+import { listMetricsWarnings } from "../../../properties/capacity/recorded-metrics-text.ts";
 import type { DescribedCapacity } from "../../engine/described-table.ts";
 import { readMetrics } from "../../inputs/metrics/metrics-file.ts";
 import { adviseOnCapacity } from "../advice.ts";

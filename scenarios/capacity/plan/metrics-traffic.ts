@@ -1,6 +1,6 @@
 /** Replaces the rates and the assumed keys of generated traffic by what CloudWatch metrics show. */
 
-import type { ThrottleCause, Unobserved } from "../../../properties/capacity-plan.ts";
+import type { ThrottleCause, Unobserved } from "../../../properties/capacity/capacity-plan.ts";
 import type { Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
 import type { DescribedIndex } from "../../engine/described-table.ts";
 import type { Metrics } from "../../inputs/metrics/metrics-file.ts";

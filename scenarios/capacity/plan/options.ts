@@ -1,6 +1,6 @@
 /** Resolves the options of a plan to the table, workload and settings that `run my-table` would use. */
 
-import type { RegionalPrices } from "../../../properties/bills.ts";
+import type { RegionalPrices } from "../../../properties/capacity/bills.ts";
 import type { ClientSettings } from "../../../sim/client/settings.ts";
 import {
   type DrawnWorkload,
@@ -10,9 +10,9 @@ import {
   workloadKeys,
 } from "../../../sim/client/workload/workload.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
-import { itemSizeLimit } from "../../../sim/parts/item-size.ts";
-import type { OptionKeys } from "../../../sim/parts/options.ts";
-import { resolveAliases } from "../../../sim/parts/resolve-aliases.ts";
+import { itemSizeLimit } from "../../../sim/parts/items/item-size.ts";
+import type { OptionKeys } from "../../../sim/parts/settings/options.ts";
+import { resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
 import { type Config, configure } from "../../../sim/systems/dynamodb/config.ts";
 import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts";
 import myTable from "../../catalog/general/my-table.ts";

@@ -4,8 +4,8 @@
  * load, which is spread evenly. Splits can divide a key's load into at most `parts` equal parts.
  */
 
-import { getCachedKeyHash } from "../../../sim/parts/key-hash.ts";
-import { computeHashSpaceFraction } from "../../../sim/parts/key-range.ts";
+import { getCachedKeyHash } from "../../../sim/parts/items/key-hash.ts";
+import { computeHashSpaceFraction } from "../../../sim/parts/items/key-range.ts";
 import type { Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import { type ByDirection, sumBy } from "./timeline.ts";

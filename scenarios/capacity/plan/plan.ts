@@ -8,13 +8,13 @@ import type {
   FullCollection,
   HotKey,
   StreamBacklog,
-} from "../../../properties/capacity-plan.ts";
+} from "../../../properties/capacity/capacity-plan.ts";
 import {
   defaultPrices,
   secondsPerMonth,
-} from "../../../properties/dynamodb/billing/monthly-bill.ts";
+} from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
-import { validateOptions } from "../../../sim/parts/options.ts";
+import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import { readTopologyChanges } from "../../engine/overrides/topology-changes.ts";
 import { drawPlacement } from "../../engine/placement.ts";
 import { applyTableOverrides } from "../../inputs/workload/table-overrides.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { CapacityPlan } from "../../../properties/capacity-plan.ts";
+import type { CapacityPlan } from "../../../properties/capacity/capacity-plan.ts";
 import { listPreloadedItems } from "../../../sim/client/request-log/initial-table-state.ts";
 import { preset } from "../../../sim/client/workload/presets.ts";
 import myTable from "../../catalog/general/my-table.ts";

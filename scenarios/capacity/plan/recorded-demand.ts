@@ -4,7 +4,10 @@
  * and constant rates cannot reproduce is taken from the metrics.
  */
 
-import type { RecordedThrottling, ThrottleCause } from "../../../properties/capacity-plan.ts";
+import type {
+  RecordedThrottling,
+  ThrottleCause,
+} from "../../../properties/capacity/capacity-plan.ts";
 import type { PlanInput } from "./options.ts";
 import { createRetryQuota, type RetryQuota } from "./retries.ts";
 import { nearLimit, type RecordedResource, type ThrottleCauses } from "./throttle-causes.ts";

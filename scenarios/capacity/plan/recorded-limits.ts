@@ -1,6 +1,6 @@
 /** The part of a plan's result that is taken from CloudWatch metrics instead of being simulated. */
 
-import type { HotKey, ReachedLimit } from "../../../properties/capacity-plan.ts";
+import type { HotKey, ReachedLimit } from "../../../properties/capacity/capacity-plan.ts";
 import { defaultMetricsKeys } from "../../inputs/metrics/metrics-as-log.ts";
 import type { WorkloadFlagValues } from "../../inputs/workload/workload-flag-parser.ts";
 import { roundRate } from "./limits.ts";

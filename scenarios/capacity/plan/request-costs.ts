@@ -9,7 +9,7 @@ import {
   transactReadUnits,
   transactWriteUnits,
   writeUnits,
-} from "../../../sim/parts/capacity-units.ts";
+} from "../../../sim/parts/items/capacity-units.ts";
 import { maxPageBytes } from "../../../sim/systems/dynamodb/request-path/requests.ts";
 import { addIndexWrites, describeValues, type IndexModel } from "./index-entries.ts";
 import { computeCollisionChance, type KeyClass } from "./key-shares.ts";

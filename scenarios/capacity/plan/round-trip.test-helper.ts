@@ -1,6 +1,9 @@
 /** Exports the CloudWatch metrics of a simulated table, and plans the same table with them. */
 
-import { defaultPrices, priceUsage } from "../../../properties/dynamodb/billing/monthly-bill.ts";
+import {
+  defaultPrices,
+  priceUsage,
+} from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
 import type { Done, RequestId } from "../../../sim/client/operation.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";

@@ -1,6 +1,6 @@
 /** Samples the running totals of a table or GSI into time series and per-minute peaks. */
 
-import type { CapacitySeries } from "../../../properties/capacity-plan.ts";
+import type { CapacitySeries } from "../../../properties/capacity/capacity-plan.ts";
 import { roundRate } from "./limits.ts";
 import type { Throughput } from "./throughput.ts";
 

@@ -1,6 +1,6 @@
 /** Creates the state of a plan from its table, settings and traffic. */
 
-import type { CapacityChange } from "../../../properties/dynamodb/billing/capacity.ts";
+import type { CapacityChange } from "../../../properties/systems/dynamodb/billing/capacity.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { evaluateTableChanges } from "../../../sim/systems/dynamodb/control-plane/table-changes.ts";
 import { computeIndexQueueLimit } from "../../../sim/systems/dynamodb/index-propagation/back-pressure.ts";

@@ -4,7 +4,7 @@
  * and "partition" is the limit of one partition, which DynamoDB calls a key range.
  */
 
-import type { ThrottleCause } from "../../../properties/capacity-plan.ts";
+import type { ThrottleCause } from "../../../properties/capacity/capacity-plan.ts";
 import type { Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import type { DescribedCapacity } from "../../engine/described-table.ts";

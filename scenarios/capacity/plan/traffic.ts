@@ -1,6 +1,6 @@
 /** What a plan needs to know about a workload: its rates, its costs and its popular keys. */
 
-import type { RecordedThrottling, Unobserved } from "../../../properties/capacity-plan.ts";
+import type { RecordedThrottling, Unobserved } from "../../../properties/capacity/capacity-plan.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import type { ThrottleSource } from "./recorded-demand.ts";
 import type { ByDirection, Timeline } from "./timeline.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { formatPlanAnswer } from "../../../properties/capacity-answer.ts";
+import { formatPlanAnswer } from "../../../properties/capacity/capacity-answer.ts";
 import { runEvents, sumUnits } from "./compare-models.test-helper.ts";
 import { type PlanOptions, planCapacity } from "./plan.ts";
 

@@ -1,10 +1,10 @@
 /** Converts the totals of a plan to the usage that its bill is computed from. */
 
-import type { Usage, UsedUnits } from "../../../properties/bills.ts";
-import { secondsPerMonth } from "../../../properties/dynamodb/billing/monthly-bill.ts";
-import { describeUnobserved } from "../../../properties/recorded-metrics-text.ts";
-import { deleteUnits } from "../../../sim/parts/capacity-units.ts";
-import { storedBytes } from "../../../sim/parts/item-size.ts";
+import type { Usage, UsedUnits } from "../../../properties/capacity/bills.ts";
+import { describeUnobserved } from "../../../properties/capacity/recorded-metrics-text.ts";
+import { secondsPerMonth } from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
+import { deleteUnits } from "../../../sim/parts/items/capacity-units.ts";
+import { storedBytes } from "../../../sim/parts/items/item-size.ts";
 import { countOtherBilledRegions } from "../../../sim/systems/dynamodb/global-tables/regions.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import { buildTableSpec } from "../../inputs/tables/dynamodb-table.ts";

@@ -1,9 +1,9 @@
 /** The features of a generated workload that a plan can only approximate. */
 
-import { countText } from "../../../properties/number-text.ts";
+import { countText } from "../../../properties/outcome/number-text.ts";
 import { defaultItemCount } from "../../../sim/client/request-log/initial-table-state.ts";
 import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
-import { readUnits } from "../../../sim/parts/capacity-units.ts";
+import { readUnits } from "../../../sim/parts/items/capacity-units.ts";
 import { isAscending } from "./index-entries.ts";
 import { minLargeUnits } from "./large-requests.ts";
 import type { PlanInput } from "./options.ts";

@@ -3,8 +3,8 @@
  * is the time step with the most throttling or, without any, with the highest utilization.
  */
 
-import type { WorstMoment } from "../../../properties/capacity-plan.ts";
-import { toReleasedKeys } from "../../../sim/parts/resolve-aliases.ts";
+import type { WorstMoment } from "../../../properties/capacity/capacity-plan.ts";
+import { toReleasedKeys } from "../../../sim/parts/settings/resolve-aliases.ts";
 import { initialOnDemandPeaks } from "../../../sim/systems/dynamodb/partitions.ts";
 import type { WorkloadFlagValues } from "../../inputs/workload/workload-flag-parser.ts";
 import { buildRecordedMomentFlags } from "./recorded-limits.ts";

@@ -1,5 +1,5 @@
-import { setAdditionsSurvive } from "../../../properties/dynamo/histories/set-additions-survive.ts";
-import { setRemovalsSurvive } from "../../../properties/dynamo/histories/set-removals-survive.ts";
+import { setAdditionsSurvive } from "../../../properties/systems/dynamo/histories/set-additions-survive.ts";
+import { setRemovalsSurvive } from "../../../properties/systems/dynamo/histories/set-removals-survive.ts";
 import type { Call, WriteRequirement } from "../../../sim/client/call.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { cut } from "../../../sim/faults/cut.ts";

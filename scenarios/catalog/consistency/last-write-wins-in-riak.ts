@@ -1,14 +1,14 @@
 /** Reproduces the experiment in K. Kingsbury's article "Call me maybe: Riak" (2013). */
 
-import { setAdditionsSurvive } from "../../../properties/dynamo/histories/set-additions-survive.ts";
-import { within } from "../../../properties/figures/figures.ts";
+import { within } from "../../../properties/checks/figures/figures.ts";
+import { setAdditionsSurvive } from "../../../properties/systems/dynamo/histories/set-additions-survive.ts";
 import type { ScriptedRequest } from "../../../sim/client/request-log/written-log.ts";
 import { hotSpot, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { closedLoop } from "../../../sim/client/workload/workload.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
-import { region } from "../../../sim/parts/region.ts";
+import { region } from "../../../sim/parts/replication/region.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
 import { breaks, holds, reached } from "../../engine/scenario.ts";
 import { dynamo } from "../../systems/dynamo.ts";

@@ -1,4 +1,4 @@
-import { timesThatOf, within } from "../../../properties/figures/figures.ts";
+import { timesThatOf, within } from "../../../properties/checks/figures/figures.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { closedLoop, openLoop } from "../../../sim/client/workload/workload.ts";

@@ -1,10 +1,10 @@
-import { cassandraReplicasConverge } from "../../../properties/cassandra/finals/cassandra-replicas-converge.ts";
-import { cassandraRowsComeFromOneWrite } from "../../../properties/cassandra/finals/cassandra-rows-come-from-one-write.ts";
+import { cassandraReplicasConverge } from "../../../properties/systems/cassandra/finals/cassandra-replicas-converge.ts";
+import { cassandraRowsComeFromOneWrite } from "../../../properties/systems/cassandra/finals/cassandra-rows-come-from-one-write.ts";
 import type { ScriptedRequest } from "../../../sim/client/request-log/written-log.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import type { Condition } from "../../../sim/parts/condition.ts";
+import type { Condition } from "../../../sim/parts/items/condition.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";

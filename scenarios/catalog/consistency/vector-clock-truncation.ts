@@ -1,4 +1,4 @@
-import { within } from "../../../properties/figures/figures.ts";
+import { within } from "../../../properties/checks/figures/figures.ts";
 import type { ScriptedRequest } from "../../../sim/client/request-log/written-log.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";

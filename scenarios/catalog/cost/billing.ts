@@ -1,6 +1,6 @@
-import { timesThatOf, within } from "../../../properties/figures/figures.ts";
-import { allServed } from "../../../properties/histories/all-served.ts";
-import { unitsAgree } from "../../../properties/histories/units-agree.ts";
+import { timesThatOf, within } from "../../../properties/checks/figures/figures.ts";
+import { allServed } from "../../../properties/checks/histories/all-served.ts";
+import { unitsAgree } from "../../../properties/checks/histories/units-agree.ts";
 import { recorded } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";

@@ -1,7 +1,7 @@
-import { above } from "../../../properties/figures/above.ts";
-import { alike, within } from "../../../properties/figures/figures.ts";
-import { allServed } from "../../../properties/histories/all-served.ts";
-import { countText } from "../../../properties/number-text.ts";
+import { above } from "../../../properties/checks/figures/above.ts";
+import { alike, within } from "../../../properties/checks/figures/figures.ts";
+import { allServed } from "../../../properties/checks/histories/all-served.ts";
+import { countText } from "../../../properties/outcome/number-text.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

@@ -1,9 +1,9 @@
-import { logArchiveIsComplete } from "../../../properties/dynamodb/finals/log-archive-is-complete.ts";
-import { replicasConverge } from "../../../properties/dynamodb/finals/replicas-converge.ts";
-import { replicationGroupsCoverAllKeys } from "../../../properties/dynamodb/finals/replication-groups-cover-all-keys.ts";
-import { routesConverge } from "../../../properties/dynamodb/finals/routes-converge.ts";
-import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
+import { logArchiveIsComplete } from "../../../properties/systems/dynamodb/finals/log-archive-is-complete.ts";
+import { replicasConverge } from "../../../properties/systems/dynamodb/finals/replicas-converge.ts";
+import { replicationGroupsCoverAllKeys } from "../../../properties/systems/dynamodb/finals/replication-groups-cover-all-keys.ts";
+import { routesConverge } from "../../../properties/systems/dynamodb/finals/routes-converge.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

@@ -1,5 +1,5 @@
-import { replicasConverge } from "../../../properties/dynamodb/finals/replicas-converge.ts";
-import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { replicasConverge } from "../../../properties/systems/dynamodb/finals/replicas-converge.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import { about, type WithCallableAnswer } from "../../engine/runner/evaluate/answer.ts";

@@ -3,18 +3,18 @@
  * monotonic reads, and `keepTheirWrites` checks monotonic writes and writes-follow-reads.
  */
 
+import { within } from "../../../properties/checks/figures/figures.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
 import {
   keepTheirReads,
   keepTheirWrites,
-} from "../../../properties/dynamodb/histories/sessions-across-regions.ts";
-import { within } from "../../../properties/figures/figures.ts";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
+} from "../../../properties/systems/dynamodb/histories/sessions-across-regions.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { closedLoop } from "../../../sim/client/workload/workload.ts";
 import { clockOffset } from "../../../sim/faults/clock-offset.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
-import { createMultiRegionTopology } from "../../../sim/parts/region.ts";
+import { createMultiRegionTopology } from "../../../sim/parts/replication/region.ts";
 import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
 import { breaks, holds, type Tenant } from "../../engine/scenario.ts";

@@ -1,13 +1,16 @@
-import { regionsConverge } from "../../../properties/dynamodb/finals/regions-converge.ts";
-import { timesThatOf, within } from "../../../properties/figures/figures.ts";
-import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
+import { timesThatOf, within } from "../../../properties/checks/figures/figures.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
+import { regionsConverge } from "../../../properties/systems/dynamodb/finals/regions-converge.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { zoneOutage } from "../../../sim/faults/zone-outage.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import { betweenRegions, createMultiRegionTopology } from "../../../sim/parts/region.ts";
+import {
+  betweenRegions,
+  createMultiRegionTopology,
+} from "../../../sim/parts/replication/region.ts";
 import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import type { StrongSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";

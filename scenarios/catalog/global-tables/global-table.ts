@@ -1,13 +1,13 @@
-import { regionsConverge } from "../../../properties/dynamodb/finals/regions-converge.ts";
-import { streamHasEachChangeOnce } from "../../../properties/dynamodb/invariants/stream-has-each-change-once.ts";
-import { within } from "../../../properties/figures/figures.ts";
+import { within } from "../../../properties/checks/figures/figures.ts";
+import { regionsConverge } from "../../../properties/systems/dynamodb/finals/regions-converge.ts";
+import { streamHasEachChangeOnce } from "../../../properties/systems/dynamodb/invariants/stream-has-each-change-once.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import { createMultiRegionTopology } from "../../../sim/parts/region.ts";
+import { createMultiRegionTopology } from "../../../sim/parts/replication/region.ts";
 import type { FleetBug } from "../../../sim/systems/dynamodb/bugs.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
 import { breaks, holds, reached, type Tenant } from "../../engine/scenario.ts";

@@ -1,5 +1,5 @@
-import { indexesConverge } from "../../../properties/dynamodb/finals/indexes-converge.ts";
-import { timesThatOf, within } from "../../../properties/figures/figures.ts";
+import { timesThatOf, within } from "../../../properties/checks/figures/figures.ts";
+import { indexesConverge } from "../../../properties/systems/dynamodb/finals/indexes-converge.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
 import { runScenario } from "../../engine/run.ts";
-import scenario from "./index-under-random-faults.generated.ts";
+import scenario from "../generated/index-under-random-faults.generated.ts";
 
 test("the GSI accepts an outdated update on every seed of the control case", (t) => {
   const control = { ...scenario, cases: scenario.cases.slice(-1) };

@@ -1,5 +1,5 @@
-import { within } from "../../../properties/figures/figures.ts";
-import { allServed } from "../../../properties/histories/all-served.ts";
+import { within } from "../../../properties/checks/figures/figures.ts";
+import { allServed } from "../../../properties/checks/histories/all-served.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

@@ -1,6 +1,6 @@
-import { within } from "../../../properties/figures/figures.ts";
-import { neverBackInTime } from "../../../properties/histories/never-back-in-time.ts";
-import { relationalIndexesMatchTables } from "../../../properties/relational/finals/relational-indexes-match-tables.ts";
+import { within } from "../../../properties/checks/figures/figures.ts";
+import { neverBackInTime } from "../../../properties/checks/histories/never-back-in-time.ts";
+import { relationalIndexesMatchTables } from "../../../properties/systems/relational/finals/relational-indexes-match-tables.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

@@ -1,7 +1,7 @@
-import { timesThatOf, within } from "../../../properties/figures/figures.ts";
-import { allServed } from "../../../properties/histories/all-served.ts";
-import { queriesAreCorrect } from "../../../properties/histories/queries-are-correct.ts";
-import { scansAreComplete } from "../../../properties/histories/scans-are-complete.ts";
+import { timesThatOf, within } from "../../../properties/checks/figures/figures.ts";
+import { allServed } from "../../../properties/checks/histories/all-served.ts";
+import { queriesAreCorrect } from "../../../properties/checks/histories/queries-are-correct.ts";
+import { scansAreComplete } from "../../../properties/checks/histories/scans-are-complete.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import {

@@ -1,6 +1,6 @@
-import { within } from "../../../properties/figures/figures.ts";
-import { queriesAreCorrect } from "../../../properties/histories/queries-are-correct.ts";
-import { scansAreComplete } from "../../../properties/histories/scans-are-complete.ts";
+import { within } from "../../../properties/checks/figures/figures.ts";
+import { queriesAreCorrect } from "../../../properties/checks/histories/queries-are-correct.ts";
+import { scansAreComplete } from "../../../properties/checks/histories/scans-are-complete.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { Mix } from "../../../sim/client/workload/mix.ts";

@@ -1,10 +1,10 @@
-import { cassandraReplicasConverge } from "../../../properties/cassandra/finals/cassandra-replicas-converge.ts";
-import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { cassandraReplicasConverge } from "../../../properties/systems/cassandra/finals/cassandra-replicas-converge.ts";
 import type { ScriptedRequest } from "../../../sim/client/request-log/written-log.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import { region } from "../../../sim/parts/region.ts";
+import { region } from "../../../sim/parts/replication/region.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
 import { breaks, holds, reached } from "../../engine/scenario.ts";

@@ -1,4 +1,4 @@
-import { allServed } from "../../../properties/histories/all-served.ts";
+import { allServed } from "../../../properties/checks/histories/all-served.ts";
 import type { ScriptedRequest } from "../../../sim/client/request-log/written-log.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";

@@ -1,9 +1,9 @@
-import { dnsClientsRecover } from "../../../properties/dns-2025/finals/dns-clients-recover.ts";
-import { dnsPlansApplyInOrder } from "../../../properties/dns-2025/finals/dns-plans-apply-in-order.ts";
-import { dnsRegionalEndpointResolves } from "../../../properties/dns-2025/finals/dns-regional-endpoint-resolves.ts";
-import { within } from "../../../properties/figures/figures.ts";
-import { allServed } from "../../../properties/histories/all-served.ts";
-import { servedFrom } from "../../../properties/histories/served-from.ts";
+import { within } from "../../../properties/checks/figures/figures.ts";
+import { allServed } from "../../../properties/checks/histories/all-served.ts";
+import { servedFrom } from "../../../properties/checks/histories/served-from.ts";
+import { dnsClientsRecover } from "../../../properties/systems/dns-2025/finals/dns-clients-recover.ts";
+import { dnsPlansApplyInOrder } from "../../../properties/systems/dns-2025/finals/dns-plans-apply-in-order.ts";
+import { dnsRegionalEndpointResolves } from "../../../properties/systems/dns-2025/finals/dns-regional-endpoint-resolves.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

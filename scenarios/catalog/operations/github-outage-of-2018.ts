@@ -1,6 +1,6 @@
-import { timesThatOf, within } from "../../../properties/figures/figures.ts";
-import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
-import { relationalServersConverge } from "../../../properties/relational/finals/relational-servers-converge.ts";
+import { timesThatOf, within } from "../../../properties/checks/figures/figures.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { relationalServersConverge } from "../../../properties/systems/relational/finals/relational-servers-converge.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

@@ -1,9 +1,9 @@
-import { servedFrom } from "../../../properties/histories/served-from.ts";
-import { metadataFleetRecovers } from "../../../properties/metadata-2015/finals/metadata-fleet-recovers.ts";
-import { metadataLeasesWithinGrants } from "../../../properties/metadata-2015/finals/metadata-leases-within-grants.ts";
-import { metadataOverloadEnds } from "../../../properties/metadata-2015/finals/metadata-overload-ends.ts";
-import { metadataServingRequiresALease } from "../../../properties/metadata-2015/finals/metadata-serving-requires-a-lease.ts";
-import { metadataWorkIsConstant } from "../../../properties/metadata-2015/finals/metadata-work-is-constant.ts";
+import { servedFrom } from "../../../properties/checks/histories/served-from.ts";
+import { metadataFleetRecovers } from "../../../properties/systems/metadata-2015/finals/metadata-fleet-recovers.ts";
+import { metadataLeasesWithinGrants } from "../../../properties/systems/metadata-2015/finals/metadata-leases-within-grants.ts";
+import { metadataOverloadEnds } from "../../../properties/systems/metadata-2015/finals/metadata-overload-ends.ts";
+import { metadataServingRequiresALease } from "../../../properties/systems/metadata-2015/finals/metadata-serving-requires-a-lease.ts";
+import { metadataWorkIsConstant } from "../../../properties/systems/metadata-2015/finals/metadata-work-is-constant.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

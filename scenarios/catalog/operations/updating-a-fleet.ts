@@ -1,8 +1,8 @@
-import { replicationGroupsCoverAllKeys } from "../../../properties/dynamodb/finals/replication-groups-cover-all-keys.ts";
-import { atMost } from "../../../properties/finals/at-most.ts";
-import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
-import { answeredWithin } from "../../../properties/histories/answered-within.ts";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
+import { atMost } from "../../../properties/checks/finals/at-most.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { answeredWithin } from "../../../properties/checks/histories/answered-within.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
+import { replicationGroupsCoverAllKeys } from "../../../properties/systems/dynamodb/finals/replication-groups-cover-all-keys.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

@@ -1,7 +1,7 @@
-import { replicasConverge } from "../../../properties/dynamodb/finals/replicas-converge.ts";
-import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
-import { outageAtMost } from "../../../properties/histories/outage-at-most.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
+import { outageAtMost } from "../../../properties/checks/histories/outage-at-most.ts";
+import { replicasConverge } from "../../../properties/systems/dynamodb/finals/replicas-converge.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

@@ -1,5 +1,5 @@
-import { throttlingErrorsAreCorrect } from "../../../properties/dynamodb/histories/throttling-errors-are-correct.ts";
-import { timesThatOf, within } from "../../../properties/figures/figures.ts";
+import { timesThatOf, within } from "../../../properties/checks/figures/figures.ts";
+import { throttlingErrorsAreCorrect } from "../../../properties/systems/dynamodb/histories/throttling-errors-are-correct.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

@@ -1,4 +1,4 @@
-import { within } from "../../../properties/figures/figures.ts";
+import { within } from "../../../properties/checks/figures/figures.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

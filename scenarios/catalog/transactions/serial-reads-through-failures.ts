@@ -1,13 +1,13 @@
-import { serialReadsResolveTimedOutWrites } from "../../../properties/cassandra/histories/serial-reads-resolve-timed-out-writes.ts";
-import { timedOutWritesDoNothing } from "../../../properties/cassandra/histories/timed-out-writes-do-nothing.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
 import { randomFaultKinds } from "../../../properties/generators/fault-parameters.ts";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
+import { serialReadsResolveTimedOutWrites } from "../../../properties/systems/cassandra/histories/serial-reads-resolve-timed-out-writes.ts";
+import { timedOutWritesDoNothing } from "../../../properties/systems/cassandra/histories/timed-out-writes-do-nothing.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import { region } from "../../../sim/parts/region.ts";
+import { region } from "../../../sim/parts/replication/region.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
 import { breaks, holds, reached, type Tenant } from "../../engine/scenario.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import leaderCrash from "../../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
 import { modelCheckBug } from "./exhaustive-search.ts";
 
 test("the model checker finds an early acknowledgment in two steps", (t) => {

@@ -2,7 +2,7 @@
  * Makes one attempt to catch a bug by running a scenario with one seed until the bug's check fails.
  */
 
-import { findBreakReason } from "../../../properties/check-aliases.ts";
+import { findBreakReason } from "../../../properties/checks/check-aliases.ts";
 import { recordCoverage } from "../../../properties/coverage/coverage-recorder.ts";
 import { type Finding, type Property, runCheck } from "../../../properties/property.ts";
 import type { HistoryRecorder } from "../../../properties/recorders/history-recorder.ts";

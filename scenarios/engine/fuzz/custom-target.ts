@@ -3,15 +3,15 @@
  * triggered fault starts at a step of a role, instead of at a random time.
  */
 
-import { oneIn, pick } from "../../../properties/generators/draw.ts";
-import { computeHealDeadline } from "../../../properties/generators/fault-schedule.ts";
-import type { MessageFaultForm } from "../../../properties/generators/message-faults.ts";
-import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
 import {
   recoversAfterHealing,
   recoversWritesAfterHealing,
-} from "../../../properties/histories/recovers-after-healing.ts";
+} from "../../../properties/checks/histories/recovers-after-healing.ts";
+import { oneIn, pick } from "../../../properties/generators/draw.ts";
+import { computeHealDeadline } from "../../../properties/generators/fault-schedule.ts";
+import type { MessageFaultForm } from "../../../properties/generators/message-faults.ts";
 import {
   getSettingValues,
   getSystemChecks,
@@ -27,7 +27,7 @@ import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { System, Zone } from "../../../sim/kernel/system.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
-import { defaultFlushTime, region } from "../../../sim/parts/region.ts";
+import { defaultFlushTime, region } from "../../../sim/parts/replication/region.ts";
 import { mapWorkloads } from "../overrides/map-workloads.ts";
 import { isValidForPrefix } from "../overrides/shorten-scenario.ts";
 import {

@@ -4,7 +4,7 @@ import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts
 import { getSystemTiming } from "../../../properties/system-checks.ts";
 import { createStreams, type RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
-import { validateOptions } from "../../../sim/parts/options.ts";
+import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import { modifyCase } from "../overrides/modified-case.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
 import type { Case, Scenario, Transport } from "../scenario.ts";

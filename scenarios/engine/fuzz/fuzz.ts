@@ -1,6 +1,6 @@
-import type { SearchEvidence } from "../../../properties/evidence.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
-import { validateOptions } from "../../../sim/parts/options.ts";
+import type { SearchEvidence } from "../../../properties/outcome/evidence.ts";
+import { validateOptions } from "../../../sim/parts/settings/options.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { CheckFailure } from "../testing/check-failure.ts";
 import { checkSeed, type SeedOptions, seedKeys } from "../testing/every-seed-holds.ts";
 import { SeedSearch } from "../testing/seed-search.ts";

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
-import { getCheckName } from "../../../properties/check-aliases.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import { getSystemChecks } from "../../../properties/system-checks.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { fuzzGenerators } from "./databases.ts";

@@ -4,7 +4,7 @@ import type { Request, Response } from "../../../sim/client/operation.ts";
 import type { Address, Effects, Role } from "../../../sim/kernel/role.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { place } from "../../../sim/kernel/topology.ts";
-import type { Value } from "../../../sim/parts/condition.ts";
+import type { Value } from "../../../sim/parts/items/condition.ts";
 import { protocol } from "../testing/protocol.ts";
 
 export type PaxosBug =

@@ -8,7 +8,7 @@ import { isRecorded, openLoop, type Workload } from "../../../sim/client/workloa
 import { stepDown } from "../../../sim/faults/step-down.ts";
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import { us } from "../../../sim/kernel/time.ts";
-import { findSettingValue } from "../../../sim/parts/setting.ts";
+import { findSettingValue } from "../../../sim/parts/settings/setting.ts";
 import { mapWorkloads } from "../overrides/map-workloads.ts";
 import type { FuzzGenerator, FuzzRun } from "./fuzz-scenario.ts";
 

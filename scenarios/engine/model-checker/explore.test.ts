@@ -1,5 +1,5 @@
 import test from "ava";
-import leaderCrash from "../../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
 import healthyFleet from "../../catalog/operations/updating-a-fleet.ts";
 import singleCopyBugs from "../../systems/single-copy/bugs.ts";
 import { type Exploration, type ExploreOptions, explore } from "./explore.ts";

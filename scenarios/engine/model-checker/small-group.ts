@@ -1,7 +1,7 @@
 import {
   type ClientOptions,
   clientEnvironment,
-} from "../../../properties/model-checker/client-environment.ts";
+} from "../../../properties/checks/model-checker/client-environment.ts";
 import {
   getSystemChecks,
   getSystemDriver,

@@ -1,7 +1,7 @@
 import test from "ava";
 import { crash } from "../../../sim/faults/crash.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import leaderCrash from "../../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
 import { replaceFaults } from "./fault-replacement.ts";
 
 test("replacing the faults keeps the checks that must hold under any faults", (t) => {

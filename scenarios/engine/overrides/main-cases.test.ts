@@ -1,7 +1,7 @@
 import test from "ava";
-import oneLeaderAtATime from "../../catalog/failover/one-leader-at-a-time.generated.ts";
-import minorityCut from "../../catalog/partitions/network-partition.generated.ts";
-import conditionalWrites from "../../catalog/transactions/conditional-writes.generated.ts";
+import conditionalWrites from "../../catalog/generated/conditional-writes.generated.ts";
+import minorityCut from "../../catalog/generated/network-partition.generated.ts";
+import oneLeaderAtATime from "../../catalog/generated/one-leader-at-a-time.generated.ts";
 import { withoutControlRuns } from "./main-cases.ts";
 
 const names = (scenario: typeof minorityCut) =>

@@ -2,7 +2,7 @@
 
 import type { IndexQueries } from "../../../sim/client/workload/page-choice.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
-import { suggestNearest } from "../../../sim/parts/nearest.ts";
+import { suggestNearest } from "../../../sim/parts/text/nearest.ts";
 import { addIndexToFile, OptionError } from "./option-error.ts";
 
 export interface PageOverrides {

@@ -1,8 +1,8 @@
 import test from "ava";
 import { seconds } from "../../../sim/kernel/time.ts";
-import leaderCrash from "../../catalog/failover/leader-crash.generated.ts";
-import minorityCut from "../../catalog/partitions/network-partition.generated.ts";
-import hotPartition from "../../catalog/throttling/hot-partition.generated.ts";
+import hotPartition from "../../catalog/generated/hot-partition.generated.ts";
+import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
+import minorityCut from "../../catalog/generated/network-partition.generated.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
 import { shortenScenario } from "./shorten-scenario.ts";
 

@@ -1,12 +1,12 @@
 /** Shortens the workload of any scenario. See `modifyCase` for the checks that stay on. */
 
-import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
-import { noLostUpdates } from "../../../properties/histories/no-lost-updates.ts";
-import { noStaleReads } from "../../../properties/histories/no-stale-reads.ts";
-import { queriesAreCorrect } from "../../../properties/histories/queries-are-correct.ts";
-import { scansAreComplete } from "../../../properties/histories/scans-are-complete.ts";
-import { unitsAgree } from "../../../properties/histories/units-agree.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
+import { noLostUpdates } from "../../../properties/checks/histories/no-lost-updates.ts";
+import { noStaleReads } from "../../../properties/checks/histories/no-stale-reads.ts";
+import { queriesAreCorrect } from "../../../properties/checks/histories/queries-are-correct.ts";
+import { scansAreComplete } from "../../../properties/checks/histories/scans-are-complete.ts";
+import { unitsAgree } from "../../../properties/checks/histories/units-agree.ts";
 import type { Property } from "../../../properties/property.ts";
 import { endOfWorkload } from "../../../sim/faults/fault-interval.ts";
 import { type FaultSpec, getFaultEnd } from "../../../sim/faults/schedule.ts";

@@ -1,6 +1,6 @@
 /** The paths that `--set` accepts for every scenario. They decide how a run starts. */
 
-import { suggestNearest } from "../../../sim/parts/nearest.ts";
+import { suggestNearest } from "../../../sim/parts/text/nearest.ts";
 import { placementModes, type Scenario, type Topology } from "../scenario.ts";
 import { omitEdits } from "../study/variants.ts";
 

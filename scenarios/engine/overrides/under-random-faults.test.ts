@@ -1,5 +1,5 @@
 import test from "ava";
-import leaderCrash from "../../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
 import { underRandomFaults } from "./under-random-faults.ts";

@@ -9,7 +9,7 @@ import type { Operation } from "../../../sim/client/history.ts";
 import type { ClientSettings } from "../../../sim/client/settings.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import { region } from "../../../sim/parts/region.ts";
+import { region } from "../../../sim/parts/replication/region.ts";
 import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 import { runScenario } from "../run.ts";

@@ -6,7 +6,7 @@ import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import { readSchedule } from "../../../sim/faults/read-schedule.ts";
 import { listFaultTargets } from "../../../sim/faults/unknown-targets.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import leaderCrash from "../../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
 import { assignClients } from "../../inputs/tables/table-topology.ts";
 import { createTableWorkload, defaultTable } from "../../inputs/tables/table-workload.ts";
 import { deployTable } from "../../systems/dynamodb/table-deployment.ts";

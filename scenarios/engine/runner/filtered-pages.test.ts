@@ -4,15 +4,15 @@
  */
 
 import test from "ava";
-import { queriesAreCorrect } from "../../../properties/histories/queries-are-correct.ts";
-import { scansAreComplete } from "../../../properties/histories/scans-are-complete.ts";
-import { readUnits } from "../../../properties/rules/capacity-units.ts";
+import { queriesAreCorrect } from "../../../properties/checks/histories/queries-are-correct.ts";
+import { scansAreComplete } from "../../../properties/checks/histories/scans-are-complete.ts";
+import { readUnits } from "../../../properties/checks/rules/capacity-units.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { drawnSorts } from "../../../sim/client/workload/sort-keys.ts";
 import { type Load, openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import { region } from "../../../sim/parts/region.ts";
+import { region } from "../../../sim/parts/replication/region.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 import { runScenario } from "../run.ts";
 import { holds, scenario } from "../scenario.ts";

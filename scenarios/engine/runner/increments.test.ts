@@ -1,5 +1,5 @@
 import test from "ava";
-import { noLostUpdates } from "../../../properties/histories/no-lost-updates.ts";
+import { noLostUpdates } from "../../../properties/checks/histories/no-lost-updates.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { Mix } from "../../../sim/client/workload/mix.ts";

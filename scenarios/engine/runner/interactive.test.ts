@@ -3,8 +3,8 @@
  */
 
 import test from "ava";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
-import { transactionsSerializable } from "../../../properties/histories/transactions-serializable.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
+import { transactionsSerializable } from "../../../properties/checks/histories/transactions-serializable.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { TransactionChoice } from "../../../sim/client/workload/transaction-choice.ts";
 import { closedLoop } from "../../../sim/client/workload/workload.ts";

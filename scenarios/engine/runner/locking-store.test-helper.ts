@@ -14,8 +14,8 @@ import type {
 import type { Address, Effects, Role } from "../../../sim/kernel/role.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { place } from "../../../sim/kernel/topology.ts";
-import { satisfies } from "../../../sim/parts/condition.ts";
-import { applyRequest, emptyStore, type ItemStore } from "../../../sim/parts/item-store.ts";
+import { satisfies } from "../../../sim/parts/items/condition.ts";
+import { applyRequest, emptyStore, type ItemStore } from "../../../sim/parts/items/item-store.ts";
 import { protocol } from "../testing/protocol.ts";
 
 type Asked = Request | SessionRequest;

@@ -1,6 +1,6 @@
 import test from "ava";
-import { checkLogOrder } from "../../../properties/histories/log-order-is-linearizable.ts";
-import oneLeader from "../../catalog/consistency/one-leader-orders-all-writes.generated.ts";
+import { checkLogOrder } from "../../../properties/checks/histories/log-order-is-linearizable.ts";
+import oneLeader from "../../catalog/generated/one-leader-orders-all-writes.generated.ts";
 import dyingCoordinators from "../../catalog/transactions/transactions-with-dying-coordinators.ts";
 import { runScenario } from "../run.ts";
 import type { Scenario } from "../scenario.ts";

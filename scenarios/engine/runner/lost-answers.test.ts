@@ -6,7 +6,7 @@ import { oneWayPartition } from "../../../sim/faults/one-way-cut.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 
-import { region } from "../../../sim/parts/region.ts";
+import { region } from "../../../sim/parts/replication/region.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 import { scenario } from "../scenario.ts";
 import { simulate } from "../testing/simulate.ts";

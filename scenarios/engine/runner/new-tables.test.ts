@@ -4,7 +4,7 @@ import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import { region } from "../../../sim/parts/region.ts";
+import { region } from "../../../sim/parts/replication/region.ts";
 import { fleet } from "../../../sim/systems/dynamodb/fleet.ts";
 import type { Capacity, TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { scenario } from "../scenario.ts";

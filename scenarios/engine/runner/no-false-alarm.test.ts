@@ -2,11 +2,11 @@
 
 import test from "ava";
 import { recorded } from "../../../sim/client/workload/workload.ts";
-import pathOfARequest from "../../catalog/cost/path-of-a-request.generated.ts";
-import leaderCrash from "../../catalog/failover/leader-crash.generated.ts";
-import anyWeather from "../../catalog/general/random-faults.generated.ts";
-import aRecordedDay from "../../catalog/general/request-log-replay.generated.ts";
-import savedCapacity from "../../catalog/throttling/burst-capacity.generated.ts";
+import savedCapacity from "../../catalog/generated/burst-capacity.generated.ts";
+import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
+import pathOfARequest from "../../catalog/generated/path-of-a-request.generated.ts";
+import anyWeather from "../../catalog/generated/random-faults.generated.ts";
+import aRecordedDay from "../../catalog/generated/request-log-replay.generated.ts";
 import { readRequestLog } from "../../inputs/request-log/read-log.ts";
 import { runScenario } from "../run.ts";
 import type { Scenario } from "../scenario.ts";

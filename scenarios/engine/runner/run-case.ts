@@ -1,6 +1,6 @@
 /** A whole run of one prepared case: it is simulated, evaluated and, for a report, recorded. */
 
-import { assessDurability } from "../../../properties/histories/durability.ts";
+import { assessDurability } from "../../../properties/checks/histories/durability.ts";
 import type { Measures } from "../../../properties/property.ts";
 import type { CaseRecording, CaseResult } from "../../../properties/result.ts";
 import type { History } from "../../../sim/client/history.ts";

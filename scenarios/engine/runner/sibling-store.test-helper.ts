@@ -8,7 +8,7 @@ import type { Request, Response } from "../../../sim/client/operation.ts";
 import type { Address, Role } from "../../../sim/kernel/role.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { place } from "../../../sim/kernel/topology.ts";
-import type { Value } from "../../../sim/parts/condition.ts";
+import type { Value } from "../../../sim/parts/items/condition.ts";
 
 interface State {
   /** Maps each key to its values by version number. */

@@ -1,7 +1,7 @@
 import test from "ava";
-import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
-import { noStaleReads } from "../../../properties/histories/no-stale-reads.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
+import { noStaleReads } from "../../../properties/checks/histories/no-stale-reads.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { closedLoop } from "../../../sim/client/workload/workload.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";

@@ -1,10 +1,10 @@
 /** Preloaded items exist when the workload starts, whichever consumers follow the table's log. */
 
 import test from "ava";
-import { consumersCaughtUp } from "../../../properties/dynamodb/finals/consumers-caught-up.ts";
-import { regionsConverge } from "../../../properties/dynamodb/finals/regions-converge.ts";
-import { streamConsumersMatchTables } from "../../../properties/dynamodb/finals/stream-consumers-match-tables.ts";
 import type { FinalProperty } from "../../../properties/property.ts";
+import { consumersCaughtUp } from "../../../properties/systems/dynamodb/finals/consumers-caught-up.ts";
+import { regionsConverge } from "../../../properties/systems/dynamodb/finals/regions-converge.ts";
+import { streamConsumersMatchTables } from "../../../properties/systems/dynamodb/finals/stream-consumers-match-tables.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import myTable from "../../catalog/general/my-table.ts";
 import type { DescribedTable } from "../described-table.ts";

@@ -5,7 +5,7 @@
 
 import test from "ava";
 import { recorded } from "../../../sim/client/workload/workload.ts";
-import aRecordedDay from "../../catalog/general/request-log-replay.generated.ts";
+import aRecordedDay from "../../catalog/generated/request-log-replay.generated.ts";
 import { readRequestLog } from "../../inputs/request-log/read-log.ts";
 import { runScenario } from "../run.ts";
 

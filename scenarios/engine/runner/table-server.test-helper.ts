@@ -10,9 +10,9 @@ import type { Request, Response } from "../../../sim/client/operation.ts";
 import type { Address, Role } from "../../../sim/kernel/role.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { place } from "../../../sim/kernel/topology.ts";
-import { readUnits } from "../../../sim/parts/capacity-units.ts";
-import { emptyStore, type ItemStore, readStorePage } from "../../../sim/parts/item-store.ts";
-import { executeMeteredRequest } from "../../../sim/parts/metered-request.ts";
+import { readUnits } from "../../../sim/parts/items/capacity-units.ts";
+import { emptyStore, type ItemStore, readStorePage } from "../../../sim/parts/items/item-store.ts";
+import { executeMeteredRequest } from "../../../sim/parts/items/metered-request.ts";
 
 interface State extends ItemStore {
   /** The second in which requests are currently being counted. */

@@ -1,8 +1,8 @@
 import test from "ava";
-import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
-import { queriesAreCorrect } from "../../../properties/histories/queries-are-correct.ts";
-import { unitsAgree } from "../../../properties/histories/units-agree.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
+import { queriesAreCorrect } from "../../../properties/checks/histories/queries-are-correct.ts";
+import { unitsAgree } from "../../../properties/checks/histories/units-agree.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { handedOut, hotSpot, uniformKeys } from "../../../sim/client/workload/keys.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import { createMultiRegionTopology } from "../../../sim/parts/region.ts";
+import { createMultiRegionTopology } from "../../../sim/parts/replication/region.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 import { scenario } from "../scenario.ts";
 import { simulate } from "../testing/simulate.ts";

@@ -11,7 +11,7 @@ import type { Attributes, TransactAction } from "../../../sim/client/operation.t
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { oneWayPartition } from "../../../sim/faults/one-way-cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import { createMultiRegionTopology } from "../../../sim/parts/region.ts";
+import { createMultiRegionTopology } from "../../../sim/parts/replication/region.ts";
 import type { IndexSpec, TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 import { runScenario } from "../run.ts";

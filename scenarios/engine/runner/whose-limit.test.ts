@@ -8,7 +8,7 @@ import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import { region } from "../../../sim/parts/region.ts";
+import { region } from "../../../sim/parts/replication/region.ts";
 import type { Capacity } from "../../../sim/systems/dynamodb/tables.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 import { scenario } from "../scenario.ts";

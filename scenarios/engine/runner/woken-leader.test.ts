@@ -1,8 +1,8 @@
 import test from "ava";
-import { leaderHasAllCommitted } from "../../../properties/dynamodb/invariants/leader-has-all-committed.ts";
+import { leaderHasAllCommitted } from "../../../properties/systems/dynamodb/invariants/leader-has-all-committed.ts";
 import { pause } from "../../../sim/faults/pause.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import aBurst from "../../catalog/throttling/burst-capacity.generated.ts";
+import aBurst from "../../catalog/generated/burst-capacity.generated.ts";
 import { runScenario } from "../run.ts";
 
 test("an idle leader that resumes after its successor took over is not counted as serving", (t) => {

@@ -1,6 +1,6 @@
 /** Formats the requests of a script as text. */
 
-import { formatCondition } from "../../../properties/operation-text.ts";
+import { formatCondition } from "../../../properties/outcome/operation-text.ts";
 import type { AnyCall } from "../../../sim/client/call.ts";
 import { listCallItems } from "../../../sim/client/call-items.ts";
 import { describeSortKeyCondition } from "../../../sim/client/describe.ts";

@@ -1,6 +1,6 @@
 /** Selects and describes the requests in the timeline of a shrunk run. */
 
-import { formatOutcome, formatRequest } from "../../../properties/operation-text.ts";
+import { formatOutcome, formatRequest } from "../../../properties/outcome/operation-text.ts";
 import type { AnyCall } from "../../../sim/client/call.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { itemName } from "../../../sim/client/item-key.ts";

@@ -3,7 +3,7 @@
  * value, such as a message delay, that is fixed to its value in the original run.
  */
 
-import { countOf, lengthText } from "../../../properties/number-text.ts";
+import { countOf, lengthText } from "../../../properties/outcome/number-text.ts";
 import { isInShare } from "../../../sim/faults/link.ts";
 import type { Draw } from "./draw.ts";
 import type { Script, ScriptFault } from "./script.ts";

@@ -3,7 +3,7 @@ import { zipf } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import minorityCut from "../../catalog/partitions/network-partition.generated.ts";
+import minorityCut from "../../catalog/generated/network-partition.generated.ts";
 
 /**
  * A short workload, with a network partition just long enough for a new leader to start serving.

@@ -1,11 +1,11 @@
 import test from "ava";
-import { transactionsSerializable } from "../../../properties/histories/transactions-serializable.ts";
+import { transactionsSerializable } from "../../../properties/checks/histories/transactions-serializable.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { closedLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import leaderCrash from "../../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
 import { runScenario } from "../run.ts";
 import { lockingStore } from "../runner/locking-store.test-helper.ts";
 import { holds } from "../scenario.ts";

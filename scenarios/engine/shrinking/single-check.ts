@@ -1,5 +1,5 @@
-import { linearizable } from "../../../properties/histories/linearizable.ts";
-import { logOrderIsLinearizable } from "../../../properties/histories/log-order-is-linearizable.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
+import { logOrderIsLinearizable } from "../../../properties/checks/histories/log-order-is-linearizable.ts";
 import { getSystemChecks, type SystemUnderTest } from "../../../properties/system-checks.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 

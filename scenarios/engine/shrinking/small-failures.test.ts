@@ -15,7 +15,7 @@ import {
   simulate,
   uniformKeys,
 } from "../../../api/index.ts";
-import { recoversAfterHealing } from "../../../properties/histories/recovers-after-healing.ts";
+import { recoversAfterHealing } from "../../../properties/checks/histories/recovers-after-healing.ts";
 import { defineHistoryCheck } from "../../../properties/property.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import type { AnyRole } from "../../../sim/kernel/role.ts";

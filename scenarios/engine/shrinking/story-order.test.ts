@@ -28,7 +28,7 @@ import {
   underTest,
   uniformKeys,
 } from "../../../api/index.ts";
-import { recoversAfterHealing } from "../../../properties/histories/recovers-after-healing.ts";
+import { recoversAfterHealing } from "../../../properties/checks/histories/recovers-after-healing.ts";
 import type { Property } from "../../../properties/property.ts";
 import cassandraBugs from "../../systems/cassandra/bugs.ts";
 import dynamoBugs from "../../systems/dynamo/bugs.ts";

@@ -4,7 +4,7 @@ import type { Operation } from "../../../sim/client/history.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { slowDisk } from "../../../sim/faults/slow-disk.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
-import leaderCrash from "../../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
 import { abd } from "./abd.test-helper.ts";
 import { findFailureMoment } from "./failure-moment.ts";
 import { formatCall } from "./operation-text.ts";

@@ -4,12 +4,12 @@
  * kind.
  */
 
-import type { StatusInterval } from "../../../properties/diagram-data.ts";
-import { applyDisplayNames } from "../../../properties/display-names.ts";
-import { countOf } from "../../../properties/number-text.ts";
+import { applyDisplayNames } from "../../../properties/outcome/display-names.ts";
+import { countOf } from "../../../properties/outcome/number-text.ts";
 import type { HistoryProperty } from "../../../properties/property.ts";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
 import { leaseOver, recordStatuses } from "../../../properties/recorders/status-recorder.ts";
+import type { StatusInterval } from "../../../properties/results/diagram-data.ts";
 import { getSystemChecks, getSystemDriver } from "../../../properties/system-checks.ts";
 import { formatExactDuration, formatFaultInterval } from "../../../sim/faults/fault-formatting.ts";
 import { describeFault, type FaultSpec } from "../../../sim/faults/schedule.ts";

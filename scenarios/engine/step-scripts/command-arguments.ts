@@ -4,7 +4,7 @@
  */
 
 import type { Duration } from "../../../sim/kernel/time.ts";
-import { parseDuration } from "../../../sim/parts/duration-text.ts";
+import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { Actor, Stage } from "./manual-kernel.ts";
 
 export function findActor(stage: Stage, name: string | undefined): Actor {

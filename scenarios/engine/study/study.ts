@@ -3,7 +3,7 @@ import { type StudyResult, sampleInBaseUnits } from "../../../properties/study/b
 import { StudyCollector } from "../../../properties/study/collector.ts";
 import { sampleCases } from "../../../properties/study/sample.ts";
 import type { Study, Variant, Variation } from "../../../properties/study/study-types.ts";
-import { validateOptions } from "../../../sim/parts/options.ts";
+import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import { InputError, isObject } from "../../inputs/parsing.ts";
 import { removeFaults } from "../overrides/fault-replacement.ts";
 import { mapScenario, type Scenario } from "../scenario.ts";

@@ -1,5 +1,5 @@
 import type { Variant } from "../../../properties/study/study-types.ts";
-import { hasName } from "../../../sim/parts/setting.ts";
+import { hasName } from "../../../sim/parts/settings/setting.ts";
 import { listAllSettings } from "../runner/prepare/client-settings.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
 import type { Scenario } from "../scenario.ts";

@@ -1,7 +1,7 @@
 /** The combinations of values that a study runs. */
 
 import type { Variant, Variation } from "../../../properties/study/study-types.ts";
-import { parseDuration } from "../../../sim/parts/duration-text.ts";
+import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { DescribedTable } from "../described-table.ts";
 
 /** What a scenario keeps of the YAML or JSON file that it was read from. */

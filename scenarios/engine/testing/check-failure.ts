@@ -1,4 +1,4 @@
-import { getCheckName } from "../../../properties/check-aliases.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import type { PropertyResult, RunResult } from "../../../properties/result.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
 import { type Case, resolveScenario, type Scenario } from "../scenario.ts";

@@ -4,9 +4,9 @@
  * provide the consistency that it declares.
  */
 
-import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
-import { transactionsSerializable } from "../../../properties/histories/transactions-serializable.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
+import { transactionsSerializable } from "../../../properties/checks/histories/transactions-serializable.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import type { CaseRecording } from "../../../properties/result.ts";
 import { getSystemChecks, getSystemDriver, underTest } from "../../../properties/system-checks.ts";
@@ -26,8 +26,8 @@ import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { constant, lognormal } from "../../../sim/kernel/random/distribution.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import { counted } from "../../../sim/parts/counted.ts";
-import { validateOptions } from "../../../sim/parts/options.ts";
+import { validateOptions } from "../../../sim/parts/settings/options.ts";
+import { counted } from "../../../sim/parts/text/counted.ts";
 import { runScenario } from "../run.ts";
 import type { CaseFingerprint } from "../runner/simulate/case-fingerprint.ts";
 import { type Expectation, holds, scenario } from "../scenario.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
 import fc from "fast-check";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { ms } from "../../../sim/kernel/time.ts";

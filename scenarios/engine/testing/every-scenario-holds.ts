@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { validateOptions } from "../../../sim/parts/options.ts";
+import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import type { Scenario } from "../scenario.ts";
 import { CheckFailure, findFailedCheck } from "./check-failure.ts";
 import { defaultShrinkBudget } from "./every-seed-holds.ts";

@@ -1,8 +1,8 @@
 import test from "ava";
-import { replicasConverge } from "../../../properties/dynamodb/finals/replicas-converge.ts";
-import { outageAtMost } from "../../../properties/histories/outage-at-most.ts";
+import { outageAtMost } from "../../../properties/checks/histories/outage-at-most.ts";
+import { replicasConverge } from "../../../properties/systems/dynamodb/finals/replicas-converge.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import leaderCrash from "../../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 import { breaks, holds, reached, type Scenario, scenario } from "../scenario.ts";
 import { CheckFailure } from "./check-failure.ts";

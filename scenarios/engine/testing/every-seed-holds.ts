@@ -1,5 +1,5 @@
 import type { SimulationResult } from "../../../properties/result.ts";
-import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
+import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
 import { resolveScenario, type Scenario } from "../scenario.ts";
 import { CheckFailure, findFailedCheck } from "./check-failure.ts";
 import { formatAsFile } from "./printed-file.ts";

@@ -1,9 +1,9 @@
 import test from "ava";
 import fc from "fast-check";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
 import { findLastCopyRisk } from "../../../properties/generators/fault-atlas.test-helper.ts";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import minorityCut from "../../catalog/partitions/network-partition.generated.ts";
+import minorityCut from "../../catalog/generated/network-partition.generated.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 import { generatedScenarios } from "./generated-scenarios.ts";
 import { randomFaults } from "./random-faults.ts";

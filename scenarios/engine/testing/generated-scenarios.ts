@@ -11,9 +11,9 @@ import { isRecorded, type Workload } from "../../../sim/client/workload/workload
 import { describeFault, type FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
-import { formatDuration } from "../../../sim/parts/duration-text.ts";
-import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
-import { toStandardSettings } from "../../../sim/parts/setting.ts";
+import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
+import { toStandardSettings } from "../../../sim/parts/settings/setting.ts";
+import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import { holds, type Scenario, scenario, type Topology } from "../scenario.ts";
 import { formatCall } from "../shrinking/operation-text.ts";
 import { type RandomFaultOptions, randomFaults } from "./random-faults.ts";

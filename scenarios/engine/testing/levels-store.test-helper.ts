@@ -11,7 +11,7 @@ import type { Address, Role } from "../../../sim/kernel/role.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { place } from "../../../sim/kernel/topology.ts";
-import { applyRequest, emptyStore, type ItemStore } from "../../../sim/parts/item-store.ts";
+import { applyRequest, emptyStore, type ItemStore } from "../../../sim/parts/items/item-store.ts";
 
 export const levelsDriver: Driver = {
   reads: {

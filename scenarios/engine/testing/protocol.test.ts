@@ -1,9 +1,9 @@
 import test from "ava";
-import { messagesConserved } from "../../../properties/invariants/messages-conserved.ts";
+import { messagesConserved } from "../../../properties/checks/invariants/messages-conserved.ts";
 import { createTestRole } from "../../../sim/kernel/sketch.test-helper.ts";
 import type { Deployment } from "../../../sim/kernel/system.ts";
-import { choice } from "../../../sim/parts/setting.ts";
-import leaderCrash from "../../catalog/failover/leader-crash.generated.ts";
+import { choice } from "../../../sim/parts/settings/setting.ts";
+import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
 import { buildNetworkSpec } from "../runner/prepare/network-spec.ts";
 import { protocol, statusOf } from "./protocol.ts";
 import { toAddress } from "./validate-declarations.ts";

@@ -1,5 +1,5 @@
+import { clientEnvironment } from "../../../properties/checks/model-checker/client-environment.ts";
 import type { Guarantee } from "../../../properties/guarantee.ts";
-import { clientEnvironment } from "../../../properties/model-checker/client-environment.ts";
 import type { RoleStatus, SmallGroup } from "../../../properties/system-checks.ts";
 import {
   type SystemChecks,
@@ -11,14 +11,18 @@ import { defaultTiming } from "../../../properties/timing.ts";
 import type { Driver } from "../../../sim/client/driver.ts";
 import type { AnyMessage, AnyRole, Role } from "../../../sim/kernel/role.ts";
 import type { Deployment, Plan, System } from "../../../sim/kernel/system.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
-import { acceptKeys, type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
+import {
+  acceptKeys,
+  type OptionKeys,
+  validateOptions,
+} from "../../../sim/parts/settings/options.ts";
 import {
   defaults,
   listDisplayedSettings,
   type Settings,
   type Values,
-} from "../../../sim/parts/setting.ts";
+} from "../../../sim/parts/settings/setting.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import {
   checkKeys,
   driverKeys,

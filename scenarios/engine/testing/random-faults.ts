@@ -4,7 +4,7 @@ import { faultSchedules } from "../../../properties/generators/fault-schedules.t
 import { scheduleKeys } from "../../../properties/generators/schedule-keys.ts";
 import { getSystemTiming } from "../../../properties/system-checks.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
-import { validateOptions } from "../../../sim/parts/options.ts";
+import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import type { Scenario } from "../scenario.ts";
 
 /**

@@ -1,7 +1,7 @@
-import { getCheckName } from "../../../properties/check-aliases.ts";
-import type { SearchEvidence } from "../../../properties/evidence.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
+import type { SearchEvidence } from "../../../properties/outcome/evidence.ts";
 import type { RunResult } from "../../../properties/result.ts";
-import { counted } from "../../../sim/parts/counted.ts";
+import { counted } from "../../../sim/parts/text/counted.ts";
 import type { Scenario } from "../scenario.ts";
 import { SearchTotals, seedOutcome } from "../search-verdict.ts";
 

@@ -6,10 +6,10 @@
 import test from "ava";
 import fc from "fast-check";
 import { seconds } from "../../../sim/kernel/time.ts";
-import choosingALevel from "../../catalog/consistency/choosing-a-consistency-level.generated.ts";
-import siblings from "../../catalog/consistency/siblings-without-a-failure.generated.ts";
-import healthyDay from "../../catalog/cost/healthy-day.generated.ts";
-import rollback from "../../catalog/failover/mongodb-rollback.generated.ts";
+import choosingALevel from "../../catalog/generated/choosing-a-consistency-level.generated.ts";
+import healthyDay from "../../catalog/generated/healthy-day.generated.ts";
+import rollback from "../../catalog/generated/mongodb-rollback.generated.ts";
+import siblings from "../../catalog/generated/siblings-without-a-failure.generated.ts";
 import globalTable from "../../catalog/global-tables/global-table.ts";
 import dnsOutage from "../../catalog/operations/dns-outage-of-2025.ts";
 import metadataStorm from "../../catalog/operations/metadata-storm-of-2015.ts";

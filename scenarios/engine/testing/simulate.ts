@@ -1,5 +1,5 @@
 import type { SimulationResult } from "../../../properties/result.ts";
-import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
+import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
 import { underRandomFaults } from "../overrides/under-random-faults.ts";
 import { runScenario } from "../run.ts";
 import { readScenario, type Scenario } from "../scenario.ts";

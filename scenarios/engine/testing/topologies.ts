@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { type Distribution, lognormal } from "../../../sim/kernel/random/distribution.ts";
 import { ms } from "../../../sim/kernel/time.ts";
-import { validateOptions } from "../../../sim/parts/options.ts";
+import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import type { Topology } from "../scenario.ts";
 
 export interface TopologyOptions {

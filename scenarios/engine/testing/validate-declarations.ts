@@ -11,8 +11,8 @@ import type { Driver } from "../../../sim/client/driver.ts";
 import type { Address, AnyMessage, Role } from "../../../sim/kernel/role.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { type Placement, place } from "../../../sim/kernel/topology.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
-import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
+import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 
 export const guaranteeKeys: OptionKeys<Guarantee> = {
   kind: true,

@@ -4,7 +4,7 @@
  * the row, such as "Label", "Statistic" or "Period".
  */
 
-import { counted } from "../../../sim/parts/counted.ts";
+import { counted } from "../../../sim/parts/text/counted.ts";
 import { matchColumns } from "../request-log/columns.ts";
 import { readTableRows, splitIntoCells, type TableRow } from "../request-log/csv-cells.ts";
 import { hasValue } from "../request-log/log-entry.ts";

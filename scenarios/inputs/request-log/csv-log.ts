@@ -1,5 +1,5 @@
 import type { Column, RejectedLine } from "../../../sim/client/request-log/recorded-log.ts";
-import { counted } from "../../../sim/parts/counted.ts";
+import { counted } from "../../../sim/parts/text/counted.ts";
 import { type LogTable, matchColumns, requiredColumns } from "./columns.ts";
 import { readTableRows, splitIntoCells } from "./csv-cells.ts";
 import { type LogEntry, type LogFormats, parseLogEntry, parseOperationName } from "./log-entry.ts";

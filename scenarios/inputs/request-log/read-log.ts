@@ -1,9 +1,9 @@
 import type { RecordedLog, RejectedLine } from "../../../sim/client/request-log/recorded-log.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
-import { splitIntoLines } from "../../../sim/parts/lines.ts";
-import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
-import { storedList } from "../../../sim/parts/stored-list.ts";
+import { storedList } from "../../../sim/parts/collections/stored-list.ts";
+import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
+import { splitIntoLines } from "../../../sim/parts/text/lines.ts";
 import { describedTableKeys } from "../../engine/described-table.ts";
 import { readWithRealNames } from "../tables/secrets.ts";
 import type { LogTable } from "./columns.ts";

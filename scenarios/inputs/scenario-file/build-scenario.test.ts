@@ -10,10 +10,10 @@ import { everySeedHolds } from "../../engine/testing/every-seed-holds.ts";
 import { simulate } from "../../engine/testing/simulate.ts";
 import { InputError } from "../parsing.ts";
 import { buildScenario } from "./build-scenario.ts";
-import type { FaultAlias, ScenarioDescription } from "./description-type.ts";
 import type { EntryError } from "./entry.ts";
 import { inconsistentFiles, malformedFiles } from "./files.test-helper.ts";
 import { parseScenario } from "./scenario-file.ts";
+import type { FaultAlias, ScenarioDescription } from "./schema/description-type.ts";
 
 const brief = { systems: "dynamodb-partition", workload: { rate: "10/s" }, duration: "4s" };
 

@@ -1,7 +1,7 @@
 /** Builds a scenario from an object. It is read as YAML, so that the printed file is what ran. */
 
 import { stringify } from "yaml";
-import { validateOptions } from "../../../sim/parts/options.ts";
+import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import type { Scenario } from "../../engine/scenario.ts";
 import { fileFormatter } from "../../engine/testing/printed-file.ts";
 import { cassandra } from "../../systems/cassandra.ts";
@@ -10,12 +10,12 @@ import { dynamodb } from "../../systems/dynamodb.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 import { relational } from "../../systems/relational.ts";
 import { InputError } from "../parsing.ts";
-import type { ScenarioDescription } from "./description-type.ts";
+import * as dynamodbReader from "./deployment/dynamodb.ts";
+import { type SystemFactories, toSystemModules } from "./deployment/systems.ts";
 import { type Path, parseScenarioDocument } from "./document.ts";
-import * as dynamodbReader from "./dynamodb.ts";
 import { finishScenario, parseOptionKeys } from "./scenario-file.ts";
 import { openSource, type ParseScenarioOptions, readScenarioSource } from "./scenario-reader.ts";
-import { type SystemFactories, toSystemModules } from "./systems.ts";
+import type { ScenarioDescription } from "./schema/description-type.ts";
 
 const factories: SystemFactories = { dynamodb, dynamo, cassandra, mongodb, relational };
 

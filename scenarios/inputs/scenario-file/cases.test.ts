@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import test from "ava";
-import { selectLeadCases } from "../../../properties/lead.ts";
+import { selectLeadCases } from "../../../properties/results/lead.ts";
 import { InputError } from "../parsing.ts";
 import { runFile } from "./run-file.test-helper.ts";
 import { parseScenario, parseScenarioFile } from "./scenario-file.ts";

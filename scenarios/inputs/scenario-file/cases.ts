@@ -6,7 +6,7 @@ import { isObject, type JsonObject } from "../parsing.ts";
 import type { ParsedDocument, Path } from "./document.ts";
 import { Entry } from "./entry.ts";
 import { limits } from "./limits.ts";
-import { caseSchema, scenarioFileSchema } from "./schema.ts";
+import { caseSchema, scenarioFileSchema } from "./schema/schema.ts";
 import { isReplaced } from "./tenants.ts";
 
 export interface FileCase {

@@ -1,7 +1,7 @@
 import { FaultError } from "../../../sim/faults/fault-error.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
-import { parseDuration } from "../../../sim/parts/duration-text.ts";
-import { findNearestName, suggestNearest } from "../../../sim/parts/nearest.ts";
+import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
+import { findNearestName, suggestNearest } from "../../../sim/parts/text/nearest.ts";
 import { InputError, isObject } from "../parsing.ts";
 import { parseShare } from "../workload/quantities.ts";
 import type { ParsedDocument, Path } from "./document.ts";

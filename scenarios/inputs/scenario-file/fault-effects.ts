@@ -4,7 +4,7 @@ import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { isOpenCrash } from "../../../sim/faults/heal.ts";
 import { parseRoleName } from "../../../sim/faults/role-names.ts";
 import { listFaultTargets } from "../../../sim/faults/unknown-targets.ts";
-import { suggestNearest } from "../../../sim/parts/nearest.ts";
+import { suggestNearest } from "../../../sim/parts/text/nearest.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import type { Assembled } from "../../engine/runner/prepare/assemble.ts";
 import { listDerivedFaults } from "../../engine/runner/prepare/assemble.ts";

@@ -4,7 +4,7 @@ import { endOfWorkload } from "../../../sim/faults/fault-interval.ts";
 import { readTimeline } from "../../../sim/faults/read-schedule.ts";
 import { type FaultSpec, getFaultEnd } from "../../../sim/faults/schedule.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
-import { formatDuration } from "../../../sim/parts/duration-text.ts";
+import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import { isObject } from "../parsing.ts";
 import type { Entry } from "./entry.ts";
 import { limits } from "./limits.ts";

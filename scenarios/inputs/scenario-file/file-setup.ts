@@ -1,16 +1,25 @@
 /** Reads what all systems of a scenario file share. Nothing is simulated yet. */
 
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
-import { formatDuration } from "../../../sim/parts/duration-text.ts";
-import { omitUndefined } from "../../../sim/parts/omit-undefined.ts";
+import { omitUndefined } from "../../../sim/parts/settings/omit-undefined.ts";
+import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import type { WorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
 import { fitPlacementToFaults } from "../../engine/placement.ts";
 import { describeImplicitTable } from "../tables/implicit-table.ts";
 import { parseWorkloadFlags } from "../workload/workload-flag-parser.ts";
 import { workloadOptions } from "../workload/workload-options.ts";
+import { readRegions, withClientCount } from "./deployment/regions.ts";
+import { readTable, readTableFields, type TableReader } from "./deployment/table.ts";
+import {
+  applyTableActions,
+  changesTable,
+  isTableAction,
+  readTableActions,
+  type TableAction,
+} from "./deployment/table-actions.ts";
+import type { FileTopology } from "./deployment/topology.ts";
 import type { Entry } from "./entry.ts";
-import { operationSchemas } from "./fault-schema.ts";
 import {
   computeDefaultDuration,
   type FileFault,
@@ -19,20 +28,11 @@ import {
 } from "./faults.ts";
 import { limits } from "./limits.ts";
 import { applyOperations } from "./operations.ts";
-import { readRegions, withClientCount } from "./regions.ts";
-import { scenarioFileSchema } from "./schema.ts";
-import { readTable, readTableFields, type TableReader } from "./table.ts";
-import {
-  applyTableActions,
-  changesTable,
-  isTableAction,
-  readTableActions,
-  type TableAction,
-} from "./table-actions.ts";
+import { operationSchemas } from "./schema/fault-schema.ts";
+import { scenarioFileSchema } from "./schema/schema.ts";
+import { workloadSchema } from "./schema/workload-schema.ts";
 import { type FileTenant, findTenantTimes, readTenants } from "./tenants.ts";
-import type { FileTopology } from "./topology.ts";
 import { type FileWorkload, readWorkload, rejectLargeWorkload } from "./workload.ts";
-import { workloadSchema } from "./workload-schema.ts";
 
 export interface FileSetup {
   readonly fields: Partial<Record<keyof typeof scenarioFileSchema.properties, Entry>>;

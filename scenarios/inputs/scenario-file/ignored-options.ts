@@ -3,12 +3,12 @@
 import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { attributeFeatures } from "../../systems/databases.ts";
-import type { ConfiguredSystem } from "./configure-system.ts";
+import type { ConfiguredSystem } from "./deployment/configure-system.ts";
+import { readTableFields } from "./deployment/table.ts";
 import type { Entry } from "./entry.ts";
 import type { FileSetup } from "./file-setup.ts";
 import type { FileNote } from "./notes.ts";
-import { readTableFields } from "./table.ts";
-import { indexSchema } from "./table-schema.ts";
+import { indexSchema } from "./schema/table-schema.ts";
 
 export function reportIgnoredOptions(
   systems: readonly ConfiguredSystem[],

@@ -3,10 +3,10 @@
 import type { RegionRouting } from "../../../sim/client/client-state.ts";
 import type { MembershipChange } from "../../../sim/kernel/system.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
+import type { TableAction } from "./deployment/table-actions.ts";
+import type { FileTopology } from "./deployment/topology.ts";
 import { suggest } from "./entry.ts";
-import { clientFailoverSchema } from "./schema.ts";
-import type { TableAction } from "./table-actions.ts";
-import type { FileTopology } from "./topology.ts";
+import { clientFailoverSchema } from "./schema/schema.ts";
 
 /** Adds the steps to the topology. */
 export function applyOperations(

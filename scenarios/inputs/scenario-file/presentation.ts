@@ -1,16 +1,16 @@
 /** Reads the keys that choose what the output says about a run. */
 
-import { getCheckName } from "../../../properties/check-aliases.ts";
+import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import { toStandardMetric } from "../../../properties/metrics/metric-aliases.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
 import { type AnswerPart, about, type CaseFigures } from "../../engine/runner/evaluate/answer.ts";
 import type { Case, Scenario } from "../../engine/scenario.ts";
 import { isObject } from "../parsing.ts";
 import { type Entry, suggest } from "./entry.ts";
+import { answerMetrics, boundedMetrics, findBoundedMetric } from "./expect/metrics.ts";
 import type { FileSetup } from "./file-setup.ts";
 import { limits } from "./limits.ts";
-import { answerMetrics, boundedMetrics, findBoundedMetric } from "./metrics.ts";
-import { answerPartSchema, answerSchema } from "./schema.ts";
+import { answerPartSchema, answerSchema } from "./schema/schema.ts";
 
 export function readPresentation(
   { metrics, answer, headline, labels, source }: FileSetup["fields"],

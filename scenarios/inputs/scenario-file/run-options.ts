@@ -2,12 +2,12 @@
 
 import { drawableKinds } from "../../../properties/generators/fault-parameters.ts";
 import { kindAliases } from "../../../sim/faults/timeline-entry.ts";
-import { formatDuration } from "../../../sim/parts/duration-text.ts";
+import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { CaseSetup, Scenario } from "../../engine/scenario.ts";
 import { isObject } from "../parsing.ts";
 import type { Entry } from "./entry.ts";
 import { limits } from "./limits.ts";
-import { duration, mapping } from "./schema-parts.ts";
+import { duration, mapping } from "./schema/schema-parts.ts";
 
 export const endingSchema = mapping("What happens after the workload.", {
   drain: duration("The longest time for requests in flight to finish. 0s stops them."),

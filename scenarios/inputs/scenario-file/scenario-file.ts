@@ -1,9 +1,10 @@
 /** Builds a scenario from the text of a YAML or JSON file. */
 
-import { type OptionKeys, validateOptions } from "../../../sim/parts/options.ts";
+import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
 import type { Scenario } from "../../engine/scenario.ts";
 import { fileEditors } from "../../engine/study/edit-scenario.ts";
 import type { ScenarioOrigin } from "../../engine/study/variants.ts";
+import { loadSystemModules } from "./deployment/systems.ts";
 import { parseScenarioDocument } from "./document.ts";
 import { formatNotes } from "./notes.ts";
 import {
@@ -13,7 +14,6 @@ import {
   type ParseScenarioOptions,
   readScenarioSource,
 } from "./scenario-reader.ts";
-import { loadSystemModules } from "./systems.ts";
 
 export type { ParseScenarioOptions };
 

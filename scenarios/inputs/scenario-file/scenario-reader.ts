@@ -1,6 +1,6 @@
 /** Builds a scenario from a parsed file or object. See docs/scenario-files.md. */
 
-import { leadPictures } from "../../../properties/lead.ts";
+import { leadPictures } from "../../../properties/results/lead.ts";
 import { FaultError } from "../../../sim/faults/fault-error.ts";
 import { computeSettleTime } from "../../comparison/base-case.ts";
 import type { FileColumn } from "../../comparison/deployments.ts";
@@ -8,27 +8,27 @@ import { prepare } from "../../engine/runner/prepare/prepare.ts";
 import { type Case, type Scenario, scenario } from "../../engine/scenario.ts";
 import type { ScenarioOrigin } from "../../engine/study/variants.ts";
 import { isObject } from "../parsing.ts";
-import { assignSettings, readSharedClient } from "./assignments.ts";
 import { combineCases, splitCases } from "./cases.ts";
-import { configureSystem } from "./configure-system.ts";
+import { assignSettings, readSharedClient } from "./deployment/assignments.ts";
+import { configureSystem } from "./deployment/configure-system.ts";
+import { type LayoutSetting, listDynamoTimeouts, listLayoutSettings } from "./deployment/layout.ts";
+import { type FileSystem, readSystems, type SystemModules } from "./deployment/systems.ts";
+import { readTableFields, type TableReader } from "./deployment/table.ts";
 import type { ParsedDocument } from "./document.ts";
 import { applyEdits, readVary } from "./edits.ts";
 import { Entry } from "./entry.ts";
-import { bindExpectations, readExpectations } from "./expectations.ts";
+import { bindExpectations, readExpectations } from "./expect/expectations.ts";
+import { answerMetrics } from "./expect/metrics.ts";
 import { type AssembledSystem, checkFaultEffects, rejectMissingIndexes } from "./fault-effects.ts";
 import type { FileFault } from "./faults.ts";
 import { type FileSetup, readFileSetup } from "./file-setup.ts";
 import { reportIgnoredOptions } from "./ignored-options.ts";
-import { type LayoutSetting, listDynamoTimeouts, listLayoutSettings } from "./layout.ts";
 import { limits } from "./limits.ts";
-import { answerMetrics } from "./metrics.ts";
 import type { FileNote } from "./notes.ts";
 import { readPresentation } from "./presentation.ts";
 import { readEnding, readRandomFaults } from "./run-options.ts";
-import { seedCountSchema, seedRangePattern, seedSchema } from "./schema.ts";
+import { seedCountSchema, seedRangePattern, seedSchema } from "./schema/schema.ts";
 import { createCase, describeAssumption } from "./system-case.ts";
-import { type FileSystem, readSystems, type SystemModules } from "./systems.ts";
-import { readTableFields, type TableReader } from "./table.ts";
 import { toTenant, withoutClients } from "./tenants.ts";
 import { reportUnusedKeys } from "./unused-keys.ts";
 
@@ -155,7 +155,8 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
     bindExpectations: (deployed, heading) =>
       bindExpectations(expectations, deployed, heading, false),
     deployTable: async () =>
-      (await import("./dynamodb.ts")).deployFileTable(setup, systemList, undefined).deployment!,
+      (await import("./deployment/dynamodb.ts")).deployFileTable(setup, systemList, undefined)
+        .deployment!,
   };
   const cases = systems.map((each) => {
     const own = { ...context, systems: [each.system] };

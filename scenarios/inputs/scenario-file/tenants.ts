@@ -2,22 +2,22 @@
 
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
-import { formatDuration } from "../../../sim/parts/duration-text.ts";
+import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import type { Tenant, Topology } from "../../engine/scenario.ts";
 import { isObject } from "../parsing.ts";
 import { assignClients } from "../tables/table-topology.ts";
+import { toTableTopology, withClientCount, withZones } from "./deployment/regions.ts";
+import type { FileTopology } from "./deployment/topology.ts";
 import { type Entry, suggest } from "./entry.ts";
 import { limits } from "./limits.ts";
-import { toTableTopology, withClientCount, withZones } from "./regions.ts";
-import type { FileTopology } from "./topology.ts";
-import { type FileWorkload, readWorkload } from "./workload.ts";
 import {
   clientCountSchema,
   tenantNamePattern,
   tenantSchema,
   workloadSchema,
-} from "./workload-schema.ts";
+} from "./schema/workload-schema.ts";
+import { type FileWorkload, readWorkload } from "./workload.ts";
 
 export interface FileTenant {
   readonly entry: Entry;

@@ -3,9 +3,9 @@
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { Mix } from "../../../sim/client/workload/mix.ts";
 import type { TransactionChoice } from "../../../sim/client/workload/transaction-choice.ts";
-import { omitUndefined } from "../../../sim/parts/omit-undefined.ts";
+import { omitUndefined } from "../../../sim/parts/settings/omit-undefined.ts";
 import type { Entry } from "./entry.ts";
-import { transactionsSchema } from "./workload-schema.ts";
+import { transactionsSchema } from "./schema/workload-schema.ts";
 
 const { properties } = transactionsSchema;
 

@@ -1,11 +1,11 @@
 /** Finds keys that have no effect, so that the file never appears to say more than the run does. */
 
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
-import { hasName } from "../../../sim/parts/setting.ts";
-import type { ConfiguredSystem } from "./configure-system.ts";
+import { hasName } from "../../../sim/parts/settings/setting.ts";
+import type { ConfiguredSystem } from "./deployment/configure-system.ts";
+import type { FileTopology } from "./deployment/topology.ts";
 import type { Entry } from "./entry.ts";
 import type { FileNote } from "./notes.ts";
-import type { FileTopology } from "./topology.ts";
 import type { FileWorkload } from "./workload.ts";
 
 const ringSettings = ["autoBootstrap", "decommission", "joinAfter", "leaveAfter", "leaveInterval"];

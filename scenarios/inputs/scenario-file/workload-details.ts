@@ -6,14 +6,14 @@ import { type KeyChoice, prefixed } from "../../../sim/client/workload/keys.ts";
 import { createMix } from "../../../sim/client/workload/mix.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import { constant, exponential } from "../../../sim/kernel/random/distribution.ts";
-import { parseDuration } from "../../../sim/parts/duration-text.ts";
+import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { isObject } from "../parsing.ts";
 import { readKeys } from "../workload/option-values.ts";
 import { fileOnlyKinds, readRequests } from "../workload/request-kinds.ts";
 import type { Entry } from "./entry.ts";
 import { readOptionText } from "./options.ts";
+import { attributeSchema, fileOnlySchemas, type workloadSchema } from "./schema/workload-schema.ts";
 import { readTransactions } from "./transactions.ts";
-import { attributeSchema, fileOnlySchemas, type workloadSchema } from "./workload-schema.ts";
 
 export type WorkloadFields = Partial<Record<keyof typeof workloadSchema.properties, Entry>>;
 

@@ -4,8 +4,8 @@ import { countArrivals, poisson, withRates } from "../../../sim/client/workload/
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { type DrawnWorkload, openLoop } from "../../../sim/client/workload/workload.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
-import { formatDuration } from "../../../sim/parts/duration-text.ts";
-import { region } from "../../../sim/parts/region.ts";
+import { region } from "../../../sim/parts/replication/region.ts";
+import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import { hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
 import { applyWorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";

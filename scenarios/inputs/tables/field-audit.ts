@@ -1,6 +1,6 @@
 /** Reports the fields of a definition that are ignored, unknown or unresolved. */
 
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { isObject, type JsonObject } from "../parsing.ts";
 import { type Note, noteAssumed, noteIgnored, warnIgnored } from "./notes.ts";
 import { isFalse, isUnresolved, quote } from "./table-resource.ts";

@@ -1,7 +1,7 @@
 /** Detects the format of a table definition file and extracts its tables. */
 
-import { countOf } from "../../../properties/number-text.ts";
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { countOf } from "../../../properties/outcome/number-text.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { detectFileKind } from "../file-kind.ts";
 import { asObject, InputError, isObject, type JsonObject, tryParseJson } from "../parsing.ts";
 import { sanitizeName } from "./api-shape.ts";

@@ -1,4 +1,4 @@
-import { findNearestName } from "../../../sim/parts/nearest.ts";
+import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import { asObject, isObject, type JsonObject } from "../parsing.ts";
 import { type AddNote, noteAssumed, unknownRegionNote } from "./notes.ts";
 import { isListType, type ParameterValues, splitList } from "./parameters.ts";

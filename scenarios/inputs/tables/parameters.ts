@@ -1,6 +1,6 @@
 /** The values that `--parameter` gives to the parameters and variables of a table file. */
 
-import { didYouMean, oneOf } from "../../../sim/parts/nearest.ts";
+import { didYouMean, oneOf } from "../../../sim/parts/text/nearest.ts";
 import { asObject, InputError, type JsonObject } from "../parsing.ts";
 import { isOn, quote } from "./table-resource.ts";
 

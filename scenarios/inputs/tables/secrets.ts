@@ -1,6 +1,6 @@
 /** Masks the values that a table file declares as secret, wherever they have become part of a text. */
 
-import { escapeRegExp } from "../../../sim/parts/escape-regexp.ts";
+import { escapeRegExp } from "../../../sim/parts/text/escape-regexp.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import { sanitizeName } from "./api-shape.ts";
 

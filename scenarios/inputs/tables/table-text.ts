@@ -1,5 +1,10 @@
-import { bytesText, countOf, countText, plainText } from "../../../properties/number-text.ts";
-import { formatDuration } from "../../../sim/parts/duration-text.ts";
+import {
+  bytesText,
+  countOf,
+  countText,
+  plainText,
+} from "../../../properties/outcome/number-text.ts";
+import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import {
   averageItemBytes,
   type DeployedIndex,

@@ -4,7 +4,7 @@ import { divideArrivals } from "../../../sim/client/workload/arrivals.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import type { Distribution } from "../../../sim/kernel/random/distribution.ts";
 import type { Zone } from "../../../sim/kernel/system.ts";
-import { createMultiRegionTopology, region } from "../../../sim/parts/region.ts";
+import { createMultiRegionTopology, region } from "../../../sim/parts/replication/region.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import type { Tenant, Topology } from "../../engine/scenario.ts";
 

@@ -16,7 +16,7 @@ import {
   timeSortable,
 } from "../../../sim/client/workload/sort-keys.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
-import { parseDuration } from "../../../sim/parts/duration-text.ts";
+import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { DescribedScaling, DescribedUpdate } from "../../engine/described-table.ts";
 import type { RateSegment } from "../../engine/overrides/rate-schedule.ts";
 import type { WorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";

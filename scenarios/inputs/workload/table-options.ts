@@ -1,6 +1,6 @@
 /** The options that change a table. */
 
-import { parseDuration } from "../../../sim/parts/duration-text.ts";
+import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { DescribedReader } from "../../engine/described-table.ts";
 import { choiceOption, type OptionRecord, switchOption } from "./option-record.ts";
 import { readIndexCapacity, readProvisioned, readUnits, readUpdates } from "./option-values.ts";

@@ -1,4 +1,4 @@
-import { suggestName } from "../../../sim/parts/nearest.ts";
+import { suggestName } from "../../../sim/parts/text/nearest.ts";
 import type {
   DescribedCapacity,
   DescribedIndex,

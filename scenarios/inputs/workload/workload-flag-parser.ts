@@ -1,4 +1,4 @@
-import { didYouMean } from "../../../sim/parts/nearest.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import type { WorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
 import { InputError } from "../parsing.ts";
 import type { OptionRecord } from "./option-record.ts";

@@ -3,12 +3,12 @@
  * reproduces it.
  */
 
-import { cassandraReplicasConverge } from "../../../properties/cassandra/finals/cassandra-replicas-converge.ts";
-import { noStaleRowsInQueries } from "../../../properties/cassandra/histories/no-stale-rows-in-queries.ts";
-import { cassandraLatestWriteWins } from "../../../properties/cassandra/invariants/cassandra-latest-write-wins.ts";
-import { cassandraReadsSeeAcknowledged } from "../../../properties/cassandra/invariants/cassandra-reads-see-acknowledged.ts";
-import { cassandraWritesMeetConsistencyLevel } from "../../../properties/cassandra/invariants/cassandra-writes-meet-consistency-level.ts";
-import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { cassandraReplicasConverge } from "../../../properties/systems/cassandra/finals/cassandra-replicas-converge.ts";
+import { noStaleRowsInQueries } from "../../../properties/systems/cassandra/histories/no-stale-rows-in-queries.ts";
+import { cassandraLatestWriteWins } from "../../../properties/systems/cassandra/invariants/cassandra-latest-write-wins.ts";
+import { cassandraReadsSeeAcknowledged } from "../../../properties/systems/cassandra/invariants/cassandra-reads-see-acknowledged.ts";
+import { cassandraWritesMeetConsistencyLevel } from "../../../properties/systems/cassandra/invariants/cassandra-writes-meet-consistency-level.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";

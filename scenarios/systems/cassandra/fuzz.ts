@@ -1,7 +1,10 @@
 /** Draws short Cassandra runs for `quorate fuzz`. */
 
-import { computeRecoveryTime, computeReplayTime } from "../../../properties/cassandra/timing.ts";
 import { drawInteger, oneIn, pick, shuffled } from "../../../properties/generators/draw.ts";
+import {
+  computeRecoveryTime,
+  computeReplayTime,
+} from "../../../properties/systems/cassandra/timing.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";

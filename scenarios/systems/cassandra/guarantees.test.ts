@@ -1,14 +1,14 @@
 import test from "ava";
 import { readAcknowledged, type WrittenRow } from "../../../api/compat/cassandra-writes.ts";
-import { cassandraReplicasConverge } from "../../../properties/cassandra/finals/cassandra-replicas-converge.ts";
-import { cassandraWritesMeetConsistencyLevel } from "../../../properties/cassandra/invariants/cassandra-writes-meet-consistency-level.ts";
+import type { Invariant } from "../../../properties/property.ts";
+import { type SystemUnderTest, underTest } from "../../../properties/system-checks.ts";
+import { cassandraReplicasConverge } from "../../../properties/systems/cassandra/finals/cassandra-replicas-converge.ts";
+import { cassandraWritesMeetConsistencyLevel } from "../../../properties/systems/cassandra/invariants/cassandra-writes-meet-consistency-level.ts";
 import {
   computeQuorum,
   countOverlap,
   doLevelsOverlap,
-} from "../../../properties/cassandra/rules/quorums.ts";
-import type { Invariant } from "../../../properties/property.ts";
-import { type SystemUnderTest, underTest } from "../../../properties/system-checks.ts";
+} from "../../../properties/systems/cassandra/rules/quorums.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
-import { cassandraRingChangesKeepData } from "../../../properties/cassandra/invariants/cassandra-ring-changes-keep-data.ts";
 import type { Invariant } from "../../../properties/property.ts";
 import { underTest } from "../../../properties/system-checks.ts";
+import { cassandraRingChangesKeepData } from "../../../properties/systems/cassandra/invariants/cassandra-ring-changes-keep-data.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { Workload } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";

@@ -3,9 +3,9 @@
  * that applies DNS plans and deletes old ones.
  */
 
-import { dnsClientsRecover } from "../../../properties/dns-2025/finals/dns-clients-recover.ts";
-import { dnsPlansApplyInOrder } from "../../../properties/dns-2025/finals/dns-plans-apply-in-order.ts";
-import { activePlanExists } from "../../../properties/dns-2025/invariants/active-plan-exists.ts";
+import { dnsClientsRecover } from "../../../properties/systems/dns-2025/finals/dns-clients-recover.ts";
+import { dnsPlansApplyInOrder } from "../../../properties/systems/dns-2025/finals/dns-plans-apply-in-order.ts";
+import { activePlanExists } from "../../../properties/systems/dns-2025/invariants/active-plan-exists.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { slowLink } from "../../../sim/faults/slow-link.ts";

@@ -3,16 +3,16 @@
  * reproduces it.
  */
 
-import { dynamoReplicasConverge } from "../../../properties/dynamo/finals/dynamo-replicas-converge.ts";
-import { dynamoRingMembershipConverges } from "../../../properties/dynamo/finals/dynamo-ring-membership-converges.ts";
-import { dynamoAcknowledgedVersionsSurvive } from "../../../properties/dynamo/invariants/dynamo-acknowledged-versions-survive.ts";
-import { dynamoSiblingsAreConcurrent } from "../../../properties/dynamo/invariants/dynamo-siblings-are-concurrent.ts";
-import { dynamoVectorClocksMatchContext } from "../../../properties/dynamo/invariants/dynamo-vector-clocks-match-context.ts";
-import { dynamoVersionIdsAreUnique } from "../../../properties/dynamo/invariants/dynamo-version-ids-are-unique.ts";
-import { dynamoWritesReachWDisks } from "../../../properties/dynamo/invariants/dynamo-writes-reach-w-disks.ts";
-import { acknowledgedWritesSurvive } from "../../../properties/histories/acknowledged-writes-survive.ts";
-import { noStaleReads } from "../../../properties/histories/no-stale-reads.ts";
-import { progressDuringFaults } from "../../../properties/histories/progress-during-faults.ts";
+import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { noStaleReads } from "../../../properties/checks/histories/no-stale-reads.ts";
+import { progressDuringFaults } from "../../../properties/checks/histories/progress-during-faults.ts";
+import { dynamoReplicasConverge } from "../../../properties/systems/dynamo/finals/dynamo-replicas-converge.ts";
+import { dynamoRingMembershipConverges } from "../../../properties/systems/dynamo/finals/dynamo-ring-membership-converges.ts";
+import { dynamoAcknowledgedVersionsSurvive } from "../../../properties/systems/dynamo/invariants/dynamo-acknowledged-versions-survive.ts";
+import { dynamoSiblingsAreConcurrent } from "../../../properties/systems/dynamo/invariants/dynamo-siblings-are-concurrent.ts";
+import { dynamoVectorClocksMatchContext } from "../../../properties/systems/dynamo/invariants/dynamo-vector-clocks-match-context.ts";
+import { dynamoVersionIdsAreUnique } from "../../../properties/systems/dynamo/invariants/dynamo-version-ids-are-unique.ts";
+import { dynamoWritesReachWDisks } from "../../../properties/systems/dynamo/invariants/dynamo-writes-reach-w-disks.ts";
 import type { ScriptedRequest } from "../../../sim/client/request-log/written-log.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";

@@ -1,8 +1,11 @@
 /** Draws short Dynamo runs for `quorate fuzz`. */
 
-import { computeAntiEntropyTime, computeGossipTime } from "../../../properties/dynamo/timing.ts";
 import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
 import { getSystemTiming } from "../../../properties/system-checks.ts";
+import {
+  computeAntiEntropyTime,
+  computeGossipTime,
+} from "../../../properties/systems/dynamo/timing.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { closedLoop, openLoop, type Workload } from "../../../sim/client/workload/workload.ts";

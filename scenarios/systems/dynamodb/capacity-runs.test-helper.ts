@@ -1,16 +1,16 @@
 /** Short runs of one table that all capacity checks examine, including those of fuzz runs. */
 
-import { dynamodbChecks } from "../../../properties/dynamodb/checks.ts";
-import { detailedInvariants } from "../../../properties/dynamodb/detailed-invariants.ts";
 import type { Invariant } from "../../../properties/property.ts";
 import { underTest } from "../../../properties/system-checks.ts";
+import { dynamodbChecks } from "../../../properties/systems/dynamodb/checks.ts";
+import { detailedInvariants } from "../../../properties/systems/dynamodb/detailed-invariants.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { hotSpot, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { type Load, openLoop } from "../../../sim/client/workload/workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { ms } from "../../../sim/kernel/time.ts";
-import { region } from "../../../sim/parts/region.ts";
+import { region } from "../../../sim/parts/replication/region.ts";
 import { dynamodbDriver } from "../../../sim/systems/dynamodb/driver.ts";
 import type { Capacity, TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { runScenario } from "../../engine/run.ts";

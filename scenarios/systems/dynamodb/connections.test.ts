@@ -10,7 +10,7 @@ import { pause } from "../../../sim/faults/pause.ts";
 import { restart } from "../../../sim/faults/restart.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import { region } from "../../../sim/parts/region.ts";
+import { region } from "../../../sim/parts/replication/region.ts";
 import { runScenario } from "../../engine/run.ts";
 import type { Scenario } from "../../engine/scenario.ts";
 import { dynamodb, fleet } from "../dynamodb.ts";

@@ -1,9 +1,9 @@
 import test from "ava";
-import { dynamodbChecks } from "../../../properties/dynamodb/checks.ts";
-import { followersHonorLeases } from "../../../properties/dynamodb/detailed-invariants/followers-honor-leases.ts";
-import { propagatedPositionsAreDurable } from "../../../properties/dynamodb/detailed-invariants/propagated-positions-are-durable.ts";
 import type { Invariant } from "../../../properties/property.ts";
 import { underTest } from "../../../properties/system-checks.ts";
+import { dynamodbChecks } from "../../../properties/systems/dynamodb/checks.ts";
+import { followersHonorLeases } from "../../../properties/systems/dynamodb/detailed-invariants/followers-honor-leases.ts";
+import { propagatedPositionsAreDurable } from "../../../properties/systems/dynamodb/detailed-invariants/propagated-positions-are-durable.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { oneWayPartition } from "../../../sim/faults/one-way-cut.ts";

@@ -7,7 +7,7 @@ import type { Address, Role } from "../../../sim/kernel/role.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { place } from "../../../sim/kernel/topology.ts";
-import leaderCrash from "../../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
 import { runScenario } from "../../engine/run.ts";
 
 function run(faults: readonly FaultSpec[], changes: Record<string, string> = {}) {

@@ -5,7 +5,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { oneWayPartition } from "../../../sim/faults/one-way-cut.ts";
 import { zoneOutage } from "../../../sim/faults/zone-outage.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import { region } from "../../../sim/parts/region.ts";
+import { region } from "../../../sim/parts/replication/region.ts";
 import { runScenario } from "../../engine/run.ts";
 import type { Scenario } from "../../engine/scenario.ts";
 import { dynamodb, fleet } from "../dynamodb.ts";

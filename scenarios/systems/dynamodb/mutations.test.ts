@@ -1,9 +1,9 @@
 /** Each test patches one bug into a role, and expects an invariant to report it. */
 
 import test from "ava";
-import { dynamodbChecks } from "../../../properties/dynamodb/checks.ts";
-import { detailedInvariants } from "../../../properties/dynamodb/detailed-invariants.ts";
 import { underTest } from "../../../properties/system-checks.ts";
+import { dynamodbChecks } from "../../../properties/systems/dynamodb/checks.ts";
+import { detailedInvariants } from "../../../properties/systems/dynamodb/detailed-invariants.ts";
 import type { Mix } from "../../../sim/client/workload/mix.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
@@ -12,7 +12,7 @@ import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { startElection } from "../../../sim/parts/consensus/election.ts";
 import { takeOver } from "../../../sim/parts/consensus/takeover.ts";
-import { truncateAfter } from "../../../sim/parts/replicated-log.ts";
+import { truncateAfter } from "../../../sim/parts/replication/replicated-log.ts";
 import { globalAdmissionControl } from "../../../sim/systems/dynamodb/admission/global-admission-control.ts";
 import { dynamodbDriver } from "../../../sim/systems/dynamodb/driver.ts";
 import { createGroupContext } from "../../../sim/systems/dynamodb/replication-group/group.ts";

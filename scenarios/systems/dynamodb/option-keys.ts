@@ -1,7 +1,7 @@
 /** The keys that the options of `dynamodb()` and `fleet()` may have. */
 
-import { acceptKeys, type OptionKeys } from "../../../sim/parts/options.ts";
-import { acceptAliases } from "../../../sim/parts/resolve-aliases.ts";
+import { acceptKeys, type OptionKeys } from "../../../sim/parts/settings/options.ts";
+import { acceptAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
 import { type AliasedConfig, configure } from "../../../sim/systems/dynamodb/config.ts";
 import type { FleetOptions } from "../../../sim/systems/dynamodb/fleet.ts";
 import type { DynamoOptions } from "../../../sim/systems/dynamodb/system.ts";

@@ -6,7 +6,7 @@ import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { zoneOutage } from "../../../sim/faults/zone-outage.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import { region } from "../../../sim/parts/region.ts";
+import { region } from "../../../sim/parts/replication/region.ts";
 import type { TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { runWithObservers } from "../../engine/run.ts";
 import { scenario } from "../../engine/scenario.ts";

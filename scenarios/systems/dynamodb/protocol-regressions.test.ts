@@ -7,8 +7,8 @@ import { clockOffset } from "../../../sim/faults/clock-offset.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";
 import { restart } from "../../../sim/faults/restart.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import { createMultiRegionTopology } from "../../../sim/parts/region.ts";
-import type { Lsn } from "../../../sim/parts/replicated-log.ts";
+import { createMultiRegionTopology } from "../../../sim/parts/replication/region.ts";
+import type { Lsn } from "../../../sim/parts/replication/replicated-log.ts";
 import { configure } from "../../../sim/systems/dynamodb/config.ts";
 import type {
   Timestamp,

@@ -3,7 +3,7 @@
 import type { SystemUnderTest } from "../../../properties/system-checks.ts";
 import type { Zone } from "../../../sim/kernel/system.ts";
 import { minutes, seconds } from "../../../sim/kernel/time.ts";
-import { suggestNearest } from "../../../sim/parts/nearest.ts";
+import { suggestNearest } from "../../../sim/parts/text/nearest.ts";
 import { configure } from "../../../sim/systems/dynamodb/config.ts";
 import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts";

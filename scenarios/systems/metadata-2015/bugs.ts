@@ -1,8 +1,8 @@
 /** The catalog of injectable bugs in the metadata service of the 2015 outage. */
 
-import { metadataLeasesWithinGrants } from "../../../properties/metadata-2015/finals/metadata-leases-within-grants.ts";
-import { metadataServingRequiresALease } from "../../../properties/metadata-2015/finals/metadata-serving-requires-a-lease.ts";
-import { metadataWorkIsConstant } from "../../../properties/metadata-2015/finals/metadata-work-is-constant.ts";
+import { metadataLeasesWithinGrants } from "../../../properties/systems/metadata-2015/finals/metadata-leases-within-grants.ts";
+import { metadataServingRequiresALease } from "../../../properties/systems/metadata-2015/finals/metadata-serving-requires-a-lease.ts";
+import { metadataWorkIsConstant } from "../../../properties/systems/metadata-2015/finals/metadata-work-is-constant.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";

@@ -3,18 +3,18 @@
  * reproduces it.
  */
 
-import { linearizable } from "../../../properties/histories/linearizable.ts";
-import { neverBackInTime } from "../../../properties/histories/never-back-in-time.ts";
-import { progressDuringFaults } from "../../../properties/histories/progress-during-faults.ts";
-import { transactionsSerializable } from "../../../properties/histories/transactions-serializable.ts";
-import { mongodbMembersConverge } from "../../../properties/mongodb/finals/mongodb-members-converge.ts";
-import { mongodbIsolatedPrimariesStepDown } from "../../../properties/mongodb/invariants/mongodb-isolated-primaries-step-down.ts";
-import { mongodbMajorityWritesSurvive } from "../../../properties/mongodb/invariants/mongodb-majority-writes-survive.ts";
-import { mongodbOnePrimaryPerTerm } from "../../../properties/mongodb/invariants/mongodb-one-primary-per-term.ts";
-import { mongodbPriority0NeverLeads } from "../../../properties/mongodb/invariants/mongodb-priority-0-never-leads.ts";
-import { mongodbResponsesMatchOplog } from "../../../properties/mongodb/invariants/mongodb-responses-match-oplog.ts";
-import { mongodbWritesApplyOnce } from "../../../properties/mongodb/invariants/mongodb-writes-apply-once.ts";
-import { mongodbWritesMeetWriteConcern } from "../../../properties/mongodb/invariants/mongodb-writes-meet-write-concern.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
+import { neverBackInTime } from "../../../properties/checks/histories/never-back-in-time.ts";
+import { progressDuringFaults } from "../../../properties/checks/histories/progress-during-faults.ts";
+import { transactionsSerializable } from "../../../properties/checks/histories/transactions-serializable.ts";
+import { mongodbMembersConverge } from "../../../properties/systems/mongodb/finals/mongodb-members-converge.ts";
+import { mongodbIsolatedPrimariesStepDown } from "../../../properties/systems/mongodb/invariants/mongodb-isolated-primaries-step-down.ts";
+import { mongodbMajorityWritesSurvive } from "../../../properties/systems/mongodb/invariants/mongodb-majority-writes-survive.ts";
+import { mongodbOnePrimaryPerTerm } from "../../../properties/systems/mongodb/invariants/mongodb-one-primary-per-term.ts";
+import { mongodbPriority0NeverLeads } from "../../../properties/systems/mongodb/invariants/mongodb-priority-0-never-leads.ts";
+import { mongodbResponsesMatchOplog } from "../../../properties/systems/mongodb/invariants/mongodb-responses-match-oplog.ts";
+import { mongodbWritesApplyOnce } from "../../../properties/systems/mongodb/invariants/mongodb-writes-apply-once.ts";
+import { mongodbWritesMeetWriteConcern } from "../../../properties/systems/mongodb/invariants/mongodb-writes-meet-write-concern.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

@@ -3,12 +3,12 @@
  * scenario that reproduces it.
  */
 
-import { transactionsSerializable } from "../../../properties/histories/transactions-serializable.ts";
-import { relationalServersConverge } from "../../../properties/relational/finals/relational-servers-converge.ts";
-import { relationalCommitsMeetDurabilityLevel } from "../../../properties/relational/invariants/relational-commits-meet-durability-level.ts";
-import { relationalIndexesNeverLag } from "../../../properties/relational/invariants/relational-indexes-never-lag.ts";
-import { relationalOldPrimariesAreFenced } from "../../../properties/relational/invariants/relational-old-primaries-are-fenced.ts";
-import { relationalSynchronousCommitsSurvive } from "../../../properties/relational/invariants/relational-synchronous-commits-survive.ts";
+import { transactionsSerializable } from "../../../properties/checks/histories/transactions-serializable.ts";
+import { relationalServersConverge } from "../../../properties/systems/relational/finals/relational-servers-converge.ts";
+import { relationalCommitsMeetDurabilityLevel } from "../../../properties/systems/relational/invariants/relational-commits-meet-durability-level.ts";
+import { relationalIndexesNeverLag } from "../../../properties/systems/relational/invariants/relational-indexes-never-lag.ts";
+import { relationalOldPrimariesAreFenced } from "../../../properties/systems/relational/invariants/relational-old-primaries-are-fenced.ts";
+import { relationalSynchronousCommitsSurvive } from "../../../properties/systems/relational/invariants/relational-synchronous-commits-survive.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { TransactionChoice } from "../../../sim/client/workload/transaction-choice.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
 import { toStandardMetric } from "../../../properties/metrics/metric-aliases.ts";
-import { nameText } from "../../../properties/number-text.ts";
-import { relationalChecks } from "../../../properties/relational/checks.ts";
+import { nameText } from "../../../properties/outcome/number-text.ts";
+import { relationalChecks } from "../../../properties/systems/relational/checks.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";

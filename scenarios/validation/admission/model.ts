@@ -9,7 +9,7 @@ import {
   toSeconds,
   us,
 } from "../../../sim/kernel/time.ts";
-import { count, duration, type Values } from "../../../sim/parts/setting.ts";
+import { count, duration, type Values } from "../../../sim/parts/settings/setting.ts";
 import {
   fullBucket,
   type TokenBucket,

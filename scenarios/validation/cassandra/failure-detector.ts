@@ -2,7 +2,7 @@ import { crash, crashFault } from "../../../sim/faults/crash.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { type Duration, ms, type SimTime, seconds } from "../../../sim/kernel/time.ts";
-import { count, duration, type Values } from "../../../sim/parts/setting.ts";
+import { count, duration, type Values } from "../../../sim/parts/settings/setting.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import { estimateMean } from "../estimates.ts";
 import type { Model, SampleOptions } from "../model.ts";

@@ -1,6 +1,6 @@
 import type { Batch, Get, Request, RequestId } from "../../../sim/client/operation.ts";
 import { type Duration, ms, toMs, us } from "../../../sim/kernel/time.ts";
-import { choice, count, duration, type Values } from "../../../sim/parts/setting.ts";
+import { choice, count, duration, type Values } from "../../../sim/parts/settings/setting.ts";
 import { average, estimateMean, estimateQuantile } from "../estimates.ts";
 import type { Model, SampleOptions } from "../model.ts";
 import { createPut, maxWait, runSteps, table } from "./run.ts";

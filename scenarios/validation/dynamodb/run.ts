@@ -6,7 +6,7 @@ import type { Address, Effects, Role } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import type { Stored } from "../../../sim/kernel/system.ts";
 import { at, between, type Duration, type LocalTime, seconds } from "../../../sim/kernel/time.ts";
-import { region } from "../../../sim/parts/region.ts";
+import { region } from "../../../sim/parts/replication/region.ts";
 import { type FleetOptions, fleet } from "../../../sim/systems/dynamodb/fleet.ts";
 import { computeMessageBytes } from "../../../sim/systems/dynamodb/request-path/requests.ts";
 import { placeOnOwnMachine } from "../model.ts";

@@ -3,7 +3,7 @@ import { uniform } from "../../../sim/kernel/random/distribution.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, ms, seconds } from "../../../sim/kernel/time.ts";
-import { count } from "../../../sim/parts/setting.ts";
+import { count } from "../../../sim/parts/settings/setting.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import { relational } from "../../../sim/systems/relational/system.ts";
 import { estimateProportion } from "../estimates.ts";

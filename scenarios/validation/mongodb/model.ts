@@ -1,7 +1,7 @@
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds, toMs } from "../../../sim/kernel/time.ts";
-import { distribution } from "../../../sim/parts/distribution-text.ts";
-import { choice, count, duration, share } from "../../../sim/parts/setting.ts";
+import { choice, count, duration, share } from "../../../sim/parts/settings/setting.ts";
+import { distribution } from "../../../sim/parts/text/distribution-text.ts";
 import { estimateMean, estimateQuantile } from "../estimates.ts";
 import type { Model } from "../model.ts";
 import { type FailoverTimes, runFailovers } from "./failover.ts";

@@ -2,7 +2,7 @@ import { constant } from "../../../sim/kernel/random/distribution.ts";
 import type { Address, Effects, Role } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, seconds, us } from "../../../sim/kernel/time.ts";
-import { count } from "../../../sim/parts/setting.ts";
+import { count } from "../../../sim/parts/settings/setting.ts";
 import { estimateProportion } from "../estimates.ts";
 import { type Model, placeOnOwnMachine, type SampleOptions } from "../model.ts";
 import { findQuorumError } from "./quorum-settings.ts";

@@ -1,6 +1,6 @@
 import { type Duration, ms, toMs } from "../../../sim/kernel/time.ts";
-import { distribution, parseDistribution } from "../../../sim/parts/distribution-text.ts";
-import { count, duration, onOff, share } from "../../../sim/parts/setting.ts";
+import { count, duration, onOff, share } from "../../../sim/parts/settings/setting.ts";
+import { distribution, parseDistribution } from "../../../sim/parts/text/distribution-text.ts";
 import { estimateProportion, estimateQuantile } from "../estimates.ts";
 import type { Model } from "../model.ts";
 import { fittedDelays } from "./delays.ts";

@@ -1,6 +1,6 @@
 /** The quorum sizes that the PBS and Dynamo models share. */
 
-import { count } from "../../../sim/parts/setting.ts";
+import { count } from "../../../sim/parts/settings/setting.ts";
 
 export function createQuorumSettings(source: string) {
   const quorum = (meaning: string) => count({ default: 1, min: 1, meaning, source });

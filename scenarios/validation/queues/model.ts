@@ -2,8 +2,8 @@ import { quantile as sortedQuantile } from "../../../properties/metrics/quantile
 import { exponential } from "../../../sim/kernel/random/distribution.ts";
 import { computeDistributionMean } from "../../../sim/kernel/random/distribution-statistics.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import { distribution } from "../../../sim/parts/distribution-text.ts";
-import { count, share } from "../../../sim/parts/setting.ts";
+import { count, share } from "../../../sim/parts/settings/setting.ts";
+import { distribution } from "../../../sim/parts/text/distribution-text.ts";
 import { average, estimateByBatches } from "../estimates.ts";
 import { type Model, ratio } from "../model.ts";
 import { type QueueResults, runQueue } from "./run.ts";

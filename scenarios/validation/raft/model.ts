@@ -1,8 +1,8 @@
 import { constant, uniform } from "../../../sim/kernel/random/distribution.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { type Duration, ms, seconds, toMs } from "../../../sim/kernel/time.ts";
-import { distribution } from "../../../sim/parts/distribution-text.ts";
-import { count, duration, onOff, share, type Values } from "../../../sim/parts/setting.ts";
+import { count, duration, onOff, share, type Values } from "../../../sim/parts/settings/setting.ts";
+import { distribution } from "../../../sim/parts/text/distribution-text.ts";
 import { estimateMean, estimateProportion, estimateQuantile } from "../estimates.ts";
 import type { Model, SampleOptions } from "../model.ts";
 import { type Election, type ElectionTrials, runElections } from "./elections.ts";

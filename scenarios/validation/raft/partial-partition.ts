@@ -2,7 +2,7 @@ import { oneWayCutFault, oneWayPartition } from "../../../sim/faults/one-way-cut
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, ms, type SimTime, seconds } from "../../../sim/kernel/time.ts";
-import { duration, onOff } from "../../../sim/parts/setting.ts";
+import { duration, onOff } from "../../../sim/parts/settings/setting.ts";
 import { createRaftCluster } from "../../../sim/systems/raft-election/cluster.ts";
 import { estimateProportion } from "../estimates.ts";
 import type { Model, SampleOptions } from "../model.ts";

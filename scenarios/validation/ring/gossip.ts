@@ -1,7 +1,7 @@
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, ms, seconds } from "../../../sim/kernel/time.ts";
-import { count } from "../../../sim/parts/setting.ts";
+import { count } from "../../../sim/parts/settings/setting.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import { dynamo } from "../../../sim/systems/dynamo/system.ts";
 import { estimateMean } from "../estimates.ts";

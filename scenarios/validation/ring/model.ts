@@ -1,7 +1,7 @@
 import { createStreams } from "../../../sim/kernel/random/random.ts";
-import { ringSize } from "../../../sim/parts/hash-ring.ts";
-import { createRingLayout, type RingStrategy } from "../../../sim/parts/ring-layout.ts";
-import { choice, count, type Values } from "../../../sim/parts/setting.ts";
+import { ringSize } from "../../../sim/parts/replication/hash-ring.ts";
+import { createRingLayout, type RingStrategy } from "../../../sim/parts/replication/ring-layout.ts";
+import { choice, count, type Values } from "../../../sim/parts/settings/setting.ts";
 import { average, estimateMean } from "../estimates.ts";
 import type { Model, SampleOptions } from "../model.ts";
 

@@ -1,5 +1,5 @@
 import type { Stored } from "../../kernel/system.ts";
-import { readUnits, writeUnits } from "../../parts/capacity-units.ts";
+import { readUnits, writeUnits } from "../../parts/items/capacity-units.ts";
 import { sortKeyBytes, toItemKey } from "../item-key.ts";
 import { attributeBytes, drawInitialAttributes } from "../workload/attributes.ts";
 import { listKnownKeys } from "../workload/keys.ts";

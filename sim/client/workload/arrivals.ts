@@ -8,7 +8,7 @@ import {
   sampler,
 } from "../../kernel/random/distribution.ts";
 import { type Duration, type LocalTime, us } from "../../kernel/time.ts";
-import { type OptionKeys, validateOptions } from "../../parts/options.ts";
+import { type OptionKeys, validateOptions } from "../../parts/settings/options.ts";
 
 /**
  * Open-loop Poisson arrivals, which do not wait for responses. The rate is the total over all

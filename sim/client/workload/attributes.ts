@@ -1,7 +1,7 @@
 /** Generates the attributes that puts give their items, for use as index keys. */
 
 import { type LocalTime, toSeconds } from "../../kernel/time.ts";
-import { keyHash } from "../../parts/key-hash.ts";
+import { keyHash } from "../../parts/items/key-hash.ts";
 import type { Call } from "../call.ts";
 import { type ItemKey, itemName, sortKeyBytes } from "../item-key.ts";
 import type { Attributes, SortKey } from "../operation.ts";

@@ -2,7 +2,7 @@
 
 import { assertNever } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
-import { validateOptions } from "../../parts/options.ts";
+import { validateOptions } from "../../parts/settings/options.ts";
 import type { CreatedItems } from "./created-items.ts";
 import type { SortState } from "./sort-keys.ts";
 import { createZipf, type Zipf } from "./zipf.ts";

@@ -2,7 +2,7 @@
 
 import { assertNever } from "../../kernel/assert.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import type { TableKeyNames } from "../../parts/primary-key.ts";
+import type { TableKeyNames } from "../../parts/items/primary-key.ts";
 import type { Consistency, SortKey, SortKeyCondition } from "../operation.ts";
 import { ulidTime } from "./sort-keys.ts";
 

@@ -1,7 +1,7 @@
 import test from "ava";
 import { createStreams } from "../../kernel/random/random.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import { writeUnits } from "../../parts/capacity-units.ts";
+import { writeUnits } from "../../parts/items/capacity-units.ts";
 import { firstKeyState } from "./keys.ts";
 import { nextCall } from "./next-call.ts";
 import { preset, presets } from "./presets.ts";

@@ -1,7 +1,7 @@
 /** Named workloads based on published benchmarks and traces. */
 
-import { suggestNearest } from "../../parts/nearest.ts";
-import { validateOptions } from "../../parts/options.ts";
+import { validateOptions } from "../../parts/settings/options.ts";
+import { suggestNearest } from "../../parts/text/nearest.ts";
 import { poisson } from "./arrivals.ts";
 import { type KeyChoice, latest, zipf } from "./keys.ts";
 import type { Mix } from "./mix.ts";

@@ -1,4 +1,4 @@
-import { validateOptions } from "../../parts/options.ts";
+import { validateOptions } from "../../parts/settings/options.ts";
 import { type ScriptedRequest, writtenLog } from "../request-log/written-log.ts";
 import type { RecordedWorkload } from "./workload.ts";
 

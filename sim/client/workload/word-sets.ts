@@ -4,7 +4,7 @@
  * union (DeCandia et al., SOSP 2007, §4.4).
  */
 
-import type { Value } from "../../parts/condition.ts";
+import type { Value } from "../../parts/items/condition.ts";
 import type { Done } from "../operation.ts";
 
 export type SetChange =

@@ -1,6 +1,6 @@
 /** The keys that a workload and its parts may have. */
 
-import type { OptionKeys } from "../../parts/options.ts";
+import type { OptionKeys } from "../../parts/settings/options.ts";
 import type { Mix } from "./mix.ts";
 import type { IndexQueries, Paging } from "./page-choice.ts";
 import type { TransactionChoice } from "./transaction-choice.ts";

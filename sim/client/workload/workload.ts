@@ -1,7 +1,7 @@
 /** A workload is plain data that describes what clients request and when. */
 
 import type { Distribution } from "../../kernel/random/distribution.ts";
-import { type OptionKeys, validateOptions } from "../../parts/options.ts";
+import { type OptionKeys, validateOptions } from "../../parts/settings/options.ts";
 import type { Consistency } from "../operation.ts";
 import type { RecordedLog } from "../request-log/recorded-log.ts";
 import type { ReservedIds } from "../scripted-ids.ts";

@@ -4,7 +4,7 @@
  */
 
 import { InvariantViolation } from "../../kernel/assert.ts";
-import { type Lsn, recordAt } from "../replicated-log.ts";
+import { type Lsn, recordAt } from "../replication/replicated-log.ts";
 import type { Context } from "./context.ts";
 import { type Entry, getMembershipChange } from "./entry.ts";
 import { handOverIfReady } from "./hand-over.ts";

@@ -6,8 +6,8 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { Ballot } from "../ballot.ts";
-import type { Lsn } from "../replicated-log.ts";
+import type { Ballot } from "../replication/ballot.ts";
+import type { Lsn } from "../replication/replicated-log.ts";
 import type { Entry } from "./entry.ts";
 import type { GroupEffects } from "./messages.ts";
 import type { MemberState } from "./state.ts";

@@ -1,7 +1,7 @@
 /** Makes a follower apply committed records `applyDelay` after it learns of them. */
 
 import { after, between, type Duration } from "../../kernel/time.ts";
-import { type Lsn, recordAt } from "../replicated-log.ts";
+import { type Lsn, recordAt } from "../replication/replicated-log.ts";
 import { applyUpTo } from "./commit.ts";
 import type { Context } from "./context.ts";
 import { type Entry, getMembershipChange } from "./entry.ts";

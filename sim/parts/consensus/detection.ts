@@ -12,7 +12,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import { between, type Duration } from "../../kernel/time.ts";
-import { majority } from "../quorum.ts";
+import { majority } from "../replication/quorum.ts";
 import type { Context } from "./context.ts";
 import { startElection } from "./election.ts";
 import type { Entry } from "./entry.ts";

@@ -9,9 +9,9 @@
 
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
-import { type Ballot, createNextBallot, noBallot } from "../ballot.ts";
-import { majority } from "../quorum.ts";
-import { type Lsn, recordsBetween } from "../replicated-log.ts";
+import { type Ballot, createNextBallot, noBallot } from "../replication/ballot.ts";
+import { majority } from "../replication/quorum.ts";
+import { type Lsn, recordsBetween } from "../replication/replicated-log.ts";
 import type { Context } from "./context.ts";
 import { type Entry, getMembershipChange } from "./entry.ts";
 import { promiseBallot } from "./follower.ts";

@@ -3,8 +3,8 @@
  */
 
 import type { Address } from "../../kernel/role.ts";
-import type { Ballot } from "../ballot.ts";
-import type { Positioned } from "../replicated-log.ts";
+import type { Ballot } from "../replication/ballot.ts";
+import type { Positioned } from "../replication/replicated-log.ts";
 
 export interface Entry extends Positioned {
   /** The ballot under which the record was most recently proposed. */

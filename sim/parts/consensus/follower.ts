@@ -7,8 +7,8 @@
 
 import type { Address } from "../../kernel/role.ts";
 import { after, type LocalTime } from "../../kernel/time.ts";
-import type { Ballot } from "../ballot.ts";
-import type { Lsn } from "../replicated-log.ts";
+import type { Ballot } from "../replication/ballot.ts";
+import type { Lsn } from "../replication/replicated-log.ts";
 import { applyUpTo } from "./commit.ts";
 import type { Context } from "./context.ts";
 import { deferApply } from "./delayed-apply.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { Ballot } from "../ballot.ts";
-import type { Lsn } from "../replicated-log.ts";
+import type { Ballot } from "../replication/ballot.ts";
+import type { Lsn } from "../replication/replicated-log.ts";
 import { b, c, member } from "./member.test-helper.ts";
 import { onGroupMessage } from "./member.ts";
 import { registerSettings } from "./register.test-helper.ts";

@@ -11,8 +11,8 @@
  */
 
 import { after, between, type Duration, type LocalTime } from "../../kernel/time.ts";
-import { noBallot } from "../ballot.ts";
-import { majority } from "../quorum.ts";
+import { noBallot } from "../replication/ballot.ts";
+import { majority } from "../replication/quorum.ts";
 import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import type { GroupEffects } from "./messages.ts";

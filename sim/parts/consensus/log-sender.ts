@@ -5,7 +5,7 @@
 import { InvariantViolation } from "../../kernel/assert.ts";
 import type { Address } from "../../kernel/role.ts";
 import { after } from "../../kernel/time.ts";
-import { type Lsn, recordsBetween } from "../replicated-log.ts";
+import { type Lsn, recordsBetween } from "../replication/replicated-log.ts";
 import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import { sumRecordBytes } from "./log.ts";

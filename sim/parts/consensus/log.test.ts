@@ -1,6 +1,6 @@
 import test from "ava";
-import type { Ballot } from "../ballot.ts";
-import { type Lsn, recordsBetween } from "../replicated-log.ts";
+import type { Ballot } from "../replication/ballot.ts";
+import { type Lsn, recordsBetween } from "../replication/replicated-log.ts";
 import type { Entry } from "./entry.ts";
 import { b, entry, member } from "./member.test-helper.ts";
 import { onGroupMessage, onGroupPersisted } from "./member.ts";

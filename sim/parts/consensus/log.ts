@@ -8,7 +8,7 @@ import {
   recordAt,
   recordsBetween,
   truncateAfter,
-} from "../replicated-log.ts";
+} from "../replication/replicated-log.ts";
 import { type Entry, isLeaderNoOp, isLeftOver } from "./entry.ts";
 import { noteLogged } from "./membership.ts";
 import type { Append, GroupEffects } from "./messages.ts";

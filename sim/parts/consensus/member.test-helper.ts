@@ -5,8 +5,8 @@
 import { EffectBuffer } from "../../kernel/effect-buffer.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { Ballot } from "../ballot.ts";
-import type { Lsn } from "../replicated-log.ts";
+import type { Ballot } from "../replication/ballot.ts";
+import type { Lsn } from "../replication/replicated-log.ts";
 import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import { syncProgress } from "./membership.ts";

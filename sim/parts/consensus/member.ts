@@ -8,7 +8,7 @@
 
 import { assertNever } from "../../kernel/assert.ts";
 import type { Address } from "../../kernel/role.ts";
-import type { Ballot } from "../ballot.ts";
+import type { Ballot } from "../replication/ballot.ts";
 import { commit, sendCommitNotice } from "./commit.ts";
 import type { Context } from "./context.ts";
 import { onApplyTimer } from "./delayed-apply.ts";

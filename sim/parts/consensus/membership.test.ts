@@ -1,7 +1,7 @@
 import test from "ava";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { Lsn } from "../replicated-log.ts";
+import type { Lsn } from "../replication/replicated-log.ts";
 import { putRecord } from "./log.ts";
 import { a, b, c, entry, member } from "./member.test-helper.ts";
 import { findMembershipChangeBlocker } from "./membership.ts";

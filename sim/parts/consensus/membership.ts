@@ -6,7 +6,7 @@
  */
 
 import type { LocalTime } from "../../kernel/time.ts";
-import type { Lsn } from "../replicated-log.ts";
+import type { Lsn } from "../replication/replicated-log.ts";
 import { type Entry, getMembershipChange, isLeaderNoOp } from "./entry.ts";
 import { hasConsensusBug } from "./settings.ts";
 import type { MemberState, Membership, Progress } from "./state.ts";

@@ -2,8 +2,8 @@
 
 import type { Effects } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import type { Ballot } from "../ballot.ts";
-import type { Lsn } from "../replicated-log.ts";
+import type { Ballot } from "../replication/ballot.ts";
+import type { Lsn } from "../replication/replicated-log.ts";
 import type { Entry } from "./entry.ts";
 
 /**

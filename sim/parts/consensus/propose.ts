@@ -4,7 +4,7 @@
  */
 
 import type { LocalTime } from "../../kernel/time.ts";
-import { append } from "../replicated-log.ts";
+import { append } from "../replication/replicated-log.ts";
 import type { Entry } from "./entry.ts";
 import { wakeHeartbeats } from "./lease.ts";
 import { persistRecords, putRecord } from "./log.ts";

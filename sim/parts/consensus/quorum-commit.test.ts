@@ -1,6 +1,6 @@
 import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
-import type { Lsn } from "../replicated-log.ts";
+import type { Lsn } from "../replication/replicated-log.ts";
 import { b, c, entry, member } from "./member.test-helper.ts";
 import { onGroupMessage, onGroupPersisted } from "./member.ts";
 import { propose } from "./propose.ts";

@@ -1,7 +1,7 @@
 /** The commit rule: a record is committed once it is durable on a quorum (ATC '22, §3). */
 
-import { majority, positionReachedBy } from "../quorum.ts";
-import type { Lsn } from "../replicated-log.ts";
+import { majority, positionReachedBy } from "../replication/quorum.ts";
+import type { Lsn } from "../replication/replicated-log.ts";
 import type { Entry } from "./entry.ts";
 import { hasConsensusBug } from "./settings.ts";
 import { ballotAt, type MemberState } from "./state.ts";

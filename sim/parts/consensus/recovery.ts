@@ -11,8 +11,8 @@
 
 import type { Address } from "../../kernel/role.ts";
 import { after, type LocalTime } from "../../kernel/time.ts";
-import { type Ballot, noBallot } from "../ballot.ts";
-import { append, emptyLog, type Lsn } from "../replicated-log.ts";
+import { type Ballot, noBallot } from "../replication/ballot.ts";
+import { append, emptyLog, type Lsn } from "../replication/replicated-log.ts";
 import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import { adoptMembership, noteLogged } from "./membership.ts";

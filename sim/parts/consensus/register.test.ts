@@ -7,7 +7,7 @@ import type { Address, Role } from "../../kernel/role.ts";
 import { createSimulation } from "../../kernel/simulation.ts";
 import { at, ms, seconds } from "../../kernel/time.ts";
 import { place } from "../../kernel/topology.ts";
-import { recordsBetween } from "../replicated-log.ts";
+import { recordsBetween } from "../replication/replicated-log.ts";
 import { type RegisterMessage, registerMember, registerSettings } from "./register.test-helper.ts";
 import type { ConsensusBug } from "./settings.ts";
 

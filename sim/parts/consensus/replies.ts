@@ -5,8 +5,8 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { Ballot } from "../ballot.ts";
-import type { Lsn } from "../replicated-log.ts";
+import type { Ballot } from "../replication/ballot.ts";
+import type { Lsn } from "../replication/replicated-log.ts";
 import { commit } from "./commit.ts";
 import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";

@@ -2,8 +2,8 @@
 
 import type { Address } from "../../kernel/role.ts";
 import { after, type LocalTime } from "../../kernel/time.ts";
-import { type Ballot, noBallot } from "../ballot.ts";
-import { emptyLog, type Lsn } from "../replicated-log.ts";
+import { type Ballot, noBallot } from "../replication/ballot.ts";
+import { emptyLog, type Lsn } from "../replication/replicated-log.ts";
 import { applyUpTo } from "./commit.ts";
 import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";

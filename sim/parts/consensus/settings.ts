@@ -1,5 +1,5 @@
 import type { Duration } from "../../kernel/time.ts";
-import { resolveAliases, type WithOldNames } from "../resolve-aliases.ts";
+import { resolveAliases, type WithOldNames } from "../settings/resolve-aliases.ts";
 
 /**
  * The settings for replication, elections and leases. Each protocol supplies the values and their

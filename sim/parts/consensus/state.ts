@@ -2,8 +2,8 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import { type Ballot, getBallotProposer, noBallot } from "../ballot.ts";
-import { type Lsn, type ReplicatedLog, recordAt } from "../replicated-log.ts";
+import { type Ballot, getBallotProposer, noBallot } from "../replication/ballot.ts";
+import { type Lsn, type ReplicatedLog, recordAt } from "../replication/replicated-log.ts";
 import type { Entry, MembershipChange } from "./entry.ts";
 import type { ConsensusSettings, ReleasedConsensusSettings } from "./settings.ts";
 

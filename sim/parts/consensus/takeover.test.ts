@@ -1,7 +1,7 @@
 import test from "ava";
 import type { Address } from "../../kernel/role.ts";
-import { type Ballot, noBallot } from "../ballot.ts";
-import { type Lsn, recordsBetween } from "../replicated-log.ts";
+import { type Ballot, noBallot } from "../replication/ballot.ts";
+import { type Lsn, recordsBetween } from "../replication/replicated-log.ts";
 import { onPromised, requestPromises, startElection } from "./election.ts";
 import type { Entry } from "./entry.ts";
 import { beginHandOver } from "./hand-over.ts";

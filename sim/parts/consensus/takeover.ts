@@ -4,7 +4,7 @@
  * record of its own at position `ownFrom`. Committing that record commits everything before it.
  */
 
-import { type Lsn, recordAt, recordsBetween } from "../replicated-log.ts";
+import { type Lsn, recordAt, recordsBetween } from "../replication/replicated-log.ts";
 import type { Context } from "./context.ts";
 import type { Entry } from "./entry.ts";
 import { isLeftOver } from "./entry.ts";

@@ -9,8 +9,8 @@ import type { ReportingRequest } from "../../client/driver.ts";
 import type { Request } from "../../client/operation.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import { createDuplicateFilter, isDuplicate } from "../../parts/duplicate-filter.ts";
-import { sumTransactionBytes } from "../../parts/payload-bytes.ts";
+import { createDuplicateFilter, isDuplicate } from "../../parts/collections/duplicate-filter.ts";
+import { sumTransactionBytes } from "../../parts/items/payload-bytes.ts";
 import { describe } from "./describe.ts";
 import {
   closePool,

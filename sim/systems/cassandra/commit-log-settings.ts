@@ -1,7 +1,7 @@
 /** The settings of the commit log and of a graceful shutdown. */
 
 import { ms, seconds } from "../../kernel/time.ts";
-import { choice, duration } from "../../parts/setting.ts";
+import { choice, duration } from "../../parts/settings/setting.ts";
 
 export const commitLogSettings = {
   commitlogSync: choice({

@@ -1,7 +1,7 @@
 /** The settings of the driver's connections and of internode messaging. */
 
 import { ms, seconds } from "../../kernel/time.ts";
-import { duration, onOff } from "../../parts/setting.ts";
+import { duration, onOff } from "../../parts/settings/setting.ts";
 
 export const connectionSettings = {
   tokenAware: onOff({

@@ -1,5 +1,5 @@
 import { describeOperation, describeRequest } from "../../client/describe.ts";
-import { counted } from "../../parts/counted.ts";
+import { counted } from "../../parts/text/counted.ts";
 import type { CassandraMessage, CassandraRecord } from "./messages.ts";
 import type { Row } from "./rows.ts";
 

@@ -2,7 +2,7 @@
 
 import type { RequestId } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
-import type { DuplicateFilter } from "../../parts/duplicate-filter.ts";
+import type { DuplicateFilter } from "../../parts/collections/duplicate-filter.ts";
 import type { CassandraMessage } from "./messages.ts";
 import type { NodeSetup } from "./state.ts";
 import type { TimestampClock } from "./timestamps.ts";

@@ -2,7 +2,7 @@ import type { ConsistencyGuarantee, Driver } from "../../client/driver.ts";
 import type { RetryPolicy } from "../../client/retry-policy.ts";
 import type { EffectiveSetting } from "../../kernel/system.ts";
 import { seconds } from "../../kernel/time.ts";
-import { findSettingValue } from "../../parts/setting.ts";
+import { findSettingValue } from "../../parts/settings/setting.ts";
 import { readLevels, writeLevels } from "./levels.ts";
 
 const markAsWeaker = (levels: readonly string[]): Readonly<Record<string, ConsistencyGuarantee>> =>

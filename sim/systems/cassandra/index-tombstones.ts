@@ -4,7 +4,7 @@
  * (`TombstoneOverwhelmingException`).
  */
 
-import { getCachedRingPosition } from "../../parts/hash-ring.ts";
+import { getCachedRingPosition } from "../../parts/replication/hash-ring.ts";
 import { findRangeEnd } from "./placement.ts";
 import type { Row } from "./rows.ts";
 import type { NodeState } from "./state.ts";

@@ -2,7 +2,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import { getCachedRingPosition } from "../../parts/hash-ring.ts";
+import { getCachedRingPosition } from "../../parts/replication/hash-ring.ts";
 import { countIndexTombstones } from "./index-tombstones.ts";
 import type { CassandraEffects, Compare, IndexMatches, Search } from "./messages.ts";
 import { findRangeEnd } from "./placement.ts";

@@ -1,6 +1,6 @@
 /** Consistency levels: how many replicas, in which data centers, must respond to a request. */
 
-import { majority } from "../../parts/quorum.ts";
+import { majority } from "../../parts/replication/quorum.ts";
 
 export const readLevels = [
   "ONE",

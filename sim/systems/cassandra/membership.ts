@@ -9,7 +9,7 @@
 import type { Address } from "../../kernel/role.ts";
 import type { MembershipChange } from "../../kernel/system.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import { getCachedRingPosition } from "../../parts/hash-ring.ts";
+import { getCachedRingPosition } from "../../parts/replication/hash-ring.ts";
 import type { CassandraEffects, KeyedAcceptor, RingStatus, TakeOver } from "./messages.ts";
 import { getReplicasAt } from "./placement.ts";
 import { getRingStatus, noteStatus } from "./ring-status.ts";

@@ -3,7 +3,7 @@
 import type { Request, Response } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { NodeHash } from "../../parts/merkle-tree.ts";
+import type { NodeHash } from "../../parts/replication/merkle-tree.ts";
 import type { DriverMessage } from "./driver-messages.ts";
 import type { Acceptor, Ballot, Proposal, ReportedPaxosState } from "./paxos/proposal.ts";
 import type { KeyedRow, Row } from "./rows.ts";

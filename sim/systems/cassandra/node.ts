@@ -6,7 +6,7 @@
 import type { Done, Failed } from "../../client/operation.ts";
 import { type Address, type Role, shutdownSignal } from "../../kernel/role.ts";
 import { type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
-import { createDuplicateFilter, isDuplicate } from "../../parts/duplicate-filter.ts";
+import { createDuplicateFilter, isDuplicate } from "../../parts/collections/duplicate-filter.ts";
 import {
   onBatchLogged,
   onBatchTimeOut,

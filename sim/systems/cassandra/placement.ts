@@ -4,15 +4,15 @@
  */
 
 import type { Address } from "../../kernel/role.ts";
-import { getCachedRingPosition } from "../../parts/hash-ring.ts";
-import { majority } from "../../parts/quorum.ts";
-import { memoizeRecent } from "../../parts/recent-map.ts";
+import { memoizeRecent } from "../../parts/collections/recent-map.ts";
+import { getCachedRingPosition } from "../../parts/replication/hash-ring.ts";
+import { majority } from "../../parts/replication/quorum.ts";
 import {
   createRingLayout,
   listRangeOwners,
   type RingLayout,
   rangeEnd,
-} from "../../parts/ring-layout.ts";
+} from "../../parts/replication/ring-layout.ts";
 import { computeRequiredResponses, type RequiredResponses, type WriteLevel } from "./levels.ts";
 import { getReplicationFactor, listReplicationFactors } from "./replication-factors.ts";
 import { type Cluster, hasCassandraBug, type NodeSetup, type NodeState } from "./state.ts";

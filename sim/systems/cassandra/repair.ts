@@ -6,7 +6,7 @@
 import { fnv1a } from "../../kernel/fnv.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import { getCachedRingPosition } from "../../parts/hash-ring.ts";
+import { getCachedRingPosition } from "../../parts/replication/hash-ring.ts";
 import {
   compareHashes,
   emptyTree,
@@ -16,7 +16,7 @@ import {
   type NodeHash,
   rehash,
   rootIndex,
-} from "../../parts/merkle-tree.ts";
+} from "../../parts/replication/merkle-tree.ts";
 import type { CassandraEffects, Leaves, Synchronize, Tree, Validate } from "./messages.ts";
 import { findRangeEnd, getReplicasAt, listNodeRanges } from "./placement.ts";
 import { computeDigest, type KeyedRow } from "./rows.ts";

@@ -1,6 +1,6 @@
 /** The replication factor of each data center, as in `NetworkTopologyStrategy`. */
 
-import { didYouMean } from "../../parts/nearest.ts";
+import { didYouMean } from "../../parts/text/nearest.ts";
 import type { Config } from "./settings.ts";
 import type { NodeSetup } from "./state.ts";
 

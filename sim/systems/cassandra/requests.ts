@@ -3,7 +3,7 @@
 import type { Get, Request, Write } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import { resolveIndexName } from "../../parts/secondary-index.ts";
+import { resolveIndexName } from "../../parts/items/secondary-index.ts";
 import { coordinateBatch, isBatch } from "./batches.ts";
 import { coordinateCount } from "./counters.ts";
 import type { CassandraRejectionReason } from "./errors.ts";

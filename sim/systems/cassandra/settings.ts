@@ -4,7 +4,7 @@
  */
 
 import { ms, seconds } from "../../kernel/time.ts";
-import type { WithAliases } from "../../parts/resolve-aliases.ts";
+import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   choice,
   count,
@@ -13,7 +13,7 @@ import {
   onOff,
   text,
   type Values,
-} from "../../parts/setting.ts";
+} from "../../parts/settings/setting.ts";
 import type { Bug } from "./bugs.ts";
 import { commitLogSettings } from "./commit-log-settings.ts";
 import { connectionSettings } from "./connection-settings.ts";

@@ -7,9 +7,9 @@ import type { Delete, Get, Put, Query, RequestId } from "../../client/operation.
 import type { Address } from "../../kernel/role.ts";
 import type { MembershipChange, Stored } from "../../kernel/system.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import type { DuplicateFilter } from "../../parts/duplicate-filter.ts";
-import type { NodeHash } from "../../parts/merkle-tree.ts";
-import type { SecondaryIndex } from "../../parts/secondary-index.ts";
+import type { DuplicateFilter } from "../../parts/collections/duplicate-filter.ts";
+import type { SecondaryIndex } from "../../parts/items/secondary-index.ts";
+import type { NodeHash } from "../../parts/replication/merkle-tree.ts";
 import type { Bug } from "./bugs.ts";
 import type { ReadLevel, RequiredResponses, SerialLevel, WriteLevel } from "./levels.ts";
 import type { CassandraRecord, RingStatus } from "./messages.ts";

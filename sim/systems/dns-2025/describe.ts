@@ -1,5 +1,5 @@
 import { describeOperation, describeRequest, describeResponse } from "../../client/describe.ts";
-import { counted } from "../../parts/counted.ts";
+import { counted } from "../../parts/text/counted.ts";
 import type { DnsInternalMessage, DnsLogRecord, DnsMessage } from "./messages.ts";
 
 /** Formats messages and records for traces, such as "point endpoint 10 at plan 202". */

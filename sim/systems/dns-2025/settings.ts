@@ -6,8 +6,15 @@
  */
 
 import { ms, seconds } from "../../kernel/time.ts";
-import type { WithAliases } from "../../parts/resolve-aliases.ts";
-import { choice, count, defaults, duration, share, type Values } from "../../parts/setting.ts";
+import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
+import {
+  choice,
+  count,
+  defaults,
+  duration,
+  share,
+  type Values,
+} from "../../parts/settings/setting.ts";
 import type { Bug } from "./bugs.ts";
 
 export const settings = {

@@ -12,7 +12,7 @@ import {
   hashAt,
   type MerkleTree,
   rootIndex,
-} from "../../parts/merkle-tree.ts";
+} from "../../parts/replication/merkle-tree.ts";
 import type { Compare, DynamoEffects, Item, Leaves, Repair } from "./messages.ts";
 import { findRangeEnd, getHomeReplicas } from "./preference-list.ts";
 import { hasDynamoBug, type NodeState } from "./state.ts";

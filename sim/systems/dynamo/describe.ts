@@ -1,5 +1,5 @@
 import { describeOperation, describeRequest } from "../../client/describe.ts";
-import { counted } from "../../parts/counted.ts";
+import { counted } from "../../parts/text/counted.ts";
 import type { DynamoMessage, DynamoRecord, Item } from "./messages.ts";
 import { formatVersionId, type Versions } from "./versions.ts";
 

@@ -11,7 +11,7 @@ import {
   createDuplicateFilter,
   type DuplicateFilter,
   isDuplicate,
-} from "../../parts/duplicate-filter.ts";
+} from "../../parts/collections/duplicate-filter.ts";
 import { describe } from "./describe.ts";
 import type { DynamoMessage } from "./messages.ts";
 import { createTooFewReplicasError } from "./responses.ts";

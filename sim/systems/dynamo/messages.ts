@@ -2,7 +2,7 @@
 
 import type { Request, RequestId, Response } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
-import type { NodeHash } from "../../parts/merkle-tree.ts";
+import type { NodeHash } from "../../parts/replication/merkle-tree.ts";
 import type { Versions } from "./versions.ts";
 
 /** A client request that is being forwarded to its coordinator. */

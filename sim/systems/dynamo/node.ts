@@ -9,8 +9,8 @@
 import type { RequestId } from "../../client/operation.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import { createDuplicateFilter, isDuplicate } from "../../parts/duplicate-filter.ts";
-import { internNodeName } from "../../parts/vector-clock.ts";
+import { createDuplicateFilter, isDuplicate } from "../../parts/collections/duplicate-filter.ts";
+import { internNodeName } from "../../parts/replication/vector-clock.ts";
 import { onCompare, onLeaves, onRepair, startAntiEntropy } from "./anti-entropy.ts";
 import { replaceDisconnectedPeer } from "./coordination.ts";
 import { describe } from "./describe.ts";

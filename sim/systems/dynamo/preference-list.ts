@@ -4,14 +4,14 @@
  */
 
 import type { Address } from "../../kernel/role.ts";
-import { getCachedRingPosition } from "../../parts/hash-ring.ts";
-import { memoizeRecent } from "../../parts/recent-map.ts";
+import { memoizeRecent } from "../../parts/collections/recent-map.ts";
+import { getCachedRingPosition } from "../../parts/replication/hash-ring.ts";
 import {
   createRingLayout,
   listRangeOwners,
   type RingLayout,
   rangeEnd,
-} from "../../parts/ring-layout.ts";
+} from "../../parts/replication/ring-layout.ts";
 import type { Config } from "./settings.ts";
 import type { NodeSetup, NodeState, Target } from "./state.ts";
 

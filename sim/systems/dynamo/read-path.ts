@@ -7,7 +7,7 @@
 import type { Get } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { Value } from "../../parts/condition.ts";
+import type { Value } from "../../parts/items/condition.ts";
 import type { CallParameters } from "./coordination.ts";
 import {
   beginCall,

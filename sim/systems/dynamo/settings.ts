@@ -4,9 +4,16 @@
  */
 
 import { ms, seconds } from "../../kernel/time.ts";
-import type { WithAliases } from "../../parts/resolve-aliases.ts";
-import type { RingStrategy } from "../../parts/ring-layout.ts";
-import { choice, count, defaults, duration, onOff, type Values } from "../../parts/setting.ts";
+import type { RingStrategy } from "../../parts/replication/ring-layout.ts";
+import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
+import {
+  choice,
+  count,
+  defaults,
+  duration,
+  onOff,
+  type Values,
+} from "../../parts/settings/setting.ts";
 import type { Bug } from "./bugs.ts";
 
 export const settings = {

@@ -3,8 +3,8 @@
 import type { Request, RequestId, Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { DuplicateFilter } from "../../parts/duplicate-filter.ts";
-import type { MerkleTree } from "../../parts/merkle-tree.ts";
+import type { DuplicateFilter } from "../../parts/collections/duplicate-filter.ts";
+import type { MerkleTree } from "../../parts/replication/merkle-tree.ts";
 import type { Bug } from "./bugs.ts";
 import type { Config } from "./settings.ts";
 import type { Version, Versions } from "./versions.ts";

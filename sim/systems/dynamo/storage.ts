@@ -1,8 +1,8 @@
 /** A node's storage: its own keys with their Merkle trees, and hinted replicas for other nodes. */
 
 import type { Address } from "../../kernel/role.ts";
-import { getCachedRingPosition } from "../../parts/hash-ring.ts";
-import { emptyTree, getLeafIndex, rehash } from "../../parts/merkle-tree.ts";
+import { getCachedRingPosition } from "../../parts/replication/hash-ring.ts";
+import { emptyTree, getLeafIndex, rehash } from "../../parts/replication/merkle-tree.ts";
 import { mergeMembers } from "./membership.ts";
 import type { DynamoEffects, DynamoMessage, DynamoRecord } from "./messages.ts";
 import { findRangeEnd, getHomeReplicas } from "./preference-list.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { dynamoReplicasConverge } from "../../../properties/dynamo/finals/dynamo-replicas-converge.ts";
+import { dynamoReplicasConverge } from "../../../properties/systems/dynamo/finals/dynamo-replicas-converge.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { holds, reached, scenario } from "../../../scenarios/engine/scenario.ts";
 import { dynamo as underTest } from "../../../scenarios/systems/dynamo.ts";

@@ -6,7 +6,7 @@
  * this node's names.
  */
 
-import { getNodeCount, type VectorClock } from "../../parts/vector-clock.ts";
+import { getNodeCount, type VectorClock } from "../../parts/replication/vector-clock.ts";
 import type { DynamoRecord } from "./messages.ts";
 import type { NodeState } from "./state.ts";
 import type { Version } from "./versions.ts";

@@ -5,7 +5,7 @@
 import { fnv1a, fnvMix } from "../../kernel/fnv.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { Value } from "../../parts/condition.ts";
+import type { Value } from "../../parts/items/condition.ts";
 import {
   type ClockEntry,
   descends,
@@ -13,7 +13,7 @@ import {
   internNodeName,
   mergeClocks,
   type VectorClock,
-} from "../../parts/vector-clock.ts";
+} from "../../parts/replication/vector-clock.ts";
 import type { Config } from "./settings.ts";
 
 /**

@@ -6,7 +6,11 @@
 import type { Delete, Put } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import { mergeClocks, updateClockEntry, type VectorClock } from "../../parts/vector-clock.ts";
+import {
+  mergeClocks,
+  updateClockEntry,
+  type VectorClock,
+} from "../../parts/replication/vector-clock.ts";
 import type { CallParameters } from "./coordination.ts";
 import {
   beginCall,

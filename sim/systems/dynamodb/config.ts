@@ -4,7 +4,7 @@
  */
 
 import { type Duration, minutes, ms, seconds, us } from "../../kernel/time.ts";
-import type { WithAliases } from "../../parts/resolve-aliases.ts";
+import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   choice,
   count,
@@ -13,7 +13,7 @@ import {
   onOff,
   share,
   type Values,
-} from "../../parts/setting.ts";
+} from "../../parts/settings/setting.ts";
 import { admissionSettings } from "./admission/settings.ts";
 import { scalingSettings } from "./auto-scaling/settings.ts";
 import type { Bug } from "./bugs.ts";

@@ -2,9 +2,6 @@
  * A small Region for tests that change tables and documents during a run and then check the result.
  */
 
-import { readCommits } from "../../../properties/dynamodb/commits.ts";
-import { invariants } from "../../../properties/dynamodb/every-invariant.ts";
-import { documentSize } from "../../../properties/dynamodb/rules/document-size.ts";
 import { drawSchedule } from "../../../properties/generators/fault-schedule.ts";
 import {
   type FinalProperty,
@@ -13,6 +10,9 @@ import {
 } from "../../../properties/property.ts";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
 import { monitorInvariants } from "../../../properties/recorders/invariant-monitor.ts";
+import { readCommits } from "../../../properties/systems/dynamodb/commits.ts";
+import { invariants } from "../../../properties/systems/dynamodb/every-invariant.ts";
+import { documentSize } from "../../../properties/systems/dynamodb/rules/document-size.ts";
 import type { Completed, Invoked } from "../../client/facts.ts";
 import type { RequestId, Response } from "../../client/operation.ts";
 import { createFault, type FaultSpec } from "../../faults/schedule.ts";
@@ -21,7 +21,7 @@ import type { Address, Role } from "../../kernel/role.ts";
 import { createSimulation } from "../../kernel/simulation.ts";
 import { at, type Duration, ms } from "../../kernel/time.ts";
 import { place } from "../../kernel/topology.ts";
-import { region } from "../../parts/region.ts";
+import { region } from "../../parts/replication/region.ts";
 import { dynamodbDriver } from "./driver.ts";
 import { type FleetOptions, fleet } from "./fleet.ts";
 import type { TableSpec } from "./tables.ts";

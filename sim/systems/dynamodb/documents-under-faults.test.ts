@@ -1,9 +1,9 @@
 import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
-import { indexesConverge } from "../../../properties/dynamodb/finals/indexes-converge.ts";
-import { replicasConverge } from "../../../properties/dynamodb/finals/replicas-converge.ts";
-import { linearizable } from "../../../properties/histories/linearizable.ts";
-import { logOrderIsLinearizable } from "../../../properties/histories/log-order-is-linearizable.ts";
+import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
+import { logOrderIsLinearizable } from "../../../properties/checks/histories/log-order-is-linearizable.ts";
+import { indexesConverge } from "../../../properties/systems/dynamodb/finals/indexes-converge.ts";
+import { replicasConverge } from "../../../properties/systems/dynamodb/finals/replicas-converge.ts";
 import { ms, seconds } from "../../kernel/time.ts";
 import { documentRegion } from "./document-region.test-helper.ts";
 import type { DocumentChange } from "./documents/change.ts";

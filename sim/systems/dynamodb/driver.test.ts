@@ -1,7 +1,7 @@
 import test from "ava";
 import { classifyError, spendQuota } from "../../client/retry.ts";
 import { clientSettings } from "../../client/settings.ts";
-import { defaults } from "../../parts/setting.ts";
+import { defaults } from "../../parts/settings/setting.ts";
 import { dynamodbDriver } from "./driver.ts";
 
 const settings = defaults(clientSettings);

@@ -7,7 +7,7 @@
 import type { System } from "../../kernel/system.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { asSetup } from "../../kernel/topology.ts";
-import { resolveAliases } from "../../parts/resolve-aliases.ts";
+import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import { type AliasedConfig, type Config, configure } from "./config.ts";
 import { checkQuotas } from "./control-plane/quotas.ts";
 import { evaluateTableChanges, type TableChange } from "./control-plane/table-changes.ts";

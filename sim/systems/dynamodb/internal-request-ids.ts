@@ -2,7 +2,7 @@
 
 import type { RequestId } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
-import { keyHash } from "../../parts/key-hash.ts";
+import { keyHash } from "../../parts/items/key-hash.ts";
 
 /**
  * Greater than every client request ID, which is derived from the time in microseconds and the

@@ -1,5 +1,5 @@
 import test from "ava";
-import { findCoverageError } from "../../parts/key-range.ts";
+import { findCoverageError } from "../../parts/items/key-range.ts";
 import { layOut } from "./layout.ts";
 import { getHostAddress, type TableSpec } from "./tables.ts";
 

@@ -2,8 +2,8 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { Zone } from "../../kernel/system.ts";
-import { createBallot } from "../../parts/ballot.ts";
-import { evenRanges } from "../../parts/key-range.ts";
+import { evenRanges } from "../../parts/items/key-range.ts";
+import { createBallot } from "../../parts/replication/ballot.ts";
 import type { NodeSpec } from "./control-plane/control-state.ts";
 import { interleaveZonesByRegion } from "./global-tables/strong-tables.ts";
 import type { DiskRecord } from "./messages/records.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { keyHash } from "../../parts/key-hash.ts";
+import { keyHash } from "../../parts/items/key-hash.ts";
 import { findInitialLeaderNode } from "./leading-node.ts";
 
 const zones = ["a", "b", "c"].map((name) => ({ name, machines: 2 }));

@@ -1,7 +1,7 @@
 import type { Address } from "../../kernel/role.ts";
 import type { Zone } from "../../kernel/system.ts";
-import { contains } from "../../parts/key-range.ts";
-import { itemKey } from "../../parts/primary-key.ts";
+import { contains } from "../../parts/items/key-range.ts";
+import { itemKey } from "../../parts/items/primary-key.ts";
 import { layOut } from "./layout.ts";
 import { getHostAddress, type TableSpec } from "./tables.ts";
 

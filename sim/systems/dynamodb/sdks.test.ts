@@ -3,7 +3,7 @@ import { computeBackoffRange, type ErrorClass, spendQuota } from "../../client/r
 import { applyClientChanges, getClientSettingDefinitions } from "../../client/sdk.ts";
 import { type ClientSettings, clientSettings } from "../../client/settings.ts";
 import { ms } from "../../kernel/time.ts";
-import { defaults } from "../../parts/setting.ts";
+import { defaults } from "../../parts/settings/setting.ts";
 import { dynamodbDriver } from "./driver.ts";
 
 const { retries } = dynamodbDriver;

@@ -1,7 +1,7 @@
 /** The CPU cost of requests on a storage node. */
 
 import type { Duration } from "../../kernel/time.ts";
-import { readUnits, writeUnits } from "../../parts/capacity-units.ts";
+import { readUnits, writeUnits } from "../../parts/items/capacity-units.ts";
 import type { Config } from "./config.ts";
 import type { AnyRequest } from "./messages/internal-requests.ts";
 import { sumActionBytes } from "./request-path/requests.ts";

@@ -1,5 +1,5 @@
-import type { DisplayedSetting } from "../../parts/setting.ts";
-import { settingTexts } from "../../parts/setting-texts.ts";
+import type { DisplayedSetting } from "../../parts/settings/setting.ts";
+import { settingTexts } from "../../parts/settings/setting-texts.ts";
 import { admissionSettings } from "./admission/settings.ts";
 import { scalingSettings } from "./auto-scaling/settings.ts";
 import { bugs } from "./bugs.ts";

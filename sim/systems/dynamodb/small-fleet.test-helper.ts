@@ -13,7 +13,7 @@ import { uniformKeys } from "../../client/workload/keys.ts";
 import { type Load, openLoop } from "../../client/workload/workload.ts";
 import type { FaultSpec } from "../../faults/schedule.ts";
 import { type Duration, seconds } from "../../kernel/time.ts";
-import { region } from "../../parts/region.ts";
+import { region } from "../../parts/replication/region.ts";
 import type { TableSpec } from "./tables.ts";
 
 export interface Trial {

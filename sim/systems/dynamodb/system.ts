@@ -20,10 +20,10 @@ import {
   place,
   withInstantBoot,
 } from "../../kernel/topology.ts";
-import { noBallot } from "../../parts/ballot.ts";
-import { wholeRange } from "../../parts/key-range.ts";
-import { suggestNearest } from "../../parts/nearest.ts";
-import { resolveAliases } from "../../parts/resolve-aliases.ts";
+import { wholeRange } from "../../parts/items/key-range.ts";
+import { noBallot } from "../../parts/replication/ballot.ts";
+import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
+import { suggestNearest } from "../../parts/text/nearest.ts";
 import { type AliasedConfig, type Config, configure } from "./config.ts";
 import { controlPlane } from "./control-plane/control-plane.ts";
 import {

@@ -1,8 +1,8 @@
 /** Table definitions: capacity, indexes and initial contents. */
 
 import type { Duration } from "../../kernel/time.ts";
-import type { TableKeyNames } from "../../parts/primary-key.ts";
-import { readField } from "../../parts/released-fields.ts";
+import type { TableKeyNames } from "../../parts/items/primary-key.ts";
+import { readField } from "../../parts/settings/released-fields.ts";
 import type { ScalingPolicy } from "./auto-scaling/target-tracking.ts";
 
 /** Warm throughput: the units per second that a pre-warmed table can serve immediately. */

@@ -3,7 +3,7 @@
  * runs them as specified.
  */
 
-import { formatDuration } from "../../parts/duration-text.ts";
+import { formatDuration } from "../../parts/text/duration-text.ts";
 import type { Config } from "./config.ts";
 import type { measuredIndexDelays } from "./index-propagation/settings.ts";
 import type { ConsumerSpec } from "./streams/consumer/spec.ts";

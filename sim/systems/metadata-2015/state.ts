@@ -4,7 +4,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { StoredItem } from "../../parts/item-store.ts";
+import type { StoredItem } from "../../parts/items/item-store.ts";
 import type { Bug } from "./bugs.ts";
 import type { Config } from "./settings.ts";
 

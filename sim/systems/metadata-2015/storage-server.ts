@@ -6,7 +6,7 @@
 import type { Request, Response } from "../../client/operation.ts";
 import type { Role } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import { executeMeteredRequest } from "../../parts/metered-request.ts";
+import { executeMeteredRequest } from "../../parts/items/metered-request.ts";
 import { describe } from "./describe.ts";
 import {
   beginMembership,

@@ -5,8 +5,8 @@
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, System } from "../../kernel/system.ts";
 import { type MachineSpec, type Placement, place } from "../../kernel/topology.ts";
-import { resolveAliases } from "../../parts/resolve-aliases.ts";
-import { settingTexts } from "../../parts/setting-texts.ts";
+import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
+import { settingTexts } from "../../parts/settings/setting-texts.ts";
 import { bugs } from "./bugs.ts";
 import { metadataService } from "./metadata-service.ts";
 import { requestRouter } from "./request-router.ts";

@@ -5,7 +5,7 @@
 
 import type { Address, Effects, Role } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import { sumTransactionBytes } from "../../parts/payload-bytes.ts";
+import { sumTransactionBytes } from "../../parts/items/payload-bytes.ts";
 import { checkOutConnections, sendHandshakes } from "./connection-pool.ts";
 import { describe } from "./describe.ts";
 import type { MongoMessage, RoutedMongoRequest, SessionResponse } from "./messages.ts";

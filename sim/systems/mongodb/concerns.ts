@@ -3,7 +3,7 @@
  * sets what a read may return.
  */
 
-import { majority } from "../../parts/quorum.ts";
+import { majority } from "../../parts/replication/quorum.ts";
 
 export const writeConcerns = [
   "w:0",

@@ -1,5 +1,5 @@
 import { describeOperation } from "../../client/describe.ts";
-import { counted } from "../../parts/counted.ts";
+import { counted } from "../../parts/text/counted.ts";
 import type { Entry } from "./entry.ts";
 import type { MongoMessage, MongoRecord } from "./messages.ts";
 import { formatOpTime } from "./optime.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { Attributes, Get, RequestId } from "../../client/operation.ts";
-import type { Value } from "../../parts/condition.ts";
+import type { Value } from "../../parts/items/condition.ts";
 import type { OpTime } from "./optime.ts";
 
 /** A document's identifier: its collection, its key, and an optional sort key. */

@@ -1,7 +1,7 @@
 /** The timeouts of a driver or router. The defaults are those of the Node.js driver. */
 
 import { ms, seconds } from "../../kernel/time.ts";
-import { duration } from "../../parts/setting.ts";
+import { duration } from "../../parts/settings/setting.ts";
 
 /** minHeartbeatFrequencyMS: how often a driver that needs a server checks the unknown members. */
 export const monitorInterval = ms(500);

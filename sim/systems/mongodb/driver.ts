@@ -1,7 +1,7 @@
 import type { Driver } from "../../client/driver.ts";
 import type { EffectiveSetting } from "../../kernel/system.ts";
 import { ms, seconds } from "../../kernel/time.ts";
-import { findSettingValue } from "../../parts/setting.ts";
+import { findSettingValue } from "../../parts/settings/setting.ts";
 import { writeConcerns } from "./concerns.ts";
 
 /**

@@ -6,7 +6,7 @@
  */
 
 import type { Address } from "../../kernel/role.ts";
-import { majority } from "../../parts/quorum.ts";
+import { majority } from "../../parts/replication/quorum.ts";
 import type { MongoEffects, RequestVote, Vote } from "./messages.ts";
 import { becomePrimary } from "./primary.ts";
 import { buggy, isUp, listOtherMembers, type MemberState } from "./state.ts";

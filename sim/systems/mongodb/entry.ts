@@ -1,7 +1,7 @@
 /** One entry of the oplog. */
 
 import type { LocalTime } from "../../kernel/time.ts";
-import type { Positioned } from "../../parts/replicated-log.ts";
+import type { Positioned } from "../../parts/replication/replicated-log.ts";
 import type { Change } from "./documents.ts";
 import { createOpTime, type OpTime } from "./optime.ts";
 

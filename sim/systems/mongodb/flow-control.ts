@@ -5,7 +5,7 @@
  */
 
 import { type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
-import { recordAt } from "../../parts/replicated-log.ts";
+import { recordAt } from "../../parts/replication/replicated-log.ts";
 import type { MongoEffects } from "./messages.ts";
 import { getOpTimeLsn } from "./optime.ts";
 import { rejectExpired } from "./responses.ts";

@@ -8,7 +8,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import { recordAt } from "../../parts/replicated-log.ts";
+import { recordAt } from "../../parts/replication/replicated-log.ts";
 import { getReportedPosition } from "./journal.ts";
 import type { Heartbeat, MongoEffects, Status } from "./messages.ts";
 import { learnCommitted } from "./oplog-fetcher.ts";

@@ -1,7 +1,7 @@
 import type { Address } from "../../kernel/role.ts";
 import { type LocalTime, minutes } from "../../kernel/time.ts";
-import { emptyWindow } from "../../parts/replay-window.ts";
-import { emptyLog, type Lsn } from "../../parts/replicated-log.ts";
+import { emptyWindow } from "../../parts/collections/replay-window.ts";
+import { emptyLog, type Lsn } from "../../parts/replication/replicated-log.ts";
 import type { MemberSetup } from "./member-setup.ts";
 import { zeroOpTime } from "./optime.ts";
 import type { MemberState } from "./state.ts";

@@ -5,7 +5,7 @@
  */
 
 import type { Address } from "../../kernel/role.ts";
-import { recordsBetween } from "../../parts/replicated-log.ts";
+import { recordsBetween } from "../../parts/replication/replicated-log.ts";
 import { getEntryOpTime } from "./entry.ts";
 import {
   computeEntryBytes,

@@ -4,7 +4,12 @@
  * newest optime on it. `journal.isWanted` requests another flush once the disk is free.
  */
 
-import { append, emptyLog, type Lsn, recordsBetween } from "../../parts/replicated-log.ts";
+import {
+  append,
+  emptyLog,
+  type Lsn,
+  recordsBetween,
+} from "../../parts/replication/replicated-log.ts";
 import type { Version } from "./documents.ts";
 import { type Entry, getEntryOpTime } from "./entry.ts";
 import type { DataSnapshot, MongoEffects, MongoRecord } from "./messages.ts";

@@ -1,8 +1,8 @@
 /** Applies the settings `priorities`, `arbiters` and `firstLeader` to the machines of a replica set. */
 
 import type { Address } from "../../kernel/role.ts";
-import { counted } from "../../parts/counted.ts";
-import { didYouMean } from "../../parts/nearest.ts";
+import { counted } from "../../parts/text/counted.ts";
+import { didYouMean } from "../../parts/text/nearest.ts";
 
 interface Layout {
   readonly priorities: string;

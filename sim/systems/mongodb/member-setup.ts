@@ -1,7 +1,7 @@
 /** The configuration of a replica set member. It survives crashes. */
 
 import type { Address } from "../../kernel/role.ts";
-import type { SecondaryIndex } from "../../parts/secondary-index.ts";
+import type { SecondaryIndex } from "../../parts/items/secondary-index.ts";
 import type { Change } from "./documents.ts";
 import type { Config } from "./settings.ts";
 

@@ -9,7 +9,7 @@ import {
   recordAt,
   trimBefore,
   truncateAfter,
-} from "../../parts/replicated-log.ts";
+} from "../../parts/replication/replicated-log.ts";
 import { applyDocumentChange, rollBackDocument } from "./documents.ts";
 import { type Entry, getEntryOpTime, type TermStart } from "./entry.ts";
 import { createOpTime, getOpTimeLsn, getOpTimeTerm, type OpTime } from "./optime.ts";

@@ -3,7 +3,7 @@
  * packed into one number, so a later entry has a larger optime.
  */
 
-import type { Lsn } from "../../parts/replicated-log.ts";
+import type { Lsn } from "../../parts/replication/replicated-log.ts";
 
 export type OpTime = number & { readonly brand: "OpTime" };
 

@@ -6,7 +6,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { Duration } from "../../kernel/time.ts";
-import { majority } from "../../parts/quorum.ts";
+import { majority } from "../../parts/replication/quorum.ts";
 import { createFlowControl } from "./flow-control.ts";
 import { sendHeartbeats, startHeartbeatRound } from "./heartbeats.ts";
 import type { MongoEffects } from "./messages.ts";

@@ -4,8 +4,8 @@
  */
 
 import type { Page, PageItem, PageRequest } from "../../client/operation.ts";
-import { computeQueryBounds, itemKey } from "../../parts/primary-key.ts";
-import { toSortRange } from "../../parts/sort-range.ts";
+import { computeQueryBounds, itemKey } from "../../parts/items/primary-key.ts";
+import { toSortRange } from "../../parts/items/sort-range.ts";
 import type { DocumentKey } from "./documents.ts";
 import { type Documents, getNewestVersion, getVersionAt, type Version } from "./documents.ts";
 import type { OpTime } from "./optime.ts";

@@ -6,9 +6,9 @@
 
 import type { Get, PageRequest, Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
-import { formatItemName } from "../../parts/item-name.ts";
-import { getCachedKeyHash } from "../../parts/key-hash.ts";
-import { resolveIndexName } from "../../parts/secondary-index.ts";
+import { formatItemName } from "../../parts/items/item-name.ts";
+import { getCachedKeyHash } from "../../parts/items/key-hash.ts";
+import { resolveIndexName } from "../../parts/items/secondary-index.ts";
 import type { ReadConcern } from "./concerns.ts";
 import { getNewestVersion, getVersionAt } from "./documents.ts";
 import type { MongoEffects, RoutedMongoRequest } from "./messages.ts";

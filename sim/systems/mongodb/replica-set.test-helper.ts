@@ -6,7 +6,7 @@
 import type { RequestId, Response } from "../../client/operation.ts";
 import type { Address, DisconnectReason, Event } from "../../kernel/role.ts";
 import { type LocalTime, ms, seconds } from "../../kernel/time.ts";
-import type { Lsn } from "../../parts/replicated-log.ts";
+import type { Lsn } from "../../parts/replication/replicated-log.ts";
 import { member } from "./member.ts";
 import type {
   MongoEffects,

@@ -2,8 +2,8 @@
 
 import type { TransactWrite, Write } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
-import { formatItemName } from "../../parts/item-name.ts";
-import { admitOnce } from "../../parts/replay-window.ts";
+import { admitOnce } from "../../parts/collections/replay-window.ts";
+import { formatItemName } from "../../parts/items/item-name.ts";
 import type { WriteConcern } from "./concerns.ts";
 import { computeChange, findWriteRejection } from "./document-changes.ts";
 import { getNewestVersion, getVersionAt } from "./documents.ts";

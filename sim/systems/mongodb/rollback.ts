@@ -4,7 +4,7 @@
  */
 
 import type { Address } from "../../kernel/role.ts";
-import { recordsBetween } from "../../parts/replicated-log.ts";
+import { recordsBetween } from "../../parts/replication/replicated-log.ts";
 import { beginInitialSync } from "./initial-sync.ts";
 import type { CannotTail, MongoEffects, RollbackRecord } from "./messages.ts";
 import { findCommonPoint, getTermAt, rollBackAfter } from "./oplog.ts";

@@ -5,7 +5,7 @@
 
 import type { Plan } from "../../kernel/system.ts";
 import { minutes, ms, seconds } from "../../kernel/time.ts";
-import type { WithAliases } from "../../parts/resolve-aliases.ts";
+import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   choice,
   count,
@@ -14,7 +14,7 @@ import {
   onOff,
   text,
   type Values,
-} from "../../parts/setting.ts";
+} from "../../parts/settings/setting.ts";
 import type { Bug } from "./bugs.ts";
 import { type ReadConcern, readConcerns, type WriteConcern, writeConcerns } from "./concerns.ts";
 import { driverSettings } from "./driver-settings.ts";

@@ -13,8 +13,8 @@ import type {
   TransactGet,
   TransactWrite,
 } from "../../client/operation.ts";
-import type { Value } from "../../parts/condition.ts";
-import { formatItemName } from "../../parts/item-name.ts";
+import type { Value } from "../../parts/items/condition.ts";
+import { formatItemName } from "../../parts/items/item-name.ts";
 import { computeChange, findWriteRejection, type WriteAction } from "./document-changes.ts";
 import { type Change, getNewestVersion } from "./documents.ts";
 import type { MongoEffects, Recipient } from "./messages.ts";

@@ -6,7 +6,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { Duration } from "../../kernel/time.ts";
-import { recordsBetween } from "../../parts/replicated-log.ts";
+import { recordsBetween } from "../../parts/replication/replicated-log.ts";
 import type { Entry } from "./entry.ts";
 import { computeEntryBytes } from "./journal.ts";
 import type { Batch, CannotTail, MongoEffects, Tail } from "./messages.ts";

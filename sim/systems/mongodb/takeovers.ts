@@ -5,7 +5,7 @@
  */
 
 import { type Duration, seconds } from "../../kernel/time.ts";
-import { recordAt } from "../../parts/replicated-log.ts";
+import { recordAt } from "../../parts/replication/replicated-log.ts";
 import { startDryRunElection } from "./elections.ts";
 import type { MongoEffects } from "./messages.ts";
 import type { MemberState } from "./state.ts";

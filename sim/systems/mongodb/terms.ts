@@ -4,7 +4,7 @@
  */
 
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import { recordAt } from "../../parts/replicated-log.ts";
+import { recordAt } from "../../parts/replication/replicated-log.ts";
 import type { HelloReply, MongoEffects, PrimarySeen } from "./messages.ts";
 import { getOpTimeLsn } from "./optime.ts";
 import { sendResponse } from "./responses.ts";

@@ -6,7 +6,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import { between, type LocalTime } from "../../kernel/time.ts";
-import { majority } from "../../parts/quorum.ts";
+import { majority } from "../../parts/replication/quorum.ts";
 import { restartElectionTimer, startElection } from "./election.ts";
 import { nextTerm, type PreVote, type PreVoteGranted, type ServerEffects } from "./messages.ts";
 import type { ServerState } from "./state.ts";

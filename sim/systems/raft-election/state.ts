@@ -2,7 +2,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import { majority } from "../../parts/quorum.ts";
+import { majority } from "../../parts/replication/quorum.ts";
 import type { Term } from "./messages.ts";
 
 export interface ServerSetup {

@@ -2,7 +2,7 @@
  * Returns a function that builds a commit's response once its log position (`version`) is known.
  */
 
-import { formatItemName } from "../../parts/item-name.ts";
+import { formatItemName } from "../../parts/items/item-name.ts";
 import type { CommitResponder } from "./commits.ts";
 import type { Transaction } from "./database.ts";
 import type { SqlRequest } from "./messages.ts";

@@ -6,8 +6,8 @@
 
 import type { Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
-import type { Lsn } from "../../parts/replicated-log.ts";
-import { recordAt } from "../../parts/replicated-log.ts";
+import type { Lsn } from "../../parts/replication/replicated-log.ts";
+import { recordAt } from "../../parts/replication/replicated-log.ts";
 import { recordCommitDecision, recordCommitVisible } from "./conflicts.ts";
 import { publishChanges, type Transaction } from "./database.ts";
 import { flushWal, scheduleWalFlush } from "./disk.ts";

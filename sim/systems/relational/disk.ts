@@ -4,7 +4,7 @@
  */
 
 import { ms } from "../../kernel/time.ts";
-import { recordsBetween } from "../../parts/replicated-log.ts";
+import { recordsBetween } from "../../parts/replication/replicated-log.ts";
 import { publishChanges } from "./database.ts";
 import { createIndexes, updateIndexEntries } from "./indexes.ts";
 import {

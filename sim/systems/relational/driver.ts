@@ -1,7 +1,7 @@
 import type { ConsistencyGuarantee, Driver } from "../../client/driver.ts";
 import type { EffectiveSetting } from "../../kernel/system.ts";
 import { ms, seconds } from "../../kernel/time.ts";
-import { findSettingValue } from "../../parts/setting.ts";
+import { findSettingValue } from "../../parts/settings/setting.ts";
 import { type Engine, isolationLevels } from "./isolation.ts";
 
 const poolSource = "assumption: a connection pool tries again while no primary accepts connections";

@@ -10,7 +10,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import { type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
-import { majority } from "../../parts/quorum.ts";
+import { majority } from "../../parts/replication/quorum.ts";
 import { adoptTimeline, demote, promote } from "./failover.ts";
 import { hasLostLockService } from "./lock-reads.ts";
 import { getWalEnd, isBehind, type WalPosition } from "./log.ts";

@@ -8,7 +8,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { Lsn } from "../../parts/replicated-log.ts";
+import type { Lsn } from "../../parts/replication/replicated-log.ts";
 import { createConfirmationLookup } from "./commits.ts";
 import { createDatabase } from "./database.ts";
 import { applyWal, flushWal, rebuildRows } from "./disk.ts";

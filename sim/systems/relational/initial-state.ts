@@ -2,8 +2,8 @@
 
 import type { Address } from "../../kernel/role.ts";
 import { after, type LocalTime } from "../../kernel/time.ts";
-import { emptyWindow } from "../../parts/replay-window.ts";
-import { emptyLog, type Lsn } from "../../parts/replicated-log.ts";
+import { emptyWindow } from "../../parts/collections/replay-window.ts";
+import { emptyLog, type Lsn } from "../../parts/replication/replicated-log.ts";
 import { createDatabase } from "./database.ts";
 import type { ServerSetup, ServerState } from "./state.ts";
 import { hasSyncKey } from "./sync-key.ts";

@@ -3,7 +3,7 @@
  * two.
  */
 
-import { nearestSuffix } from "../../parts/nearest.ts";
+import { nearestSuffix } from "../../parts/text/nearest.ts";
 import type { Bug } from "./bugs.ts";
 
 export const engines = ["postgresql", "mysql"] as const;

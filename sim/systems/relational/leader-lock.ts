@@ -2,7 +2,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime, ms, seconds } from "../../kernel/time.ts";
-import { majority } from "../../parts/quorum.ts";
+import { majority } from "../../parts/replication/quorum.ts";
 import { computeFlushedBytes } from "./disk.ts";
 import type { Renew, ServerEffects } from "./messages.ts";
 import { listLockMembers, listOtherServers, type ServerState, storeSyncKey } from "./state.ts";

@@ -6,7 +6,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
-import { majority } from "../../parts/quorum.ts";
+import { majority } from "../../parts/replication/quorum.ts";
 import type { LockState, ReadLock, ServerEffects } from "./messages.ts";
 import { listLockMembers, type ServerSetup, type ServerState } from "./state.ts";
 

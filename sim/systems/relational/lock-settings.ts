@@ -1,7 +1,7 @@
 /** The settings of the leader lock and of the servers that compete for it. */
 
 import { ms, seconds } from "../../kernel/time.ts";
-import { choice, duration, onOff, text } from "../../parts/setting.ts";
+import { choice, duration, onOff, text } from "../../parts/settings/setting.ts";
 
 const nameList = {
   default: "none",

@@ -10,7 +10,7 @@ import {
   type ReplicatedLog,
   recordAt,
   truncateAfter,
-} from "../../parts/replicated-log.ts";
+} from "../../parts/replication/replicated-log.ts";
 import type { Change } from "./rows.ts";
 import type { CommitLevel } from "./settings.ts";
 

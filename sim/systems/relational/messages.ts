@@ -3,7 +3,7 @@
 import type { Request, RequestId, Response, Scan, SessionRequest } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import type { Value } from "../../parts/condition.ts";
+import type { Value } from "../../parts/items/condition.ts";
 import type { TimelineStart, WalPosition, WalRecord } from "./log.ts";
 import type { SyncKey } from "./sync-key.ts";
 

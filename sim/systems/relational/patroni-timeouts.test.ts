@@ -1,5 +1,5 @@
 import test from "ava";
-import { findSettingValue } from "../../parts/setting.ts";
+import { findSettingValue } from "../../parts/settings/setting.ts";
 import { relational } from "./system.ts";
 
 function adjust(texts: Record<string, string>) {

@@ -1,7 +1,7 @@
 /** Patroni corrects timeouts that break its rules instead of rejecting them (`config.py`). */
 
 import { type Duration, seconds } from "../../kernel/time.ts";
-import { formatDuration } from "../../parts/duration-text.ts";
+import { formatDuration } from "../../parts/text/duration-text.ts";
 import type { Config } from "./settings.ts";
 
 const timeouts = [

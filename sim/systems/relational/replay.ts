@@ -4,7 +4,7 @@
  */
 
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import { recordAt } from "../../parts/replicated-log.ts";
+import { recordAt } from "../../parts/replication/replicated-log.ts";
 import { applyWal } from "./disk.ts";
 import type { ServerEffects } from "./messages.ts";
 import { reportStandbyStatus } from "./replication.ts";

@@ -5,7 +5,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import { recordsBetween } from "../../parts/replicated-log.ts";
+import { recordsBetween } from "../../parts/replication/replicated-log.ts";
 import { flushWal, rewindWal } from "./disk.ts";
 import {
   addRecord,

@@ -7,7 +7,7 @@
 import type { Scan } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
-import { recordAt } from "../../parts/replicated-log.ts";
+import { recordAt } from "../../parts/replication/replicated-log.ts";
 import { findOldestSnapshot } from "./database.ts";
 import { decodeLsn } from "./log.ts";
 import type { ServerEffects } from "./messages.ts";

@@ -8,7 +8,7 @@
 import type { Response } from "../../client/operation.ts";
 import { type Address, type Role, shutdownSignal, stepDownSignal } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import { admitOnce } from "../../parts/replay-window.ts";
+import { admitOnce } from "../../parts/collections/replay-window.ts";
 import { describe } from "./describe.ts";
 import { flushWal, noteFlushed, rebuildRows, replayDiskRecord } from "./disk.ts";
 import { onPeerTimeout, onRequestVote, onVote, onVotePersisted, stopAwaiting } from "./election.ts";

@@ -7,7 +7,7 @@
 import type { Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import { sumItemBytes } from "../../parts/payload-bytes.ts";
+import { sumItemBytes } from "../../parts/items/payload-bytes.ts";
 import { createCommitResponder, getCommitLevel } from "./commit-responses.ts";
 import { commit, makeCommitVisible, takeConfirmed, takeNewlyVisible } from "./commits.ts";
 import {

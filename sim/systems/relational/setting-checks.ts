@@ -1,10 +1,10 @@
 /** Checks combinations of settings. `explicitNames` are the names that the user wrote. */
 
 import type { EffectiveSetting } from "../../kernel/system.ts";
-import { counted } from "../../parts/counted.ts";
-import { formatDuration } from "../../parts/duration-text.ts";
-import { findAlias } from "../../parts/resolve-aliases.ts";
-import { listNativeNames } from "../../parts/setting.ts";
+import { findAlias } from "../../parts/settings/resolve-aliases.ts";
+import { listNativeNames } from "../../parts/settings/setting.ts";
+import { counted } from "../../parts/text/counted.ts";
+import { formatDuration } from "../../parts/text/duration-text.ts";
 import type { Engine } from "./isolation.ts";
 import { clockMargin } from "./leader-lock.ts";
 import { type Config, settings } from "./settings.ts";

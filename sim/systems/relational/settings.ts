@@ -1,7 +1,7 @@
 /** Settings for the relational database, each with its meaning, unit, default and source. */
 
 import { minutes, ms, seconds } from "../../kernel/time.ts";
-import type { WithAliases } from "../../parts/resolve-aliases.ts";
+import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   choice,
   count,
@@ -11,7 +11,7 @@ import {
   type Setting,
   text,
   type Values,
-} from "../../parts/setting.ts";
+} from "../../parts/settings/setting.ts";
 import type { Bug } from "./bugs.ts";
 import { engines } from "./isolation.ts";
 import { lockSettings } from "./lock-settings.ts";

@@ -3,7 +3,7 @@
 import type { RequestId, Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import type { ReplayWindow } from "../../parts/replay-window.ts";
+import type { ReplayWindow } from "../../parts/collections/replay-window.ts";
 import type { Bug } from "./bugs.ts";
 import type { Database } from "./database.ts";
 import type { IndexSpec } from "./indexes.ts";

@@ -9,9 +9,9 @@
  */
 
 import type { PageItem, TransactWrite } from "../../client/operation.ts";
-import type { Value } from "../../parts/condition.ts";
-import { formatItemName } from "../../parts/item-name.ts";
-import { inKeyOrder } from "../../parts/key-range.ts";
+import type { Value } from "../../parts/items/condition.ts";
+import { formatItemName } from "../../parts/items/item-name.ts";
+import { inKeyOrder } from "../../parts/items/key-range.ts";
 import { trackSsiRead, wholeTableKey } from "./conflicts.ts";
 import type { Database, Transaction } from "./database.ts";
 import { getProgress, searchAndLock } from "./locking-search.ts";

@@ -8,7 +8,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import { after, type LocalTime } from "../../kernel/time.ts";
-import { majority } from "../../parts/quorum.ts";
+import { majority } from "../../parts/replication/quorum.ts";
 import { getConfirmedLsn } from "./commits.ts";
 import { renewLock } from "./leader-lock.ts";
 import type { MemberUpdate, Renewed, ServerEffects } from "./messages.ts";

@@ -4,7 +4,7 @@
  * are rejected.
  */
 
-import type { Lsn } from "../../parts/replicated-log.ts";
+import type { Lsn } from "../../parts/replication/replicated-log.ts";
 import { flushWal } from "./disk.ts";
 import { addRecord } from "./log.ts";
 import type { ServerEffects } from "./messages.ts";

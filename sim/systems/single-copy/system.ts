@@ -10,9 +10,14 @@ import type { Address, Role } from "../../kernel/role.ts";
 import type { System } from "../../kernel/system.ts";
 import { ms } from "../../kernel/time.ts";
 import { place } from "../../kernel/topology.ts";
-import { applyRequest, emptyStore, type ItemStore, readStorePage } from "../../parts/item-store.ts";
-import { sumItemBytes } from "../../parts/payload-bytes.ts";
-import { settingTexts } from "../../parts/setting-texts.ts";
+import {
+  applyRequest,
+  emptyStore,
+  type ItemStore,
+  readStorePage,
+} from "../../parts/items/item-store.ts";
+import { sumItemBytes } from "../../parts/items/payload-bytes.ts";
+import { settingTexts } from "../../parts/settings/setting-texts.ts";
 import { type Bug, bugs } from "./bugs.ts";
 
 /** A disk record. Records are stored in the order in which writes are applied. */

@@ -8,7 +8,7 @@ import { InputError, tryParseJson } from "../../../../scenarios/inputs/parsing.t
 import { cut } from "../../../../sim/faults/cut.ts";
 import { readSchedule } from "../../../../sim/faults/read-schedule.ts";
 import { type Duration, seconds } from "../../../../sim/kernel/time.ts";
-import { didYouMean } from "../../../../sim/parts/nearest.ts";
+import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
 import { editFaultList } from "./lab-edits.ts";
 
 export type Catalog = Readonly<Record<string, () => Promise<{ readonly default: Scenario }>>>;

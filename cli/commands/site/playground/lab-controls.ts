@@ -5,7 +5,7 @@ import { getSettingValues, getSystemDriver } from "../../../../properties/system
 import type { LabControl } from "../../../../reports/browser/lab-protocol.ts";
 import { isObject } from "../../../../scenarios/inputs/parsing.ts";
 import { findListedSystem, singlePartitionName } from "../../../../scenarios/systems/databases.ts";
-import { formatDuration } from "../../../../sim/parts/duration-text.ts";
+import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
 import { createHotKeyControl, createIndexControl, listWorkloadValues } from "./lab-features.ts";
 import type { LabFile } from "./lab-file.ts";
 

@@ -14,7 +14,7 @@ import { InputError, tryParseJson } from "../../../../scenarios/inputs/parsing.t
 import { findListedSystem } from "../../../../scenarios/systems/databases.ts";
 import { readFaults } from "../../../../sim/faults/read-schedule.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
-import { formatDuration } from "../../../../sim/parts/duration-text.ts";
+import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
 
 /** @param text a valid scenario file */
 export function editScenarioText(text: string, edits: readonly LabEdit[]): string {

@@ -1,13 +1,13 @@
 /** Describes each entry of the fault timeline, with the machines that it affected in the run. */
 
 import { stringify } from "yaml";
-import { instantText } from "../../../../properties/number-text.ts";
+import { instantText } from "../../../../properties/outcome/number-text.ts";
 import type { LabFault } from "../../../../reports/browser/lab-protocol.ts";
 import {
   type Assembled,
   listDerivedFaults,
 } from "../../../../scenarios/engine/runner/prepare/assemble.ts";
-import { tableActionSchemas } from "../../../../scenarios/inputs/scenario-file/table-schema.ts";
+import { tableActionSchemas } from "../../../../scenarios/inputs/scenario-file/schema/table-schema.ts";
 import { readTimeline } from "../../../../sim/faults/read-schedule.ts";
 import { describeFault, type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
 import { listFaultTargets } from "../../../../sim/faults/unknown-targets.ts";

@@ -1,6 +1,6 @@
 /** Parses the lab's scenario file with the command line's reader, within the lab's limits. */
 
-import { countText } from "../../../../properties/number-text.ts";
+import { countText } from "../../../../properties/outcome/number-text.ts";
 import { labLimits } from "../../../../reports/browser/lab-protocol.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
 import { InputError, isObject } from "../../../../scenarios/inputs/parsing.ts";
@@ -10,7 +10,7 @@ import type { FileSetup } from "../../../../scenarios/inputs/scenario-file/file-
 import { parseScenario } from "../../../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { openSource } from "../../../../scenarios/inputs/scenario-file/scenario-reader.ts";
 import { minutes } from "../../../../sim/kernel/time.ts";
-import { formatDuration } from "../../../../sim/parts/duration-text.ts";
+import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
 
 export const labFileName = "lab.yaml";
 

@@ -1,7 +1,7 @@
 /** Records which storage nodes hold and lead each partition of DynamoDB's fleet over time. */
 
-import { servesUntil } from "../../../../properties/dynamodb/leader-lease-end.ts";
-import { status } from "../../../../properties/dynamodb/visualization.ts";
+import { servesUntil } from "../../../../properties/systems/dynamodb/leader-lease-end.ts";
+import { status } from "../../../../properties/systems/dynamodb/visualization.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/prepare/assemble.ts";
 import type { Observer, World } from "../../../../sim/kernel/observer.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";

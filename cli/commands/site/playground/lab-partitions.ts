@@ -1,7 +1,7 @@
 /** Names DynamoDB's partitions for the playground, and derives their leaders and events. */
 
-import { parseResourceName } from "../../../../properties/dynamodb/resource-names.ts";
-import { instantText } from "../../../../properties/number-text.ts";
+import { instantText } from "../../../../properties/outcome/number-text.ts";
+import { parseResourceName } from "../../../../properties/systems/dynamodb/resource-names.ts";
 import type { NodeStatus } from "../../../../reports/browser/lab-protocol.ts";
 import type { DeployedTable } from "../../../../scenarios/engine/described-table.ts";
 import type { FleetPartition } from "./lab-fleet.ts";

@@ -6,7 +6,7 @@ import { renderLabTab } from "./lab-tab.ts";
 import { playgroundPage } from "./page.ts";
 
 const catalog = {
-  "leader-crash": () => import("../../../../scenarios/catalog/failover/leader-crash.generated.ts"),
+  "leader-crash": () => import("../../../../scenarios/catalog/generated/leader-crash.generated.ts"),
 };
 const run = (state: Partial<LabState>, ...edits: readonly LabEdit[]): Promise<LabView> =>
   runLabRequest({ state: { seed: "1", ...state }, edits }, catalog);

@@ -1,9 +1,9 @@
 /** Handles a playground request: applies its edits, runs the scenario and renders the result. */
 
-import { applyDisplayNames } from "../../../../properties/display-names.ts";
-import { getCaseLabel, selectLeadCases } from "../../../../properties/lead.ts";
+import { applyDisplayNames } from "../../../../properties/outcome/display-names.ts";
 import { describeOutcome, formatHeadline } from "../../../../properties/outcome/outcome.ts";
 import type { RunRecording } from "../../../../properties/result.ts";
+import { getCaseLabel, selectLeadCases } from "../../../../properties/results/lead.ts";
 import {
   earlierTopology,
   type LabRequest,

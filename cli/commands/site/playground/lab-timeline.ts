@@ -1,6 +1,6 @@
 /** Builds the playground's timeline: node roles, or the leaders of DynamoDB's partitions. */
 
-import { countOf } from "../../../../properties/number-text.ts";
+import { countOf } from "../../../../properties/outcome/number-text.ts";
 import type { NodeStatus } from "../../../../reports/browser/lab-protocol.ts";
 import { type Markup, markup } from "../../../../reports/escape.ts";
 import type { Chart, Interval, LaneRow } from "../../../../reports/viewer/chart.ts";

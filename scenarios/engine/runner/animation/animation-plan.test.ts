@@ -1,8 +1,8 @@
 import test from "ava";
 import { listWorkloadOperations } from "../../../../properties/metrics/workload-operations.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
-import indexLag from "../../../catalog/indexes/index-lag.generated.ts";
-import hotPartition from "../../../catalog/throttling/hot-partition.generated.ts";
+import hotPartition from "../../../catalog/generated/hot-partition.generated.ts";
+import indexLag from "../../../catalog/generated/index-lag.generated.ts";
 import { runScenario } from "../../run.ts";
 import { prepare } from "../prepare/prepare.ts";
 import { planAnimation } from "./animation-plan.ts";

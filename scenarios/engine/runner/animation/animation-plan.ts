@@ -7,7 +7,7 @@
  * "client", "keeper" (a replica) or "between" (an intermediary).
  */
 
-import { toDisplayName } from "../../../../properties/display-names.ts";
+import { toDisplayName } from "../../../../properties/outcome/display-names.ts";
 import {
   type AnimationRecorder,
   getMessageId,

@@ -4,7 +4,7 @@
  * `look` is its general kind.
  */
 
-import { lengthText } from "../../../../properties/number-text.ts";
+import { lengthText } from "../../../../properties/outcome/number-text.ts";
 import type { StatusInterval } from "../../../../properties/result.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import { createFaultStep } from "./fault-step.ts";

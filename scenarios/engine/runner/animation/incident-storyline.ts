@@ -1,7 +1,7 @@
 /** Plans the animation of an incident, which follows its first example. Times are in µs. */
 
 import type { Incident } from "../../../../properties/facts/incident.ts";
-import { lengthText } from "../../../../properties/number-text.ts";
+import { lengthText } from "../../../../properties/outcome/number-text.ts";
 import type { CaseRecording, PropertyResult } from "../../../../properties/result.ts";
 import { precedes } from "../../../../sim/client/event-order.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";

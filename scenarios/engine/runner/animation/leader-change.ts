@@ -5,7 +5,7 @@
  * serve.
  */
 
-import { lengthText } from "../../../../properties/number-text.ts";
+import { lengthText } from "../../../../properties/outcome/number-text.ts";
 import type { StatusInterval } from "../../../../properties/result.ts";
 import { isMessage } from "./request-path.ts";
 import type { DescribedFault, ObservedRun, PlannedStep } from "./storyline.ts";

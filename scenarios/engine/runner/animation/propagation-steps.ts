@@ -1,6 +1,6 @@
 /** Builds the steps in which acknowledged writes travel to an index or another Region. */
 
-import { lengthText } from "../../../../properties/number-text.ts";
+import { lengthText } from "../../../../properties/outcome/number-text.ts";
 import type {
   AnimationRecorder,
   RecordedMessage,

@@ -3,8 +3,8 @@
  * outcome.
  */
 
-import { countOf, lengthText } from "../../../../properties/number-text.ts";
-import { formatLevel } from "../../../../properties/operation-text.ts";
+import { countOf, lengthText } from "../../../../properties/outcome/number-text.ts";
+import { formatLevel } from "../../../../properties/outcome/operation-text.ts";
 import { precedes } from "../../../../sim/client/event-order.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import { type RequestPath, traceLostRequestPath, traceRequestPath } from "./request-path.ts";

@@ -1,8 +1,12 @@
 /** Writes a caption for each message and each change to a log in an animation. */
 
-import type { Animation, AnimationStep, LogChange } from "../../../../properties/animation.ts";
-import { countOf, lengthText } from "../../../../properties/number-text.ts";
+import { countOf, lengthText } from "../../../../properties/outcome/number-text.ts";
 import type { RecordedMessage } from "../../../../properties/recorders/animation-recorder.ts";
+import type {
+  Animation,
+  AnimationStep,
+  LogChange,
+} from "../../../../properties/results/animation.ts";
 import type { Operation } from "../../../../sim/client/history.ts";
 
 export function addEvents(

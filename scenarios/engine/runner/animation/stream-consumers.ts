@@ -1,4 +1,4 @@
-import { countText, lengthText } from "../../../../properties/number-text.ts";
+import { countText, lengthText } from "../../../../properties/outcome/number-text.ts";
 import type { Animation, ConsumerProgress, StatusInterval } from "../../../../properties/result.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 

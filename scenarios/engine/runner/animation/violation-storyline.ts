@@ -3,7 +3,7 @@
  * that preceded them.
  */
 
-import { toCheckId } from "../../../../properties/check-aliases.ts";
+import { toCheckId } from "../../../../properties/checks/check-aliases.ts";
 import type { PropertyResult } from "../../../../properties/result.ts";
 import type { Operation } from "../../../../sim/client/history.ts";
 import { createFaultStep } from "./fault-step.ts";

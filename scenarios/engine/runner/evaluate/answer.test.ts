@@ -1,7 +1,7 @@
 import test from "ava";
 import type { RunResult } from "../../../../properties/result.ts";
 import { scenarioFiles } from "../../../baselines/scenario-names.test-helper.ts";
-import leaderCrash from "../../../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../../catalog/generated/leader-crash.generated.ts";
 import type { Scenario } from "../../scenario.ts";
 import { type Answer, about, buildAnswer, type Figures } from "./answer.ts";
 import { listUnknownLeadNames, validateAnswer } from "./lead.ts";

@@ -3,18 +3,10 @@
  * are the formatted metrics and facts of the cases that ran.
  */
 
-import { isSameCheck } from "../../../../properties/check-aliases.ts";
+import { isSameCheck } from "../../../../properties/checks/check-aliases.ts";
 import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
 import { getMetrics } from "../../../../properties/metrics/metric-aliases.ts";
 import { findMetricRecord } from "../../../../properties/metrics/metric-labels.ts";
-import {
-  countOf,
-  countText,
-  measureText,
-  plainText,
-  shareText,
-  trimZeros,
-} from "../../../../properties/number-text.ts";
 import {
   describeLoss,
   describeOutages,
@@ -23,6 +15,14 @@ import {
   describeSurvivors,
 } from "../../../../properties/outcome/fact-text.ts";
 import { capitalize } from "../../../../properties/outcome/findings.ts";
+import {
+  countOf,
+  countText,
+  measureText,
+  plainText,
+  shareText,
+  trimZeros,
+} from "../../../../properties/outcome/number-text.ts";
 import type { Topic } from "../../../../properties/outcome/outcome-types.ts";
 import { listViolations } from "../../../../properties/outcome/violations.ts";
 import type { Measure } from "../../../../properties/property.ts";

@@ -1,6 +1,5 @@
 /** Measures a run's availability within a deadline, and the keys that diverged in its partitions. */
 
-import type { NetworkSide } from "../../../../properties/client-impact.ts";
 import {
   computeAvailability,
   iterateRequests,
@@ -10,10 +9,11 @@ import {
   countDivergentKeys,
 } from "../../../../properties/metrics/client-partitions.ts";
 import { listWorkloadOperations } from "../../../../properties/metrics/workload-operations.ts";
+import type { NetworkSide } from "../../../../properties/results/client-impact.ts";
 import type { Recorder } from "../../../../properties/system-checks.ts";
 import type { History } from "../../../../sim/client/history.ts";
 import { clientSettings } from "../../../../sim/client/settings.ts";
-import { parseDuration } from "../../../../sim/parts/duration-text.ts";
+import { parseDuration } from "../../../../sim/parts/text/duration-text.ts";
 import type { Case, Scenario } from "../../scenario.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import type { CaseObservers } from "../simulate/case-observers.ts";

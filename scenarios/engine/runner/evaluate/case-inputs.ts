@@ -1,8 +1,13 @@
-import { toDisplayName } from "../../../../properties/display-names.ts";
-import { bytesText, countOf, lengthText, plainText } from "../../../../properties/number-text.ts";
-import type { CaseInputs } from "../../../../properties/run-inputs.ts";
+import { toDisplayName } from "../../../../properties/outcome/display-names.ts";
+import {
+  bytesText,
+  countOf,
+  lengthText,
+  plainText,
+} from "../../../../properties/outcome/number-text.ts";
+import type { CaseInputs } from "../../../../properties/results/run-inputs.ts";
 import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
-import { hasName } from "../../../../sim/parts/setting.ts";
+import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import type { PreparedCase } from "../prepare/prepare.ts";
 
 /** @param changed the names of the settings that flags changed */

@@ -1,5 +1,9 @@
 /** Builds a case's result in three steps: inspect the final state, measure, and combine. */
 
+import { assessDurability } from "../../../../properties/checks/histories/durability.ts";
+import { countOverwrites } from "../../../../properties/checks/histories/overwrite-causes.ts";
+import { computeStaleness } from "../../../../properties/checks/staleness/curves.ts";
+import { listQueriedIndexes } from "../../../../properties/checks/staleness/index-definition.ts";
 import type { CaseFacts } from "../../../../properties/facts/case-facts.ts";
 import { findIncidents } from "../../../../properties/facts/incidents.ts";
 import { summarizeWrites } from "../../../../properties/facts/losses.ts";
@@ -7,14 +11,10 @@ import { measureSides, summarizeSides } from "../../../../properties/facts/sides
 import { summarizeStaleness } from "../../../../properties/facts/staleness.ts";
 import { filterEffectiveFaults } from "../../../../properties/generators/fault-atlas.ts";
 import type { SkippedCheck } from "../../../../properties/guarantee.ts";
-import { assessDurability } from "../../../../properties/histories/durability.ts";
-import { countOverwrites } from "../../../../properties/histories/overwrite-causes.ts";
 import { getMetrics, withReleasedNames } from "../../../../properties/metrics/metric-aliases.ts";
 import { fillInDeadline } from "../../../../properties/metrics/metric-labels.ts";
 import { toMetrics } from "../../../../properties/metrics/metric-values.ts";
 import type { CaseResult, RunEvidence } from "../../../../properties/result.ts";
-import { computeStaleness } from "../../../../properties/staleness/curves.ts";
-import { listQueriedIndexes } from "../../../../properties/staleness/index-definition.ts";
 import { getSystemChecks } from "../../../../properties/system-checks.ts";
 import { type History, isWrite } from "../../../../sim/client/history.ts";
 import type { InvariantViolation } from "../../../../sim/kernel/assert.ts";

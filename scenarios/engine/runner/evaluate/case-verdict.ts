@@ -5,15 +5,15 @@
  * that a named event, a mark, occurred.
  */
 
-import { findBreakReason } from "../../../../properties/check-aliases.ts";
-import type { SkippedCheck } from "../../../../properties/guarantee.ts";
-import { crossCheckLinearizability } from "../../../../properties/histories/linearizability-cross-check.ts";
-import { linearizable } from "../../../../properties/histories/linearizable.ts";
+import { findBreakReason } from "../../../../properties/checks/check-aliases.ts";
+import { crossCheckLinearizability } from "../../../../properties/checks/histories/linearizability-cross-check.ts";
+import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
 import {
   checkLogOrder,
   logOrderIsLinearizable,
-} from "../../../../properties/histories/log-order-is-linearizable.ts";
-import { messagesConserved } from "../../../../properties/invariants/messages-conserved.ts";
+} from "../../../../properties/checks/histories/log-order-is-linearizable.ts";
+import { messagesConserved } from "../../../../properties/checks/invariants/messages-conserved.ts";
+import type { SkippedCheck } from "../../../../properties/guarantee.ts";
 import {
   type CoverageProperty,
   type Finding,
@@ -29,7 +29,7 @@ import type { History, Operation } from "../../../../sim/client/history.ts";
 import { isServed, mayWrite } from "../../../../sim/client/request-classes.ts";
 import type { InvariantViolation } from "../../../../sim/kernel/assert.ts";
 import type { World } from "../../../../sim/kernel/observer.ts";
-import { readField } from "../../../../sim/parts/released-fields.ts";
+import { readField } from "../../../../sim/parts/settings/released-fields.ts";
 import { isValidForPrefix } from "../../overrides/shorten-scenario.ts";
 import type { Case, Expectation } from "../../scenario.ts";
 import { orderByCause, toPropertyResult } from "./check-result.ts";

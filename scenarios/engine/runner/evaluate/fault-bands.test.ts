@@ -4,7 +4,7 @@ import { faultKindNames } from "../../../../sim/faults/kinds.ts";
 import { readSchedule } from "../../../../sim/faults/read-schedule.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { ms } from "../../../../sim/kernel/time.ts";
-import leaderCrash from "../../../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../../catalog/generated/leader-crash.generated.ts";
 import { dynamodb } from "../../../systems/dynamodb.ts";
 import { mongodb } from "../../../systems/mongodb.ts";
 import { runScenario } from "../../run.ts";

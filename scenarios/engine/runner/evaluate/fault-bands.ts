@@ -3,7 +3,7 @@
  * store and charts shade.
  */
 
-import { lengthText } from "../../../../properties/number-text.ts";
+import { lengthText } from "../../../../properties/outcome/number-text.ts";
 import { createStatusReader, type Status } from "../../../../properties/recorders/role-status.ts";
 import type { FaultBand } from "../../../../properties/result.ts";
 import type { NamePlaces } from "../../../../sim/faults/fault-formatting.ts";

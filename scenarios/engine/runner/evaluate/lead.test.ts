@@ -1,6 +1,6 @@
 import test from "ava";
 import { scenarioFiles } from "../../../baselines/scenario-names.test-helper.ts";
-import leaseLength from "../../../catalog/failover/outage-by-lease-length.generated.ts";
+import leaseLength from "../../../catalog/generated/outage-by-lease-length.generated.ts";
 import type { Scenario } from "../../scenario.ts";
 import { resolveLead, validateLead } from "./lead.ts";
 

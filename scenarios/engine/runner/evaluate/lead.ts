@@ -4,16 +4,20 @@
  * `answer`. A case has a `column` if it is one of the systems that a scenario file lists.
  */
 
-import { getCheckName, isSameCheck, toCheckId } from "../../../../properties/check-aliases.ts";
+import {
+  getCheckName,
+  isSameCheck,
+  toCheckId,
+} from "../../../../properties/checks/check-aliases.ts";
 import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
-import { type Lead, leadPictures } from "../../../../properties/lead.ts";
 import { getMetrics } from "../../../../properties/metrics/metric-aliases.ts";
 import { isControlRun } from "../../../../properties/outcome/expectations.ts";
 import { describeCaseOutcome, type OutcomeTone } from "../../../../properties/outcome/outcome.ts";
 import type { CaseResult, RunResult } from "../../../../properties/result.ts";
+import { type Lead, leadPictures } from "../../../../properties/results/lead.ts";
 import { getSystemChecks } from "../../../../properties/system-checks.ts";
-import { findNearestName, suggestNearest } from "../../../../sim/parts/nearest.ts";
-import { validateOptions } from "../../../../sim/parts/options.ts";
+import { validateOptions } from "../../../../sim/parts/settings/options.ts";
+import { findNearestName, suggestNearest } from "../../../../sim/parts/text/nearest.ts";
 import type { Scenario } from "../../scenario.ts";
 import { type Answer, type AnswerPart, hasParts, isNamed, renderParts } from "./answer.ts";
 

@@ -4,7 +4,7 @@
  * every partition. A bridge is a partial partition: one place still reaches both groups.
  */
 
-import type { NetworkSide, SideInPartition } from "../../../../properties/client-impact.ts";
+import type { NetworkSide, SideInPartition } from "../../../../properties/results/client-impact.ts";
 import type { IsolatedSide } from "../../../../sim/client/history.ts";
 import { findDuplicatePlace, findGroupIndex, isInPlaces } from "../../../../sim/faults/link.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";

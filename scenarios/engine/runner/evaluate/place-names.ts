@@ -1,13 +1,13 @@
 /** Names the machines and zones of a fault for a reader. */
 
-import { type DisplayNames, toDisplayName } from "../../../../properties/display-names.ts";
+import { type DisplayNames, toDisplayName } from "../../../../properties/outcome/display-names.ts";
 import { joinWithAnd, type NamePlaces } from "../../../../sim/faults/fault-formatting.ts";
 import {
   otherZonesNames,
   parseRoleName,
   zoneRoleNames,
 } from "../../../../sim/faults/role-names.ts";
-import { counted } from "../../../../sim/parts/counted.ts";
+import { counted } from "../../../../sim/parts/text/counted.ts";
 import type { Topology } from "../../scenario.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import type { NamedPlaces } from "../prepare/role-finder.ts";

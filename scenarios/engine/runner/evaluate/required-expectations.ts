@@ -1,6 +1,6 @@
 /** Makes the verdict unknown if a run cannot evaluate a required expectation. */
 
-import { lengthText } from "../../../../properties/number-text.ts";
+import { lengthText } from "../../../../properties/outcome/number-text.ts";
 import { defineMetricCheck, type MetricProperty } from "../../../../properties/property.ts";
 import { type Case, type Expectation, holds } from "../../scenario.ts";
 import type { Assembled } from "../prepare/assemble.ts";

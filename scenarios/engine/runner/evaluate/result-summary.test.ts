@@ -1,6 +1,6 @@
 import test from "ava";
-import { headline } from "../../../../properties/dynamodb/checks.ts";
 import type { CaseFacts } from "../../../../properties/facts/case-facts.ts";
+import { headline } from "../../../../properties/systems/dynamodb/checks.ts";
 import { summarizeCase } from "./result-summary.ts";
 
 const writes = { acknowledged: 1_234, checked: 1_234, losses: [] };

@@ -1,10 +1,8 @@
 /** Summarizes the result of a case in one sentence. */
 
-import { getCheckName } from "../../../../properties/check-aliases.ts";
+import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
 import type { CaseFacts, WriteFacts } from "../../../../properties/facts/case-facts.ts";
 import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
-import { quoteCheckLabel } from "../../../../properties/lead.ts";
-import { countOf } from "../../../../properties/number-text.ts";
 import {
   describeLoss,
   describeOutages,
@@ -12,7 +10,9 @@ import {
   describeRequests,
   describeSurvivors,
 } from "../../../../properties/outcome/fact-text.ts";
+import { countOf } from "../../../../properties/outcome/number-text.ts";
 import type { Measure, PropertyResult } from "../../../../properties/result.ts";
+import { quoteCheckLabel } from "../../../../properties/results/lead.ts";
 import type { Headline } from "../../../../properties/system-checks.ts";
 import { withPlainSpaces } from "./answer.ts";
 import type { CaseVerdict } from "./case-verdict.ts";

@@ -6,13 +6,6 @@
 
 import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
 import {
-  expectsFailure,
-  getCaseLabel,
-  getCheckLabel,
-  selectLeadCases,
-} from "../../../../properties/lead.ts";
-import { countOf, shareText } from "../../../../properties/number-text.ts";
-import {
   describeLoss,
   describeMissedFaults,
   describeOutages,
@@ -23,10 +16,17 @@ import {
   groupFailures,
 } from "../../../../properties/outcome/fact-text.ts";
 import { capitalize } from "../../../../properties/outcome/findings.ts";
+import { countOf, shareText } from "../../../../properties/outcome/number-text.ts";
 import type { CaseResult, RunResult } from "../../../../properties/result.ts";
+import {
+  expectsFailure,
+  getCaseLabel,
+  getCheckLabel,
+  selectLeadCases,
+} from "../../../../properties/results/lead.ts";
 import { mergeClientChanges } from "../../../../sim/client/sdk.ts";
-import { findAlias } from "../../../../sim/parts/resolve-aliases.ts";
-import { hasName } from "../../../../sim/parts/setting.ts";
+import { findAlias } from "../../../../sim/parts/settings/resolve-aliases.ts";
+import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import type { Scenario } from "../../scenario.ts";
 import {
   buildAnswer,

@@ -1,7 +1,7 @@
 /** Computes the metrics of a run, both the common ones and the system-specific ones. */
 
+import { assessDurability } from "../../../../properties/checks/histories/durability.ts";
 import type { LeadershipRecorder } from "../../../../properties/facts/leadership.ts";
-import { assessDurability } from "../../../../properties/histories/durability.ts";
 import { measureRun, type UnsentRequests } from "../../../../properties/metrics/measures.ts";
 import { withBothNames, withReleasedNames } from "../../../../properties/metrics/metric-aliases.ts";
 import { computeRequestMetrics } from "../../../../properties/metrics/request-metrics.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
+import { allServed } from "../../../../properties/checks/histories/all-served.ts";
 import type { Guarantee } from "../../../../properties/guarantee.ts";
-import { allServed } from "../../../../properties/histories/all-served.ts";
 import {
   defineHistoryCheck,
   type Finding,
@@ -13,7 +13,7 @@ import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../../sim/client/workload/workload.ts";
 import { at, ms, seconds } from "../../../../sim/kernel/time.ts";
-import { region } from "../../../../sim/parts/region.ts";
+import { region } from "../../../../sim/parts/replication/region.ts";
 import { singleCopy } from "../../../systems/single-copy.ts";
 import { replaceFaults } from "../../overrides/fault-replacement.ts";
 import { shortenScenario } from "../../overrides/shorten-scenario.ts";

@@ -1,8 +1,8 @@
 /** Decides which checks a run gets: invariants, the scenario's expectations and the guarantees. */
 
+import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { messagesConserved } from "../../../../properties/checks/invariants/messages-conserved.ts";
 import type { Guarantee, RunConditions, SkippedCheck } from "../../../../properties/guarantee.ts";
-import { acknowledgedWritesSurvive } from "../../../../properties/histories/acknowledged-writes-survive.ts";
-import { messagesConserved } from "../../../../properties/invariants/messages-conserved.ts";
 import type { Invariant } from "../../../../properties/property.ts";
 import { getSystemChecks } from "../../../../properties/system-checks.ts";
 import { isBrokenOnPurpose } from "../../overrides/under-random-faults.ts";

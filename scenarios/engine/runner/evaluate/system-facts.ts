@@ -3,8 +3,8 @@
 import type { SystemFacts } from "../../../../properties/facts/case-facts.ts";
 import type { IncidentEvidence } from "../../../../properties/facts/incident.ts";
 import type { LagFacts } from "../../../../properties/facts/table-facts.ts";
-import type { LagTimeline } from "../../../../properties/lag-distribution.ts";
 import type { FaultBand } from "../../../../properties/result.ts";
+import type { LagTimeline } from "../../../../properties/results/lag-distribution.ts";
 import type { ObservedRun, Recorder } from "../../../../properties/system-checks.ts";
 import type { History } from "../../../../sim/client/history.ts";
 

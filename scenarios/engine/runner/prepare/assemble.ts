@@ -18,7 +18,7 @@ import type { Fault } from "../../../../sim/kernel/fault.ts";
 import type { Deployment, System } from "../../../../sim/kernel/system.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
 import type { NetworkSpec, Placement } from "../../../../sim/kernel/topology.ts";
-import { suggestNearest } from "../../../../sim/parts/nearest.ts";
+import { suggestNearest } from "../../../../sim/parts/text/nearest.ts";
 import { drawPlacement } from "../../placement.ts";
 import {
   type Case,

@@ -21,7 +21,7 @@ import type { Address } from "../../../../sim/kernel/role.ts";
 import type { Deployment, Zone } from "../../../../sim/kernel/system.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
 import { type MachineSpec, type Placement, place } from "../../../../sim/kernel/topology.ts";
-import { counted } from "../../../../sim/parts/counted.ts";
+import { counted } from "../../../../sim/parts/text/counted.ts";
 import type { Tenant, Topology } from "../../scenario.ts";
 import { listFinalReadKeys, maxFinalReads } from "./final-read-keys.ts";
 import type { Phases } from "./phases.ts";

@@ -8,7 +8,7 @@ import {
 } from "../../../../sim/client/sdk.ts";
 import type { ClientSettings } from "../../../../sim/client/settings.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
-import { resolveAliases } from "../../../../sim/parts/resolve-aliases.ts";
+import { resolveAliases } from "../../../../sim/parts/settings/resolve-aliases.ts";
 import {
   type DisplayedSetting,
   defaults,
@@ -16,7 +16,7 @@ import {
   type Settings,
   type StandardSetting,
   toStandardSettings,
-} from "../../../../sim/parts/setting.ts";
+} from "../../../../sim/parts/settings/setting.ts";
 import type { Scenario } from "../../scenario.ts";
 
 /**

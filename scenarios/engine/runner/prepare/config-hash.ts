@@ -5,7 +5,7 @@
 import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
 import { canonicalText } from "../../../../sim/kernel/trace/canonical-text.ts";
 import { Fingerprint } from "../../../../sim/kernel/trace/fingerprint.ts";
-import { toReleasedKeys } from "../../../../sim/parts/resolve-aliases.ts";
+import { toReleasedKeys } from "../../../../sim/parts/settings/resolve-aliases.ts";
 import type { Scenario } from "../../scenario.ts";
 import type { PreparedCase } from "./prepare.ts";
 

@@ -4,8 +4,8 @@
  * and is resolved here. A role such as "leader" depends on the time, so `role-finder.ts` resolves it.
  */
 
-import { toDisplayName } from "../../../../properties/display-names.ts";
 import type { MachineGroup } from "../../../../properties/fault-target-checks.ts";
+import { toDisplayName } from "../../../../properties/outcome/display-names.ts";
 import { getSystemChecks } from "../../../../properties/system-checks.ts";
 import { canGenerateKey } from "../../../../sim/client/workload/key-membership.ts";
 import { listKnownKeys } from "../../../../sim/client/workload/keys.ts";
@@ -19,7 +19,7 @@ import {
 } from "../../../../sim/faults/role-names.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { listFaultTargets, validateFaultTargets } from "../../../../sim/faults/unknown-targets.ts";
-import { suggestNearest } from "../../../../sim/parts/nearest.ts";
+import { suggestNearest } from "../../../../sim/parts/text/nearest.ts";
 import type { FinderInput, NamedPlaces } from "./role-finder.ts";
 
 export interface PlacesInput extends FinderInput {

@@ -7,7 +7,7 @@ import { formatExactDuration } from "../../../../sim/faults/fault-formatting.ts"
 import { findGroupIndex, isInPlaces, isOnLinks } from "../../../../sim/faults/link.ts";
 import { type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
 import type { Endpoint } from "../../../../sim/kernel/fault.ts";
-import { suggestNearest } from "../../../../sim/parts/nearest.ts";
+import { suggestNearest } from "../../../../sim/parts/text/nearest.ts";
 import type { Assembled } from "./assemble.ts";
 import { isClientClockFault } from "./fault-roles.ts";
 import { probeMessageKinds } from "./message-kind-probe.ts";

@@ -3,8 +3,8 @@
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import type { Deployment } from "../../../../sim/kernel/system.ts";
 import type { ConnectionSpec, NetworkSpec } from "../../../../sim/kernel/topology.ts";
-import { suggestNearest } from "../../../../sim/parts/nearest.ts";
-import { validateOptions } from "../../../../sim/parts/options.ts";
+import { validateOptions } from "../../../../sim/parts/settings/options.ts";
+import { suggestNearest } from "../../../../sim/parts/text/nearest.ts";
 import { type Topology, transports } from "../../scenario.ts";
 
 /** @throws RangeError if the transport or the deployment's `connections` is invalid or missing */

@@ -6,7 +6,7 @@
 import { mergeClientChanges } from "../../../../sim/client/sdk.ts";
 import type { Workload } from "../../../../sim/client/workload/workload.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
-import { hasName } from "../../../../sim/parts/setting.ts";
+import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { applyTopologyChanges } from "../../overrides/topology-changes.ts";
 import { type Case, resolveScenario, type Scenario } from "../../scenario.ts";
 import { type Assembled, assemble } from "./assemble.ts";

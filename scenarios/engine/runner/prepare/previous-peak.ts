@@ -13,7 +13,7 @@ import {
 } from "../../../../sim/client/workload/workload.ts";
 import { computeDistributionMean } from "../../../../sim/kernel/random/distribution-statistics.ts";
 import { seconds } from "../../../../sim/kernel/time.ts";
-import { readUnits, writeUnits } from "../../../../sim/parts/capacity-units.ts";
+import { readUnits, writeUnits } from "../../../../sim/parts/items/capacity-units.ts";
 import { type Case, type Scenario, withCaseSetup } from "../../scenario.ts";
 
 /** The peaks of an on-demand table with one partition, which can serve twice as much. */

@@ -20,7 +20,7 @@ import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { createStreams } from "../../../../sim/kernel/random/random.ts";
 import type { Deployment } from "../../../../sim/kernel/system.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
-import { suggestNearest } from "../../../../sim/parts/nearest.ts";
+import { suggestNearest } from "../../../../sim/parts/text/nearest.ts";
 import type { Scenario } from "../../scenario.ts";
 import { type FaultContext, type FaultOrigin, resolveFaultTargets } from "./fault-roles.ts";
 import { probeMessageKinds } from "./message-kind-probe.ts";

@@ -1,12 +1,12 @@
 import test from "ava";
-import { listFleetGroups } from "../../../../properties/dynamodb/groups/fleet-groups.ts";
-import { owns } from "../../../../properties/dynamodb/rules/key-range.ts";
+import { listFleetGroups } from "../../../../properties/systems/dynamodb/groups/fleet-groups.ts";
+import { owns } from "../../../../properties/systems/dynamodb/rules/key-range.ts";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import { hotSpot, uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { createMix } from "../../../../sim/client/workload/mix.ts";
 import { createSimulation } from "../../../../sim/kernel/simulation.ts";
 import { at, type Duration, seconds } from "../../../../sim/kernel/time.ts";
-import { itemKey } from "../../../../sim/parts/primary-key.ts";
+import { itemKey } from "../../../../sim/parts/items/primary-key.ts";
 import { getHostAddress } from "../../../../sim/systems/dynamodb/tables.ts";
 import { cassandra } from "../../../systems/cassandra.ts";
 import { dynamodb } from "../../../systems/dynamodb.ts";

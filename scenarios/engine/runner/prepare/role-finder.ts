@@ -20,8 +20,8 @@ import { createSimulation, type Simulation } from "../../../../sim/kernel/simula
 import type { SimulationOptions } from "../../../../sim/kernel/simulation-options.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import { type Duration, ms, type SimTime, seconds } from "../../../../sim/kernel/time.ts";
-import { formatDuration } from "../../../../sim/parts/duration-text.ts";
-import { oneOf, suggestNearest } from "../../../../sim/parts/nearest.ts";
+import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
+import { oneOf, suggestNearest } from "../../../../sim/parts/text/nearest.ts";
 import type { Topology } from "../../scenario.ts";
 import type { toSimulationOptions } from "./simulation-options.ts";
 

@@ -1,6 +1,6 @@
 import type { Driver } from "../../../../sim/client/driver.ts";
 import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
-import { nearestSuffix } from "../../../../sim/parts/nearest.ts";
+import { nearestSuffix } from "../../../../sim/parts/text/nearest.ts";
 
 /**
  * @throws RangeError if the workload uses a consistency level, isolation level, batch or locking

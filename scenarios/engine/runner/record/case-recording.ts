@@ -4,7 +4,6 @@ import type { Examples, VersionExample } from "../../../../properties/examples/e
 import { recordStatements } from "../../../../properties/examples/statement-recorder.ts";
 import { listTransactionExamples } from "../../../../properties/examples/transaction-examples.ts";
 import { findVersionExample } from "../../../../properties/examples/version-example.ts";
-import { summarizeLags } from "../../../../properties/lag-distribution.ts";
 import { listWorkloadOperations } from "../../../../properties/metrics/workload-operations.ts";
 import type { InvariantMonitor } from "../../../../properties/recorders/invariant-monitor.ts";
 import { recordStatuses } from "../../../../properties/recorders/status-recorder.ts";
@@ -15,8 +14,9 @@ import type {
   NetworkSide,
   PropertyResult,
 } from "../../../../properties/result.ts";
+import { summarizeLags } from "../../../../properties/results/lag-distribution.ts";
+import { findTurningPoints } from "../../../../properties/results/turning-points.ts";
 import { getSystemChecks, type Recorder } from "../../../../properties/system-checks.ts";
-import { findTurningPoints } from "../../../../properties/turning-points.ts";
 import type { History } from "../../../../sim/client/history.ts";
 import { findGroupIndex } from "../../../../sim/faults/link.ts";
 import type { Observer } from "../../../../sim/kernel/observer.ts";

@@ -4,7 +4,7 @@
  * microseconds.
  */
 
-import { getCheckName } from "../../../../properties/check-aliases.ts";
+import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
 import type { EventLog } from "../../../../properties/recorders/event-log.ts";
 import {
   type DiagramOptions,

@@ -5,12 +5,12 @@
 
 import { selectRequests } from "../../../../properties/outcome/request-selection.ts";
 import { getMessageGroup } from "../../../../properties/recorders/message-display.ts";
+import type { CaseRecording, MessageGroup, Window } from "../../../../properties/result.ts";
 import {
   type Hop,
   isConnectionNotice,
   type RequestPaths,
-} from "../../../../properties/request-paths.ts";
-import type { CaseRecording, MessageGroup, Window } from "../../../../properties/result.ts";
+} from "../../../../properties/results/request-paths.ts";
 import { getSettingValues, getSystemChecks } from "../../../../properties/system-checks.ts";
 import type { Operation } from "../../../../sim/client/history.ts";
 import type { Simulation } from "../../../../sim/kernel/simulation.ts";

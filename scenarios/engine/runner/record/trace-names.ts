@@ -5,7 +5,7 @@ import {
   type PrimaryKey,
   parseEntryKey,
   parseItemKey,
-} from "../../../../sim/parts/primary-key.ts";
+} from "../../../../sim/parts/items/primary-key.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -4,7 +4,7 @@
  * ordinary runs store none.
  */
 
-import { applyDisplayNames } from "../../../../properties/display-names.ts";
+import { applyDisplayNames } from "../../../../properties/outcome/display-names.ts";
 import { describeAny } from "../../../../sim/client/describe.ts";
 import type { Workload } from "../../../../sim/client/workload/workload.ts";
 import { describeFault } from "../../../../sim/faults/schedule.ts";

@@ -6,7 +6,7 @@ import { openLoop } from "../../../../sim/client/workload/workload.ts";
 import type { Address, Role } from "../../../../sim/kernel/role.ts";
 import { ms } from "../../../../sim/kernel/time.ts";
 import { place } from "../../../../sim/kernel/topology.ts";
-import leaderCrash from "../../../catalog/failover/leader-crash.generated.ts";
+import leaderCrash from "../../../catalog/generated/leader-crash.generated.ts";
 import { runScenario } from "../../run.ts";
 import { protocol } from "../../testing/protocol.ts";
 import type { CaseFingerprint } from "./case-fingerprint.ts";

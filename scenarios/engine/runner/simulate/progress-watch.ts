@@ -1,13 +1,13 @@
 /** Finds the long periods of unchanged faults, and records what the system promises in each. */
 
-import { allowForDiskBacklog } from "../../../../properties/disk-backlog.ts";
-import { boundSlowFlushes } from "../../../../properties/disk-exemptions.ts";
+import { allowForDiskBacklog } from "../../../../properties/checks/exemptions/disk-backlog.ts";
+import { boundSlowFlushes } from "../../../../properties/checks/exemptions/disk-exemptions.ts";
 import {
   type CoreProgress,
   getHealingTime,
   type RunConditions,
 } from "../../../../properties/guarantee.ts";
-import { lengthText } from "../../../../properties/number-text.ts";
+import { lengthText } from "../../../../properties/outcome/number-text.ts";
 import { getSystemChecks, getSystemTiming } from "../../../../properties/system-checks.ts";
 import type { Timing } from "../../../../properties/timing.ts";
 import { client } from "../../../../sim/client/client.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
+import { recoversAfterHealing } from "../../../../properties/checks/histories/recovers-after-healing.ts";
 import type { Guarantee } from "../../../../properties/guarantee.ts";
-import { recoversAfterHealing } from "../../../../properties/histories/recovers-after-healing.ts";
 import { defineFinalCheck } from "../../../../properties/property.ts";
 import { type SystemChecks, underTest } from "../../../../properties/system-checks.ts";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
@@ -9,8 +9,8 @@ import { openLoop } from "../../../../sim/client/workload/workload.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import type { Observer } from "../../../../sim/kernel/observer.ts";
 import { minutes, ms, seconds } from "../../../../sim/kernel/time.ts";
-import { region } from "../../../../sim/parts/region.ts";
-import localIndexReads from "../../../catalog/indexes/local-index-reads.generated.ts";
+import { region } from "../../../../sim/parts/replication/region.ts";
+import localIndexReads from "../../../catalog/generated/local-index-reads.generated.ts";
 import { singleCopy } from "../../../systems/single-copy.ts";
 import type { Scenario } from "../../scenario.ts";
 import { simulate } from "../../testing/simulate.ts";

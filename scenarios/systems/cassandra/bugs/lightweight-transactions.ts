@@ -1,10 +1,10 @@
 /** Injectable bugs in Cassandra's lightweight transactions (Paxos). */
 
-import { serialReadsResolveTimedOutWrites } from "../../../../properties/cassandra/histories/serial-reads-resolve-timed-out-writes.ts";
-import { cassandraLwtsSeeEarlierCommits } from "../../../../properties/cassandra/invariants/cassandra-lwts-see-earlier-commits.ts";
-import { cassandraPromisesAreKept } from "../../../../properties/cassandra/invariants/cassandra-promises-are-kept.ts";
-import { acknowledgedWritesSurvive } from "../../../../properties/histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../../../../properties/histories/linearizable.ts";
+import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
+import { serialReadsResolveTimedOutWrites } from "../../../../properties/systems/cassandra/histories/serial-reads-resolve-timed-out-writes.ts";
+import { cassandraLwtsSeeEarlierCommits } from "../../../../properties/systems/cassandra/invariants/cassandra-lwts-see-earlier-commits.ts";
+import { cassandraPromisesAreKept } from "../../../../properties/systems/cassandra/invariants/cassandra-promises-are-kept.ts";
 import type { ScriptedRequest } from "../../../../sim/client/request-log/written-log.ts";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";

@@ -3,15 +3,15 @@
  * reproduction, `lasts` is the duration and `quiet` the initial idle time, both in seconds.
  */
 
-import { logArchiveIsComplete } from "../../../../properties/dynamodb/finals/log-archive-is-complete.ts";
-import { replicasConverge } from "../../../../properties/dynamodb/finals/replicas-converge.ts";
+import { logArchiveIsComplete } from "../../../../properties/systems/dynamodb/finals/log-archive-is-complete.ts";
+import { replicasConverge } from "../../../../properties/systems/dynamodb/finals/replicas-converge.ts";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import { hotSpot, uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../../sim/client/workload/workload.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import { pause } from "../../../../sim/faults/pause.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
-import { region } from "../../../../sim/parts/region.ts";
+import { region } from "../../../../sim/parts/replication/region.ts";
 import type { AdmissionBug } from "../../../../sim/systems/dynamodb/admission/bugs.ts";
 import { type FleetBug, fleetBugs } from "../../../../sim/systems/dynamodb/bugs.ts";
 import type { healingBugs } from "../../../../sim/systems/dynamodb/control-plane/healing-bugs.ts";

@@ -3,8 +3,8 @@
  * `lasts` is the duration in seconds, and `judged` lists the checks that run at the end.
  */
 
-import { regionsConverge } from "../../../../properties/dynamodb/finals/regions-converge.ts";
-import { linearizable } from "../../../../properties/histories/linearizable.ts";
+import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
+import { regionsConverge } from "../../../../properties/systems/dynamodb/finals/regions-converge.ts";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import type { AttributeChoice } from "../../../../sim/client/workload/attributes.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
@@ -14,7 +14,7 @@ import { crash } from "../../../../sim/faults/crash.ts";
 import { cut } from "../../../../sim/faults/cut.ts";
 import { slowDisk } from "../../../../sim/faults/slow-disk.ts";
 import { type Duration, ms, seconds } from "../../../../sim/kernel/time.ts";
-import { createMultiRegionTopology } from "../../../../sim/parts/region.ts";
+import { createMultiRegionTopology } from "../../../../sim/parts/replication/region.ts";
 import type { globalTableBugs } from "../../../../sim/systems/dynamodb/global-tables/bugs.ts";
 import { crossRegionTimeouts } from "../../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import type { expiryBugs } from "../../../../sim/systems/dynamodb/time-to-live/bugs.ts";

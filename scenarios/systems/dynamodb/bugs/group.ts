@@ -3,8 +3,8 @@
  * one. A `cut` is a network partition, and `swarm` configures random faults.
  */
 
+import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
 import type { RandomFaultKind } from "../../../../properties/generators/fault-parameters.ts";
-import { linearizable } from "../../../../properties/histories/linearizable.ts";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import { zipf } from "../../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../../sim/client/workload/workload.ts";
@@ -19,10 +19,10 @@ import { slowDisk } from "../../../../sim/faults/slow-disk.ts";
 import { slowLink } from "../../../../sim/faults/slow-link.ts";
 import { tornWrite } from "../../../../sim/faults/torn-write.ts";
 import { type Duration, ms, seconds } from "../../../../sim/kernel/time.ts";
-import { region } from "../../../../sim/parts/region.ts";
+import { region } from "../../../../sim/parts/replication/region.ts";
 import { type GroupBug, groupBugs } from "../../../../sim/systems/dynamodb/bugs.ts";
-import leaderCrash from "../../../catalog/failover/leader-crash.generated.ts";
-import anyWeather from "../../../catalog/general/random-faults.generated.ts";
+import leaderCrash from "../../../catalog/generated/leader-crash.generated.ts";
+import anyWeather from "../../../catalog/generated/random-faults.generated.ts";
 import type { InjectedBug } from "../../../engine/bug-search/injected-bug.ts";
 import { holds, type Scenario, scenario } from "../../../engine/scenario.ts";
 import { type DynamoOptions, dynamodb } from "../../dynamodb.ts";

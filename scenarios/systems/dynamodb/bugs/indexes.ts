@@ -3,9 +3,9 @@
  * `lasts` is the duration in seconds, and `judged` lists the checks that run at the end.
  */
 
-import { indexesConverge } from "../../../../properties/dynamodb/finals/indexes-converge.ts";
-import { itemCollectionsWithinSizeLimit } from "../../../../properties/dynamodb/finals/item-collections-within-size-limit.ts";
-import { progressDuringFaults } from "../../../../properties/histories/progress-during-faults.ts";
+import { progressDuringFaults } from "../../../../properties/checks/histories/progress-during-faults.ts";
+import { indexesConverge } from "../../../../properties/systems/dynamodb/finals/indexes-converge.ts";
+import { itemCollectionsWithinSizeLimit } from "../../../../properties/systems/dynamodb/finals/item-collections-within-size-limit.ts";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import { prefixed, uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { drawnSorts } from "../../../../sim/client/workload/sort-keys.ts";

@@ -3,8 +3,8 @@
  */
 
 import test from "ava";
-import { linearizable } from "../../../../properties/histories/linearizable.ts";
-import { logOrderIsLinearizable } from "../../../../properties/histories/log-order-is-linearizable.ts";
+import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
+import { logOrderIsLinearizable } from "../../../../properties/checks/histories/log-order-is-linearizable.ts";
 import type { GroupBug } from "../../../../sim/systems/dynamodb/bugs.ts";
 import { buildReproduction } from "../../../engine/bug-search/injected-bug.ts";
 import { runReproduction } from "../../../engine/bug-search/run-reproduction.ts";

@@ -1,5 +1,5 @@
-import { dynamodbChecks } from "../../../../properties/dynamodb/checks.ts";
 import type { Property } from "../../../../properties/property.ts";
+import { dynamodbChecks } from "../../../../properties/systems/dynamodb/checks.ts";
 import type { Load } from "../../../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { seconds } from "../../../../sim/kernel/time.ts";

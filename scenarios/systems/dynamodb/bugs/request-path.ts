@@ -3,9 +3,9 @@
  * partitions.
  */
 
-import { queriesAreCorrect } from "../../../../properties/histories/queries-are-correct.ts";
-import { scansAreComplete } from "../../../../properties/histories/scans-are-complete.ts";
-import { unitsAgree } from "../../../../properties/histories/units-agree.ts";
+import { queriesAreCorrect } from "../../../../properties/checks/histories/queries-are-correct.ts";
+import { scansAreComplete } from "../../../../properties/checks/histories/scans-are-complete.ts";
+import { unitsAgree } from "../../../../properties/checks/histories/units-agree.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { drawnSorts } from "../../../../sim/client/workload/sort-keys.ts";
 import { crash } from "../../../../sim/faults/crash.ts";

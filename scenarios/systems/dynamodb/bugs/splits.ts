@@ -3,9 +3,9 @@
  * is the duration in seconds, and `judged` lists the checks that run at the end.
  */
 
-import { replicationGroupsCoverAllKeys } from "../../../../properties/dynamodb/finals/replication-groups-cover-all-keys.ts";
-import { splitsRaiseThroughput } from "../../../../properties/figures/splits-raise-throughput.ts";
-import { linearizable } from "../../../../properties/histories/linearizable.ts";
+import { splitsRaiseThroughput } from "../../../../properties/checks/figures/splits-raise-throughput.ts";
+import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
+import { replicationGroupsCoverAllKeys } from "../../../../properties/systems/dynamodb/finals/replication-groups-cover-all-keys.ts";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { drawnSorts } from "../../../../sim/client/workload/sort-keys.ts";

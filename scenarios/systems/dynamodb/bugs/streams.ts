@@ -1,7 +1,7 @@
 /** Reproductions of bugs in streams. Leaders and shard servers crash, and partitions split. */
 
-import { streamConsumersMatchTables } from "../../../../properties/dynamodb/finals/stream-consumers-match-tables.ts";
-import { progressDuringFaults } from "../../../../properties/histories/progress-during-faults.ts";
+import { progressDuringFaults } from "../../../../properties/checks/histories/progress-during-faults.ts";
+import { streamConsumersMatchTables } from "../../../../properties/systems/dynamodb/finals/stream-consumers-match-tables.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import { cut } from "../../../../sim/faults/cut.ts";

@@ -3,10 +3,10 @@
  * the duration in seconds, and `judged` lists the checks that run at the end.
  */
 
-import { noItemIsPreparedForever } from "../../../../properties/dynamodb/finals/no-item-is-prepared-forever.ts";
-import { linearizable } from "../../../../properties/histories/linearizable.ts";
-import { totalBalanceIsConstant } from "../../../../properties/histories/total-balance-is-constant.ts";
-import { transactionsSerializable } from "../../../../properties/histories/transactions-serializable.ts";
+import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
+import { totalBalanceIsConstant } from "../../../../properties/checks/histories/total-balance-is-constant.ts";
+import { transactionsSerializable } from "../../../../properties/checks/histories/transactions-serializable.ts";
+import { noItemIsPreparedForever } from "../../../../properties/systems/dynamodb/finals/no-item-is-prepared-forever.ts";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { drawnSorts } from "../../../../sim/client/workload/sort-keys.ts";

@@ -1,6 +1,6 @@
-import { dynamodbChecks } from "../../../../properties/dynamodb/checks.ts";
 import type { Invariant } from "../../../../properties/property.ts";
 import { underTest } from "../../../../properties/system-checks.ts";
+import { dynamodbChecks } from "../../../../properties/systems/dynamodb/checks.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import { dynamodbDriver } from "../../../../sim/systems/dynamodb/driver.ts";

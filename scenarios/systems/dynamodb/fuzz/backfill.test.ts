@@ -1,6 +1,6 @@
 import test from "ava";
-import { backfillsAreComplete } from "../../../../properties/dynamodb/detailed-invariants/backfills-are-complete.ts";
 import type { Invariant } from "../../../../properties/property.ts";
+import { backfillsAreComplete } from "../../../../properties/systems/dynamodb/detailed-invariants/backfills-are-complete.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { checkBackfillRun } from "./backfill-run.test-helper.ts";
 

@@ -17,7 +17,7 @@ import { type Load, openLoop } from "../../../../sim/client/workload/workload.ts
 import { networkPartition } from "../../../../sim/faults/cut.ts";
 import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
-import { createMultiRegionTopology } from "../../../../sim/parts/region.ts";
+import { createMultiRegionTopology } from "../../../../sim/parts/replication/region.ts";
 import type { IndexSpec, TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
 import { drawDegradation, listStorageMachines } from "../../../engine/fuzz/draw-degradation.ts";
 import type { FuzzGenerator } from "../../../engine/fuzz/fuzz-scenario.ts";

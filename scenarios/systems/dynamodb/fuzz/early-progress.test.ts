@@ -1,8 +1,8 @@
 import test from "ava";
-import { acknowledgedRecordsWereReceived } from "../../../../properties/dynamodb/detailed-invariants/acknowledged-records-were-received.ts";
-import { indexWritesStayPending } from "../../../../properties/dynamodb/detailed-invariants/index-writes-stay-pending.ts";
-import type { ReplicaView } from "../../../../properties/dynamodb/groups/replication-groups.ts";
 import type { Invariant, Step } from "../../../../properties/property.ts";
+import { acknowledgedRecordsWereReceived } from "../../../../properties/systems/dynamodb/detailed-invariants/acknowledged-records-were-received.ts";
+import { indexWritesStayPending } from "../../../../properties/systems/dynamodb/detailed-invariants/index-writes-stay-pending.ts";
+import type { ReplicaView } from "../../../../properties/systems/dynamodb/groups/replication-groups.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { checkBackfillRun } from "./backfill-run.test-helper.ts";
 

@@ -6,7 +6,7 @@ import { clockJump } from "../../../../sim/faults/clock-jump.ts";
 import { cut } from "../../../../sim/faults/cut.ts";
 import { lognormal } from "../../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
-import { createMultiRegionTopology } from "../../../../sim/parts/region.ts";
+import { createMultiRegionTopology } from "../../../../sim/parts/replication/region.ts";
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
 import { drawDegradation } from "../../../engine/fuzz/draw-degradation.ts";
 import type { FuzzGenerator } from "../../../engine/fuzz/fuzz-scenario.ts";

@@ -1,6 +1,6 @@
-import { itemCollectionsWithinSizeLimit } from "../../../../properties/dynamodb/finals/item-collections-within-size-limit.ts";
+import { unitsAgree } from "../../../../properties/checks/histories/units-agree.ts";
 import { drawInteger, oneIn, pick } from "../../../../properties/generators/draw.ts";
-import { unitsAgree } from "../../../../properties/histories/units-agree.ts";
+import { itemCollectionsWithinSizeLimit } from "../../../../properties/systems/dynamodb/finals/item-collections-within-size-limit.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
 import { wipe } from "../../../../sim/faults/wipe.ts";
 import type { RandomStream } from "../../../../sim/kernel/random/random.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
-import { dynamodbChecks } from "../../../../properties/dynamodb/checks.ts";
-import { readTransactionsAreValidated } from "../../../../properties/dynamodb/detailed-invariants/read-transactions-are-validated.ts";
 import { underTest } from "../../../../properties/system-checks.ts";
+import { dynamodbChecks } from "../../../../properties/systems/dynamodb/checks.ts";
+import { readTransactionsAreValidated } from "../../../../properties/systems/dynamodb/detailed-invariants/read-transactions-are-validated.ts";
 import { dynamodbDriver } from "../../../../sim/systems/dynamodb/driver.ts";
 import { fuzzScenario } from "../../../engine/fuzz/fuzz-scenario.ts";
 import { runScenario } from "../../../engine/run.ts";

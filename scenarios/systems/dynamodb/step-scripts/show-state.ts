@@ -1,8 +1,8 @@
 /** Read-only step-script commands: `state` and `leases`. */
 
-import { type Ballot, formatBallot, noBallot } from "../../../../sim/parts/ballot.ts";
-import { listSortedEntries } from "../../../../sim/parts/bucket-map.ts";
-import { recordsBetween } from "../../../../sim/parts/replicated-log.ts";
+import { listSortedEntries } from "../../../../sim/parts/collections/bucket-map.ts";
+import { type Ballot, formatBallot, noBallot } from "../../../../sim/parts/replication/ballot.ts";
+import { recordsBetween } from "../../../../sim/parts/replication/replicated-log.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import {

@@ -4,8 +4,8 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { satisfies } from "../../../parts/condition.ts";
-import { majority } from "../../../parts/quorum.ts";
+import { satisfies } from "../../../parts/items/condition.ts";
+import { majority } from "../../../parts/replication/quorum.ts";
 import {
   getDataCenter,
   getReplicas,

@@ -5,7 +5,7 @@
  */
 
 import type { RejectReason, Response } from "../../../client/operation.ts";
-import { readUnits, writeUnits } from "../../../parts/capacity-units.ts";
+import { readUnits, writeUnits } from "../../../parts/items/capacity-units.ts";
 import type { NotLeader, OutOfRange } from "../messages/group.ts";
 import type { AnyRequest } from "../messages/internal-requests.ts";
 import type { WrongPartition } from "../messages/routing.ts";

@@ -1,7 +1,7 @@
 /** Formats admission control messages for traces. */
 
 import { assertNever } from "../../../kernel/assert.ts";
-import { counted } from "../../../parts/counted.ts";
+import { counted } from "../../../parts/text/counted.ts";
 import type {
   AdmissionMessage,
   CapacitySet,

@@ -4,7 +4,14 @@
  */
 
 import { minutes, ms, seconds, us } from "../../../kernel/time.ts";
-import { choice, count, duration, onOff, share, type Values } from "../../../parts/setting.ts";
+import {
+  choice,
+  count,
+  duration,
+  onOff,
+  share,
+  type Values,
+} from "../../../parts/settings/setting.ts";
 import { initialOnDemandPeaks, maxPartitionThroughput } from "../partitions.ts";
 import type { AdmissionBug } from "./bugs.ts";
 

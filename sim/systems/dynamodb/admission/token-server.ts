@@ -5,7 +5,7 @@
  */
 
 import type { Address } from "../../../kernel/role.ts";
-import { keyHash } from "../../../parts/key-hash.ts";
+import { keyHash } from "../../../parts/items/key-hash.ts";
 
 /** Returns undefined if there are no servers. */
 export function findTokenServer(table: string, servers: readonly Address[]): Address | undefined {

@@ -1,5 +1,5 @@
 import test from "ava";
-import { logArchiveIsComplete } from "../../../../properties/dynamodb/finals/log-archive-is-complete.ts";
+import { logArchiveIsComplete } from "../../../../properties/systems/dynamodb/finals/log-archive-is-complete.ts";
 import { EffectBuffer } from "../../../kernel/effect-buffer.ts";
 import { checksumLogRecords } from "../replication-group/healing/checksum.ts";
 import { archive } from "./archive.ts";

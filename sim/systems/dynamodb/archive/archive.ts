@@ -5,7 +5,7 @@
  */
 
 import type { Address, Effects, Role } from "../../../kernel/role.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { describe } from "../describe.ts";
 import type { ArchiveSegment, ArchiveStatusRequest, Segment } from "../messages/healing.ts";
 import type { LogRecord } from "../messages/records.ts";

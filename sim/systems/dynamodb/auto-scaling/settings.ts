@@ -1,7 +1,7 @@
 /** The settings of auto scaling, each with its description, unit, default and source. */
 
 import { minutes, seconds } from "../../../kernel/time.ts";
-import { count, duration } from "../../../parts/setting.ts";
+import { count, duration } from "../../../parts/settings/setting.ts";
 
 const guide = "developer guide, auto scaling";
 

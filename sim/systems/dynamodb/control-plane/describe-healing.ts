@@ -1,6 +1,6 @@
 /** Formats replica repair and log archiving messages for traces. */
 
-import { counted } from "../../../parts/counted.ts";
+import { counted } from "../../../parts/text/counted.ts";
 import type {
   ArchiveMessage,
   HealingMessage,

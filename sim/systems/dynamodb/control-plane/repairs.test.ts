@@ -1,7 +1,7 @@
 import test from "ava";
 import type { Address } from "../../../kernel/role.ts";
 import { type LocalTime, ms, seconds } from "../../../kernel/time.ts";
-import { wholeRange } from "../../../parts/key-range.ts";
+import { wholeRange } from "../../../parts/items/key-range.ts";
 import { configure } from "../config.ts";
 import type { ReplicaRequest } from "../messages/healing.ts";
 import type { DynamoMessage } from "../messages.ts";

@@ -8,7 +8,7 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { countLeading } from "../../../parts/binary-search.ts";
+import { countLeading } from "../../../parts/collections/binary-search.ts";
 import { getFailureDomain } from "../failure-domains.ts";
 import type { ReplicaRequest } from "../messages/healing.ts";
 import { getHostAddress } from "../tables.ts";

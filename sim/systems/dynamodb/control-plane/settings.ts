@@ -4,7 +4,7 @@
  */
 
 import { minutes, ms, seconds } from "../../../kernel/time.ts";
-import { count, duration, onOff } from "../../../parts/setting.ts";
+import { count, duration, onOff } from "../../../parts/settings/setting.ts";
 
 export const healingSettings = {
   healthReportInterval: duration({

@@ -4,7 +4,7 @@
  */
 
 import { minutes, ms, seconds } from "../../../kernel/time.ts";
-import { count, duration, onOff, share } from "../../../parts/setting.ts";
+import { count, duration, onOff, share } from "../../../parts/settings/setting.ts";
 import { splitBytes } from "../partitions.ts";
 
 export const splitSettings = {

@@ -2,10 +2,10 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import type { Stored } from "../../../kernel/system.ts";
-import { createBallot } from "../../../parts/ballot.ts";
-import { countLeading } from "../../../parts/binary-search.ts";
-import { itemKey } from "../../../parts/primary-key.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import { countLeading } from "../../../parts/collections/binary-search.ts";
+import { itemKey } from "../../../parts/items/primary-key.ts";
+import { createBallot } from "../../../parts/replication/ballot.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { streamSince } from "../derived.ts";
 import { formatRegionalTableName } from "../global-tables/regions.ts";
 import {

@@ -11,7 +11,7 @@ import {
   place,
   withInstantBoot,
 } from "../../../kernel/topology.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { isTableInRegion, type RegionZones } from "../global-tables/regions.ts";
 import { storageDisk } from "../hardware.ts";
 import { layOut } from "../layout.ts";

@@ -3,7 +3,7 @@
 import type { Address } from "../../../kernel/role.ts";
 import type { Zone } from "../../../kernel/system.ts";
 import { type MachineSpec, type Placement, place } from "../../../kernel/topology.ts";
-import { omitUndefined } from "../../../parts/omit-undefined.ts";
+import { omitUndefined } from "../../../parts/settings/omit-undefined.ts";
 import { storageDisk } from "../hardware.ts";
 import { type Layout, nodeName } from "../layout.ts";
 import type { Route } from "../messages/routing.ts";

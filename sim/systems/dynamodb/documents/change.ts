@@ -3,7 +3,7 @@
  * latest state in the log.
  */
 
-import { itemSizeLimit } from "../../../parts/item-size.ts";
+import { itemSizeLimit } from "../../../parts/items/item-size.ts";
 import { satisfies } from "./condition.ts";
 import type { Document } from "./document.ts";
 import type { Condition, UpdateAction } from "./expression.ts";

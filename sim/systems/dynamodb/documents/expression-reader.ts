@@ -4,7 +4,7 @@
  * problems are collected, and one of them is reported after the whole text has been parsed.
  */
 
-import { utf8Length } from "../../../parts/utf8.ts";
+import { utf8Length } from "../../../parts/items/utf8.ts";
 import type { AttributeValue } from "./document.ts";
 import type { Path } from "./expression.ts";
 import { isReserved } from "./reserved-words.ts";

@@ -1,6 +1,6 @@
 /** The rules for the values of index key attributes, which writes and backfills share. */
 
-import { keyLimits } from "../../../parts/item-size.ts";
+import { keyLimits } from "../../../parts/items/item-size.ts";
 import type { Document } from "./document.ts";
 import { valueSize } from "./item-size.ts";
 import { getAttribute } from "./path.ts";

@@ -1,6 +1,6 @@
 import { fc, testProp } from "@fast-check/ava";
 import test from "ava";
-import { numberSize } from "../../../parts/item-size.ts";
+import { numberSize } from "../../../parts/items/item-size.ts";
 import type { AttributeValue } from "./document.ts";
 import { documentSize, valueSize } from "./item-size.ts";
 import { normalizeNumber } from "./number.ts";

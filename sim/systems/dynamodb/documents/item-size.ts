@@ -3,7 +3,7 @@
  * CapacityUnitCalculations). Each list or map adds 3 bytes, plus 1 per element.
  */
 
-import { utf8Length } from "../../../parts/utf8.ts";
+import { utf8Length } from "../../../parts/items/utf8.ts";
 import { base64Bytes } from "./binary.ts";
 import type { AttributeValue, Document } from "./document.ts";
 

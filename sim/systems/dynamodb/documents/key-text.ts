@@ -4,8 +4,8 @@
  */
 
 import { assertNever } from "../../../kernel/assert.ts";
-import { parseDecimal } from "../../../parts/decimal.ts";
-import { encodeOrderedText } from "../../../parts/ordered-text.ts";
+import { parseDecimal } from "../../../parts/items/decimal.ts";
+import { encodeOrderedText } from "../../../parts/items/ordered-text.ts";
 import { base64ToHex } from "./binary.ts";
 import type { AttributeValue } from "./document.ts";
 

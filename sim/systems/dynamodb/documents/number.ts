@@ -3,7 +3,7 @@
  * API returns: plain decimals with no redundant zeros. Equal numbers therefore have equal strings.
  */
 
-import { canonicalNumber, parseDecimal } from "../../../parts/decimal.ts";
+import { canonicalNumber, parseDecimal } from "../../../parts/items/decimal.ts";
 
 const canonicalInteger = /^(?:0|-?[1-9]\d{0,37})$/;
 /** Matches integers that a double represents exactly, as it does the sum of any two. */

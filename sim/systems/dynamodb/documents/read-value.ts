@@ -3,8 +3,8 @@
  * is rejected with the same error as in the API.
  */
 
-import { nestingLimit } from "../../../parts/item-size.ts";
-import { utf8Length } from "../../../parts/utf8.ts";
+import { nestingLimit } from "../../../parts/items/item-size.ts";
+import { utf8Length } from "../../../parts/items/utf8.ts";
 import { isBase64 } from "./binary.ts";
 import type { AttributeValue, Document } from "./document.ts";
 import { normalizeNumber } from "./number.ts";

@@ -4,7 +4,7 @@
  * returns a string is returning an error message.
  */
 
-import { nestingLimit } from "../../../parts/item-size.ts";
+import { nestingLimit } from "../../../parts/items/item-size.ts";
 import type { AttributeValue, Document } from "./document.ts";
 import type { NewValue, Path, UpdateAction } from "./expression.ts";
 import { addNumbers, negateNumber } from "./number.ts";

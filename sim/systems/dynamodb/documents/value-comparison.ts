@@ -3,8 +3,8 @@
  * strings and binary values compare by bytes.
  */
 
-import { inKeyOrder } from "../../../parts/key-range.ts";
-import { encodeOrderedText } from "../../../parts/ordered-text.ts";
+import { inKeyOrder } from "../../../parts/items/key-range.ts";
+import { encodeOrderedText } from "../../../parts/items/ordered-text.ts";
 import { decodeBase64 } from "./binary.ts";
 import type { AttributeValue } from "./document.ts";
 import { compareNumbers } from "./number.ts";

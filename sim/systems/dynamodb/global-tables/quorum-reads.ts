@@ -20,11 +20,11 @@
 import type { Get } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { after, type LocalTime } from "../../../kernel/time.ts";
-import { noBallot } from "../../../parts/ballot.ts";
-import { contains } from "../../../parts/key-range.ts";
-import { lookUp } from "../../../parts/ordered-map.ts";
-import { majority } from "../../../parts/quorum.ts";
-import { type Lsn, recordAt } from "../../../parts/replicated-log.ts";
+import { lookUp } from "../../../parts/collections/ordered-map.ts";
+import { contains } from "../../../parts/items/key-range.ts";
+import { noBallot } from "../../../parts/replication/ballot.ts";
+import { majority } from "../../../parts/replication/quorum.ts";
+import { type Lsn, recordAt } from "../../../parts/replication/replicated-log.ts";
 import type { AskLogPosition, LogPosition } from "../messages/group.ts";
 import type { AnyRequest } from "../messages/internal-requests.ts";
 import type { LogRecord } from "../messages/records.ts";

@@ -2,7 +2,7 @@
 
 import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
-import type { SlotPool } from "../../../parts/slot-pool.ts";
+import type { SlotPool } from "../../../parts/collections/slot-pool.ts";
 import type { StreamRecord } from "../streams/messages.ts";
 
 /** The source Region, and the destination Region and table. */

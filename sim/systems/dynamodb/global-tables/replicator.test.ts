@@ -2,7 +2,7 @@ import test from "ava";
 import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { configure } from "../config.ts";
 import { createRoleHarness, marks, sent } from "../request-path/role-harness.test-helper.ts";
 import { streamConsumer } from "../streams/consumer/consumer.ts";

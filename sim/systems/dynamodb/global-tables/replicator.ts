@@ -13,7 +13,7 @@
 
 import type { RequestId, Response } from "../../../client/operation.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
-import { acquireSlot, createSlotPool, releaseSlot } from "../../../parts/slot-pool.ts";
+import { acquireSlot, createSlotPool, releaseSlot } from "../../../parts/collections/slot-pool.ts";
 import { createInternalRequestId } from "../internal-request-ids.ts";
 import type { Replicate } from "../messages/internal-requests.ts";
 import { computeBackoff } from "../random-delays.ts";

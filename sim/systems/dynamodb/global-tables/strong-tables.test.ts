@@ -1,6 +1,6 @@
 import test from "ava";
-import { acknowledgedWritesSurvive } from "../../../../properties/histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../../../../properties/histories/linearizable.ts";
+import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
 import { runScenario } from "../../../../scenarios/engine/run.ts";
 import { holds, reached, scenario } from "../../../../scenarios/engine/scenario.ts";
 import { fleet } from "../../../../scenarios/systems/dynamodb.ts";
@@ -9,7 +9,7 @@ import { uniformKeys } from "../../../client/workload/keys.ts";
 import { openLoop } from "../../../client/workload/workload.ts";
 import { zoneOutage } from "../../../faults/zone-outage.ts";
 import { seconds } from "../../../kernel/time.ts";
-import { createMultiRegionTopology } from "../../../parts/region.ts";
+import { createMultiRegionTopology } from "../../../parts/replication/region.ts";
 import { layOut } from "../layout.ts";
 import { getHostAddress, type TableSpec } from "../tables.ts";
 import { crossRegionTimeouts } from "./strong-tables.ts";

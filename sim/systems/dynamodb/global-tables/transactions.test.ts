@@ -4,8 +4,8 @@
  */
 
 import test from "ava";
-import { regionsConverge } from "../../../../properties/dynamodb/finals/regions-converge.ts";
-import { streamHasEachChangeOnce } from "../../../../properties/dynamodb/invariants/stream-has-each-change-once.ts";
+import { regionsConverge } from "../../../../properties/systems/dynamodb/finals/regions-converge.ts";
+import { streamHasEachChangeOnce } from "../../../../properties/systems/dynamodb/invariants/stream-has-each-change-once.ts";
 import { runScenario } from "../../../../scenarios/engine/run.ts";
 import { holds, scenario, type Tenant } from "../../../../scenarios/engine/scenario.ts";
 import { fleet } from "../../../../scenarios/systems/dynamodb.ts";
@@ -14,7 +14,7 @@ import { uniformKeys } from "../../../client/workload/keys.ts";
 import type { Mix } from "../../../client/workload/mix.ts";
 import { openLoop } from "../../../client/workload/workload.ts";
 import { seconds } from "../../../kernel/time.ts";
-import { createMultiRegionTopology } from "../../../parts/region.ts";
+import { createMultiRegionTopology } from "../../../parts/replication/region.ts";
 
 const regions = { us: ["us-a", "us-b", "us-c"], eu: ["eu-a", "eu-b", "eu-c"] };
 

@@ -4,7 +4,7 @@
  * and the GSI is active once the ranges cover the table.
  */
 
-import { inKeyOrder, type KeyRange } from "../../../parts/key-range.ts";
+import { inKeyOrder, type KeyRange } from "../../../parts/items/key-range.ts";
 import type { RangeBackfilled } from "../messages/tables.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import type { ReplicaState } from "../replication-group/state.ts";

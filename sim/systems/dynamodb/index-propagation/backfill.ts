@@ -11,8 +11,8 @@
  */
 
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
-import { keepOrder, visitBetween } from "../../../parts/ordered-map.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import { keepOrder, visitBetween } from "../../../parts/collections/ordered-map.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { Item } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { logGroupCommand } from "../replication-group/group-commands.ts";

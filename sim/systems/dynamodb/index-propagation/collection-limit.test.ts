@@ -1,5 +1,5 @@
 import test from "ava";
-import { itemCollectionsWithinSizeLimit } from "../../../../properties/dynamodb/finals/item-collections-within-size-limit.ts";
+import { itemCollectionsWithinSizeLimit } from "../../../../properties/systems/dynamodb/finals/item-collections-within-size-limit.ts";
 import { holds, scenario } from "../../../../scenarios/engine/scenario.ts";
 import { simulate } from "../../../../scenarios/engine/testing/simulate.ts";
 import { fleet } from "../../../../scenarios/systems/dynamodb.ts";
@@ -8,7 +8,7 @@ import { uniformKeys } from "../../../client/workload/keys.ts";
 import { drawnSorts } from "../../../client/workload/sort-keys.ts";
 import { openLoop } from "../../../client/workload/workload.ts";
 import { seconds } from "../../../kernel/time.ts";
-import { region } from "../../../parts/region.ts";
+import { region } from "../../../parts/replication/region.ts";
 
 /** One item collection limited to 40 KB. Each transaction puts three items of 2 KB. */
 const createFillingScenario = (singlePartitionFastPath: boolean) =>

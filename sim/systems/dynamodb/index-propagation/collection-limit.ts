@@ -3,8 +3,8 @@
  * (developer guide, LSI).
  */
 
-import { itemSizeLimit } from "../../../parts/item-size.ts";
-import { getItemCollectionKey } from "../../../parts/primary-key.ts";
+import { itemSizeLimit } from "../../../parts/items/item-size.ts";
+import { getItemCollectionKey } from "../../../parts/items/primary-key.ts";
 import { buggy, type ReplicaState } from "../replication-group/state.ts";
 import type { Image } from "./entries.ts";
 import { computeCollectionBytes, computeReservedBytes, hasLsis } from "./local-indexes.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { indexesConverge } from "../../../../properties/dynamodb/finals/indexes-converge.ts";
+import { indexesConverge } from "../../../../properties/systems/dynamodb/finals/indexes-converge.ts";
 import { uniformKeys } from "../../../client/workload/keys.ts";
 import { seconds } from "../../../kernel/time.ts";
 import { resolveIndexRequest } from "../request-path/index-requests.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
-import { formatEntryLocation } from "../../../../properties/dynamodb/indexes/entry-place.ts";
-import { computeExpectedEntry } from "../../../../properties/dynamodb/indexes/expected-entry.ts";
-import { itemKey } from "../../../parts/primary-key.ts";
+import { formatEntryLocation } from "../../../../properties/systems/dynamodb/indexes/entry-place.ts";
+import { computeExpectedEntry } from "../../../../properties/systems/dynamodb/indexes/expected-entry.ts";
+import { itemKey } from "../../../parts/items/primary-key.ts";
 import type { Document } from "../documents/document.ts";
 import { documentSize } from "../documents/item-size.ts";
 import type { DocumentKeys, IndexSpec } from "../tables.ts";

@@ -4,9 +4,9 @@
  */
 
 import type { Attributes } from "../../../client/operation.ts";
-import { indexWriteUnits } from "../../../parts/capacity-units.ts";
-import { isKeyInSample } from "../../../parts/key-hash.ts";
-import { entryKey, hashDigits, parseItemKey } from "../../../parts/primary-key.ts";
+import { indexWriteUnits } from "../../../parts/items/capacity-units.ts";
+import { isKeyInSample } from "../../../parts/items/key-hash.ts";
+import { entryKey, hashDigits, parseItemKey } from "../../../parts/items/primary-key.ts";
 import { areEqualItemTexts } from "../documents/value-comparison.ts";
 import { haveSameAttributes, type Item } from "../messages/records.ts";
 import { type IndexSpec, isGlobal } from "../tables.ts";

@@ -8,7 +8,7 @@
 
 import type { Response } from "../../../client/operation.ts";
 import type { Duration } from "../../../kernel/time.ts";
-import { acquireSlot, releaseSlot } from "../../../parts/slot-pool.ts";
+import { acquireSlot, releaseSlot } from "../../../parts/collections/slot-pool.ts";
 import { createInternalRequestId } from "../internal-request-ids.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { computeBackoff, pickFraction } from "../random-delays.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { Attributes, SortKey } from "../../../client/operation.ts";
-import { parseItemKey } from "../../../parts/primary-key.ts";
+import { parseItemKey } from "../../../parts/items/primary-key.ts";
 import type { IndexSpec } from "../tables.ts";
 
 type KeyAttributeNames = IndexSpec["key"];

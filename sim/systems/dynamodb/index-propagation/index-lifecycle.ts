@@ -3,7 +3,7 @@
  * (`backfill.ts`, `deletion.ts`).
  */
 
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { ReplicaState } from "../replication-group/state.ts";
 import type { IndexSpec } from "../tables.ts";
 

@@ -13,8 +13,8 @@ import {
   lookUp,
   type OrderedMap,
   remove,
-} from "../../../parts/ordered-map.ts";
-import { getItemCollectionKey } from "../../../parts/primary-key.ts";
+} from "../../../parts/collections/ordered-map.ts";
+import { getItemCollectionKey } from "../../../parts/items/primary-key.ts";
 import type { Item } from "../messages/records.ts";
 import { evaluateDocumentChange } from "../replication-group/document-writes.ts";
 import type { ReplicaState } from "../replication-group/state.ts";

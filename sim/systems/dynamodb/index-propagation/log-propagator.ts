@@ -22,7 +22,7 @@
 
 import type { Response } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { type Lsn, recordAt } from "../../../parts/replicated-log.ts";
+import { type Lsn, recordAt } from "../../../parts/replication/replicated-log.ts";
 import { changesItem, type LogRecord } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { recordConsumerProgress } from "../replication-group/consumer-progress.ts";

@@ -1,5 +1,5 @@
 import type { SortKey } from "../../../client/operation.ts";
-import type { Value } from "../../../parts/condition.ts";
+import type { Value } from "../../../parts/items/condition.ts";
 
 /** The keys and projected value of an index entry, without its B-tree key. */
 export interface ProjectedEntry {

@@ -1,7 +1,7 @@
 /** Creates and queries a leader's GSI propagation state, which is kept only in memory. */
 
-import type { Lsn } from "../../../parts/replicated-log.ts";
-import { createSlotPool } from "../../../parts/slot-pool.ts";
+import { createSlotPool } from "../../../parts/collections/slot-pool.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { DerivedDataSetup } from "../derived.ts";
 import { getConsumerPosition } from "../replication-group/consumer-positions.ts";
 import { buggy, type ReplicaState } from "../replication-group/state.ts";

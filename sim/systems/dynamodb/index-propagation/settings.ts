@@ -1,7 +1,7 @@
 /** Settings for secondary indexes, each with its meaning, unit, default and source. */
 
 import { ms, seconds, us } from "../../../kernel/time.ts";
-import { choice, count, duration, onOff } from "../../../parts/setting.ts";
+import { choice, count, duration, onOff } from "../../../parts/settings/setting.ts";
 
 /**
  * The defaults of `lagProfile: measured`. They are fitted to the stale shares in the `dynamodb`

@@ -1,8 +1,8 @@
 import test from "ava";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { insert, lookUp } from "../../../parts/ordered-map.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import { insert, lookUp } from "../../../parts/collections/ordered-map.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { configure } from "../config.ts";
 import type { Item } from "../messages/records.ts";
 import { createReplicaState } from "../replication-group/initial-state.ts";

@@ -3,8 +3,8 @@
  * purged (`tombstone-purge.ts`).
  */
 
-import { remove } from "../../../parts/ordered-map.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import { remove } from "../../../parts/collections/ordered-map.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { GroupCommand, Item, LogRecord } from "../messages/records.ts";
 import type { ReplicaState } from "../replication-group/state.ts";
 import type { PurgeState } from "../replication-group/state-types.ts";

@@ -6,8 +6,8 @@
 import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import type { Ballot } from "../../../parts/ballot.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Ballot } from "../../../parts/replication/ballot.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { GroupState, Item, LogRecord } from "./records.ts";
 
 /** Control plane to leader: split the partition at this key. */

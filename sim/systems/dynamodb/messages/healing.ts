@@ -1,8 +1,8 @@
 /** Messages for replacing the lost replicas of a replication group and for archiving its log. */
 
 import type { Address } from "../../../kernel/role.ts";
-import type { KeyRange } from "../../../parts/key-range.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { KeyRange } from "../../../parts/items/key-range.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { NodeHealth } from "./nodes.ts";
 import type { GroupState, Item, LogRecord } from "./records.ts";
 

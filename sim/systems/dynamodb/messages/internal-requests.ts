@@ -14,8 +14,8 @@ import type {
   TransactGet,
   TransactWrite,
 } from "../../../client/operation.ts";
-import type { Value } from "../../../parts/condition.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Value } from "../../../parts/items/condition.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { DocumentChange } from "../documents/change.ts";
 import type { Version } from "../global-tables/versions.ts";
 import type { ItemExtras } from "./records.ts";

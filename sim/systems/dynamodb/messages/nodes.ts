@@ -5,7 +5,7 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import type { Ballot } from "../../../parts/ballot.ts";
+import type { Ballot } from "../../../parts/replication/ballot.ts";
 
 /** Leader to its node: the size of the partition and the key that would split it in half. */
 export interface PartitionSize {

@@ -2,10 +2,10 @@
 
 import type { Attributes, RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
-import type { Ballot } from "../../../parts/ballot.ts";
-import type { Value } from "../../../parts/condition.ts";
-import type { KeyRange } from "../../../parts/key-range.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Value } from "../../../parts/items/condition.ts";
+import type { KeyRange } from "../../../parts/items/key-range.ts";
+import type { Ballot } from "../../../parts/replication/ballot.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { Version } from "../global-tables/versions.ts";
 import type { TableSpec } from "../tables.ts";
 import type { PreparedPart, Timestamp } from "./transactions.ts";

@@ -3,8 +3,8 @@
 import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import type { Ballot } from "../../../parts/ballot.ts";
-import type { KeyRange } from "../../../parts/key-range.ts";
+import type { KeyRange } from "../../../parts/items/key-range.ts";
+import type { Ballot } from "../../../parts/replication/ballot.ts";
 import type { AnyRequest } from "./internal-requests.ts";
 
 /**

@@ -1,6 +1,6 @@
 /** Messages for creating, updating and deleting tables during a run. */
 
-import type { KeyRange } from "../../../parts/key-range.ts";
+import type { KeyRange } from "../../../parts/items/key-range.ts";
 import type { TableSpec } from "../tables.ts";
 import type { Route } from "./routing.ts";
 

@@ -5,7 +5,7 @@
  */
 
 import type { Attributes, RequestId } from "../../../client/operation.ts";
-import type { Condition, Value } from "../../../parts/condition.ts";
+import type { Condition, Value } from "../../../parts/items/condition.ts";
 import type { DocumentChange } from "../documents/change.ts";
 
 /**

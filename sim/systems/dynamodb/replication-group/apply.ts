@@ -1,10 +1,10 @@
 /** Applies committed records to the B-tree in log order, on the leader and on followers. */
 
 import { assertNever } from "../../../kernel/assert.ts";
+import { insert, remove } from "../../../parts/collections/ordered-map.ts";
 import { isLeaderNoOp } from "../../../parts/consensus/entry.ts";
 import { committedMembership } from "../../../parts/consensus/membership.ts";
-import { insert, remove } from "../../../parts/ordered-map.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { updateLsisBeforeWrite } from "../index-propagation/local-indexes.ts";
 import { applyPurge, countIfTombstone } from "../index-propagation/tombstone-tracking.ts";
 import type { GroupCommand, Item, LogRecord } from "../messages/records.ts";

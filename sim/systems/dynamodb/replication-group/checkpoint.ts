@@ -3,10 +3,10 @@
  * membership and the effects of the other group commands.
  */
 
+import { listSortedEntries } from "../../../parts/collections/ordered-map.ts";
 import { adoptMembership, committedMembership } from "../../../parts/consensus/membership.ts";
-import { omitUndefined } from "../../../parts/omit-undefined.ts";
-import { listSortedEntries } from "../../../parts/ordered-map.ts";
-import { type Lsn, recordsBetween, trimBefore } from "../../../parts/replicated-log.ts";
+import { type Lsn, recordsBetween, trimBefore } from "../../../parts/replication/replicated-log.ts";
+import { omitUndefined } from "../../../parts/settings/omit-undefined.ts";
 import type { GroupState } from "../messages/records.ts";
 import type { Timestamp } from "../messages/transactions.ts";
 import type { ReplicaEffects } from "../messages.ts";

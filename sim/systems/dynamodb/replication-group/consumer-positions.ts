@@ -3,7 +3,7 @@
  * member knows how much of the log is still needed.
  */
 
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { isIndexDeleted } from "../index-propagation/index-lifecycle.ts";
 import type { ReplicaState } from "./state.ts";
 

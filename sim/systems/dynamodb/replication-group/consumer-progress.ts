@@ -4,8 +4,8 @@
  */
 
 import type { LocalTime } from "../../../kernel/time.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
-import { recordAt } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import { recordAt } from "../../../parts/replication/replicated-log.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { getConsumerPosition } from "./consumer-positions.ts";
 import { logGroupCommand } from "./group-commands.ts";

@@ -2,7 +2,7 @@ import test from "ava";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { syncProgress } from "../../../parts/consensus/membership.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { createLeaderHarness } from "./leader-harness.test-helper.ts";
 
 const follower = "orders@storage-b-1" as Address;

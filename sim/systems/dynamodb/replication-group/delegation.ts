@@ -15,9 +15,9 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import { after, type LocalTime } from "../../../kernel/time.ts";
-import type { Ballot } from "../../../parts/ballot.ts";
 import { wakeHeartbeats } from "../../../parts/consensus/lease.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Ballot } from "../../../parts/replication/ballot.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { FollowerUncovered, LeaderNodeSilent } from "../messages/group.ts";
 import type { NodeLease } from "../messages/routing.ts";
 import type { ReplicaEffects } from "../messages.ts";

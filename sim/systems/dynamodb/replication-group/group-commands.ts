@@ -6,7 +6,7 @@
 import type { RequestId } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { proposeGroupChange } from "../../../parts/consensus/propose.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { type GroupCommand, type LogRecord, orderKey } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { nextLsn, type ReplicaState } from "./state.ts";

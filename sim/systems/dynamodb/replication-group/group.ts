@@ -11,7 +11,7 @@ import type {
   LogReaders,
   Store,
 } from "../../../parts/consensus/context.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { stopPropagating } from "../index-propagation/entry-sender.ts";
 import type { LogRecord } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";

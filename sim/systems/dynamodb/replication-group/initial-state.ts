@@ -5,12 +5,12 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { noBallot } from "../../../parts/ballot.ts";
+import { emptyOrderedMap } from "../../../parts/collections/ordered-map.ts";
+import { emptyWindow } from "../../../parts/collections/replay-window.ts";
 import { createMemberState } from "../../../parts/consensus/restart.ts";
-import { wholeRange } from "../../../parts/key-range.ts";
-import { emptyOrderedMap } from "../../../parts/ordered-map.ts";
-import { emptyWindow } from "../../../parts/replay-window.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import { wholeRange } from "../../../parts/items/key-range.ts";
+import { noBallot } from "../../../parts/replication/ballot.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { LogRecord } from "../messages/records.ts";
 import { isIndexTable } from "../tables.ts";
 import type { ReplicaSetup } from "./setup.ts";

@@ -12,7 +12,7 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { contains } from "../../../parts/key-range.ts";
+import { contains } from "../../../parts/items/key-range.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { findReasonNotToServe, isKeySplittingOff, rejectAsNotLeader } from "./lease.ts";
 import { getLatestItem, logWrite } from "./log-write.ts";

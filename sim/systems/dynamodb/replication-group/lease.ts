@@ -5,7 +5,7 @@
 
 import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
-import type { KeyRange } from "../../../parts/key-range.ts";
+import type { KeyRange } from "../../../parts/items/key-range.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import type { ReplicaState } from "./state.ts";
 

@@ -1,9 +1,9 @@
 /** Turns a write that the leader has accepted into a log record, and starts replicating it. */
 
+import { lookUp } from "../../../parts/collections/ordered-map.ts";
 import { propose } from "../../../parts/consensus/propose.ts";
-import { omitUndefined } from "../../../parts/omit-undefined.ts";
-import { lookUp } from "../../../parts/ordered-map.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import { omitUndefined } from "../../../parts/settings/omit-undefined.ts";
 import type { Item, LogRecord } from "../messages/records.ts";
 import type { Timestamp } from "../messages/transactions.ts";
 import type { ReplicaEffects } from "../messages.ts";

@@ -1,9 +1,9 @@
 import test from "ava";
 import type { Address } from "../../../kernel/role.ts";
-import { keyHash } from "../../../parts/key-hash.ts";
-import { pointAt, wholeRange } from "../../../parts/key-range.ts";
-import { fromEntries } from "../../../parts/ordered-map.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import { fromEntries } from "../../../parts/collections/ordered-map.ts";
+import { keyHash } from "../../../parts/items/key-hash.ts";
+import { pointAt, wholeRange } from "../../../parts/items/key-range.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { Item } from "../messages/records.ts";
 import { put } from "../request-path/role-harness.test-helper.ts";
 import { createLeaderHarness } from "./leader-harness.test-helper.ts";

@@ -5,14 +5,18 @@
 
 import type { LocalTime } from "../../../kernel/time.ts";
 import { after } from "../../../kernel/time.ts";
-import { itemSizeLimit } from "../../../parts/item-size.ts";
+import {
+  keepOrder,
+  listSortedEntries,
+  type OrderedMap,
+} from "../../../parts/collections/ordered-map.ts";
+import { itemSizeLimit } from "../../../parts/items/item-size.ts";
 import {
   computeHashSpaceFraction,
   contains,
   type KeyRange,
   pointAt,
-} from "../../../parts/key-range.ts";
-import { keepOrder, listSortedEntries, type OrderedMap } from "../../../parts/ordered-map.ts";
+} from "../../../parts/items/key-range.ts";
 import type { Item } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { isLeading, type ReplicaState } from "./state.ts";

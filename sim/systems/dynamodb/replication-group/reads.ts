@@ -12,9 +12,9 @@
 import type { Done, Get, Rejected } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { readUnits } from "../../../parts/capacity-units.ts";
-import { contains } from "../../../parts/key-range.ts";
-import { lookUp } from "../../../parts/ordered-map.ts";
+import { lookUp } from "../../../parts/collections/ordered-map.ts";
+import { readUnits } from "../../../parts/items/capacity-units.ts";
+import { contains } from "../../../parts/items/key-range.ts";
 import type { Item } from "../messages/records.ts";
 import type { ReadPart, Timestamp } from "../messages/transactions.ts";
 import type { ReplicaEffects } from "../messages.ts";

@@ -10,9 +10,9 @@
 import { assertNever } from "../../../kernel/assert.ts";
 import type { Address, Event, Role } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
+import { admitOnce } from "../../../parts/collections/replay-window.ts";
 import { onGroupPersisted } from "../../../parts/consensus/member.ts";
 import { finishRecovery } from "../../../parts/consensus/recovery.ts";
-import { admitOnce } from "../../../parts/replay-window.ts";
 import { describe } from "../describe.ts";
 import { interceptMultiRegionRequest, recordWriteOrigin } from "../global-tables/conflicts.ts";
 import { completeQuorumReads, onQuorumReadPageFetched } from "../global-tables/quorum-reads.ts";

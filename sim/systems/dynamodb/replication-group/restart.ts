@@ -5,14 +5,14 @@
 
 import type { Address, RecoveredDisk } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { type Ballot, noBallot } from "../../../parts/ballot.ts";
+import { fromEntries } from "../../../parts/collections/ordered-map.ts";
 import { startElection } from "../../../parts/consensus/election.ts";
 import { noteLogged, syncProgress } from "../../../parts/consensus/membership.ts";
 import { recover } from "../../../parts/consensus/recovery.ts";
 import { assumeLease, finishReplay, replayGroupRecord } from "../../../parts/consensus/restart.ts";
 import { armDetection } from "../../../parts/consensus/step-down.ts";
-import { fromEntries } from "../../../parts/ordered-map.ts";
-import { append, emptyLog, type Lsn } from "../../../parts/replicated-log.ts";
+import { type Ballot, noBallot } from "../../../parts/replication/ballot.ts";
+import { append, emptyLog, type Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { DiskRecord, LogRecord } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { adoptGroup } from "./checkpoint.ts";

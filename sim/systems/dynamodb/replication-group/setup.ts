@@ -3,8 +3,8 @@
 import type { Address } from "../../../kernel/role.ts";
 import type { Duration } from "../../../kernel/time.ts";
 import { asSetup } from "../../../kernel/topology.ts";
-import type { KeyRange } from "../../../parts/key-range.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { KeyRange } from "../../../parts/items/key-range.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { Config } from "../config.ts";
 import type { DerivedDataSetup } from "../derived.ts";
 

@@ -17,12 +17,12 @@
 
 import { InvariantViolation } from "../../../kernel/assert.ts";
 import type { Address } from "../../../kernel/role.ts";
-import { type Ballot, noBallot } from "../../../parts/ballot.ts";
+import { listSortedEntries, splitOff } from "../../../parts/collections/ordered-map.ts";
 import { committedMembership } from "../../../parts/consensus/membership.ts";
-import { type KeyRange, splitAt } from "../../../parts/key-range.ts";
-import { omitUndefined } from "../../../parts/omit-undefined.ts";
-import { listSortedEntries, splitOff } from "../../../parts/ordered-map.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import { type KeyRange, splitAt } from "../../../parts/items/key-range.ts";
+import { type Ballot, noBallot } from "../../../parts/replication/ballot.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import { omitUndefined } from "../../../parts/settings/omit-undefined.ts";
 import type {
   ChildGroup,
   DiskRecord,

@@ -2,7 +2,7 @@
 
 import type { LocalTime } from "../../../kernel/time.ts";
 import { findMembershipChangeBlocker } from "../../../parts/consensus/membership.ts";
-import { computeHashSpaceFraction, contains, splitAt } from "../../../parts/key-range.ts";
+import { computeHashSpaceFraction, contains, splitAt } from "../../../parts/items/key-range.ts";
 import { alignSplitKey } from "../index-propagation/collection-limit.ts";
 import type { SplitAt } from "../messages/group.ts";
 import type { ReplicaEffects } from "../messages.ts";

@@ -1,10 +1,10 @@
 /** Test helper for splits: a small fleet whose partitions are split at scheduled times. */
 
-import { replicationGroupsCoverAllKeys } from "../../../../properties/dynamodb/finals/replication-groups-cover-all-keys.ts";
-import { routesConverge } from "../../../../properties/dynamodb/finals/routes-converge.ts";
+import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
 import type { RandomFaultKind } from "../../../../properties/generators/fault-parameters.ts";
-import { acknowledgedWritesSurvive } from "../../../../properties/histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../../../../properties/histories/linearizable.ts";
+import { replicationGroupsCoverAllKeys } from "../../../../properties/systems/dynamodb/finals/replication-groups-cover-all-keys.ts";
+import { routesConverge } from "../../../../properties/systems/dynamodb/finals/routes-converge.ts";
 import { runScenario } from "../../../../scenarios/engine/run.ts";
 import { holds, reached, type Scenario, scenario } from "../../../../scenarios/engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../../../scenarios/systems/dynamodb.ts";
@@ -16,7 +16,7 @@ import type { Address, Role } from "../../../kernel/role.ts";
 import type { System } from "../../../kernel/system.ts";
 import { type Duration, ms, seconds } from "../../../kernel/time.ts";
 import { place } from "../../../kernel/topology.ts";
-import { region } from "../../../parts/region.ts";
+import { region } from "../../../parts/replication/region.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { replicaOn } from "../tables.ts";
 

@@ -2,12 +2,12 @@
 
 import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
-import type { Ballot } from "../../../parts/ballot.ts";
+import type { OrderedMap } from "../../../parts/collections/ordered-map.ts";
+import type { ReplayWindow } from "../../../parts/collections/replay-window.ts";
 import type { MemberState } from "../../../parts/consensus/state.ts";
-import type { KeyRange } from "../../../parts/key-range.ts";
-import type { OrderedMap } from "../../../parts/ordered-map.ts";
-import type { ReplayWindow } from "../../../parts/replay-window.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { KeyRange } from "../../../parts/items/key-range.ts";
+import type { Ballot } from "../../../parts/replication/ballot.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { Bug } from "../bugs.ts";
 import type { PropagatorState } from "../index-propagation/index-queues.ts";
 import type { ChildGroup, CurrentTableSpec, Item, LogRecord } from "../messages/records.ts";

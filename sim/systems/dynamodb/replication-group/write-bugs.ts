@@ -2,7 +2,7 @@
 
 import type { LocalTime } from "../../../kernel/time.ts";
 import { commit } from "../../../parts/consensus/commit.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { forgetsVersion } from "../global-tables/last-writer-wins.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { createGroupContext } from "./group.ts";

@@ -5,8 +5,8 @@
  */
 
 import type { Attributes, Update } from "../../../client/operation.ts";
-import { satisfies } from "../../../parts/condition.ts";
-import { parseItemKey } from "../../../parts/primary-key.ts";
+import { satisfies } from "../../../parts/items/condition.ts";
+import { parseItemKey } from "../../../parts/items/primary-key.ts";
 import { resolveReplicatedWrite } from "../global-tables/last-writer-wins.ts";
 import type { InternalRequest, Replicate } from "../messages/internal-requests.ts";
 import type { ItemExtras } from "../messages/records.ts";

@@ -2,7 +2,7 @@
 
 import type { Done, Rejected, Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { isTableOnlyCharge } from "../charge.ts";
 import type { LogRecord } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";

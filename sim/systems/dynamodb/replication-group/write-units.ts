@@ -6,7 +6,7 @@ import {
   failedConditionWriteUnits,
   transactWriteUnits,
   writeUnits,
-} from "../../../parts/capacity-units.ts";
+} from "../../../parts/items/capacity-units.ts";
 import type { Charge } from "../charge.ts";
 import type { DynamoDbRejectionReason } from "../errors.ts";
 import { countOtherBilledRegions } from "../global-tables/regions.ts";

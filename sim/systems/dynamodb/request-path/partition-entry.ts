@@ -1,6 +1,6 @@
 /** The immutable data types of a partition map. An undefined range end means no upper bound. */
 
-import type { KeyRange } from "../../../parts/key-range.ts";
+import type { KeyRange } from "../../../parts/items/key-range.ts";
 
 /** The released name of `KeyRange`. */
 export type PartitionRange = KeyRange;

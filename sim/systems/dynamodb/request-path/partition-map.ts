@@ -13,7 +13,7 @@
  */
 
 import { assert, InvariantViolation } from "../../../kernel/assert.ts";
-import { inKeyOrder } from "../../../parts/key-range.ts";
+import { inKeyOrder } from "../../../parts/items/key-range.ts";
 import { findFloorIndex, locateOverlap, spliceChunks, splitIntoChunks } from "./entry-chunks.ts";
 import {
   type EntryChunk,

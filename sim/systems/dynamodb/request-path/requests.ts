@@ -9,9 +9,9 @@ import type {
   Scan,
   TransactAction,
 } from "../../../client/operation.ts";
-import { type KeyRange, pointAt, wholeRange } from "../../../parts/key-range.ts";
-import { computeQueryBounds, itemKey } from "../../../parts/primary-key.ts";
-import { toSortRange } from "../../../parts/sort-range.ts";
+import { type KeyRange, pointAt, wholeRange } from "../../../parts/items/key-range.ts";
+import { computeQueryBounds, itemKey } from "../../../parts/items/primary-key.ts";
+import { toSortRange } from "../../../parts/items/sort-range.ts";
 import type { AnyRequest, AnyTransaction, InternalRequest } from "../messages/internal-requests.ts";
 import type {
   PartAction,

@@ -7,7 +7,7 @@ import type { Done, Get, PageItem, Put, RequestId, Scan } from "../../../client/
 import { EffectBuffer } from "../../../kernel/effect-buffer.ts";
 import type { Address, DisconnectReason, Effect, Role } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { pointAt } from "../../../parts/key-range.ts";
+import { pointAt } from "../../../parts/items/key-range.ts";
 import type { Forward, Route } from "../messages/routing.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { replicaOn } from "../tables.ts";

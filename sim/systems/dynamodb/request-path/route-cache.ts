@@ -4,7 +4,7 @@
  */
 
 import type { Address } from "../../../kernel/role.ts";
-import { wholeRange } from "../../../parts/key-range.ts";
+import { wholeRange } from "../../../parts/items/key-range.ts";
 import type { Route } from "../messages/routing.ts";
 import { soleTable } from "../tables.ts";
 import {

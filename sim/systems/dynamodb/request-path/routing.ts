@@ -5,7 +5,7 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { contains } from "../../../parts/key-range.ts";
+import { contains } from "../../../parts/items/key-range.ts";
 import type { Route, RoutesFound, WrongPartition } from "../messages/routing.ts";
 import { pickFraction } from "../random-delays.ts";
 import { forwardToPartition, holdForRetry, isCurrentRedirect } from "./replica-forwarder.ts";

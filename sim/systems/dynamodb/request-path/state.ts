@@ -3,7 +3,7 @@
 import type { PageItem, RequestId, Response } from "../../../client/operation.ts";
 import type { Address, Effects } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import type { KeyRange } from "../../../parts/key-range.ts";
+import type { KeyRange } from "../../../parts/items/key-range.ts";
 import type { RouterAdmission } from "../admission/router-admission.ts";
 import type { Bug } from "../bugs.ts";
 import type { Config } from "../config.ts";

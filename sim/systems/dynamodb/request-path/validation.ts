@@ -16,8 +16,13 @@ import type {
 } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { isKeyTooLong, itemSizeLimit, numberSize, updateSize } from "../../../parts/item-size.ts";
-import { utf8Length } from "../../../parts/utf8.ts";
+import {
+  isKeyTooLong,
+  itemSizeLimit,
+  numberSize,
+  updateSize,
+} from "../../../parts/items/item-size.ts";
+import { utf8Length } from "../../../parts/items/utf8.ts";
 import { listKeyAttributes } from "../index-propagation/index-keys.ts";
 import type { AnyRequest, AnyTransaction, ChangeDocument } from "../messages/internal-requests.ts";
 import { soleTable, type TableSpec } from "../tables.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
 import type { Address } from "../../../kernel/role.ts";
 import { seconds } from "../../../kernel/time.ts";
-import { pointAt } from "../../../parts/key-range.ts";
+import { pointAt } from "../../../parts/items/key-range.ts";
 import { type Config, configure } from "../config.ts";
 import type { Route } from "../messages/routing.ts";
 import {

@@ -11,7 +11,7 @@ import {
   contains,
   type KeyRange,
   pointAt,
-} from "../../../parts/key-range.ts";
+} from "../../../parts/items/key-range.ts";
 import { capacityReport, onCapacitySet } from "../admission/adaptive-capacity.ts";
 import { computeShareDivisor, getCapacityMode } from "../admission/allocation.ts";
 import { applyRatesChange, usesPartitionShares } from "../admission/division.ts";

@@ -10,7 +10,7 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../../kernel/time.ts";
-import { majority } from "../../../parts/quorum.ts";
+import { majority } from "../../../parts/replication/quorum.ts";
 import type { Follow, FollowerCovered, Uncover, Unfollow } from "../messages/nodes.ts";
 import type { NodeLease, Route } from "../messages/routing.ts";
 import { getHostAddress } from "../tables.ts";

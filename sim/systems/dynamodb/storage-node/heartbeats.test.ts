@@ -1,7 +1,7 @@
 import test from "ava";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { createBallot } from "../../../parts/ballot.ts";
+import { createBallot } from "../../../parts/replication/ballot.ts";
 import { configure } from "../config.ts";
 import type { Route } from "../messages/routing.ts";
 import type { DynamoMessage } from "../messages.ts";

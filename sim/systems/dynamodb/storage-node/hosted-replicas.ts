@@ -6,7 +6,7 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import type { Duration } from "../../../kernel/time.ts";
-import { omitUndefined } from "../../../parts/omit-undefined.ts";
+import { omitUndefined } from "../../../parts/settings/omit-undefined.ts";
 import { createDerivedDataSetup, type DerivedDataSetup } from "../derived.ts";
 import type { HostReplica } from "../messages/healing.ts";
 import type { ReplicaSetup } from "../replication-group/setup.ts";

@@ -12,9 +12,9 @@
  */
 
 import { InvariantViolation } from "../../../kernel/assert.ts";
-import { countLeading } from "../../../parts/binary-search.ts";
-import { contains, inKeyOrder, type KeyRange } from "../../../parts/key-range.ts";
-import { getKeySuccessor } from "../../../parts/primary-key.ts";
+import { countLeading } from "../../../parts/collections/binary-search.ts";
+import { contains, inKeyOrder, type KeyRange } from "../../../parts/items/key-range.ts";
+import { getKeySuccessor } from "../../../parts/items/primary-key.ts";
 import {
   countAccess,
   createHeavyHitters,

@@ -5,7 +5,7 @@
  */
 
 import type { Address } from "../../../kernel/role.ts";
-import { type Ballot, createBallot } from "../../../parts/ballot.ts";
+import { type Ballot, createBallot } from "../../../parts/replication/ballot.ts";
 import { getHostAddress, replicaOn } from "../tables.ts";
 import type { NodeSetup } from "./node-setup.ts";
 

@@ -5,7 +5,7 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { contains } from "../../../parts/key-range.ts";
+import { contains } from "../../../parts/items/key-range.ts";
 import { noteNewReplica, noteSplits } from "../admission/division.ts";
 import type { Route, RouteChanged, RoutePassed } from "../messages/routing.ts";
 import { getHostAddress, replicaOn } from "../tables.ts";

@@ -1,10 +1,10 @@
 import test from "ava";
-import { replicationGroupsCoverAllKeys } from "../../../../properties/dynamodb/finals/replication-groups-cover-all-keys.ts";
-import { acknowledgedWritesSurvive } from "../../../../properties/histories/acknowledged-writes-survive.ts";
+import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { replicationGroupsCoverAllKeys } from "../../../../properties/systems/dynamodb/finals/replication-groups-cover-all-keys.ts";
 import { crash } from "../../../faults/crash.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { type LocalTime, seconds } from "../../../kernel/time.ts";
-import { createBallot } from "../../../parts/ballot.ts";
+import { createBallot } from "../../../parts/replication/ballot.ts";
 import { configure } from "../config.ts";
 import { fleet } from "../fleet.ts";
 import { createRoleHarness, routeTo, sent } from "../request-path/role-harness.test-helper.ts";

@@ -7,7 +7,7 @@
 import type { Address } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import { seconds } from "../../../kernel/time.ts";
-import { computeHashSpaceFraction, pointAt } from "../../../parts/key-range.ts";
+import { computeHashSpaceFraction, pointAt } from "../../../parts/items/key-range.ts";
 import {
   computeMeanUsage,
   isMonitorIdle,

@@ -1,6 +1,6 @@
 /** Formats stream messages for traces. */
 
-import { counted } from "../../../parts/counted.ts";
+import { counted } from "../../../parts/text/counted.ts";
 import type { ConsumerRecord } from "./consumer/state.ts";
 import type { StreamMessage } from "./messages.ts";
 import type { StreamCheckpoint } from "./shards.ts";

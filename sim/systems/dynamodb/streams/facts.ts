@@ -1,7 +1,7 @@
 /** Events that stream consumers record for observers. */
 
 import type { AnyMessage } from "../../../kernel/role.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 
 /** The consumer's code has processed these records from the shard. */
 export interface StreamApplied extends AnyMessage {

@@ -2,8 +2,8 @@
 
 import type { Attributes } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import type { Value } from "../../../parts/condition.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Value } from "../../../parts/items/condition.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { Version } from "../global-tables/versions.ts";
 
 export interface StreamImage {

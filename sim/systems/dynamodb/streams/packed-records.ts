@@ -4,7 +4,7 @@
  * external programs, because scenario checks inspect shards directly.
  */
 
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { PartitionShards, Shard } from "./shards.ts";
 
 /** Converts plain data to and from a compact string. */

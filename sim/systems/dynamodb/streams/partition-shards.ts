@@ -6,7 +6,7 @@
  */
 
 import { between, type Duration, type LocalTime } from "../../../kernel/time.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { ShardInfo, StreamAppend, StreamRecord } from "./messages.ts";
 import { formatShardId } from "./shard-placement.ts";
 import type { PartitionShards, Shard } from "./shards.ts";

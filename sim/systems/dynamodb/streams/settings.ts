@@ -1,7 +1,7 @@
 /** Settings for streams and their consumers, each with its meaning, unit, default and source. */
 
 import { ms, seconds } from "../../../kernel/time.ts";
-import { count, duration } from "../../../parts/setting.ts";
+import { count, duration } from "../../../parts/settings/setting.ts";
 
 export const streamSettings = {
   streamDelay: duration({

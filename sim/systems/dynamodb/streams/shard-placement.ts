@@ -4,8 +4,8 @@
  */
 
 import type { Address } from "../../../kernel/role.ts";
-import { keyHash } from "../../../parts/key-hash.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import { keyHash } from "../../../parts/items/key-hash.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 
 /**
  * Returns the server that stores the partition's shards. `servers` must not be empty. The DynamoDB

@@ -2,8 +2,8 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import { between, type LocalTime } from "../../../kernel/time.ts";
-import { countLeading } from "../../../parts/binary-search.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import { countLeading } from "../../../parts/collections/binary-search.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type {
   GetIterator,
   GetRecords,

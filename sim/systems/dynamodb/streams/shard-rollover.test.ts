@@ -1,5 +1,5 @@
 import test from "ava";
-import { streamConsumersMatchTables } from "../../../../properties/dynamodb/finals/stream-consumers-match-tables.ts";
+import { streamConsumersMatchTables } from "../../../../properties/systems/dynamodb/finals/stream-consumers-match-tables.ts";
 import { crash } from "../../../faults/crash.ts";
 import { ms, seconds } from "../../../kernel/time.ts";
 import { runTrial } from "../small-fleet.test-helper.ts";

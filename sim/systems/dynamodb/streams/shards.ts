@@ -1,7 +1,7 @@
 /** The data that a stream server stores. */
 
 import type { LocalTime } from "../../../kernel/time.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import type { ShardInfo, StreamRecord } from "./messages.ts";
 
 export interface Shard {

@@ -9,7 +9,7 @@
  */
 
 import type { LocalTime } from "../../../kernel/time.ts";
-import { type Lsn, recordAt } from "../../../parts/replicated-log.ts";
+import { type Lsn, recordAt } from "../../../parts/replication/replicated-log.ts";
 import { streamName, streamSince } from "../derived.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { getConsumerPosition } from "../replication-group/consumer-positions.ts";

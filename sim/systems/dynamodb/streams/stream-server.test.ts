@@ -1,7 +1,7 @@
 import test from "ava";
 import type { Address } from "../../../kernel/role.ts";
 import { type LocalTime, seconds } from "../../../kernel/time.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { type Config, configure } from "../config.ts";
 import { createRoleHarness, marks, sent } from "../request-path/role-harness.test-helper.ts";
 import type { IteratorType, StreamAppend, StreamRecord } from "./messages.ts";

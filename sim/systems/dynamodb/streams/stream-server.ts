@@ -10,7 +10,7 @@
 
 import type { Address, Role } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { describe } from "../describe.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { setLongTailTimer } from "../random-delays.ts";

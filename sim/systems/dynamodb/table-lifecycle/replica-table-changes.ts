@@ -6,7 +6,7 @@
 
 import type { LocalTime } from "../../../kernel/time.ts";
 import { asSetup } from "../../../kernel/topology.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { createDerivedDataSetup, streamName, streamSince } from "../derived.ts";
 import { stopPropagating } from "../index-propagation/entry-sender.ts";
 import type { GroupCommand } from "../messages/records.ts";

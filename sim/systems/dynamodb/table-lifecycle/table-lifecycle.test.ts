@@ -1,7 +1,7 @@
 import test from "ava";
-import { expiredItemsAreGone } from "../../../../properties/dynamodb/finals/expired-items-are-gone.ts";
-import { indexesConverge } from "../../../../properties/dynamodb/finals/indexes-converge.ts";
-import { linearizable } from "../../../../properties/histories/linearizable.ts";
+import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
+import { expiredItemsAreGone } from "../../../../properties/systems/dynamodb/finals/expired-items-are-gone.ts";
+import { indexesConverge } from "../../../../properties/systems/dynamodb/finals/indexes-converge.ts";
 import type { Response } from "../../../client/operation.ts";
 import { ms, seconds } from "../../../kernel/time.ts";
 import { documentRegion } from "../document-region.test-helper.ts";

@@ -4,7 +4,7 @@
  */
 
 import { type Duration, type LocalTime, toSeconds } from "../../../kernel/time.ts";
-import { keyHash } from "../../../parts/key-hash.ts";
+import { keyHash } from "../../../parts/items/key-hash.ts";
 import type { Document } from "../documents/document.ts";
 import { getAttribute } from "../documents/path.ts";
 import type { Item } from "../messages/records.ts";

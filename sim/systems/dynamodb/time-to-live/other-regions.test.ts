@@ -3,8 +3,8 @@
  */
 
 import test from "ava";
-import { expiredItemsAreGone } from "../../../../properties/dynamodb/finals/expired-items-are-gone.ts";
 import { defineFinalCheck } from "../../../../properties/property.ts";
+import { expiredItemsAreGone } from "../../../../properties/systems/dynamodb/finals/expired-items-are-gone.ts";
 import { runScenario } from "../../../../scenarios/engine/run.ts";
 import { holds, reached, scenario } from "../../../../scenarios/engine/scenario.ts";
 import { fleet } from "../../../../scenarios/systems/dynamodb.ts";
@@ -13,7 +13,7 @@ import { uniformKeys } from "../../../client/workload/keys.ts";
 import { openLoop } from "../../../client/workload/workload.ts";
 import { clockOffset } from "../../../faults/clock-offset.ts";
 import { ms, seconds } from "../../../kernel/time.ts";
-import { createMultiRegionTopology } from "../../../parts/region.ts";
+import { createMultiRegionTopology } from "../../../parts/replication/region.ts";
 import { streamServer } from "../streams/stream-server.ts";
 
 const regions = { us: ["us-a", "us-b", "us-c"], eu: ["eu-a", "eu-b", "eu-c"] };

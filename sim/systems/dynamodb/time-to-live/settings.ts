@@ -1,7 +1,7 @@
 /** Settings for TTL, each with its meaning, unit, default and source. */
 
 import { seconds } from "../../../kernel/time.ts";
-import { count, duration } from "../../../parts/setting.ts";
+import { count, duration } from "../../../parts/settings/setting.ts";
 
 export const expirySettings = {
   maxTtlDeletionDelay: duration({

@@ -1,6 +1,6 @@
 import test from "ava";
-import { expiredItemsAreGone } from "../../../../properties/dynamodb/finals/expired-items-are-gone.ts";
-import { replicasConverge } from "../../../../properties/dynamodb/finals/replicas-converge.ts";
+import { expiredItemsAreGone } from "../../../../properties/systems/dynamodb/finals/expired-items-are-gone.ts";
+import { replicasConverge } from "../../../../properties/systems/dynamodb/finals/replicas-converge.ts";
 import { holds, reached, scenario } from "../../../../scenarios/engine/scenario.ts";
 import { simulate } from "../../../../scenarios/engine/testing/simulate.ts";
 import { type FleetOptions, fleet } from "../../../../scenarios/systems/dynamodb.ts";
@@ -8,7 +8,7 @@ import { poisson } from "../../../client/workload/arrivals.ts";
 import { uniformKeys } from "../../../client/workload/keys.ts";
 import { openLoop } from "../../../client/workload/workload.ts";
 import { ms, seconds } from "../../../kernel/time.ts";
-import { region } from "../../../parts/region.ts";
+import { region } from "../../../parts/replication/region.ts";
 
 /** Runs ten seconds of puts that expire soon, followed by `quiet` idle seconds. */
 const expiring = (perSecond: number, quiet: number, options: FleetOptions) =>

@@ -8,9 +8,9 @@
 
 import type { ItemExpired } from "../../../client/facts.ts";
 import { type Duration, type LocalTime, toSeconds, us } from "../../../kernel/time.ts";
-import { expiryUnits } from "../../../parts/capacity-units.ts";
-import { entriesBetween, keepOrder, lookUp } from "../../../parts/ordered-map.ts";
-import type { Lsn } from "../../../parts/replicated-log.ts";
+import { entriesBetween, keepOrder, lookUp } from "../../../parts/collections/ordered-map.ts";
+import { expiryUnits } from "../../../parts/items/capacity-units.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
 import { assignGlobalVersion } from "../global-tables/last-writer-wins.ts";
 import { createInternalRequestId } from "../internal-request-ids.ts";
 import type { DeleteExpired } from "../messages/group.ts";

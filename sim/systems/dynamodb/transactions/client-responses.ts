@@ -1,7 +1,7 @@
 /** Sends a transaction's result to the client through the router that forwarded it. */
 
 import type { TransactionCharged } from "../../../client/facts.ts";
-import { replayedActionUnits } from "../../../parts/capacity-units.ts";
+import { replayedActionUnits } from "../../../parts/items/capacity-units.ts";
 import type { Charge } from "../charge.ts";
 import type { DynamoDbRejectionReason } from "../errors.ts";
 import type {

@@ -1,5 +1,5 @@
 import test from "ava";
-import { transactionsSerializable } from "../../../../properties/histories/transactions-serializable.ts";
+import { transactionsSerializable } from "../../../../properties/checks/histories/transactions-serializable.ts";
 import { runTrial } from "../small-fleet.test-helper.ts";
 
 /** Runs write transactions on two of four items, with up to `transactionAttempts` attempts each. */

@@ -3,7 +3,7 @@
 import type { PartDone, Rejected, RequestId } from "../../../client/operation.ts";
 import type { Address, Effects } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import type { SlotPool } from "../../../parts/slot-pool.ts";
+import type { SlotPool } from "../../../parts/collections/slot-pool.ts";
 import type { Bug } from "../bugs.ts";
 import type { Charge } from "../charge.ts";
 import type { Config } from "../config.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { indexesConverge } from "../../../../properties/dynamodb/finals/indexes-converge.ts";
+import { indexesConverge } from "../../../../properties/systems/dynamodb/finals/indexes-converge.ts";
 import { uniformKeys } from "../../../client/workload/keys.ts";
 import { runTrial } from "../small-fleet.test-helper.ts";
 

@@ -1,6 +1,6 @@
 import test from "ava";
-import { linearizable } from "../../../../properties/histories/linearizable.ts";
-import { transactionsSerializable } from "../../../../properties/histories/transactions-serializable.ts";
+import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
+import { transactionsSerializable } from "../../../../properties/checks/histories/transactions-serializable.ts";
 import { ms, seconds } from "../../../kernel/time.ts";
 import { documentRegion } from "../document-region.test-helper.ts";
 import type { DocumentChange } from "../documents/change.ts";

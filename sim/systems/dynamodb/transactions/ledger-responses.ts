@@ -7,7 +7,7 @@
 
 import type { Response } from "../../../client/operation.ts";
 import { after, between, type LocalTime } from "../../../kernel/time.ts";
-import type { Value } from "../../../parts/condition.ts";
+import type { Value } from "../../../parts/items/condition.ts";
 import type { TransactionId } from "../messages/transactions.ts";
 import {
   computeReplayCharge,

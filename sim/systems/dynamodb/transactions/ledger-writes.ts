@@ -5,7 +5,7 @@
  */
 
 import type { LocalTime } from "../../../kernel/time.ts";
-import { omitUndefined } from "../../../parts/omit-undefined.ts";
+import { omitUndefined } from "../../../parts/settings/omit-undefined.ts";
 import { sumCharges } from "../charge.ts";
 import { computePrepareCharge, respondToTransaction } from "./client-responses.ts";
 import { sendCoordinatorRequest } from "./coordinator-requests.ts";

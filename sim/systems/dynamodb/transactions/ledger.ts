@@ -7,8 +7,8 @@
 
 import type { PartDone, PlainRequest, Rejected, RequestId } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import type { Value } from "../../../parts/condition.ts";
-import { itemSizeLimit } from "../../../parts/item-size.ts";
+import type { Value } from "../../../parts/items/condition.ts";
+import { itemSizeLimit } from "../../../parts/items/item-size.ts";
 import type { CancellationReason } from "../errors.ts";
 import { formatRegionalTableName, parseGlobalTableName } from "../global-tables/regions.ts";
 import type { PartAction, Timestamp, TransactionId } from "../messages/transactions.ts";

@@ -8,7 +8,7 @@
 
 import type { Response } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { getItemCollectionKey } from "../../../parts/primary-key.ts";
+import { getItemCollectionKey } from "../../../parts/items/primary-key.ts";
 import type { TransactDocuments } from "../messages/internal-requests.ts";
 import { sendCoordinatorRequest } from "./coordinator-requests.ts";
 import type {

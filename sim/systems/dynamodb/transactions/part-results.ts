@@ -1,7 +1,7 @@
 /** Converts responses into per-item transaction results and cancellation reasons. */
 
 import type { Failed, Rejected, Response } from "../../../client/operation.ts";
-import { omitUndefined } from "../../../parts/omit-undefined.ts";
+import { omitUndefined } from "../../../parts/settings/omit-undefined.ts";
 import { sumCharges } from "../charge.ts";
 import type { CancellationReason } from "../errors.ts";
 import type { FailureDetail, PartResult } from "./coordinator-state.ts";

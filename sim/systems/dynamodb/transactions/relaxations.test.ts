@@ -3,8 +3,8 @@
  */
 
 import test from "ava";
-import { noItemIsPreparedForever } from "../../../../properties/dynamodb/finals/no-item-is-prepared-forever.ts";
-import { transactionsSerializable } from "../../../../properties/histories/transactions-serializable.ts";
+import { transactionsSerializable } from "../../../../properties/checks/histories/transactions-serializable.ts";
+import { noItemIsPreparedForever } from "../../../../properties/systems/dynamodb/finals/no-item-is-prepared-forever.ts";
 import { clockOffset } from "../../../faults/clock-offset.ts";
 import { ms, seconds } from "../../../kernel/time.ts";
 import type { Config } from "../config.ts";

@@ -1,7 +1,7 @@
 /** Settings for transactions, which `config.ts` includes. */
 
 import { ms, seconds } from "../../../kernel/time.ts";
-import { count, duration, onOff } from "../../../parts/setting.ts";
+import { count, duration, onOff } from "../../../parts/settings/setting.ts";
 
 export const transactionSettings = {
   coordinatorRetryInterval: duration({

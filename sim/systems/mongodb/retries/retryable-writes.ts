@@ -5,7 +5,7 @@
  */
 
 import type { Write } from "../../../client/operation.ts";
-import type { Value } from "../../../parts/condition.ts";
+import type { Value } from "../../../parts/items/condition.ts";
 import { type Change, type Documents, getNewestVersion } from "../documents.ts";
 import type { MemberSetup } from "../member-setup.ts";
 import type { MongoRequest, TransactionNumber } from "../messages.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { keyHash } from "../../../parts/key-hash.ts";
+import { keyHash } from "../../../parts/items/key-hash.ts";
 import {
   createInitialMap,
   findShardForHash,

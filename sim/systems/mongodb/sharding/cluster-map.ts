@@ -4,8 +4,8 @@
  * that was routed with a stale map.
  */
 
-import type { KeyRange } from "../../../parts/key-range.ts";
-import { evenRanges } from "../../../parts/key-range.ts";
+import type { KeyRange } from "../../../parts/items/key-range.ts";
+import { evenRanges } from "../../../parts/items/key-range.ts";
 
 /** A range of hashes that extends to the start of the next chunk. */
 export interface Chunk {

@@ -9,7 +9,7 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import { ms, seconds } from "../../../kernel/time.ts";
-import { getCachedKeyHash } from "../../../parts/key-hash.ts";
+import { getCachedKeyHash } from "../../../parts/items/key-hash.ts";
 import { type Change, getNewestVersion } from "../documents.ts";
 import type { MongoEffects } from "../messages.ts";
 import { buggy, type MemberState, type OutgoingMigration } from "../state.ts";

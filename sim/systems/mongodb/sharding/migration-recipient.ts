@@ -7,8 +7,8 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { getCachedKeyHash } from "../../../parts/key-hash.ts";
-import { contains, type KeyRange, wholeRange } from "../../../parts/key-range.ts";
+import { getCachedKeyHash } from "../../../parts/items/key-hash.ts";
+import { contains, type KeyRange, wholeRange } from "../../../parts/items/key-range.ts";
 import { type Change, getNewestVersion } from "../documents.ts";
 import type { MongoEffects } from "../messages.ts";
 import { sendWhenCommitted, writeEntry } from "../oplog-writer.ts";

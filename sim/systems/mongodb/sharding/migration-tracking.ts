@@ -4,9 +4,9 @@
  * also wait while the config servers commit the migration ("deciding").
  */
 
-import { getCachedKeyHash } from "../../../parts/key-hash.ts";
-import type { KeyRange } from "../../../parts/key-range.ts";
-import { contains } from "../../../parts/key-range.ts";
+import { getCachedKeyHash } from "../../../parts/items/key-hash.ts";
+import type { KeyRange } from "../../../parts/items/key-range.ts";
+import { contains } from "../../../parts/items/key-range.ts";
 import type { Change, Content } from "../documents.ts";
 import type { MongoRequest } from "../messages.ts";
 import type { MemberState, OutgoingMigration } from "../state.ts";

@@ -6,7 +6,7 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import { ms } from "../../../kernel/time.ts";
-import { getCachedKeyHash } from "../../../parts/key-hash.ts";
+import { getCachedKeyHash } from "../../../parts/items/key-hash.ts";
 import { getNewestVersion } from "../documents.ts";
 import type { MongoEffects, RoutedMongoRequest } from "../messages.ts";
 import { writeEntry } from "../oplog-writer.ts";

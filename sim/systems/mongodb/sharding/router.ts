@@ -7,8 +7,8 @@
 
 import type { Address, Effects, Role } from "../../../kernel/role.ts";
 import { type LocalTime, ms } from "../../../kernel/time.ts";
-import { sumTransactionBytes } from "../../../parts/payload-bytes.ts";
-import { itemKey } from "../../../parts/primary-key.ts";
+import { sumTransactionBytes } from "../../../parts/items/payload-bytes.ts";
+import { itemKey } from "../../../parts/items/primary-key.ts";
 import { checkOutConnections, sendHandshakes } from "../connection-pool.ts";
 import { describe } from "../describe.ts";
 import { monitorInterval } from "../driver-settings.ts";

@@ -1,7 +1,7 @@
 /** Settings for a sharded cluster. */
 
 import { ms, seconds } from "../../../kernel/time.ts";
-import { count, duration } from "../../../parts/setting.ts";
+import { count, duration } from "../../../parts/settings/setting.ts";
 
 export const shardingSettings = {
   shards: count({

@@ -1,4 +1,4 @@
-import { getCachedKeyHash } from "../../../parts/key-hash.ts";
+import { getCachedKeyHash } from "../../../parts/items/key-hash.ts";
 import type { MongoRequest } from "../messages.ts";
 import { type ClusterMap, findShardForHash, listShardsWithChunks } from "./cluster-map.ts";
 

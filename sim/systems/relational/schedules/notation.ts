@@ -1,7 +1,7 @@
 /** Parses transaction schedules in textbook notation, such as "r1(x) w2(x=12) c2 c1". */
 
 import { type Duration, minutes, ms } from "../../../kernel/time.ts";
-import { parseDuration } from "../../../parts/duration-text.ts";
+import { parseDuration } from "../../../parts/text/duration-text.ts";
 import type { SqlRequest } from "../messages.ts";
 
 type RequestWithoutIds<Request> = Request extends unknown

@@ -6,7 +6,7 @@
 
 import type { RequestId, Response } from "../../../client/operation.ts";
 import { type Duration, minutes } from "../../../kernel/time.ts";
-import { inKeyOrder } from "../../../parts/key-range.ts";
+import { inKeyOrder } from "../../../parts/items/key-range.ts";
 import { type Engine, resolveIsolation } from "../isolation.ts";
 import { findBlockingTransactions } from "../locks.ts";
 import type { SqlRequest } from "../messages.ts";

@@ -9,8 +9,8 @@
  */
 
 import { us } from "../../../../kernel/time.ts";
-import { contains } from "../../../../parts/key-range.ts";
-import { type Lsn, recordsBetween } from "../../../../parts/replicated-log.ts";
+import { contains } from "../../../../parts/items/key-range.ts";
+import { type Lsn, recordsBetween } from "../../../../parts/replication/replicated-log.ts";
 import type { ArchiveStatus, Segment } from "../../messages/healing.ts";
 import { changesItem, type LogRecord } from "../../messages/records.ts";
 import type { ReplicaEffects } from "../../messages.ts";

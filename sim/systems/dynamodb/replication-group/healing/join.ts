@@ -15,11 +15,11 @@
 
 import type { Address } from "../../../../kernel/role.ts";
 import { between, type Duration, type LocalTime } from "../../../../kernel/time.ts";
+import { emptyOrderedMap, insert } from "../../../../parts/collections/ordered-map.ts";
 import { applyUpTo } from "../../../../parts/consensus/commit.ts";
 import { noteLogged } from "../../../../parts/consensus/membership.ts";
 import { armDetection } from "../../../../parts/consensus/step-down.ts";
-import { emptyOrderedMap, insert } from "../../../../parts/ordered-map.ts";
-import { append, emptyLog, type Lsn } from "../../../../parts/replicated-log.ts";
+import { append, emptyLog, type Lsn } from "../../../../parts/replication/replicated-log.ts";
 import type { JoinPart } from "../../messages/healing.ts";
 import type { ReplicaEffects } from "../../messages.ts";
 import { adoptGroup, writeCheckpoint } from "../checkpoint.ts";

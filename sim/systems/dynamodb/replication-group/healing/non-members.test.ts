@@ -1,8 +1,8 @@
 import test from "ava";
 import type { Address } from "../../../../kernel/role.ts";
-import type { Ballot } from "../../../../parts/ballot.ts";
 import { adoptMembership } from "../../../../parts/consensus/membership.ts";
-import type { Lsn } from "../../../../parts/replicated-log.ts";
+import type { Ballot } from "../../../../parts/replication/ballot.ts";
+import type { Lsn } from "../../../../parts/replication/replicated-log.ts";
 import { createLeaderHarness } from "../leader-harness.test-helper.ts";
 
 /** Returns the responses of a follower, whose newest membership is at position 5, to a non-member's prepare. */

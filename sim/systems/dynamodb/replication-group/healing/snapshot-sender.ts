@@ -5,8 +5,8 @@
  */
 
 import type { Address } from "../../../../kernel/role.ts";
-import { visitBetween } from "../../../../parts/ordered-map.ts";
-import { recordsBetween } from "../../../../parts/replicated-log.ts";
+import { visitBetween } from "../../../../parts/collections/ordered-map.ts";
+import { recordsBetween } from "../../../../parts/replication/replicated-log.ts";
 import type { Join, JoinPart } from "../../messages/healing.ts";
 import type { Item } from "../../messages/records.ts";
 import type { ReplicaEffects } from "../../messages.ts";

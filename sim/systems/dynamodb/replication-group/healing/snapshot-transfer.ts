@@ -5,9 +5,9 @@
 
 import type { Address } from "../../../../kernel/role.ts";
 import type { LocalTime } from "../../../../kernel/time.ts";
+import { fromEntries, listSortedEntries } from "../../../../parts/collections/ordered-map.ts";
 import { installSnapshotLog, shouldInstallSnapshot } from "../../../../parts/consensus/recovery.ts";
-import { fromEntries, listSortedEntries } from "../../../../parts/ordered-map.ts";
-import { type Lsn, recordsBetween } from "../../../../parts/replicated-log.ts";
+import { type Lsn, recordsBetween } from "../../../../parts/replication/replicated-log.ts";
 import type { SnapshotMessage } from "../../messages/group.ts";
 import type { ReplicaEffects } from "../../messages.ts";
 import { adoptGroup, captureGroupState, writeCheckpoint } from "../checkpoint.ts";

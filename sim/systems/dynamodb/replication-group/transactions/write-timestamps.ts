@@ -4,7 +4,7 @@
  * deployments have no overhead.
  */
 
-import type { Lsn } from "../../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../../parts/replication/replicated-log.ts";
 import type { Config } from "../../config.ts";
 import type { Item, ItemExtras } from "../../messages/records.ts";
 import type { Timestamp } from "../../messages/transactions.ts";

@@ -4,7 +4,7 @@
  * failures.
  */
 
-import { parseItemKey } from "../../../../parts/primary-key.ts";
+import { parseItemKey } from "../../../../parts/items/primary-key.ts";
 import type { StreamRecord } from "../messages.ts";
 import type { ConsumerState, Totals } from "./state.ts";
 

@@ -9,7 +9,7 @@
  */
 
 import type { Duration } from "../../../../kernel/time.ts";
-import type { Lsn } from "../../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../../parts/replication/replicated-log.ts";
 import { replicate } from "../../global-tables/replicator.ts";
 import type { StreamApplied } from "../facts.ts";
 import type { ShardIterator, StreamRecord } from "../messages.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
 import type { LocalTime } from "../../../../kernel/time.ts";
 import { seconds } from "../../../../kernel/time.ts";
-import { itemKey } from "../../../../parts/primary-key.ts";
+import { itemKey } from "../../../../parts/items/primary-key.ts";
 import type { StreamRecord } from "../messages.ts";
 import { getCompletedRecords } from "./apply.ts";
 import { applyEventFilter, shouldWaitForMore } from "./batch-selection.ts";

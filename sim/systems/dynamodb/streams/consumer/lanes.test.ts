@@ -1,8 +1,8 @@
 import test from "ava";
 import type { Address } from "../../../../kernel/role.ts";
 import type { LocalTime } from "../../../../kernel/time.ts";
-import { itemKey } from "../../../../parts/primary-key.ts";
-import type { Lsn } from "../../../../parts/replicated-log.ts";
+import { itemKey } from "../../../../parts/items/primary-key.ts";
+import type { Lsn } from "../../../../parts/replication/replicated-log.ts";
 import { configure } from "../../config.ts";
 import { createRoleHarness } from "../../request-path/role-harness.test-helper.ts";
 import type { StreamRecord } from "../messages.ts";

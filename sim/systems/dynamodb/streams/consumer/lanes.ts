@@ -6,8 +6,8 @@
  */
 
 import type { Duration } from "../../../../kernel/time.ts";
-import { keyHash } from "../../../../parts/key-hash.ts";
-import { getItemCollectionKey } from "../../../../parts/primary-key.ts";
+import { keyHash } from "../../../../parts/items/key-hash.ts";
+import { getItemCollectionKey } from "../../../../parts/items/primary-key.ts";
 import type { StreamRecord } from "../messages.ts";
 import { failsOn, getCompletedRecords } from "./apply.ts";
 import type { ConsumerEffects, ConsumerState, Lane, ShardReader } from "./state.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
 import type { LocalTime } from "../../../../kernel/time.ts";
-import type { Lsn } from "../../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../../parts/replication/replicated-log.ts";
 import type { ShardIterator } from "../messages.ts";
 import { onIterator, onReadRejected } from "./polling.ts";
 import type { ConsumerEffects, ConsumerState, ShardReader } from "./state.ts";

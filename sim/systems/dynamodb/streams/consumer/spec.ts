@@ -1,7 +1,7 @@
 /** Describes a stream consumer: a customer's application and the worker that polls for it. */
 
 import type { Duration } from "../../../../kernel/time.ts";
-import { readField } from "../../../../parts/released-fields.ts";
+import { readField } from "../../../../parts/settings/released-fields.ts";
 
 export interface ConsumerSpec {
   /** Used as the consumer's address and machine name. */

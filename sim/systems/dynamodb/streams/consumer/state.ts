@@ -2,7 +2,7 @@
 
 import type { Address, Effects } from "../../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../../kernel/time.ts";
-import type { Lsn } from "../../../../parts/replicated-log.ts";
+import type { Lsn } from "../../../../parts/replication/replicated-log.ts";
 import type { Config } from "../../config.ts";
 import type { ReplicationRoute, ReplicatorState } from "../../global-tables/replicator-state.ts";
 import type { DynamoMessage } from "../../messages.ts";

@@ -1,0 +1,107 @@
+/** The sentences about cost in the answer of a plan, and the cost that `--max-cost` limits. */
+
+import { freeCapacityUnits } from "../../sim/parts/items/prices.ts";
+import { dollarText } from "../outcome/number-text.ts";
+import { describeUnpricedRegions } from "./bill-text.ts";
+import type { CapacityPlan } from "./capacity-plan.ts";
+
+interface CostLimit {
+  readonly maxThrottled?: number | undefined;
+  readonly maxCost?: number | undefined;
+}
+
+/**
+ * Returns the cost of the most expensive of the first 12 months. A table must not meet a cost limit
+ * by throttling, so the cost is that of serving every request, unless throttling has its own limit.
+ */
+function computeLimitedCost(plan: CapacityPlan, { maxThrottled }: CostLimit): number {
+  const { monthlyCost, month12Cost = monthlyCost, unthrottledCost } = plan;
+  if (unthrottledCost === undefined || maxThrottled !== undefined) return month12Cost;
+  return month12Cost - monthlyCost + unthrottledCost.dollars;
+}
+
+export const exceedsMaxCost = (plan: CapacityPlan, limit: CostLimit): boolean =>
+  limit.maxCost !== undefined && computeLimitedCost(plan, limit) > limit.maxCost;
+
+export function describeCost(plan: CapacityPlan, limit: CostLimit): readonly string[] {
+  const { mode, monthlyCost, month12Cost = monthlyCost } = plan;
+  const { maxCost = Number.POSITIVE_INFINITY } = limit;
+  const aboveLimit = `, above the limit of ${dollarText(limit.maxCost ?? 0)}`;
+  const showsMonth12 = growsMaterially(plan) || (month12Cost > maxCost && monthlyCost <= maxCost);
+  const cost = showsMonth12
+    ? `In ${mode} mode, it costs ${dollarText(monthlyCost)} in the first month and, as the table grows, ${dollarText(month12Cost)} in month 12`
+    : `It costs ${dollarText(monthlyCost)} per month in ${mode} mode`;
+  const sentences = [`${cost}${month12Cost > maxCost ? aboveLimit : ""}.`];
+  if (month12Cost <= maxCost && exceedsMaxCost(plan, limit)) {
+    const how =
+      plan.unthrottledCost?.mode === "on-demand"
+        ? "in on-demand mode"
+        : "with capacity for the busiest minute";
+    const period = month12Cost > monthlyCost ? "in month 12" : "per month";
+    const dollars = dollarText(computeLimitedCost(plan, limit));
+    sentences.push(`Serving every request ${how} would cost ${dollars} ${period}${aboveLimit}.`);
+  }
+  return [
+    ...sentences,
+    ...describeRepetition(plan),
+    ...(mode === "provisioned" ? describeFreeTier(plan) : []),
+    ...describeOtherCharges(plan),
+  ];
+}
+
+const day = 86_400e6;
+const minPeakToMean = 1.2;
+
+/** A short workload with a varying rate, such as a launch or an import, may happen only once. */
+function describeRepetition({ length, resources, bill, mode }: CapacityPlan): readonly string[] {
+  const varies = [resources[0]!.read, resources[0]!.write].some(
+    ({ peakRequested, requestedUnits }) =>
+      peakRequested > (minPeakToMean * 1e6 * requestedUnits) / length,
+  );
+  const runDollars = bill.run[mode === "on-demand" ? "onDemand" : "provisioned"];
+  return varies && length < day && runDollars >= 1
+    ? [
+        `The monthly cost assumes that this workload repeats. A single occurrence costs ${dollarText(runDollars)}.`,
+      ]
+    : [];
+}
+
+/** The free tier is not deducted, which decides the cost of a table that fits into it. */
+export function describeFreeTier({ bill }: CapacityPlan): readonly string[] {
+  const { capacity, freeCapacity } = bill;
+  const fits = Math.max(capacity.read, capacity.write) <= freeCapacityUnits;
+  return fits && freeCapacity !== undefined && freeCapacity >= 1
+    ? [
+        `The free tier covers ${dollarText(freeCapacity)} of provisioned mode's cost, unless other tables use its ${freeCapacityUnits} WCU and RCU.`,
+      ]
+    : [];
+}
+
+/** Lists what `monthlyCost` alone does not show, for an output that has no full cost sentence. */
+export const listCostWarnings = (plan: CapacityPlan): readonly string[] => [
+  ...(growsMaterially(plan)
+    ? [
+        `Costs are for the first month. As the table grows, ${dollarText(plan.monthlyCost)} becomes ${dollarText(plan.month12Cost!)} in month 12.`,
+      ]
+    : []),
+  ...describeRepetition(plan),
+  ...describeOtherCharges(plan),
+];
+
+type Costs = Pick<CapacityPlan, "monthlyCost" | "month12Cost">;
+
+export const describeCostRange = (costs: Costs): string =>
+  growsMaterially(costs)
+    ? `${dollarText(costs.monthlyCost)} in the first month and ${dollarText(costs.month12Cost!)} in month 12`
+    : dollarText(costs.monthlyCost);
+
+const growsMaterially = ({ monthlyCost, month12Cost = monthlyCost }: Costs): boolean =>
+  month12Cost - monthlyCost >= Math.max(1, 0.1 * monthlyCost);
+
+const describeOtherCharges = ({
+  bill: { prewarming },
+  pricing,
+}: CapacityPlan): readonly string[] => [
+  ...(prewarming ? [`Pre-warming costs about ${dollarText(prewarming.dollars)} once.`] : []),
+  ...describeUnpricedRegions(pricing),
+];

@@ -1,0 +1,64 @@
+/** Sentences about what CloudWatch metrics show, and do not show, about a planned table. */
+
+import { countOf } from "../outcome/number-text.ts";
+import type { CapacityPlan, RecordedThrottling, Unobserved } from "./capacity-plan.ts";
+
+const formatResource = (each: Pick<Unobserved, "resource" | "resourceKind">): string =>
+  `${each.resourceKind === "gsi" ? "GSI" : "table"} ${each.resource}`;
+
+const dimensionNames = { read: "reads", write: "writes", storage: "stored data" } as const;
+
+/** Returns one phrase per table or GSI, such as "the reads and writes of GSI by-status". */
+export const describeUnobserved = (unobserved: readonly Unobserved[] = []): readonly string[] =>
+  [...new Set(unobserved.map(formatResource))].map((name) => {
+    const own = unobserved.filter((each) => formatResource(each) === name);
+    return `the ${own.map(({ dimension }) => dimensionNames[dimension]).join(" and ")} of ${name}`;
+  });
+
+/** @param ofFile the warnings from reading the file */
+export function listMetricsWarnings(
+  { unobserved = [], recordedThrottling = [] }: CapacityPlan,
+  ofFile: readonly string[] = [],
+): readonly string[] {
+  const missing = describeUnobserved(unobserved.filter(({ dimension }) => dimension !== "storage"));
+  return [
+    missing.length > 0 &&
+      `The metrics do not include ${missing.join(", or ")}, so the answer and the cost of requests leave them out.`,
+    recordedThrottling.some(({ cause }) => cause === "unknown") &&
+      "More capacity does not help if a hot key caused the recorded throttling. To find the cause, pass the table's definition (--table) and export the key range throttle events.",
+    ...ofFile,
+  ].filter((warning) => warning !== false);
+}
+
+/** Explains the recorded throttling that the plan's own limits do not. */
+export function describeRecordedEvents(plan: CapacityPlan): readonly string[] {
+  const isSimulated = ({ resource, direction, utilization }: RecordedThrottling): boolean =>
+    utilization === 0 &&
+    plan.limits.some((limit) => limit.resource === resource && limit.direction === direction);
+  // Throttling that a capacity change does not fix matters most.
+  const rank = ({ throttledRequests, cause }: RecordedThrottling): number =>
+    throttledRequests + Number(cause !== "capacity");
+  const [main] = (plan.recordedThrottling ?? [])
+    .filter((each) => !isSimulated(each))
+    .sort((one, other) => rank(other) - rank(one));
+  if (main === undefined) return [];
+  const events = countOf(main.events, `${main.direction} throttle event`);
+  return [`The metrics record ${events} on ${formatResource(main)}${describeCause(main)}`];
+}
+
+function describeCause({ cause, utilization }: RecordedThrottling): string {
+  switch (cause) {
+    case "capacity":
+      return " at the capacity that it had then, and that demand is included.";
+    case "partition":
+      return utilization === 0
+        ? " while it had spare capacity. The keys that you gave do not reproduce them, so a key may be hotter than that."
+        : " while it had spare capacity, which points to a hot key or to bursts on one partition.";
+    case "bursts":
+      return " while its mean rate was below its capacity, which points to bursts shorter than a data point.";
+    case "unknown":
+      return utilization === 0
+        ? ". This answer assumes that a lower capacity caused them."
+        : ", and do not show their cause.";
+  }
+}

@@ -1,0 +1,33 @@
+import { checkMetric, getBounds, withBounds } from "../../metrics/bounds.ts";
+import { toReleasedMetric, withStandardNames } from "../../metrics/metric-aliases.ts";
+import { getMetricLabel } from "../../metrics/metric-labels.ts";
+import { measureText } from "../../outcome/number-text.ts";
+import { defineMetricCheck, type MetricCheck } from "../../property.ts";
+import { reportMissingMetric } from "./figures.ts";
+
+/**
+ * Checks that the metric `measure` is larger than the metric `other` in the same case. A `Figure`
+ * is a check on a run's metrics.
+ */
+export const above = (
+  measure: string,
+  other: string,
+  statement: string,
+  source: string,
+): MetricCheck =>
+  defineMetricCheck({
+    name: `${toReleasedMetric(measure)} above ${toReleasedMetric(other)}`,
+    label: `${getMetricLabel(measure)} above ${getMetricLabel(other)}`,
+    statement,
+    source,
+    check(metrics) {
+      const [larger, smaller] = [measure, other].map((name) => withStandardNames(metrics)[name]);
+      if (larger === undefined) return reportMissingMetric(measure);
+      if (smaller === undefined) return reportMissingMetric(other);
+      const reason = `${getMetricLabel(measure)}: ${measureText(larger)}; ${getMetricLabel(other)}: ${measureText(smaller)}`;
+      const [one, two] = [getBounds(larger), getBounds(smaller)];
+      const bounds = { lower: one.lower - two.upper, upper: one.upper - two.lower };
+      const difference = withBounds({ ...larger, value: larger.value - smaller.value }, bounds);
+      return checkMetric(measure, difference, { atLeast: Number.MIN_VALUE }, String, () => reason);
+    },
+  });

@@ -1,0 +1,65 @@
+import test from "ava";
+import type { Measures } from "../../property.ts";
+import { alike, timesThatOf, within } from "./figures.ts";
+
+const ms = (value: number): Measures => ({ latency: { value, unit: "ms" } });
+const nobody: ReadonlyMap<string, Measures> = new Map();
+const others = new Map([
+  ["small", ms(2)],
+  ["large", ms(2.1)],
+]);
+const because = ["statement", "source"] as const;
+
+test("a metric at its bound holds, and one beyond it is broken with both numbers reported", (t) => {
+  const figure = within("latency", { atMost: 4 }, ...because);
+  t.is(figure.check(ms(4), nobody).verdict, "holds");
+  const { verdict, reason } = figure.check(ms(4.2), nobody);
+  t.is(verdict, "broken");
+  t.is(reason, "measured 4.20\u00a0ms, expected at most 4\u00a0ms");
+});
+
+test("a bound in a check's name is rounded to a readable number of digits", (t) => {
+  t.is(within("latency", { atMost: 1 / 6 }, ...because).name, "latency at most 0.166667");
+  t.is(within("latency", { atLeast: 248.75 }, ...because).name, "latency at least 248.75");
+});
+
+test("a metric that was not measured gives an unknown verdict", (t) => {
+  t.is(within("latency", { atLeast: 1 }, ...because).check({}, nobody).verdict, "unknown");
+  t.is(
+    timesThatOf("small", "latency", { atMost: 1 }, ...because).check(ms(1), nobody).verdict,
+    "unknown",
+  );
+  t.is(alike("latency", 1.05, ...because).check(ms(1), nobody).verdict, "unknown");
+});
+
+test("a ratio to zero is unknown, not infinite", (t) => {
+  const figure = timesThatOf("idle", "latency", { atLeast: 2 }, ...because);
+  t.is(figure.check(ms(1), new Map([["idle", ms(0)]])).verdict, "unknown");
+});
+
+test("a ratio is computed against the named case", (t) => {
+  const figure = timesThatOf("small", "latency", { atLeast: 2, atMost: 3 }, ...because);
+  t.is(figure.check(ms(5), others).verdict, "holds");
+  const { verdict, reason } = figure.check(ms(6.2), others);
+  t.is(verdict, "broken");
+  t.is(
+    reason,
+    "measured 6.20\u00a0ms versus 2\u00a0ms in the other case, a ratio of 3.10, expected from 2 to 3",
+  );
+});
+
+test("cases are alike if the ratio of the largest to the smallest is within the bound, in any order", (t) => {
+  const figure = alike("latency", 1.05, ...because);
+  t.is(figure.check(ms(2.05), others).verdict, "holds");
+  t.is(figure.check(ms(1.9), others).verdict, "broken");
+});
+
+test("a reason rounds its numbers, unless the value would then equal the bound it misses", (t) => {
+  const explain = (value: number, unit: string, atLeast: number): string =>
+    within("rate", { atLeast }, "", "")
+      .check({ rate: { value, unit } }, nobody)
+      .reason.replaceAll("\u00a0", " ");
+  t.is(explain(998.86, "1/s", 900), "measured 999 /s, expected at least 900 /s");
+  t.is(explain(0.25, "share", 0.5), "measured 25 %, expected at least 50 %");
+  t.is(explain(999.86, "1/s", 1_000), "measured 999.86, expected at least 1000");
+});

@@ -1,0 +1,134 @@
+/**
+ * Checks (of type `Figure`) that compare a run's metrics with fixed bounds or with the metrics of
+ * earlier cases. A case is one run within a scenario. No check depends on a later case.
+ */
+
+import { counted } from "../../../sim/parts/text/counted.ts";
+import { checkMetric, divideMetrics, type Limit, selectExtreme } from "../../metrics/bounds.ts";
+import {
+  toReleasedMetric,
+  toStandardMetric,
+  withStandardNames,
+} from "../../metrics/metric-aliases.ts";
+import { getMetricLabel } from "../../metrics/metric-labels.ts";
+import { measureText, plainText } from "../../outcome/number-text.ts";
+import {
+  createUnknownFinding,
+  defineMetricCheck,
+  type Finding,
+  type MetricCheck,
+} from "../../property.ts";
+import type { Measure } from "../../result.ts";
+
+/** Checks that a metric of this case is within inclusive bounds. */
+export const within = (
+  measure: string,
+  bounds: Limit,
+  statement: string,
+  source: string,
+): MetricCheck =>
+  defineMetricCheck({
+    name: `${toReleasedMetric(measure)} ${formatLimit(bounds)}`,
+    label: `${getMetricLabel(measure)} in the expected range`,
+    statement,
+    source,
+    check(metrics) {
+      const metric = withStandardNames(metrics)[measure];
+      return metric === undefined
+        ? reportMissingMetric(measure)
+        : checkBounds(measure, metric, bounds, "measured");
+    },
+  });
+
+/** Checks that the ratio of this case's metric to that of an earlier case is within bounds. */
+export const timesThatOf = (
+  other: string,
+  measure: string,
+  bounds: Limit,
+  statement: string,
+  source: string,
+): MetricCheck =>
+  defineMetricCheck({
+    name: `${toReleasedMetric(measure)} ${formatLimit(bounds)} times that of "${other}"`,
+    label: `${getMetricLabel(measure)} relative to another case`,
+    statement,
+    source,
+    check(metrics, earlierCases) {
+      const metric = withStandardNames(metrics)[measure];
+      const earlierMetric = withStandardNames(earlierCases.get(other) ?? {})[measure];
+      if (metric === undefined || earlierMetric === undefined) return reportMissingMetric(measure);
+      return checkBounds(
+        measure,
+        divideMetrics(metric, earlierMetric),
+        bounds,
+        `measured ${measureText(metric)} versus ${measureText(earlierMetric)} in the other case, a ratio of`,
+      );
+    },
+  });
+
+/** Checks that, in all cases so far, the largest value is at most `atMost` times the smallest. */
+export const alike = (
+  measure: string,
+  atMost: number,
+  statement: string,
+  source: string,
+): MetricCheck =>
+  defineMetricCheck({
+    name: `${toReleasedMetric(measure)} alike within ${atMost}`,
+    label: `${getMetricLabel(measure)} similar across cases`,
+    statement,
+    source,
+    check(metrics, earlierCases) {
+      const caseMetrics = [...earlierCases.values(), metrics].flatMap(
+        (each) => withStandardNames(each)[measure] ?? [],
+      );
+      if (caseMetrics.length < 2) return reportMissingMetric(measure);
+      const [min, max] = [
+        selectExtreme(caseMetrics, Math.min),
+        selectExtreme(caseMetrics, Math.max),
+      ];
+      const description = `ranged from ${measureText(min)} to ${measureText(max)} across ${counted(caseMetrics.length, "case")}`;
+      return checkBounds(
+        measure,
+        divideMetrics(max, min),
+        { atMost },
+        `${description}, a ratio of`,
+      );
+    },
+  });
+
+/** @param introduction the words before the value in the reason */
+function checkBounds(name: string, metric: Measure, bounds: Limit, introduction: string): Finding {
+  const { value, unit } = metric;
+  if (!Number.isFinite(value))
+    return { verdict: "unknown", checked: 0, reason: `${introduction} ${value}` };
+  const { atLeast = value, atMost = value } = bounds;
+  const isMet = value >= atLeast && value <= atMost;
+  const formatRounded = (amount: number): string =>
+    unit === "ratio" ? plainText(amount) : measureText({ value: amount, unit });
+  // Rounding must not make a value look equal to the bound that it misses.
+  const isAmbiguous =
+    !isMet && formatRounded(value) === formatRounded(value < atLeast ? atLeast : atMost);
+  const format = isAmbiguous ? formatBound : formatRounded;
+  const expected = formatLimit(bounds, format);
+  return checkMetric(
+    name,
+    metric,
+    bounds,
+    format,
+    (text) => `${introduction} ${text}, expected ${expected}`,
+  );
+}
+
+export const reportMissingMetric = (measure: string): Finding =>
+  createUnknownFinding(`the run has no metric "${toStandardMetric(measure)}"`);
+
+function formatLimit({ atLeast, atMost }: Limit, format = formatBound): string {
+  if (atLeast === undefined) return `at most ${format(atMost ?? 0)}`;
+  return atMost === undefined
+    ? `at least ${format(atLeast)}`
+    : `from ${format(atLeast)} to ${format(atMost)}`;
+}
+
+/** A check's name has its bounds with six significant digits, so one sixth is 0.166667. */
+const formatBound = (value: number): string => String(Number(value.toPrecision(6)));

@@ -1,0 +1,74 @@
+import type { History } from "../../../sim/client/history.ts";
+import { Gaps, isOnMinoritySide, selectConnected } from "../../../sim/client/outage.ts";
+import { mayWrite } from "../../../sim/client/request-classes.ts";
+import {
+  type Duration,
+  formatRoundedDuration,
+  type SimTime,
+  toMs,
+  toSeconds,
+} from "../../../sim/kernel/time.ts";
+import { listOutages } from "../../facts/outage-list.ts";
+import { checkMetric, withBounds } from "../../metrics/bounds.ts";
+import { describePlaces } from "../../outcome/fact-text.ts";
+import { lengthText } from "../../outcome/number-text.ts";
+import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../property.ts";
+
+/** "any-partition" also counts an outage of one table partition, or of one zone's clients. */
+export type OutageScope = "any-partition" | "whole-table";
+
+/** Checks that no write outage lasts longer than `length`. */
+export const outageAtMost = (
+  length: Duration,
+  scope: OutageScope = "any-partition",
+): HistoryCheck =>
+  defineHistoryCheck({
+    isNumeric: true,
+    name: `outage at most ${toMs(length)} ms`,
+    label: `write outage at most ${lengthText(length)}`,
+    aspect: "availability",
+    violation: "write outage above the limit",
+    metric: "longestOutage",
+    statement: `No write outage${scope === "whole-table" ? " of the whole table" : ""} lasts longer than ${toMs(length)} ms, except on the minority side of a network partition.`,
+    source: "ATC '22, §6.2 (failure detection); claims F2, O1",
+
+    check: (history) => checkOutage(history, 0 as SimTime, length, scope),
+  });
+
+/** Compares the longest write outage from `start` on with a limit. */
+export function checkOutage(
+  history: History,
+  start: SimTime,
+  limit: Duration,
+  scope: OutageScope = "any-partition",
+): Finding {
+  const { operations, scopes = {} } = history;
+  const writes = operations.filter((each) => each.phase === "load" && mayWrite(each));
+  const end = scopes.loadEnds ?? writes.at(-1)?.completed ?? writes.at(-1)?.invoked ?? start;
+  const gaps = new Gaps(scope === "whole-table" ? toSingleScope(history) : history, start, end);
+  const outages = gaps.findOutages(selectConnected(history));
+  if (outages.lower <= limit && !gaps.attempts.some(({ isSuccess }) => isSuccess)) {
+    const when = start === 0 ? "" : ` after ${toSeconds(start)} s`;
+    return { verdict: "unknown", checked: 0, reason: `no write was acknowledged${when}` };
+  }
+  const checked = writes.filter(({ invoked }) => invoked >= start).length;
+  const at = (outages.stalls[0]?.from ?? start) as SimTime;
+  const { places } =
+    listOutages(history, gaps, outages).find((it) => it.facts.from === at)?.facts ?? {};
+  const hasMinority = scopes.isolatedSides?.some(({ hasOtherClients }) => hasOtherClients);
+  const side = hasMinority ? " outside the minority side" : "";
+  const finding = checkMetric(
+    "longestOutage",
+    withBounds({ value: outages.lower, unit: "µs" }, outages),
+    { atMost: limit },
+    (length) => formatRoundedDuration(length, limit),
+    (length) =>
+      `the longest write outage${side} was ${length}${places ? ` in ${describePlaces(places)}` : ""}, starting at ${toSeconds(at)} s`,
+  );
+  return { ...finding, checked, ...(finding.verdict === "broken" && { at }) };
+}
+
+function toSingleScope({ operations, scopes: all = {} }: History): History {
+  const { clientPlaces: _places, findPartition: _partitions, ...scopes } = all;
+  return { operations: operations.filter((each) => !isOnMinoritySide(all, each)), scopes };
+}

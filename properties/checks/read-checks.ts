@@ -1,0 +1,16 @@
+import type { Operation } from "../../sim/client/history.ts";
+import type { World } from "../../sim/kernel/observer.ts";
+import type { RunConditions, SettingValues } from "../guarantee.ts";
+import type { IndexDefinition } from "./staleness/index-definition.ts";
+
+/** The members of `SystemChecks` that describe what a system's reads may return. */
+export interface ReadChecks {
+  /** In a leaderless system, the number of replicas that must respond to a read or a write. */
+  getQuorum?(attempt: Operation, settings: SettingValues, world: World): number | undefined;
+  /** Names the level or setting that lets this run's reads be stale. */
+  explainStaleReads?(run: RunConditions): string | undefined;
+  /** Explains why the final reads may miss a write that a replica has, if they may. */
+  explainWeakFinalReads?(run: RunConditions): string | undefined;
+  /** Defaults to an index of whole items on each attribute that the workload queries. */
+  listIndexes?(run: RunConditions): readonly IndexDefinition[];
+}

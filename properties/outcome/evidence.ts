@@ -1,0 +1,196 @@
+/** Sums the evidence for a verdict over cases and runs, and formats it as text. */
+
+import { getCheckName } from "../checks/check-aliases.ts";
+import type { CaseResult, RunEvidence } from "../result.ts";
+import { countOf, countText } from "./number-text.ts";
+
+/** The evidence of all cases of one seed. */
+export interface SeedEvidence extends RunEvidence {
+  /** The checks that reached a verdict. */
+  readonly checks: readonly string[];
+}
+
+/** The evidence of many seeds. */
+export interface SearchEvidence extends Omit<RunEvidence, "skipped"> {
+  readonly runs: number;
+  readonly runsWithFaults: number;
+  /** For each check, the number of runs in which it reached a verdict. */
+  readonly checks: readonly { readonly name: string; readonly runs: number }[];
+  /** For each check, the number of runs that skipped it, and the most frequent reason. */
+  readonly skipped: readonly {
+    readonly name: string;
+    readonly runs: number;
+    readonly reason: string;
+  }[];
+}
+
+type Counts = Omit<RunEvidence, "skipped">;
+
+const noCounts: Counts = {
+  faults: 0,
+  requestsServed: 0,
+  writesAttempted: 0,
+  writesAcknowledged: 0,
+  writesReadBack: 0,
+};
+
+const addCounts = (one: Counts, other: Counts): Counts => ({
+  faults: one.faults + other.faults,
+  requestsServed: one.requestsServed + other.requestsServed,
+  writesAttempted: one.writesAttempted + other.writesAttempted,
+  writesAcknowledged: one.writesAcknowledged + other.writesAcknowledged,
+  writesReadBack: one.writesReadBack + other.writesReadBack,
+});
+
+export function seedEvidence(cases: readonly CaseResult[]): SeedEvidence {
+  const all = cases.flatMap(({ evidence = [] }) => evidence);
+  const decided = cases
+    .flatMap(({ properties }) => properties)
+    .filter(({ verdict }) => verdict !== "unknown");
+  const skipped = new Map(all.flatMap((each) => each.skipped).map((each) => [each.name, each]));
+  return {
+    ...all.reduce(addCounts, noCounts),
+    checks: [...new Set(decided.map(({ name }) => name))],
+    skipped: [...skipped.values()],
+  };
+}
+
+export class EvidenceTotals {
+  private counts = noCounts;
+  private runs = 0;
+  private runsWithFaults = 0;
+  private readonly checks = new Map<string, number>();
+  private readonly reasons = new Map<string, Map<string, number>>();
+
+  add(seed: SeedEvidence): void {
+    this.counts = addCounts(this.counts, seed);
+    this.runs += 1;
+    if (seed.faults > 0) this.runsWithFaults += 1;
+    for (const name of seed.checks) increment(this.checks, name);
+    for (const { name, reason } of seed.skipped) {
+      this.reasons.set(name, increment(this.reasons.get(name) ?? new Map(), reason));
+    }
+  }
+
+  /** The result does not depend on the order in which seeds were added. */
+  summarize(): SearchEvidence {
+    const { counts, runs, runsWithFaults } = this;
+    return {
+      runs,
+      runsWithFaults,
+      ...counts,
+      checks: sortByKey(this.checks).map(([name, count]) => ({ name, runs: count })),
+      skipped: sortByKey(this.reasons).map(([name, reasons]) => ({
+        name,
+        runs: [...reasons.values()].reduce((sum, count) => sum + count),
+        reason:
+          (reasons.size > 1 ? "most often because " : "") +
+          sortByKey(reasons).reduce((top, each) => (each[1] > top[1] ? each : top))[0],
+      })),
+    };
+  }
+}
+
+const increment = (counts: Map<string, number>, key: string): Map<string, number> =>
+  counts.set(key, (counts.get(key) ?? 0) + 1);
+
+const sortByKey = <Value>(map: ReadonlyMap<string, Value>): [string, Value][] =>
+  [...map].sort(([one], [other]) => (one < other ? -1 : 1));
+
+/** True if no write of a run was acknowledged, and faults or a skipped check let it pass anyway. */
+export const hasOnlyFailedWrites = (run: RunEvidence): boolean =>
+  run.writesAttempted > 0 &&
+  run.writesAcknowledged === 0 &&
+  (run.faults > 0 || run.skipped.some(({ needsAudit }) => needsAudit));
+
+/**
+ * Returns a message if a search with faults acknowledged or read back no write, or undefined
+ * otherwise. Faults may block the whole workload of one seed, but if that happens on every seed,
+ * the search has tested nothing.
+ *
+ * @param auditChecks the checks of the final reads that had nothing to check in some run
+ */
+export function explainEmptySearch(
+  evidence: SearchEvidence,
+  auditChecks: readonly string[],
+): string | undefined {
+  if (evidence.runsWithFaults === 0) return undefined;
+  const isEmpty = evidence.writesAttempted > 0 && evidence.writesAcknowledged === 0;
+  if (isEmpty) return `no write was acknowledged in ${countOf(evidence.runs, "run")}.`;
+  const isUnchecked = auditChecks.some((name) => !evidence.checks.some((ran) => ran.name === name));
+  return isUnchecked && evidence.writesAcknowledged > 0 && evidence.writesReadBack === 0
+    ? "the final reads covered no acknowledged write: use fewer keys, or set readsBackWrites in the scenario."
+    : undefined;
+}
+
+/** Labeled lines for a terminal or a page. */
+export type EvidenceLines = readonly (readonly [label: string, text: string])[];
+
+export const describeRunEvidence = (evidence: RunEvidence): EvidenceLines => [
+  ["faults", `${countText(evidence.faults)} injected`],
+  ...describeWrites(evidence),
+  ...describeSkipped("skipped", evidence.skipped),
+];
+
+/** @param listsChecks false if a table already lists the checks that ran */
+export function describeSearchEvidence(
+  evidence: SearchEvidence,
+  listsChecks = true,
+): EvidenceLines {
+  const { runs, runsWithFaults, faults, checks, skipped } = evidence;
+  const ran = new Set(checks.map(({ name }) => name));
+  const listed = checks.map(
+    (each) =>
+      getCheckName(each.name) + (each.runs === runs ? "" : ` (${countOf(each.runs, "run")})`),
+  );
+  return [
+    [
+      "faults",
+      `${countText(faults)} injected, in ${countText(runsWithFaults)} of ${countOf(runs, "run")}`,
+    ],
+    ...describeWrites(evidence),
+    ...(listsChecks ? [["checked", abbreviate(listed) || "nothing"] as const] : []),
+    ...describeSkipped(
+      "skipped",
+      skipped
+        .filter(({ name }) => ran.has(name))
+        .map((each) => ({ ...each, name: `${each.name} (${countOf(each.runs, "run")})` })),
+    ),
+    ...describeSkipped(
+      "never checked",
+      skipped.filter(({ name }) => !ran.has(name)),
+    ),
+  ];
+}
+
+const describeWrites = ({
+  writesAttempted,
+  writesAcknowledged,
+  writesReadBack,
+}: Counts): EvidenceLines =>
+  writesAttempted === 0
+    ? []
+    : [
+        [
+          "writes",
+          `${countText(writesAcknowledged)} acknowledged, ${countText(writesReadBack)} of them covered by final reads`,
+        ],
+      ];
+
+const describeSkipped = (label: string, skipped: RunEvidence["skipped"]): EvidenceLines =>
+  [...new Set(skipped.map(({ reason }) => reason))].map((reason, index) => {
+    const names = skipped
+      .filter((each) => each.reason === reason)
+      .map(({ name }) => getCheckName(name));
+    return [index === 0 ? label : "", `${abbreviate(names)}: ${reason}`];
+  });
+
+/**
+ * Limits the listed names, because a sweep of all scenarios has hundreds of checks. The JSON output
+ * lists them all.
+ */
+const maxNames = 60;
+
+const abbreviate = (names: readonly string[]): string =>
+  names.slice(0, maxNames).join(", ") +
+  (names.length > maxNames ? ` and ${names.length - maxNames} more` : "");

@@ -1,0 +1,86 @@
+/** Cassandra-specific metrics: divergent keys, hints and read repairs. */
+
+import type { History } from "../../../sim/client/history.ts";
+import { seconds, toSeconds } from "../../../sim/kernel/time.ts";
+import { node } from "../../../sim/systems/cassandra/node.ts";
+import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";
+import { hasRingChanges } from "../../../sim/systems/cassandra/ring-status.ts";
+import { withReleasedNames } from "../../metrics/metric-aliases.ts";
+import type { Measure, Measures, World } from "../../property.ts";
+import type { Recorder } from "../../system-checks.ts";
+import { countDivergent } from "./copies.ts";
+
+/**
+ * Records these metrics, as well as counts of hints, read repairs and speculative retries:
+ * - `divergentKeysPeak`: the most keys on which replicas differed, sampled once per second.
+ * It includes writes in transit.
+ * - `keysMissingOnMajority`: the peak share of keys that most replicas lack, sampled once per second.
+ * - `nodesPerQuery`: the mean number of nodes contacted per index query.
+ */
+export function recordCassandra(): Recorder {
+  let divergent = 0;
+  let nextSampleTime = seconds(1);
+  let mostlyMissing: number | undefined;
+  let lastPlacement = "";
+  return {
+    observer: {
+      onStep(_step, world) {
+        if (world.now < nextSampleTime) return;
+        nextSampleTime = seconds(Math.floor(toSeconds(world.now)) + 1);
+        divergent = Math.max(divergent, countDivergent(world.instancesOf(node)));
+        const placement = summarizePlacement(world);
+        if (placement === undefined || placement === lastPlacement) return;
+        lastPlacement = placement;
+        mostlyMissing = Math.max(mostlyMissing ?? 0, computeMissingShare(world));
+      },
+    },
+    measures({ history, marks }) {
+      const countMark = (mark: string): Measure => ({ value: marks.get(mark) ?? 0, unit: "count" });
+      return withReleasedNames({
+        divergentKeysPeak: { value: divergent, unit: "count" },
+        hintsStored: countMark("hint-kept"),
+        hintsDropped: countMark("hint-dropped"),
+        readRepairs: countMark("read-repair"),
+        speculativeRetries: countMark("speculative-retry"),
+        ...(mostlyMissing === undefined
+          ? {}
+          : { keysMissingOnMajority: { value: mostlyMissing, unit: "share" } }),
+        ...measureQueryFanOut(history, marks.get("index-asked") ?? 0),
+      });
+    },
+  };
+}
+
+function measureQueryFanOut({ operations }: History, contacted: number): Measures {
+  const queries = operations.filter(({ kind, error }) => kind === "query" && error === undefined);
+  if (queries.length === 0 || contacted === 0) return {};
+  return { nodesPerQuery: { value: contacted / queries.length, unit: "nodes" } };
+}
+
+/**
+ * If the ring changes during the run, returns the ring and each node's row count. The share of missing
+ * keys is recomputed only when this changes.
+ */
+function summarizePlacement(world: World): string | undefined {
+  const views = world.instancesOf(node);
+  const nodeState = views[0]?.state;
+  if (nodeState === undefined || !hasRingChanges(nodeState.setup.cluster)) return undefined;
+  return [nodeState.ring, ...views.map(({ state }) => state.rows.size)].join(" ");
+}
+
+/** The share of keys that a majority of their replicas lack. */
+function computeMissingShare(world: World): number {
+  const views = world.instancesOf(node);
+  const nodeState = views[0]!.state;
+  const rowsByNode = new Map(views.map(({ address, state }) => [address, state.rows]));
+  const keys = new Set<string>();
+  for (const { state } of views) for (const key of state.rows.keys()) keys.add(key);
+  let missing = 0;
+  for (const key of keys) {
+    const replicas = getReplicas(nodeState, key);
+    let empty = 0;
+    for (const each of replicas) if (!rowsByNode.get(each)?.has(key)) empty += 1;
+    if (2 * empty > replicas.length) missing += 1;
+  }
+  return keys.size === 0 ? 0 : missing / keys.size;
+}

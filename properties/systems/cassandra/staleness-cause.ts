@@ -1,0 +1,29 @@
+/** Names the likely causes of a run's stale reads. */
+
+import { isWrite } from "../../../sim/client/history.ts";
+import type { RunConditions } from "../../guarantee.ts";
+import {
+  describeTimestampOrder,
+  explainResurrection,
+  explainRingChange,
+  explainTtl,
+  explainWeakReads,
+} from "./exemptions.ts";
+
+/** Reads that overlap the writes return the newest timestamp, which need not be the latest write. */
+export function findStalenessCause(run: RunConditions): string {
+  const join = (causes: readonly unknown[]) => causes.filter(Boolean).join(", or ");
+  const hasWipe = run.faults.some(({ kind }) => kind === "wipe");
+  const lostCopy = hasWipe ? "a replica lost its disk" : "a crashed replica lost an unsynced write";
+  return (
+    join([explainRingChange(run), explainWeakReads(run, false)]) ||
+    join([
+      run.history.operations.some((each) => isWrite(each) && each.phase === "load") &&
+        describeTimestampOrder(run),
+      explainWeakReads(run) && lostCopy,
+      explainTtl(run),
+      explainResurrection(run),
+    ]) ||
+    describeTimestampOrder(run)
+  );
+}

@@ -1,0 +1,57 @@
+/** Tracks the rows on the nodes' disks, including those that exist before the run. */
+
+import type { RequestId } from "../../../../sim/client/operation.ts";
+import type { Address } from "../../../../sim/kernel/role.ts";
+import { initialTimestamp } from "../../../../sim/systems/cassandra/initial-items.ts";
+import type { CassandraRecord } from "../../../../sim/systems/cassandra/messages.ts";
+import type { NodeSetup } from "../../../../sim/systems/cassandra/state.ts";
+import { getLatestTimestamp } from "../rules/last-write-wins.ts";
+import type { KeyLog, Mutation } from "./key-log.ts";
+import { listMutations, listRows } from "./request-terms.ts";
+
+/** An initial item counts as a write that all its replicas have acknowledged. */
+export function confirmInitialItem(
+  log: KeyLog,
+  { key, timestamp }: Mutation,
+  replicas: readonly Address[],
+  { cluster: { dataCentres, places } }: NodeSetup,
+): void {
+  for (const address of replicas) log.stored.set(address, timestamp);
+  const byDataCenter = dataCentres.map(
+    (name) => replicas.filter((each) => places[each]!.dataCentre === name).length,
+  );
+  const quorum = { total: replicas.length, byDataCenter };
+  const counts = { added: 0, subtracted: 0, diskLosses: 0, unsafeChanges: 0 };
+  log.confirm({ key, timestamp, quorum, by: "acknowledged", step: -1, ...counts });
+}
+
+export function listInitialMutations({
+  initialItems = [],
+  config,
+}: NodeSetup): readonly Mutation[] {
+  const put = { kind: "put", request: -1 as RequestId, condition: undefined } as const;
+  return initialItems.flatMap((item) =>
+    listMutations({ ...put, ...item }, initialTimestamp, 0, config),
+  );
+}
+
+/** A counter that exists before the run starts at 0, like a new one. */
+export const isInitialZero = ({ timestamp, value }: Mutation): boolean =>
+  timestamp === initialTimestamp && value === 0;
+
+export function recordStored(
+  logs: { getLog(key: string): KeyLog },
+  address: Address,
+  record: CassandraRecord,
+): void {
+  // A "kept" record is a hint.
+  if (record.kind === "kept") {
+    const log = logs.getLog(record.key);
+    log.latestHint = Math.max(log.latestHint, getLatestTimestamp(record.row));
+  }
+  for (const { key, row } of listRows(record)) {
+    const log = logs.getLog(key);
+    const timestamp = getLatestTimestamp(row);
+    if (!log.hasStored(address, timestamp)) log.stored.set(address, timestamp);
+  }
+}

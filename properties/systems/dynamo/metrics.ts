@@ -1,0 +1,78 @@
+/** Dynamo-specific metrics: siblings, hints and divergent keys. */
+
+import type { History } from "../../../sim/client/history.ts";
+import { seconds, toSeconds } from "../../../sim/kernel/time.ts";
+import { node } from "../../../sim/systems/dynamo/node.ts";
+import { withReleasedNames } from "../../metrics/metric-aliases.ts";
+import type { Measure, Measures, World } from "../../property.ts";
+import type { Recorder } from "../../system-checks.ts";
+import { describeDynamoCopies } from "./copies.ts";
+import { findCartAdditions } from "./histories/set-additions-survive.ts";
+
+/**
+ * Records these metrics, as well as counts of hints, handoffs and read repairs:
+ * - `divergentKeysPeak`: the most keys on which machines differed, sampled once per second.
+ * It includes writes in transit.
+ * - `siblingReads`: the number of the workload's reads that returned several values.
+ * - `maxSiblingsPerKey`: the most values that one read returned.
+ * - `additions`: the number of acknowledged additions to a cart or another set.
+ * - `lostSetAdditions`: the share of those that are missing after all faults have healed.
+ */
+export function recordDynamo(): Recorder {
+  let divergent = 0;
+  let nextSampleTime = seconds(1);
+  return {
+    observer: {
+      onStep(_step, world) {
+        if (world.now < nextSampleTime) return;
+        nextSampleTime = seconds(Math.floor(toSeconds(world.now)) + 1);
+        divergent = Math.max(divergent, countDivergentKeys(world));
+      },
+    },
+    listAffected: (history) =>
+      hasSets(history)
+        ? {
+            losses: { "lost-additions": findCartAdditions(history).lost.map(({ write }) => write) },
+          }
+        : {},
+    measures({ history, marks }) {
+      const countMark = (mark: string): Measure => ({ value: marks.get(mark) ?? 0, unit: "count" });
+      return withReleasedNames({
+        divergentKeysPeak: { value: divergent, unit: "count" },
+        siblingReads: { value: countSiblingReads(history), unit: "count" },
+        ...measureMaxSiblings(history),
+        hintsStored: countMark("hint-kept"),
+        hintedHandoffs: countMark("hand-off"),
+        readRepairs: countMark("read-repair"),
+        ...measureAdditions(history),
+      });
+    },
+  };
+}
+
+const countDivergentKeys = (world: World): number =>
+  [...describeDynamoCopies(world.instancesOf(node)).values()].filter(
+    (texts) => new Set(texts).size > 1,
+  ).length;
+
+const countSiblingReads = ({ operations }: History): number =>
+  operations.filter(({ phase, siblings }) => phase === "load" && siblings !== undefined).length;
+
+function measureMaxSiblings({ operations }: History): Measures {
+  const max = operations.reduce((max, { siblings = [] }) => Math.max(max, siblings.length), 0);
+  return max === 0 ? {} : { maxSiblingsPerKey: { value: max, unit: "values" } };
+}
+
+/** Sets are written as strings, and all other puts write numbers. */
+const hasSets = ({ operations }: History): boolean =>
+  operations.some(({ argument }) => typeof argument === "string");
+
+function measureAdditions(history: History): Measures {
+  if (!hasSets(history)) return {};
+  const { additions: added, lost } = findCartAdditions(history);
+  if (added.length === 0) return {};
+  return {
+    additions: { value: added.length, unit: "count" },
+    lostSetAdditions: { value: lost.length / added.length, unit: "share" },
+  };
+}

@@ -1,0 +1,252 @@
+/**
+ * DynamoDB's exemptions. Each returns the reason why a guarantee does not apply to a run, or
+ * undefined if the guarantee applies. A mark is a named event that a role emits: `marks` counts
+ * them, and `lastMarked` holds the time at which each last occurred.
+ */
+
+import { isWrite } from "../../../sim/client/history.ts";
+import { type FaultSpec, getFaultEnd } from "../../../sim/faults/schedule.ts";
+import { listSortedEntries } from "../../../sim/parts/collections/ordered-map.ts";
+import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
+import { listPreparedParts } from "../../../sim/systems/dynamodb/replication-group/transactions/prepared-parts.ts";
+import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
+import { getConsumerBug } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
+import { isLedger, parseLedgerEntry } from "../../../sim/systems/dynamodb/transactions/ledger.ts";
+import {
+  dropEarlierDiskFaults,
+  type Exemption,
+  keepFaultsOf,
+} from "../../checks/exemptions/item-exemptions.ts";
+import { classifyFinalReads } from "../../checks/histories/recovers-after-healing.ts";
+import { splitTransactions } from "../../checks/histories/single-item-operations.ts";
+import { getDestroyedMachine, isClockFault } from "../../generators/fault-atlas.ts";
+import { locateFleetItems } from "./groups/fleet-groups.ts";
+import { listReplicationGroups } from "./groups/replication-groups.ts";
+import { readDuration } from "./timing.ts";
+
+export const anyOf =
+  (...exemptions: readonly Exemption[]): Exemption =>
+  (run) =>
+    exemptions.map((exemption) => exemption(run)).find((reason) => reason !== undefined);
+
+export const unsafeQuorum: Exemption = ({ faults, settings }) => {
+  if (settings.writeQuorum === "1" && faults.length > 0)
+    return "with writeQuorum=1, a failover can lose acknowledged writes";
+  const lostFlushFault = faults.find(
+    (fault) => fault.kind !== "wipe" && getDestroyedMachine(fault)?.startsWith("storage-"),
+  );
+  return (
+    lostFlushFault &&
+    `the disk of ${getDestroyedMachine(lostFlushFault)} loses writes that it reported as flushed`
+  );
+};
+
+export const unsafeLeases: Exemption = ({ faults, settings }) =>
+  maxClockDivergence(faults, readDuration(settings, "leaderLease")) >
+  readDuration(settings, "leaseSafetyMargin")
+    ? "clocks can diverge by more than leaseSafetyMargin within one lease"
+    : undefined;
+
+/**
+ * Applies if clock skew makes read timestamps unsafe. A new leader bounds its predecessor's read
+ * timestamps by its own clock, so the skew over the whole run matters.
+ */
+export const unsafeReadTimestamps: Exemption = ({ faults, settings, loadEnds }) =>
+  [
+    settings.oneRoundReadTransactions,
+    settings.thomasWriteRule,
+    settings.concurrentPrepares,
+  ].includes("on") &&
+  maxClockDivergence(faults, loadEnds) > readDuration(settings, "leaseSafetyMargin")
+    ? "read timestamps require storage clocks that agree within leaseSafetyMargin"
+    : undefined;
+
+/**
+ * Applies if two members of a group lost their disks and are not rebuilt. A wiped replica needs
+ * every other member to recover, and restoring from the archive is not modeled.
+ */
+export const lostGroup: Exemption = ({ faults, world }) => {
+  const wiped = new Set(faults.flatMap((fault) => (fault.kind === "wipe" ? fault.machine : [])));
+  for (const { members, views } of wiped.size < 2 ? [] : listReplicationGroups(world)) {
+    const unrecoveredMembers = members.filter((member) => {
+      const role = views.find(({ address }) => address === member)?.state.role ?? "recovering";
+      // A wiped replacement starts to join again.
+      const isEmpty = role === "recovering" || role === "joining";
+      return isEmpty && wiped.has(member.slice(member.indexOf("@") + 1));
+    });
+    if (unrecoveredMembers.length > 1)
+      return `${unrecoveredMembers.join(" and ")} lost their disks before any of them was rebuilt`;
+  }
+  return undefined;
+};
+
+/**
+ * Applies if all storage replicas of a group are drained. A drained node does not lead again until
+ * it restarts, and a shortened run can omit the restart.
+ */
+export const drainedGroup: Exemption = ({ world }) => {
+  const group = listReplicationGroups(world).find(
+    ({ members, views }) =>
+      views.length === members.length &&
+      views.every(({ state }) => state.draining || state.setup.kind === "log"),
+  );
+  return group && `${group.members.join(", ")} were all drained and never restarted`;
+};
+
+/**
+ * Applies if a machine other than a storage node lost its disk. The model keeps only one copy of a
+ * stream shard, of a consumer's state and of the archive.
+ */
+export const lostOnlyCopy: Exemption = ({ faults }) => {
+  const machine = faults
+    .map(getDestroyedMachine)
+    .find((name) => name !== undefined && !name.startsWith("storage-"));
+  return machine && `${machine} lost its disk, which is not replicated`;
+};
+
+export const limitedConsumers: Exemption = ({ world, settings }) => {
+  const specs = world
+    .instancesOf(streamConsumer)
+    .filter(({ state }) => state.setup.replication === undefined)
+    .map(({ state }) => state.setup.spec);
+  const faulty = specs.find(
+    (spec) => spec.poison !== undefined || getConsumerBug(spec) !== undefined,
+  );
+  if (faulty !== undefined) return `the code of consumer ${faulty.name} has a bug`;
+  const isThrottled = specs.some(
+    ({ table }) =>
+      specs.filter((other) => other.table === table).length > Number(settings.maxReadersPerShard),
+  );
+  return isThrottled ? "a stream has more consumers than a shard serves" : undefined;
+};
+
+export const expiredRecords: Exemption = ({ world, settings }) =>
+  world.now >
+  Math.min(readDuration(settings, "streamRetention"), readDuration(settings, "tombstoneRetention"))
+    ? "stream records or tombstones can expire during the run"
+    : undefined;
+
+export const explainLoss: Exemption = (run, lost) => {
+  if (!lost) return anyOf(unsafeQuorum, lostGroup, drainedGroup, blockedFinalReads)(run);
+  const conflict = regionConflicts(run) ?? skippedWrites(run);
+  if (conflict !== undefined) return conflict;
+  // A disk matters only to the partitions that it holds or held.
+  const locate = locateFleetItems(run.world);
+  const partitions = new Set(lost.map(({ item }) => locate(item)));
+  const members = run.world
+    .instancesOf(replica)
+    .filter(({ state }) => partitions.has(state.setup.partition))
+    .flatMap(({ state }) => [...state.setup.members, ...state.members]);
+  const isLocal = members.length > 0 && run.settings.writeQuorum !== "1";
+  const local = isLocal ? dropEarlierDiskFaults(keepFaultsOf(members, run), lost) : run;
+  return anyOf(unsafeQuorum, lostGroup)(local);
+};
+
+/**
+ * Applies if conflicting writes in different Regions can discard an acknowledged write.
+ * `regions-converge` checks the outcome of these conflicts instead.
+ */
+const regionConflicts: Exemption = ({ world, faults, loadEnds, history }) => {
+  if (!world.instancesOf(streamConsumer).some(({ state }) => state.setup.replication !== undefined))
+    return undefined;
+  const operations = splitTransactions(history.operations).filter(isWrite);
+  // Preloaded items are put into every Region at time 0.
+  const writers = operations.filter(({ phase, invoked }) => phase === "load" || invoked > 0);
+  if (new Set(writers.map(({ key }) => key)).size < 2) return undefined;
+  if (maxClockDivergence(faults, loadEnds) > 0)
+    return "with clock skew between Regions, last writer wins can discard the later write";
+  if (operations.some(({ kind }) => kind === "update" || kind === "delete"))
+    return "an update or delete in one Region does not see writes that are still being replicated";
+  const puts = writers.filter((each) => each.retryOf === undefined).map((each) => each.argument);
+  return new Set(puts).size < puts.length
+    ? "a put that repeats an item's value has no stream record, so an earlier write of another Region can win"
+    : undefined;
+};
+
+/**
+ * Applies if every item that is still prepared belongs to a completed transaction. A repeated
+ * prepare can arrive after its transaction was canceled, and only a later request for that item
+ * releases it.
+ */
+export const latePrepares: Exemption = ({ world, marks, lastMarked, loadEnds, settle }) => {
+  const repeatedPrepareMarks = [
+    "coordinator-asks-again",
+    "transaction-recovered",
+    "transaction-taken-over",
+  ];
+  if (!repeatedPrepareMarks.some((name) => marks.has(name))) return undefined;
+  const duringFinalReads = (name: string): boolean =>
+    (lastMarked.get(name) ?? 0) >= loadEnds + settle;
+  if (duringFinalReads("transaction-stalled") && !duringFinalReads("late-prepare-released"))
+    return undefined;
+  // A transaction is identified by its timestamp.
+  const completed = new Set<number>();
+  const prepared: number[] = [];
+  for (const { state } of world.instancesOf(replica)) {
+    for (const [, { value, extras }] of listSortedEntries(state.items)) {
+      prepared.push(...listPreparedParts(extras).map(({ stamp }) => stamp));
+      const entry =
+        value !== undefined && isLedger(state.setup.table) ? parseLedgerEntry(value) : undefined;
+      if (entry?.stage === "completed") completed.add(entry.stamp);
+    }
+  }
+  return prepared.length > 0 && prepared.every((timestamp) => completed.has(timestamp))
+    ? "a prepare that arrives after its transaction has ended stays until the item is requested again"
+    : undefined;
+};
+
+export const blockedFinalReads: Exemption = ({ history, settings }) => {
+  const failed = settings.readsBypassPrepared === "off" ? classifyFinalReads(history).failed : [];
+  return failed.length > 0 && failed.every(({ error }) => error === "transaction-conflict")
+    ? "with readsBypassPrepared=off, the read that discovers a stalled transaction is rejected"
+    : undefined;
+};
+
+/**
+ * Applies if a transaction's write was skipped under the Thomas write rule. The rule keeps a
+ * history serializable, but not in real-time order.
+ */
+export const skippedWrites: Exemption = ({ settings, history }) =>
+  settings.thomasWriteRule === "on" &&
+  history.operations.some(
+    ({ kind, outcome, parts = [] }) =>
+      kind === "transact-write" &&
+      outcome === "ok" &&
+      parts.some(({ version, position }) => version === 0 && position === undefined),
+  )
+    ? "thomasWriteRule ordered a transaction before a write that was already committed"
+    : undefined;
+
+/** Returns an upper bound, in µs, on how far two storage clocks can diverge within any window of this length. */
+function maxClockDivergence(faults: readonly FaultSpec[], window: number): number {
+  const clockFaults = faults
+    .filter(isClockFault)
+    .filter(({ machine }) => machine.startsWith("storage-"));
+  const faultBoundaries = clockFaults.flatMap((fault) => [fault.from, getFaultEnd(fault)]);
+  let max = 0;
+  for (const start of faultBoundaries.flatMap((edge) => [edge, edge - window])) {
+    const errors = new Map<string, number>();
+    for (const fault of clockFaults) {
+      const error = computeClockError(fault, start, start + window);
+      errors.set(fault.machine, (errors.get(fault.machine) ?? 0) + error);
+    }
+    const [largest = 0, secondLargest = 0] = [...errors.values()].sort((one, other) => other - one);
+    max = Math.max(max, largest + secondLargest);
+  }
+  return max;
+}
+
+/** Returns the clock error, in µs, that one fault adds between `start` and `end`. */
+function computeClockError(
+  fault: Extract<FaultSpec, { kind: `clock-${string}` }>,
+  start: number,
+  end: number,
+): number {
+  if (fault.kind === "clock-drift") {
+    const overlap = Math.max(0, Math.min(end, fault.until) - Math.max(start, fault.from));
+    return (overlap * Math.abs(fault.partsPerMillion)) / 1_000_000;
+  }
+  return [fault.from, getFaultEnd(fault)].some((edge) => start <= edge && edge <= end)
+    ? Math.abs(fault.by)
+    : 0;
+}

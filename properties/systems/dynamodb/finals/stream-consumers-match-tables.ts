@@ -1,0 +1,152 @@
+import { listSortedEntries } from "../../../../sim/parts/collections/ordered-map.ts";
+import type { Value } from "../../../../sim/parts/items/condition.ts";
+import { counted } from "../../../../sim/parts/text/counted.ts";
+import { streamSince } from "../../../../sim/systems/dynamodb/derived.ts";
+import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
+import { streamConsumer } from "../../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
+import type {
+  ConsumerState,
+  Totals,
+} from "../../../../sim/systems/dynamodb/streams/consumer/state.ts";
+import type { StreamRecord } from "../../../../sim/systems/dynamodb/streams/messages.ts";
+import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
+import { toCheckId } from "../../../checks/check-aliases.ts";
+import { defineFinalCheck, type World } from "../../../property.ts";
+import { findNewestReplica, listReplicationGroups } from "../groups/replication-groups.ts";
+
+/**
+ * Applies after the system has quiesced, to consumers that read their stream from the beginning and
+ * have no event filter.
+ */
+export const streamConsumersMatchTables = defineFinalCheck({
+  name: toCheckId("stream-consumers-match-tables"),
+  label: "stream consumers match the table",
+  aspect: "consistency",
+  violation: "stream consumer does not match the table",
+  statement:
+    "A stream consumer's aggregate matches the table, and an archiving consumer has every stream record.",
+  source: "developer guide, Streams (each change once, in order); claim S2",
+
+  check(world) {
+    let checked = 0;
+    const summaries: string[] = [];
+    for (const { state, up } of world.instancesOf(streamConsumer)) {
+      const { spec } = state.setup;
+      if (!up || spec.from === "latest" || spec.kind === "broadcast" || spec.only) continue;
+      const { seen, expected, count } =
+        spec.kind === "aggregate" ? compareAggregate(world, state) : compareArchive(world, state);
+      checked += count;
+      if (seen !== expected) {
+        return {
+          verdict: "broken",
+          checked,
+          reason: `consumer ${spec.name} has ${seen}, expected ${expected}`,
+        };
+      }
+      summaries.push(`consumer ${spec.name} has ${seen}`);
+    }
+    if (checked === 0)
+      return { verdict: "unknown", checked, reason: "no consumer aggregated or archived a stream" };
+    return { verdict: "holds", checked, reason: `${summaries.join(", ")}, as expected` };
+  },
+});
+
+interface Comparison {
+  readonly seen: string;
+  readonly expected: string;
+  /** The number of items or records compared. */
+  readonly count: number;
+}
+
+function compareAggregate(world: World, { setup, totals }: Readonly<ConsumerState>): Comparison {
+  const { table } = setup.spec;
+  const currentTotals = computeTableTotals(world, table);
+  const initialTotals = computeInitialTotals(world, table);
+  const expectedTotals = {
+    items: currentTotals.items - initialTotals.items,
+    sum: currentTotals.sum - initialTotals.sum,
+  };
+  return {
+    seen: formatTotals(totals),
+    expected: formatTotals(expectedTotals),
+    count: currentTotals.items,
+  };
+}
+
+const formatTotals = ({ items, sum }: Totals): string =>
+  `${counted(items, "item")} with a sum of ${sum}`;
+
+const computeTableTotals = (world: World, table: string): Totals =>
+  sumItems(
+    listPartitionStates(world, table).flatMap(({ items }) =>
+      listSortedEntries(items).map(([, item]) => item),
+    ),
+  );
+
+/**
+ * Computes the table's totals at the time its stream was enabled, if that was after the table was
+ * created. It sums the items not written since then, and the old image in the first stream record
+ * of every other item. The `streamSince` entry of a replica's `consumerPositions` map is the log position at
+ * which the stream began.
+ */
+function computeInitialTotals(world: World, table: string): Totals {
+  const partitions = listPartitionStates(world, table);
+  if (!partitions.some(({ consumerPositions }) => consumerPositions?.has(streamSince)))
+    return sumItems([]);
+  const firstRecordByKey = new Map<string, StreamRecord>();
+  for (const { state } of world.instancesOf(streamServer)) {
+    for (const partitionShards of state.shardsByPartition.values()) {
+      if (partitionShards.table !== table) continue;
+      for (const record of partitionShards.shards.flatMap(({ records }) => records)) {
+        const known = firstRecordByKey.get(record.key);
+        if (known === undefined || record.sequence < known.sequence)
+          firstRecordByKey.set(record.key, record);
+      }
+    }
+  }
+  const unchangedItems = partitions.flatMap(({ items, consumerPositions }) => {
+    const since = consumerPositions?.get(streamSince) ?? 0;
+    // Preloaded items have the value 0 or -1. A write that keeps that value has no record.
+    return listSortedEntries(items).flatMap(([key, item]) =>
+      item.lsn <= since || ((item.value === 0 || item.value === -1) && !firstRecordByKey.has(key))
+        ? [item]
+        : [],
+    );
+  });
+  const oldImages = [...firstRecordByKey.values()].flatMap(({ before }) => before ?? []);
+  return sumItems([...unchangedItems, ...oldImages]);
+}
+
+/** Returns the state of the most up-to-date replica of each partition. */
+const listPartitionStates = (world: World, table: string): readonly Readonly<ReplicaState>[] =>
+  listReplicationGroups(world)
+    .flatMap(({ views }) => findNewestReplica(views) ?? [])
+    .filter(({ setup }) => setup.table === table);
+
+function sumItems(all: readonly { readonly value: Value | undefined }[]): Totals {
+  const values = all.flatMap(({ value }) => value ?? []);
+  const numbers = values.map((value) => (typeof value === "number" ? value : 0));
+  return { items: values.length, sum: numbers.reduce((sum, value) => sum + value, 0) };
+}
+
+/**
+ * Compares the number of records on the stream servers with the number that the consumer archived
+ * or skipped.
+ */
+function compareArchive(
+  world: World,
+  { setup, archived, skipped }: Readonly<ConsumerState>,
+): Comparison {
+  let count = 0;
+  for (const { state } of world.instancesOf(streamServer)) {
+    for (const { table, shards } of state.shardsByPartition.values()) {
+      if (table !== setup.spec.table) continue;
+      for (const { records } of shards) count += records.length;
+    }
+  }
+  return {
+    seen: counted(archived + skipped.length, "record"),
+    expected: counted(count, "record"),
+    count,
+  };
+}

@@ -1,0 +1,58 @@
+/** Metrics of the stream records that a customer's consumers have not processed. */
+
+import type { World } from "../../../../sim/kernel/observer.ts";
+import { streamConsumer } from "../../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
+import type { ConsumerState } from "../../../../sim/systems/dynamodb/streams/consumer/state.ts";
+import type { StreamRecord } from "../../../../sim/systems/dynamodb/streams/messages.ts";
+import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
+import type { Measures } from "../../../property.ts";
+
+/**
+ * Measures the end of the run, summed over consumers. A metric that would be 0 is omitted.
+ * - `streamBacklog`: records that match a consumer's filter and lie beyond its checkpoint.
+ * - `streamBacklogAge`: the ms since the oldest of them was committed.
+ * - `streamRecordsDiscarded`: records that were set aside after their retries ran out.
+ */
+export function measureStreamBacklog(
+  world: World,
+  getCommitTime: (partition: string, sequence: number) => number | undefined,
+): Measures {
+  let [backlog, discarded, oldest] = [0, 0, world.now as number];
+  for (const { state } of world.instancesOf(streamConsumer)) {
+    if (state.setup.replication !== undefined) continue;
+    discarded += state.skipped.length;
+    for (const { partition, sequence } of listUnprocessedRecords(world, state)) {
+      backlog += 1;
+      oldest = Math.min(oldest, getCommitTime(partition, sequence) ?? oldest);
+    }
+  }
+  return {
+    ...(backlog > 0 && {
+      streamBacklog: { value: backlog, unit: "count" },
+      streamBacklogAge: { value: (world.now - oldest) / 1_000, unit: "ms" },
+    }),
+    ...(discarded > 0 && { streamRecordsDiscarded: { value: discarded, unit: "count" } }),
+  };
+}
+
+export function listUnprocessedRecords(world: World, { setup, readers }: Readonly<ConsumerState>) {
+  const { table, only } = setup.spec;
+  const matchesFilter = ({ event, byService: isTtlDelete }: StreamRecord): boolean =>
+    only === undefined ||
+    (only === "expired" ? isTtlDelete === true : event === only.toUpperCase());
+  return world
+    .instancesOf(streamServer)
+    .flatMap(({ state }) =>
+      [...state.shardsByPartition.values()].filter((each) => each.table === table),
+    )
+    .flatMap(({ partition, shards }) =>
+      shards.flatMap(({ id, records }) => {
+        const { checkpoint, iterator, buffered } = readers.get(id) ?? {};
+        // A consumer that started at the latest record has an iterator but no checkpoint.
+        const position = checkpoint ?? (buffered === undefined ? iterator?.after : undefined) ?? 0;
+        return records
+          .filter((record) => record.sequence > position && matchesFilter(record))
+          .map(({ sequence }) => ({ partition, sequence }));
+      }),
+    );
+}

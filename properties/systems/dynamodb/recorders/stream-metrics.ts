@@ -1,0 +1,143 @@
+/** Metrics of stream consumers: lag, duplicate processing and out-of-order processing. */
+
+import type { Observer, Step, World } from "../../../../sim/kernel/observer.ts";
+import type { Address, AnyMessage } from "../../../../sim/kernel/role.ts";
+import type { SimTime } from "../../../../sim/kernel/time.ts";
+import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
+import { streamConsumer } from "../../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
+import type { StreamApplied } from "../../../../sim/systems/dynamodb/streams/facts.ts";
+import { parseShardPartition } from "../../../../sim/systems/dynamodb/streams/shard-placement.ts";
+import type { SystemFacts } from "../../../facts/case-facts.ts";
+import { leaveOpenIf } from "../../../metrics/bounds.ts";
+import { LagSeries } from "../../../metrics/lag-series.ts";
+import type { Measure, Measures } from "../../../property.ts";
+import type { PermanentFaults } from "../../../recorders/forced-healing.ts";
+import { type LagDistribution, summarizeLags } from "../../../results/lag-distribution.ts";
+import { commitSteps } from "./committed-records.ts";
+import { measureStreamBacklog } from "./stream-backlog.ts";
+
+export interface StreamRecorder {
+  readonly observer: Observer;
+  /** Returns no metrics if no stream was read. */
+  measures(run: { readonly world: World }): Measures;
+  facts(): SystemFacts;
+  lags(): readonly LagDistribution[];
+}
+
+interface ConsumerHistory {
+  /** Each entry has the form "<partition> <sequence>". */
+  readonly applied: Set<string>;
+  /** The sequence number of the newest change applied to each item. */
+  readonly newest: Map<string, number>;
+}
+
+/**
+ * Records these metrics:
+ * - `streamLagP50` and `streamLagP99`: the ms from a change's commit until a consumer applies it,
+ * counted once per consumer. `streamLagMax` also covers the records that are still unprocessed.
+ * The replicators of a global table count only if there is no other consumer, and never in the facts.
+ * - `streamRecordsAppliedTwice`: records that were applied again.
+ * - `streamRecordsOutOfOrder`: records first applied after a later change of the same item.
+ * - the metrics of `measureStreamBacklog`, for records that the lag does not cover.
+ * - `streamFunctionCalls`: invocations of consumer code, including retries.
+ */
+export function recordStreams(permanent?: PermanentFaults): StreamRecorder {
+  /** When each position of a partition's log was first committed anywhere. */
+  const commitTimes = new Map<string, SimTime[]>();
+  const consumers = new Map<Address, ConsumerHistory>();
+  const lags = new LagSeries(permanent);
+  const replicatorLags = new LagSeries(permanent);
+  const replicators = new Set<Address>();
+  const counts = { applied: 0, replayed: 0, misordered: 0, throttled: 0, functionCalls: 0 };
+  const apply = (from: Address, { shard, records }: StreamApplied, now: SimTime): void => {
+    const consumer = consumers.get(from) ?? { applied: new Set(), newest: new Map() };
+    consumers.set(from, consumer);
+    const partition = parseShardPartition(shard);
+    for (const { sequence, key } of records) {
+      counts.applied += 1;
+      const name = `${partition} ${sequence}`;
+      if (consumer.applied.has(name)) {
+        counts.replayed += 1;
+        continue;
+      }
+      consumer.applied.add(name);
+      const newest = consumer.newest.get(key) ?? 0;
+      if (sequence < newest) counts.misordered += 1;
+      else consumer.newest.set(key, sequence);
+      const committed = commitTimes.get(partition)?.[sequence - 1];
+      if (committed !== undefined)
+        (replicators.has(from) ? replicatorLags : lags).add(committed, now);
+    }
+  };
+  return {
+    observer: {
+      watches: [replica, streamConsumer],
+      subscriptions: [commitSteps],
+      onStep(step, { now }) {
+        if (isFunctionCall(step)) counts.functionCalls += 1;
+        if (step.by(streamConsumer)?.actor.state.setup.replication)
+          replicators.add(step.actor.address);
+        const state = step.by(replica)?.actor.state;
+        if (state?.setup.derived?.table.stream === undefined) return;
+        const { partition = "" } = state.setup;
+        const times = commitTimes.get(partition) ?? [];
+        commitTimes.set(partition, times);
+        while (times.length < state.committed) times.push(now);
+      },
+      onNote(from, fact: AnyMessage, now) {
+        if (fact.kind === "stream-applied") apply(from, fact as StreamApplied, now);
+        else if (fact.kind === "stream-read-refused") counts.throttled += 1;
+      },
+    },
+    measures({ world }) {
+      const backlog = measureStreamBacklog(world, (partition, sequence) => {
+        const committed = commitTimes.get(partition)?.[sequence - 1];
+        if (committed !== undefined) lags.addPending(committed, world.now, false);
+        return committed;
+      });
+      const { streamLagMax: _, ...replicatorPercentiles } = replicatorLags.measure("streamLag");
+      return {
+        ...computeMetrics(counts),
+        ...replicatorPercentiles,
+        ...lags.measure("streamLag"),
+        ...backlog,
+        ...(lags.wasHealed && {
+          streamBacklog: leaveOpenIf(true, backlog.streamBacklog ?? { value: 0, unit: "count" }),
+          streamBacklogAge: leaveOpenIf(true, backlog.streamBacklogAge ?? { value: 0, unit: "ms" }),
+        }),
+      };
+    },
+    facts: () => ({ lags: lags.isEmpty ? [] : [{ kind: "stream", ...lags.summarize() }] }),
+    lags: () => summarizeLags({ kind: "stream", timeline: lags.toTimeline() }, lags.values),
+  };
+}
+
+/**
+ * Whether a customer's consumer code finished or failed a batch in this step. Internal replicators
+ * for global tables, which have `replication` set, do not count.
+ */
+function isFunctionCall(step: Step): boolean {
+  const move = step.by(streamConsumer);
+  if (move === undefined) return false;
+  const { event, actor } = move;
+  if (event?.kind !== "timer" || actor.state.setup.replication !== undefined) return false;
+  return event.timer.startsWith("work ") || event.timer.startsWith("lane-");
+}
+
+function computeMetrics({
+  applied,
+  replayed,
+  misordered,
+  throttled,
+  functionCalls,
+}: Readonly<Record<string, number>>): Measures {
+  if (!applied && !throttled) return {};
+  const count = (value = 0): Measure => ({ value, unit: "count" });
+  return {
+    streamRecordsApplied: count(applied),
+    streamFunctionCalls: count(functionCalls),
+    streamRecordsAppliedTwice: count(replayed),
+    streamRecordsOutOfOrder: count(misordered),
+    streamReadsThrottled: count(throttled),
+  };
+}

@@ -1,0 +1,94 @@
+import { itemName } from "../../../sim/client/item-key.ts";
+import { itemKey } from "../../../sim/parts/items/primary-key.ts";
+import { clientDriver } from "../../../sim/systems/mongodb/client-driver.ts";
+import {
+  type ClusterMap,
+  mapDocumentName,
+} from "../../../sim/systems/mongodb/sharding/cluster-map.ts";
+import { router } from "../../../sim/systems/mongodb/sharding/router.ts";
+import { groupByRole } from "../../fault-target-checks.ts";
+import type { SystemChecks } from "../../system-checks.ts";
+import {
+  describeMongodbCopies,
+  findPrimaries,
+  groupReplicaSets,
+  locateDocuments,
+} from "./copies.ts";
+import { mongodbGuarantees, mongodbTiming } from "./guarantees.ts";
+import { mongodbCommitPointIsSafe } from "./invariants/mongodb-commit-point-is-safe.ts";
+import { mongodbDocumentsMatchOplog } from "./invariants/mongodb-documents-match-oplog.ts";
+import { mongodbIsolatedPrimariesStepDown } from "./invariants/mongodb-isolated-primaries-step-down.ts";
+import { mongodbMajorityWritesSurvive } from "./invariants/mongodb-majority-writes-survive.ts";
+import { mongodbMigrationsAreComplete } from "./invariants/mongodb-migrations-are-complete.ts";
+import { mongodbMigrationsUseCommittedData } from "./invariants/mongodb-migrations-use-committed-data.ts";
+import { mongodbOnePrimaryPerTerm } from "./invariants/mongodb-one-primary-per-term.ts";
+import { mongodbPriority0NeverLeads } from "./invariants/mongodb-priority-0-never-leads.ts";
+import { mongodbResponsesMatchOplog } from "./invariants/mongodb-responses-match-oplog.ts";
+import { mongodbSessionsAreCausal } from "./invariants/mongodb-sessions-are-causal.ts";
+import { mongodbTransactionsExpire } from "./invariants/mongodb-transactions-expire.ts";
+import { mongodbVotesAreBinding } from "./invariants/mongodb-votes-are-binding.ts";
+import { mongodbWritesApplyOnce } from "./invariants/mongodb-writes-apply-once.ts";
+import { mongodbWritesMeetWriteConcern } from "./invariants/mongodb-writes-meet-write-concern.ts";
+import { recordMongodb } from "./metrics.ts";
+import * as pictures from "./visualization.ts";
+
+/**
+ * Reads each document from the primary of the replica set that owns it. Orphaned copies on other
+ * shards do not count.
+ */
+const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world }) => {
+  const primaries = findPrimaries(world);
+  const sets = groupReplicaSets(world);
+  const isSharded = sets.has("config");
+  const salt = sets.get("config")?.[0]?.state.setup.config.keySalt;
+  const map = primaries.get("config")?.documents.get(mapDocumentName)?.at(-1)?.value;
+  const chunks = map === undefined ? [] : (JSON.parse(String(map)) as ClusterMap).chunks;
+  return {
+    read(item) {
+      const token = isSharded ? itemKey(item.key, item.sort, salt) : "";
+      const owner = isSharded ? chunks.findLast(({ from }) => from <= token)?.shard : "";
+      const documents = owner === undefined ? undefined : primaries.get(owner)?.documents;
+      return documents === undefined ? [] : [documents.get(itemName(item))?.at(-1)?.value];
+    },
+  };
+};
+
+export const mongodbChecks: SystemChecks = {
+  invariants: [
+    mongodbWritesMeetWriteConcern,
+    mongodbMajorityWritesSurvive,
+    mongodbOnePrimaryPerTerm,
+    mongodbPriority0NeverLeads,
+    mongodbIsolatedPrimariesStepDown,
+    mongodbVotesAreBinding,
+    mongodbCommitPointIsSafe,
+    mongodbDocumentsMatchOplog,
+    mongodbResponsesMatchOplog,
+    mongodbWritesApplyOnce,
+    mongodbSessionsAreCausal,
+    mongodbMigrationsUseCommittedData,
+    mongodbTransactionsExpire,
+    mongodbMigrationsAreComplete,
+  ],
+  guarantees: mongodbGuarantees,
+  readFinalState,
+  explainWeakFinalReads: ({ settings }) =>
+    settings.strongReadLevel !== "linearizable" && settings.readPreference !== "primary"
+      ? "a secondary may serve the final reads"
+      : undefined,
+  timing: mongodbTiming,
+  recorders: () => [recordMongodb()],
+  copies: describeMongodbCopies,
+  locateItems: locateDocuments,
+  headline: {
+    marks: { "range-moved": "range migrated" },
+  },
+  faultTargets: {
+    groups: {
+      drivers: groupByRole("driver", clientDriver),
+      routers: { ...groupByRole("mongos router", router), suggestedFor: ["mongos"] },
+    },
+    colocatesIndexes: true,
+  },
+  ...pictures,
+};

@@ -1,0 +1,64 @@
+import { counted } from "../../../sim/parts/text/counted.ts";
+import { proxy } from "../../../sim/systems/relational/proxy.ts";
+import { server } from "../../../sim/systems/relational/server.ts";
+import type { ServerSetup } from "../../../sim/systems/relational/state.ts";
+import { groupByRole } from "../../fault-target-checks.ts";
+import type { SystemChecks } from "../../system-checks.ts";
+import { describeRelationalCopies } from "./copies.ts";
+import { readFinalState, recordJobCommits } from "./final-state.ts";
+import { relationalGuarantees, relationalTiming } from "./guarantees.ts";
+import { relationalCommitsMeetDurabilityLevel } from "./invariants/relational-commits-meet-durability-level.ts";
+import { relationalIndexesNeverLag } from "./invariants/relational-indexes-never-lag.ts";
+import { relationalLeaderLockIsHonored } from "./invariants/relational-leader-lock-is-honored.ts";
+import { relationalLockWaitsEnd } from "./invariants/relational-lock-waits-end.ts";
+import { relationalOldPrimariesAreFenced } from "./invariants/relational-old-primaries-are-fenced.ts";
+import { relationalOnePrimaryPerTimeline } from "./invariants/relational-one-primary-per-timeline.ts";
+import { relationalPromotionsAreSafe } from "./invariants/relational-promotions-are-safe.ts";
+import { relationalResponsesMatchLog } from "./invariants/relational-responses-match-log.ts";
+import { relationalStandbysReportTruthfully } from "./invariants/relational-standbys-report-truthfully.ts";
+import { relationalSynchronousCommitsSurvive } from "./invariants/relational-synchronous-commits-survive.ts";
+import { recordRelational } from "./metrics.ts";
+import * as pictures from "./visualization.ts";
+
+export const relationalChecks: SystemChecks = {
+  invariants: [
+    relationalCommitsMeetDurabilityLevel,
+    relationalSynchronousCommitsSurvive,
+    relationalOnePrimaryPerTimeline,
+    relationalOldPrimariesAreFenced,
+    relationalIndexesNeverLag,
+    relationalPromotionsAreSafe,
+    relationalStandbysReportTruthfully,
+    relationalResponsesMatchLog,
+    relationalLockWaitsEnd,
+    relationalLeaderLockIsHonored,
+  ],
+  guarantees: relationalGuarantees,
+  readFinalState,
+  timing: relationalTiming,
+  recorders: (_loadEnds, permanent) => [recordRelational(permanent), recordJobCommits()],
+  copies: describeRelationalCopies,
+  headline: {
+    marks: { "out-of-transaction-numbers": "out of transaction IDs" },
+    sentence: ({ deadlocks }) => (deadlocks?.value ? [counted(deadlocks.value, "deadlock")] : []),
+  },
+  faultTargets: {
+    groups: {
+      proxies: {
+        ...groupByRole("proxy", proxy),
+        suggestedFor: ["haproxy", "pgbouncer", "routers"],
+      },
+      "lock-servers": {
+        noun: "dedicated lock server",
+        suggestedFor: ["etcd", "consul", "zookeeper", "dcs"],
+        has: ({ role, setup, address }) =>
+          role === server &&
+          (setup as ServerSetup).servers.some(
+            (serverSpec) => serverSpec.isLockServer && serverSpec.address === address,
+          ),
+      },
+    },
+    colocatesIndexes: true,
+  },
+  ...pictures,
+};

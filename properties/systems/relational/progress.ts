@@ -1,0 +1,55 @@
+import { server } from "../../../sim/systems/relational/server.ts";
+import type { ServerState } from "../../../sim/systems/relational/state.ts";
+import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
+import { defineProgressGuarantee } from "../../checks/histories/progress-during-faults.ts";
+import { isMajority } from "../../checks/rules/majority.ts";
+import { compareSyncKeys, isManagedByPatroni, listLockService } from "./sync-keys.ts";
+
+type States = readonly Readonly<ServerState>[];
+
+export const relationalProgress = defineProgressGuarantee({
+  scope:
+    "Needs a majority of the lock service, the standbys that commits wait for, and the primary or a standby that Patroni may promote: one without nofailover, within maximum_lag_on_failover, and certain to have every synchronous commit. Transaction ID wraparound stops writes regardless.",
+  inspectCore(run, core) {
+    const states = run.world
+      .instancesOf(server)
+      .flatMap(({ machine, state }) => (core.has(machine) && state.hasAllData ? state : []));
+    return (
+      explainNoQuorum(states) ??
+      explainLyingDisk(run) ?? {
+        findPartition: ({ error }) => (error === "out-of-transaction-numbers" ? undefined : ""),
+      }
+    );
+  },
+});
+
+function explainNoQuorum(states: States): string | undefined {
+  const isHealthy = (address: string) => states.some(({ self }) => self === address);
+  const voters = states[0] ? listLockService(states[0].setup).map(({ address }) => address) : [];
+  if (!isMajority(voters.filter(isHealthy).length, voters.length))
+    return "the lock service has no majority";
+  const { config, servers } = states[0]!.setup;
+  const { synchronousStandbys, synchronousModeStrict, synchronousMode } = config;
+  const withData = states.filter(({ isWitness }) => !isWitness);
+  const awaited = isManagedByPatroni(config) ? Number(synchronousModeStrict) : synchronousStandbys;
+  if (withData.length <= awaited) return "too few database servers are left to commit";
+  const key = states
+    .flatMap(({ syncKey }) => syncKey ?? [])
+    .sort(compareSyncKeys)
+    .at(-1);
+  const missing = servers.filter(({ isWitness }) => !isWitness).length - withData.length;
+  const hasEveryCommit = ({ self }: States[number]) =>
+    key === undefined
+      ? !synchronousMode || synchronousStandbys === 0 || missing <= synchronousStandbys
+      : key.leader === self ||
+        (key.standbys.includes(self) &&
+          key.standbys.filter((it) => !isHealthy(it)).length < key.count);
+  const maxBytes = Math.max(...states.map(({ lock }) => lock.bytes));
+  const isEligible = (state: States[number]) =>
+    hasEveryCommit(state) &&
+    maxBytes - state.wal.bytes <= config.maximumLagOnFailover &&
+    !servers.some((each) => each.address === state.self && each.isNeverPromoted);
+  return withData.some((state) => state.primaryState !== undefined || isEligible(state))
+    ? undefined
+    : "no standby is eligible for promotion";
+}

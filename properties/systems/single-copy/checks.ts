@@ -1,0 +1,73 @@
+/**
+ * Reads the committed writes and their log positions from the responses that the store sends after
+ * a disk write, and from its disk after a restart.
+ */
+
+import { itemName } from "../../../sim/client/item-key.ts";
+import type { Write } from "../../../sim/client/operation.ts";
+import type { Value } from "../../../sim/parts/items/condition.ts";
+import { store } from "../../../sim/systems/single-copy/system.ts";
+import { clientEnvironment } from "../../checks/model-checker/client-environment.ts";
+import { isConditionMet } from "../../checks/rules/condition.ts";
+import type { CommitReader, CommittedWrite, SystemChecks } from "../../system-checks.ts";
+
+const readCommits = (): CommitReader => {
+  const reported = new Set<number>();
+  return (step) => {
+    const move = step.by(store);
+    if (move === undefined) return noCommits;
+    if (move.event === undefined) {
+      // A write can survive a crash although its flush was never reported.
+      const survivors = listLoggedWrites(move.actor.disk.map(({ write }) => write));
+      const unreported = survivors.filter(({ request }) => !reported.has(request));
+      for (const { request } of unreported) reported.add(request);
+      return unreported;
+    }
+    if (move.event.kind !== "persisted") return noCommits;
+    const { request } = move.event.record.write;
+    reported.add(request);
+    return move.effects.flatMap((effect) => {
+      if (effect.kind !== "send" || effect.message.kind !== "done") return [];
+      const { version: position } = effect.message;
+      return position === undefined ? [] : [{ request, position }];
+    });
+  };
+};
+
+/** Numbers the writes on the disk that take effect. */
+function listLoggedWrites(writes: readonly Write[]): readonly CommittedWrite[] {
+  const values = new Map<string, Value | undefined>();
+  const logged: CommittedWrite[] = [];
+  for (const write of writes) {
+    const name = itemName(write);
+    const value = values.get(name);
+    if (!isConditionMet(write.condition, value)) continue;
+    if (write.kind === "update") {
+      if (typeof value === "string") continue;
+      values.set(name, Number(value ?? 0) + write.add);
+    } else values.set(name, write.kind === "put" ? write.value : undefined);
+    logged.push({ request: write.request, position: logged.length + 1 });
+  }
+  return logged;
+}
+
+const noCommits: readonly CommittedWrite[] = [];
+
+/**
+ * The checks for a store with one copy of the data. It needs no invariants of its own, because its
+ * log defines the order of its writes.
+ */
+export const singleCopyChecks: SystemChecks = {
+  invariants: [],
+  readCommits,
+  readFinalState({ world }) {
+    const stores = world.instancesOf(store).map(({ state }) => state.items);
+    return { read: (item) => stores.map((items) => items.get(itemName(item))?.value) };
+  },
+  copyAt: (world, at, item) => {
+    const items = world.at(at, store)?.state.items;
+    return items && String(items.get(itemName(item))?.value ?? "nothing");
+  },
+  status: (role) => (role === store ? { text: "serving", state: "serving" } : undefined),
+  smallGroup: { hasMember: ({ role }) => role === store, size: 1, environment: clientEnvironment },
+};

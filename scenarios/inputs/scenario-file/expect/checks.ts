@@ -1,0 +1,104 @@
+/** The checks that `holds` and `violated` can name. */
+
+import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
+import { splitsRaiseThroughput } from "../../../../properties/checks/figures/splits-raise-throughput.ts";
+import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { allServed } from "../../../../properties/checks/histories/all-served.ts";
+import {
+  mergeRegionalReplicas,
+  onRewrittenHistory,
+} from "../../../../properties/checks/histories/history-rewrite.ts";
+import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
+import {
+  causalReads,
+  neverBackInTime,
+  writesKeepSessionOrder,
+} from "../../../../properties/checks/histories/never-back-in-time.ts";
+import { noLostUpdates } from "../../../../properties/checks/histories/no-lost-updates.ts";
+import {
+  findUndecidedReads,
+  includeQueries,
+  noStaleGets,
+  noStaleReads,
+} from "../../../../properties/checks/histories/no-stale-reads.ts";
+import { recoversAfterHealing } from "../../../../properties/checks/histories/recovers-after-healing.ts";
+import { timedOutWritesAreAbsent } from "../../../../properties/checks/histories/timed-out-writes-are-absent.ts";
+import { totalBalanceIsConstant } from "../../../../properties/checks/histories/total-balance-is-constant.ts";
+import { transactionsSerializable } from "../../../../properties/checks/histories/transactions-serializable.ts";
+import { transfersApplyOnce } from "../../../../properties/checks/histories/transfers-apply-once.ts";
+import { unitsAgree } from "../../../../properties/checks/histories/units-agree.ts";
+import { defineHistoryCheck, type Property } from "../../../../properties/property.ts";
+import { getSystemChecks } from "../../../../properties/system-checks.ts";
+import type { System } from "../../../../sim/kernel/system.ts";
+import { counted } from "../../../../sim/parts/text/counted.ts";
+import { asStrong } from "../../../comparison/consistency.ts";
+
+/**
+ * After two overlapping writes, either one may be the newer. The reads that follow are fresh if one
+ * order of the writes explains all of them, which is a question of linearizability.
+ */
+export const noObservableStaleReads = defineHistoryCheck({
+  ...noStaleGets,
+  check(history) {
+    const finding = noStaleGets.check(history);
+    if (finding.verdict !== "unknown") return finding;
+    const undecided = findUndecidedReads(history.operations);
+    if (undecided.size === 0) return finding;
+    const operations = history.operations
+      .filter((each) => each.kind !== "get" || undecided.has(each))
+      .map(asStrong);
+    if (linearizable.check({ operations }).verdict !== "holds") return finding;
+    const checked = finding.checked + undecided.size;
+    const reason = `0 of ${counted(checked, "read")} missed a previously acknowledged write`;
+    return { verdict: "holds", checked, reason };
+  },
+});
+
+/** The checks that apply to any system, whether or not it guarantees them. */
+const commonChecks: readonly Property[] = [
+  // The usual check skips requests at weaker levels, so it would pass without examining them.
+  {
+    ...onRewrittenHistory(linearizable, (operations) =>
+      mergeRegionalReplicas(operations).map(asStrong),
+    ),
+    statement:
+      "All reads and writes of a key, at any consistency level, appear to take effect one at a time, each between its request and its response.",
+  },
+  acknowledgedWritesSurvive,
+  includeQueries(onRewrittenHistory(noObservableStaleReads, mergeRegionalReplicas)),
+  noLostUpdates,
+  onRewrittenHistory(transactionsSerializable, mergeRegionalReplicas),
+  recoversAfterHealing,
+  allServed,
+];
+
+/** The same checks as a scenario in code has them, which results of the catalog were released with. */
+const catalogChecks = [linearizable, noStaleReads, transactionsSerializable];
+
+/** The checks that no system guarantees under these names, or that need a particular workload. */
+const optionalChecks: readonly Property[] = [
+  ...(["strong", "eventual", "index"] as const).map(neverBackInTime),
+  ...(["strong", "eventual"] as const).map(causalReads),
+  writesKeepSessionOrder,
+  timedOutWritesAreAbsent,
+  totalBalanceIsConstant,
+  transfersApplyOnce,
+  unitsAgree,
+  splitsRaiseThroughput,
+];
+
+/** Returns the system's checks by their standard names. */
+export function listChecks(system: System, isBuiltIn = false): ReadonlyMap<string, Property> {
+  const { guarantees = [], invariants, optional = [] } = getSystemChecks(system);
+  const checks = new Map<string, Property>([["strong-reads-linearizable", linearizable]]);
+  for (const check of [
+    ...(isBuiltIn ? catalogChecks : []),
+    ...commonChecks,
+    ...guarantees.map(({ property }) => property),
+    ...invariants,
+    ...optional,
+    ...optionalChecks,
+  ])
+    if (!checks.has(getCheckName(check.name))) checks.set(getCheckName(check.name), check);
+  return checks;
+}

@@ -1,0 +1,41 @@
+/** Builds docs/scenario.schema.json. It loads every database, which the reader avoids. */
+
+import { listAllSettings } from "../../../engine/runner/prepare/client-settings.ts";
+import { listedSystems } from "../../../systems/databases.ts";
+import { clientPrefix, removeClientPrefix } from "../deployment/assignments.ts";
+import { scenarioFileSchema, settingsSchema } from "./schema.ts";
+
+/** Adds the names and meanings of all settings, so that they complete in an editor. */
+export async function createPublishedSchema() {
+  const meanings = { settings: new Map<string, string[]>(), client: new Map<string, string[]>() };
+  for (const listed of listedSystems) {
+    const system = await listed.load([]);
+    for (const { name, native = [], meaning, value } of listAllSettings(system)) {
+      const section = name.startsWith(clientPrefix) ? meanings.client : meanings.settings;
+      for (const each of new Set([name, ...native])) {
+        const key = each.startsWith(clientPrefix) ? removeClientPrefix(each) : each;
+        section.set(key, [
+          ...(section.get(key) ?? []),
+          `${listed.name}: ${meaning} Default ${value}.`,
+        ]);
+      }
+    }
+  }
+  const toSchema = (section: ReadonlyMap<string, readonly string[]>) => ({
+    ...settingsSchema,
+    properties: Object.fromEntries(
+      [...section].map(([name, lines]) => [
+        name,
+        { ...settingsSchema.additionalProperties, description: lines.join("\n") },
+      ]),
+    ),
+  });
+  return {
+    ...scenarioFileSchema,
+    definitions: {
+      ...scenarioFileSchema.definitions,
+      settings: toSchema(meanings.settings),
+      client: toSchema(meanings.client),
+    },
+  };
+}

@@ -1,0 +1,320 @@
+/**
+ * The JSON Schema of a scenario file, which is published as docs/scenario.schema.json. The reader
+ * takes its keys and numeric ranges from these objects, so the two accept the same ones.
+ */
+
+import { leadPictures } from "../../../../properties/results/lead.ts";
+import { placementModes, transports } from "../../../engine/scenario.ts";
+import { systemNames } from "../../../systems/databases.ts";
+import { limits } from "../limits.ts";
+import { endingSchema, randomFaultsSchema } from "../run-options.ts";
+import { expectSchema } from "./expect-schema.ts";
+import { faultDefinitions, faultSchema, operationSchemas } from "./fault-schema.ts";
+import { boundsDefinitions } from "./metric-schema.ts";
+import { duration, integer, mapping, oneOrMore, reference, text, toggle } from "./schema-parts.ts";
+import { indexSchema, tableActionSchemas, tableSchema } from "./table-schema.ts";
+import { tenantSchema, tenantsSchema, workloadSchema } from "./workload-schema.ts";
+
+export const memberSchema = mapping("A database node.", {
+  priority: {
+    type: "number",
+    description: "MongoDB: the election priority. 0 means never primary. Default 1.",
+    minimum: 0,
+    maximum: 1_000,
+  },
+  arbiter: { type: "boolean", description: "MongoDB: votes, but has no data." },
+  nofailover: {
+    type: "boolean",
+    description: "PostgreSQL, MySQL and MongoDB: never becomes the primary, like priority 0.",
+  },
+});
+
+export const nodeCountSchema = integer("The number of database nodes. Default 1.", 0, limits.nodes);
+
+export const zoneSchema = mapping("A zone or data center.", {
+  nodes: {
+    description: "The number of database nodes, or a list with one entry for each node.",
+    anyOf: [nodeCountSchema, { type: "array", items: memberSchema, maxItems: limits.nodes }],
+  },
+  clients: integer("The number of clients. Default 2.", 0, limits.clients),
+  replicationFactor: integer(
+    "Cassandra: replicas in this data center. Default 3, or the number of nodes if that is less.",
+    0,
+    limits.nodes,
+  ),
+  voter: {
+    type: "boolean",
+    description:
+      "With nodes: 0, the site has a member of the lock service, or a MongoDB arbiter. A site without nodes or clients has the former by default.",
+  },
+  ...memberSchema.properties,
+});
+
+export const zoneNamePattern = "^[A-Za-z][A-Za-z0-9_-]{0,39}$";
+const zoneName = { type: "string", pattern: zoneNamePattern } as const;
+
+const zones = (description: string) =>
+  ({
+    description,
+    anyOf: [
+      { type: "array", items: zoneName, minItems: 1, maxItems: limits.zones, uniqueItems: true },
+      {
+        type: "object",
+        propertyNames: zoneName,
+        additionalProperties: { anyOf: [...zoneSchema.properties.nodes.anyOf, reference("zone")] },
+        minProperties: 1,
+        maxProperties: limits.zones,
+      },
+    ],
+  }) as const;
+
+const roundTrip = duration("A median round-trip time.");
+
+export const clientFailoverSchema = {
+  ...mapping("Global tables: when a client switches to the next Region by itself.", {
+    afterFailures: integer("The number of consecutive attempts that fail or time out.", 1, 1_000),
+    failBackAfter: duration("When the client then tries its usual Region again. Default: never."),
+  }),
+  required: ["afterFailures"],
+};
+
+export const topologySchema = {
+  ...mapping("Where nodes and clients are. Default: zones a, b and c with one node each.", {
+    zones: zones("Availability zones of one region. Cassandra treats them as racks."),
+    regions: zones("Regions. DynamoDB has a global table, and Cassandra a data center in each."),
+    dataCenters: zones("The same as regions, but without a default round-trip time."),
+    roundTrip: {
+      description:
+        "Round-trip time between any two zones, or by pair, as in {east/west: 60ms, default: 20ms}. Default 0.8ms for zones and 75ms for Regions. Required for data centers.",
+      anyOf: [roundTrip, { type: "object", additionalProperties: roundTrip }],
+    },
+    replicationFactor: integer(
+      "Cassandra and Dynamo: replicas of each key. For Cassandra, in each data center.",
+      1,
+      limits.nodes,
+    ),
+    leader: text("The zone of the first leader or primary."),
+    clientFailover: clientFailoverSchema,
+    warmStart: {
+      type: "boolean",
+      description: "Whether the cluster is already serving at time 0 (the default), or boots then.",
+    },
+    timerPhases: {
+      description: "Whether the seed sets the phase of periodic timers (random, the default).",
+      enum: ["random", "fixed"],
+    },
+    placement: {
+      description:
+        "What the seed places: keys and initial leaders (random), only keys, or nothing.",
+      enum: placementModes,
+    },
+    routers: integer("DynamoDB: the request routers in each zone. Default 1.", 1, limits.nodes),
+    coldRouters: toggle("DynamoDB: whether the routers start with empty route caches."),
+    transport: {
+      description:
+        "TCP connections (the default), or datagrams, which faults lose, duplicate and reorder.",
+      enum: transports,
+    },
+  }),
+  not: {
+    anyOf: [
+      { required: ["zones", "dataCenters"] },
+      { required: ["zones", "regions"] },
+      { required: ["regions", "dataCenters"] },
+    ],
+  },
+};
+
+const settings = (description: string, section: "settings" | "client") =>
+  ({
+    description,
+    allOf: [reference(section)],
+  }) as const;
+
+/** The published schema adds the name of each setting. See `published-schema.test-helper.ts`. */
+export const settingsSchema = {
+  type: "object",
+  additionalProperties: { type: ["string", "number", "boolean"] },
+} as const;
+
+const anyCase = (name: string): string =>
+  name.replaceAll(/[a-z]/g, (letter) => `[${letter}${letter.toUpperCase()}]`);
+
+const systemName = {
+  type: "string",
+  description: "A system, with an optional consistency level, as in cassandra:LOCAL_QUORUM.",
+  pattern: `^(${systemNames.map(anyCase).join("|")})(:.+)?$`,
+  examples: systemNames,
+} as const;
+
+export const levelsSchema = {
+  ...mapping("Separate levels for reads and writes.", {
+    reads: text("The level or read concern of reads.", "LOCAL_ONE", "majority"),
+    writes: text("The level or write concern of writes.", "LOCAL_QUORUM", "w:1"),
+  }),
+  minProperties: 1,
+};
+
+export const systemSchema = {
+  ...mapping("A system with its own level, settings or expectations.", {
+    system: systemName,
+    label: text("Distinguishes entries for the same system."),
+    consistency: {
+      description: "The consistency level of all requests.",
+      anyOf: [text("As in --systems.", "QUORUM", "majority", "w:1+local"), levelsSchema],
+    },
+    settings: settings(
+      "This system's settings, by Quorate's names or the database's own.",
+      "settings",
+    ),
+    client: settings("This system's client settings, such as timeout.", "client"),
+    expect: reference("expect"),
+  }),
+  required: ["system"],
+};
+
+const shared = (key: string, description: string) =>
+  ({ description, anyOf: [{ $ref: `#/properties/${key}` }] }) as const;
+
+export const caseSchema = {
+  ...mapping("A run that differs from the rest of the file in the keys that it has.", {
+    name: text("The name of the case in the output, in answer and in relativeTo."),
+    system: {
+      description: "Replaces the file's system.",
+      anyOf: [systemName, systemSchema],
+    },
+    settings: shared("settings", "Changes single settings."),
+    client: shared("client", "Changes single client settings."),
+    table: shared("table", "Changes single keys of the table."),
+    topology: shared("topology", "Changes single keys of the topology."),
+    workload: shared("workload", "Changes single keys of the workload."),
+    tenants: shared("tenants", "Replaces the tenants or phases."),
+    phases: shared("phases", "Replaces the phases or tenants."),
+    ending: shared("ending", "Changes single keys of the ending."),
+    faults: shared("faults", "Replaces the fault timeline."),
+    duration: shared("duration", "Replaces the length of the workload."),
+    expect: reference("expect"),
+  }),
+  required: ["name"],
+};
+
+const template = text("Text with placeholders, such as {longestOutage} or {lost of CASE}.");
+const caseName = text("The name of a case.");
+
+export const answerPartSchema = {
+  ...mapping("Text that is left out unless these cases ran.", {
+    case: oneOrMore("Placeholders are about the first one.", caseName, caseName, limits.cases),
+    text: template,
+  }),
+  required: ["text"],
+};
+
+const part = { anyOf: [template, answerPartSchema] } as const;
+const templates = (description: string) => oneOrMore(description, part, part, limits.cases);
+
+export const answerSchema = mapping("The parts of the answer.", {
+  outcome: templates("Clauses in lower case that open the outcome line."),
+  result: templates("Sentences that answer the question."),
+  cause: templates("Sentences that explain the result."),
+});
+
+const metric = text("The name of a metric.", "longestOutage", "lost", "writeLatencyP99");
+
+export const seedSchema = integer(
+  "The seed of a single run, unless --seed gives another.",
+  0,
+  Number.MAX_SAFE_INTEGER,
+);
+export const seedCountSchema = integer("Seeds 1 to N.", 1, limits.seeds);
+export const seedRangePattern = "^(\\d{1,15})\\.\\.(\\d{1,15})$";
+
+export const scenarioFileSchema = {
+  $schema: "http://json-schema.org/draft-07/schema#",
+  title: "Quorate scenario",
+  ...mapping("Systems, a topology, a workload, faults and expectations.", {
+    systems: oneOrMore(
+      "The systems to run.",
+      systemName,
+      { anyOf: [systemName, systemSchema] },
+      limits.systems,
+    ),
+    table: tableSchema,
+    topology: topologySchema,
+    faults: {
+      type: "array",
+      description: "The fault timeline.",
+      items: {
+        anyOf: [
+          ...faultSchema.anyOf,
+          ...Object.values({ ...tableActionSchemas, ...operationSchemas }),
+        ],
+      },
+      maxItems: limits.faults,
+    },
+    randomFaults: randomFaultsSchema,
+    workload: workloadSchema,
+    tenants: tenantsSchema("Applications that run side by side, each with its own metrics."),
+    phases: tenantsSchema("Workloads that run one after another, each with its own metrics."),
+    ending: endingSchema,
+    duration: duration(
+      "The length of the workload. Default: until 1min after the last fault, or 30s without faults.",
+    ),
+    settings: settings("Settings for every listed system that has them.", "settings"),
+    client: settings("Client settings for every listed system that has them.", "client"),
+    expect: reference("expect"),
+    cases: {
+      type: "array",
+      description: "Variants of the file, each with one system, that run side by side.",
+      items: caseSchema,
+      minItems: 1,
+      maxItems: limits.cases,
+    },
+    seed: seedSchema,
+    seeds: {
+      description: "The seeds that a sweep runs. Default 100.",
+      anyOf: [seedCountSchema, { type: "string", pattern: seedRangePattern, examples: ["1..100"] }],
+    },
+    vary: {
+      type: "object",
+      description: "The values to try for each setting, or for each path such as faults.0.for.",
+      additionalProperties: { type: "array", minItems: 1, uniqueItems: true },
+    },
+    question: text("The question that the run answers. It is the heading of the report."),
+    answer: {
+      description: "What the output says if the run is unchanged and meets its expectations.",
+      anyOf: [template, answerSchema],
+    },
+    headline: oneOrMore(
+      "The case that the headline describes, and its contrast.",
+      caseName,
+      caseName,
+      2,
+    ),
+    metrics: {
+      description: "The metrics and checks that the output shows.",
+      anyOf: [metric, { type: "array", items: metric, maxItems: limits.shownMetrics }],
+    },
+    labels: {
+      type: "object",
+      description: "Labels for metrics and checks.",
+      additionalProperties: text("A label."),
+    },
+    source: text("The publications that the scenario rests on."),
+    picture: {
+      description: "The picture that opens the report. By default, it is chosen from the run.",
+      enum: leadPictures,
+    },
+    $schema: text("The path of this schema, for editors."),
+  }),
+  anyOf: [{ required: ["systems"] }, { required: ["cases"] }],
+  definitions: {
+    settings: settingsSchema,
+    client: settingsSchema,
+    zone: zoneSchema,
+    index: indexSchema,
+    tenant: tenantSchema,
+    expect: expectSchema,
+    ...faultDefinitions,
+    ...boundsDefinitions,
+  },
+};

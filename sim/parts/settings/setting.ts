@@ -1,0 +1,301 @@
+/**
+ * Self-documenting settings. Each has a description, a unit, a default and a source for the
+ * default. A table of settings provides the configuration type, the text of a report's settings
+ * panel and the parser for `--set name=value`.
+ */
+
+import { type Duration, minutes } from "../../kernel/time.ts";
+import { formatDuration, parseDuration } from "../text/duration-text.ts";
+import { findNearestName, nearestSuffix } from "../text/nearest.ts";
+import { type OptionKeys, validateOptions } from "./options.ts";
+import { type AliasScope, findAlias } from "./resolve-aliases.ts";
+
+export interface SettingDefinition<T> {
+  readonly default: T;
+  /** One sentence that describes what the setting controls. */
+  readonly meaning: string;
+  /**
+   * The source of the default: a paper and section, or "assumption" and the reason for the value.
+   */
+  readonly source: string;
+  /** A warning about when not to change the setting. */
+  readonly caution?: string;
+  /** The real system's own names for the setting, which are accepted too. */
+  readonly native?: string | readonly string[];
+  /** The unit of a plain number under a native name, for a duration. */
+  readonly bareUnit?: "s" | "ms";
+}
+
+export type Setting<T> = SettingDefinition<T> & {
+  readonly unit: string;
+  readonly format: (value: T) => string;
+  /**
+   * Returns the parsed value, or a phrase that describes the expected input, such as "a duration
+   * such as 2s".
+   */
+  readonly parse: (input: string) => { readonly value: T } | { readonly expected: string };
+};
+
+// biome-ignore lint/suspicious/noExplicitAny: a table mixes settings of all types.
+export type Settings = Readonly<Record<string, Setting<any>>>;
+
+/** The configuration type that a table of settings describes. */
+export type Values<Table extends Settings> = {
+  readonly [Name in keyof Table]: Table[Name] extends Setting<infer T> ? T : never;
+};
+
+/** Inclusive bounds. Values outside them are meaningless or make a run too large to finish. */
+export interface Bounds<T> {
+  readonly min?: T;
+  readonly max?: T;
+  /** @deprecated Use `min`. */
+  readonly least?: T;
+  /** @deprecated Use `max`. */
+  readonly most?: T;
+}
+
+const boundKeys = { min: true, max: true, least: "min", most: "max" } as const;
+
+const definitionKeys = {
+  default: true,
+  meaning: true,
+  source: true,
+  caution: true,
+  native: true,
+  bareUnit: true,
+  unit: false,
+  format: false,
+  parse: false,
+} satisfies OptionKeys<Setting<unknown>>;
+
+/**
+ * The default maximum duration. It is far longer than any run, but its sums and multiples are still
+ * exact.
+ */
+const maxDuration = minutes(6_000_000);
+
+export function duration(
+  options: SettingDefinition<Duration> &
+    Bounds<Duration> & {
+      /** Also accepts 0, meaning "never", regardless of the minimum. */
+      readonly orNever?: boolean;
+      /** The value that "-1" stands for, if the real system accepts that for "no limit". */
+      readonly unlimited?: Duration;
+    },
+): Setting<Duration> {
+  validateOptions("duration", options, {
+    ...definitionKeys,
+    ...boundKeys,
+    orNever: true,
+    unlimited: true,
+  });
+  const { least, most = maxDuration, min = least, max = most, ...others } = options;
+  const { orNever = false, unlimited, ...definition } = others;
+  return {
+    ...definition,
+    unit: "time",
+    format: formatDuration,
+    parse(input) {
+      if (input === "-1" && unlimited !== undefined) return { value: unlimited };
+      const value = parseDuration(input);
+      if (value === undefined) return { expected: "a duration such as 2s, 150ms or 20us" };
+      if (min !== undefined && value < min && !(orNever && value === 0)) {
+        return { expected: `at least ${formatDuration(min)}${orNever ? ", or 0s" : ""}` };
+      }
+      if (value > max) return { expected: `at most ${formatDuration(max)}` };
+      return { value };
+    },
+  };
+}
+
+export function count(options: SettingDefinition<number> & Bounds<number>): Setting<number> {
+  validateOptions("count", options, { ...definitionKeys, ...boundKeys });
+  const { least = 0, most, min = least, max = most, ...definition } = options;
+  return {
+    ...definition,
+    unit: "count",
+    format: String,
+    parse(input) {
+      if (!/^\d{1,15}$/.test(input)) return { expected: "a whole number such as 64" };
+      const value = Number(input);
+      if (value < min) return { expected: `at least ${min}` };
+      return max !== undefined && value > max ? { expected: `at most ${max}` } : { value };
+    },
+  };
+}
+
+/** Defines a setting that is a fraction from 0 to 1. */
+export function share(definition: SettingDefinition<number>): Setting<number> {
+  validateOptions("share", definition, definitionKeys);
+  return {
+    ...definition,
+    unit: "share",
+    format: (value) => String(Number(value.toPrecision(4))),
+    parse(input) {
+      const value = Number(input);
+      return /^[\d.]+$/.test(input) && value >= 0 && value <= 1
+        ? { value }
+        : { expected: "a fraction between 0 and 1, such as 0.25" };
+    },
+  };
+}
+
+export function onOff(definition: SettingDefinition<boolean>): Setting<boolean> {
+  validateOptions("onOff", definition, definitionKeys);
+  return {
+    ...definition,
+    unit: "on or off",
+    format: (value) => (value ? "on" : "off"),
+    parse(input) {
+      if (input === "on" || input === "true") return { value: true };
+      if (input === "off" || input === "false") return { value: false };
+      return { expected: "on or off" };
+    },
+  };
+}
+
+/** Defines a setting with a fixed list of values. The default need not be the first one. */
+export function choice<Word extends string>(
+  definition: SettingDefinition<Word> & { readonly words: readonly Word[] },
+): Setting<Word> {
+  validateOptions<SettingDefinition<string> & { readonly words: unknown }>("choice", definition, {
+    ...definitionKeys,
+    words: true,
+  });
+  const { words } = definition;
+  if (!Array.isArray(words) || !words.includes(definition.default)) {
+    throw new RangeError(
+      `choice() needs "words" to be a list that includes the default, ${JSON.stringify(definition.default)}`,
+    );
+  }
+  return {
+    ...definition,
+    unit: "choice",
+    format: (value) => value,
+    parse(input) {
+      const value = words.find((word) => word === input);
+      if (value !== undefined) return { value };
+      return { expected: `one of ${words.join(", ")}${nearestSuffix(input, words)}` };
+    },
+  };
+}
+
+/** Defines a setting whose value is free-form text, such as the list "a:3,b:2". */
+export const text = ({
+  expected,
+  isValid,
+  ...definition
+}: SettingDefinition<string> & {
+  /** Describes valid input, such as "a list such as a:3,b:2". */
+  readonly expected: string;
+  readonly isValid: (value: string) => boolean;
+}): Setting<string> => ({
+  ...definition,
+  unit: "text",
+  format: (value) => value,
+  parse: (value) => (value === definition.default || isValid(value) ? { value } : { expected }),
+});
+
+export const listNativeNames = ({
+  native = [],
+}: Pick<Setting<never>, "native">): readonly string[] =>
+  typeof native === "string" ? [native] : native;
+
+/** A setting and its effective value in a run, for reports. */
+export interface DisplayedSetting {
+  readonly name: string;
+  readonly value: string;
+  /** The name to show, if the setting was renamed. `name` is then its released name. */
+  readonly standardName?: string;
+  /** The value to show, if the value was renamed. */
+  readonly standardValue?: string;
+  readonly unit: string;
+  readonly isDefault: boolean;
+  readonly meaning: string;
+  readonly source: string;
+  /** The reason that the setting has no effect in this run. Omitted if it takes effect. */
+  readonly unused?: string;
+  /** The real system's own names for the setting. Omitted if there are none. */
+  readonly native?: readonly string[];
+}
+
+/** Returns every setting in the table with its effective value, in table order. */
+export const listDisplayedSettings = (
+  table: Settings,
+  values: Readonly<Record<string, unknown>>,
+  prefix = "",
+  scope?: AliasScope,
+): DisplayedSetting[] =>
+  Object.entries(table).map(([name, setting]) =>
+    Object.assign(identifySetting(name, setting.format(values[name]), prefix, scope), {
+      unit: setting.unit,
+      isDefault: values[name] === setting.default,
+      meaning: setting.meaning + describeChoices(setting),
+      source: setting.source,
+      ...(setting.native === undefined ? {} : { native: listNativeNames(setting) }),
+    }),
+  );
+
+/** Lists a choice's values, unless its description has them all or they are too many to read. */
+function describeChoices({ meaning, words = [] }: { meaning: string; words?: readonly string[] }) {
+  if (words.length === 0) return "";
+  const mentioned = new Set(meaning.split(/[^\w+-]+/));
+  if (words.length > 12 || words.every((word) => mentioned.has(word))) return "";
+  return ` Values: ${words.join(", ")}.`;
+}
+
+function identifySetting(name: string, value: string, prefix: string, scope?: AliasScope) {
+  const alias = findAlias(scope, name);
+  const oldValue = alias?.values.find(({ standard }) => standard === value)?.old;
+  return {
+    name: prefix + (alias?.old ?? name),
+    value: oldValue ?? value,
+    ...(alias && { standardName: prefix + name }),
+    ...(oldValue && { standardValue: value }),
+  };
+}
+
+/** A setting under its standard name. `alias` is its released name, if that differs. */
+export type StandardSetting = DisplayedSetting & { readonly alias?: string };
+
+/** Systems and results list settings by their released names. Read them through this function. */
+export const toStandardSettings = (settings: readonly DisplayedSetting[]): StandardSetting[] =>
+  settings.map(({ standardName, standardValue, ...setting }) =>
+    standardName === undefined
+      ? setting
+      : Object.assign(setting, {
+          name: standardName,
+          value: standardValue ?? setting.value,
+          alias: setting.name,
+        }),
+  );
+
+/** Whether `wanted` is the setting's standard name, its released name or a native name. */
+export const hasName = (
+  { name, standardName, alias, native = [] }: StandardSetting,
+  wanted: string,
+): boolean => [name, standardName, alias, ...native].includes(wanted);
+
+/** Turns a misspelled old name into its standard name, so that no hint suggests an old name. */
+export function respellOldName(input: string, settings: readonly StandardSetting[]): string {
+  const names = settings.flatMap(({ name, alias = name, native = [] }) => [name, alias, ...native]);
+  const nearest = findNearestName(input, names);
+  return (nearest && settings.find(({ alias }) => alias === nearest)?.name) ?? input;
+}
+
+/** Includes the released names, which a user's checks may read. */
+export const indexSettingValues = (settings: readonly DisplayedSetting[]): Record<string, string> =>
+  Object.fromEntries(
+    [...settings, ...toStandardSettings(settings)].map(({ name, value }) => [name, value]),
+  );
+
+/** Returns the standard value of the setting with this name. */
+export function findSettingValue(settings: readonly DisplayedSetting[], name: string) {
+  const setting = settings.find((each) => hasName(each, name));
+  return setting?.standardValue ?? setting?.value;
+}
+
+export function defaults<Table extends Settings>(table: Table): Values<Table> {
+  const entries = Object.entries(table).map(([name, setting]) => [name, setting.default]);
+  return Object.fromEntries(entries) as Values<Table>;
+}

@@ -74,7 +74,7 @@ function explainLoss(kind: LossKind, result: MeasuredWrites): string | undefined
   const { properties, evidence, weakReadCause, overwrites } = result;
   const metrics = getMetrics(result);
   const failures = properties.filter(({ verdict }) => verdict === "broken");
-  if (kind === "rolled-back") return "rolled back, because the next primary did not have them";
+  if (kind === "rolled-back") return "rolled back, because the surviving log did not have them";
   // The loss may be a bug, which no documented behavior explains.
   const isSuspect = ({ kind, aspect, expected }: PropertyResult): boolean =>
     expected === "holds" && kind !== "figure" && aspect !== "availability";

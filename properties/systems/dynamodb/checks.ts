@@ -1,6 +1,10 @@
 /** DynamoDB's checks and system-specific metrics. */
 
-import { hasSameEntries, listSortedEntries, lookUp } from "../../../sim/parts/collections/ordered-map.ts";
+import {
+  hasSameEntries,
+  listSortedEntries,
+  lookUp,
+} from "../../../sim/parts/collections/ordered-map.ts";
 import { itemKey } from "../../../sim/parts/items/primary-key.ts";
 import { globalAdmissionControl } from "../../../sim/systems/dynamodb/admission/global-admission-control.ts";
 import { controlPlane } from "../../../sim/systems/dynamodb/control-plane/control-plane.ts";
@@ -16,7 +20,11 @@ import { streamServer } from "../../../sim/systems/dynamodb/streams/stream-serve
 import { soleTable } from "../../../sim/systems/dynamodb/tables.ts";
 import { transactionCoordinator } from "../../../sim/systems/dynamodb/transactions/coordinator.ts";
 import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
-import { type FaultTargetChecks, groupByRole, type MachineGroup } from "../../fault-target-checks.ts";
+import {
+  type FaultTargetChecks,
+  groupByRole,
+  type MachineGroup,
+} from "../../fault-target-checks.ts";
 import { withReleasedKeys, withStandardNames } from "../../metrics/metric-aliases.ts";
 import type { TableFeature } from "../../metrics/metric-scope.ts";
 import { countText, shareText } from "../../outcome/number-text.ts";
@@ -46,6 +54,7 @@ import { recordGroupMetrics } from "./recorders/group-metrics.ts";
 import { recordPath } from "./recorders/path-recorder.ts";
 import { recordProvisionedCost } from "./recorders/provisioned-cost.ts";
 import { recordReplication } from "./recorders/replication-metrics.ts";
+import { recordRollbacks } from "./recorders/rollbacks.ts";
 import { recordStreams } from "./recorders/stream-metrics.ts";
 import { recordTableChanges } from "./recorders/table-changes.ts";
 import { recordThrottling } from "./recorders/throttling-recorder.ts";
@@ -104,7 +113,7 @@ type Partition = Pick<ReplicaState, "range" | "items">;
  * cannot be read, because its replicas may not know which records are committed.
  */
 const readFinalState: NonNullable<SystemChecks["readFinalState"]> = (run) => {
-  const { world, settings, faults, lastMarked } = run;
+  const { world } = run;
   const tables = new Map<string, RangeIndex<Partition>>();
   for (const { views } of listReplicationGroups(world)) {
     const newest = findNewestReplica(views);
@@ -114,8 +123,7 @@ const readFinalState: NonNullable<SystemChecks["readFinalState"]> = (run) => {
     tables.get(table)!.add({ range: newest.range, items: newest.items });
   }
   const salt = findKeySalt(world);
-  const hadFailover = faults.some(({ from }) => from <= (lastMarked.get("election-won") ?? -1));
-  const isUnsafe = (settings.writeQuorum === "1" && hadFailover) || !!explainLyingDisk(run);
+  const isUnsafe = explainLyingDisk(run) !== undefined;
   return {
     mayHaveLostAllCopies: () => isUnsafe,
     read({ table, key, sort }) {
@@ -177,6 +185,7 @@ export const dynamodbChecks: SystemChecks = {
       recordBulkBytes(loadEnds),
       recordStreams(permanent),
       recordReplication(loadEnds, permanent),
+      recordRollbacks(),
       recordTableChanges(),
       recordProvisionedCost(loadEnds),
       recordThrottling(loadEnds),

@@ -76,12 +76,18 @@ for (const [name, file] of Object.entries({
   });
 }
 
-test("later puts do not hide what DynamoDB may have lost with a write quorum of one", async (t) => {
-  const file = hiddenLoss("dynamodb", "{ at: 1s, isolate: a, for: 5s }").replace("50s", "10s");
-  const expect = `expect: { holds: ${survival} }`;
-  t.is(findCheck(await run(`${file}\n${expect}`))?.verdict, "holds");
-  const unsafe = await run(`${file}\nsettings: { writeQuorum: 1 }\n${expect}`);
-  t.is(findCheck(unsafe)?.verdict, "unknown");
+test("later puts do not hide what DynamoDB loses with a write quorum of one", async (t) => {
+  const file = `${hiddenLoss("dynamodb", "{ at: 1s, isolate: a, for: 5s }")}
+expect: { holds: ${survival} }`.replace("50s", "10s");
+  t.is(findCheck(await run(file))?.verdict, "holds");
+  t.is(findCheck(await run(`${file}\nsettings: { writeQuorum: 1 }`))?.verdict, "broken");
+});
+
+test("a loss that a lying disk may have caused in DynamoDB is unknown", async (t) => {
+  const faults =
+    "{ at: 1s, lost-unsynced-writes: storage-a, confirmedToo: true }, { at: 2s, crash: storage-a }";
+  const file = hiddenLoss("dynamodb", faults).replace("50s", "8s");
+  t.is(findCheck(await run(`${file}\nexpect: { holds: ${survival} }`))?.verdict, "unknown");
 });
 
 /** Runs a file as if the last write that one client sent had been dropped, and returns the exemption. */

@@ -350,7 +350,7 @@ test("a library can try a file while it loads, and do without it", (t) => {
 });
 
 test("a missing file and the model checker get clear errors", (t) => {
-  t.throws(() => q.program("./missing.ts"), { message: /aws.program.missing\.ts: no such file/ });
+  t.throws(() => q.program("./missing.ts"), { message: /async-code.missing\.ts: no such file/ });
   const scenario = createScenario(writeProgram(t, store("await")));
   t.throws(() => buildSmallGroup(scenario, undefined, {}), { message: /Use "quorate fuzz"/ });
 });

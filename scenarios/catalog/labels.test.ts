@@ -42,7 +42,7 @@ test("docs/checks.md lists every check; UPDATE_GOLDEN=1 rewrites it", async (t) 
   const checks = await importChecks();
   const withoutExample = [...checks].filter(([, found]) => found.length === 0).map(([at]) => at);
   // Each system names its own instance of this check.
-  t.deepEqual(withoutExample, ["finals/one-primary-one-copy.ts"]);
+  t.deepEqual(withoutExample, ["checks/finals/one-primary-one-copy.ts"]);
   const file = new URL("../../docs/checks.md", import.meta.url);
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, renderChecksPage(checks));
   t.is(readFileSync(file, "utf8"), renderChecksPage(checks));

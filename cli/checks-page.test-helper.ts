@@ -86,7 +86,7 @@ function findChecks(exported: unknown): readonly Property[] {
 /** Returns the checks of each file that declares any, keyed by its path in properties/. */
 export async function importChecks(): Promise<ReadonlyMap<string, readonly Property[]>> {
   const root = new URL("../properties/", import.meta.url);
-  const checks = new Map<string, readonly Property[]>([["figures/", [servesRequests]]]);
+  const checks = new Map<string, readonly Property[]>([["checks/figures/", [servesRequests]]]);
   for (const path of readdirSync(root, { recursive: true, encoding: "utf8" }).sort()) {
     const file = path.replaceAll("\\", "/");
     if (!/^[^.]+\.ts$/.test(file)) continue;
@@ -101,15 +101,15 @@ export async function importChecks(): Promise<ReadonlyMap<string, readonly Prope
 
 /** A check appears once, in the first section whose pattern matches a file that exports it. */
 const sections: readonly (readonly [heading: string, files: RegExp])[] = [
-  ["Any system", /^(histories|invariants)\//],
-  ["Metrics and coverage marks", /^(figures|finals)\//],
-  ["Any replicated log", /^replicated-log\//],
-  ["DynamoDB", /^dynamodb\/(?!detailed-)/],
-  ["DynamoDB, in fuzz runs only", /^dynamodb\//],
-  ["Dynamo", /^dynamo\//],
-  ["Cassandra", /^cassandra\//],
-  ["MongoDB", /^mongodb\//],
-  ["Relational database", /^relational\//],
+  ["Any system", /^checks\/(histories|invariants)\//],
+  ["Metrics and coverage marks", /^checks\/(figures|finals)\//],
+  ["Any replicated log", /^checks\/replicated-log\//],
+  ["DynamoDB", /^systems\/dynamodb\/(?!detailed-)/],
+  ["DynamoDB, in fuzz runs only", /^systems\/dynamodb\//],
+  ["Dynamo", /^systems\/dynamo\//],
+  ["Cassandra", /^systems\/cassandra\//],
+  ["MongoDB", /^systems\/mongodb\//],
+  ["Relational database", /^systems\/relational\//],
   ["Other systems", /./],
 ];
 

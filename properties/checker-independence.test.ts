@@ -11,25 +11,29 @@ import { type DeclarationId, findCallPath, parseSource } from "./call-graph.test
 
 /** The protocol's decision functions, each with the checker's independent equivalent. */
 const decisionFunctions: Readonly<Record<DeclarationId, string>> = {
-  "sim/parts/replication/quorum.ts majority": "rules/majority.ts",
-  "sim/parts/replication/quorum.ts positionReachedBy": "rules/majority.ts",
-  "sim/parts/items/condition.ts satisfies": "rules/condition.ts",
-  "sim/parts/items/capacity-units.ts readUnits": "rules/capacity-units.ts",
-  "sim/parts/items/capacity-units.ts writeUnits": "rules/capacity-units.ts",
-  "sim/parts/items/capacity-units.ts indexWriteUnits": "dynamodb/rules/write-charge.ts",
-  "sim/parts/items/key-range.ts contains": "dynamodb/rules/key-range.ts",
-  "sim/systems/cassandra/levels.ts computeRequiredResponses": "cassandra/rules/quorums.ts",
-  "sim/systems/cassandra/rows.ts mergeRows": "cassandra/rules/later-write.ts",
-  "sim/systems/mongodb/concerns.ts getImplicitWriteConcern": "mongodb/rules/enough-members.ts",
-  "sim/systems/mongodb/oplog-writer.ts advanceCommitPoint": "mongodb/rules/enough-members.ts",
+  "sim/parts/replication/quorum.ts majority": "checks/rules/majority.ts",
+  "sim/parts/replication/quorum.ts positionReachedBy": "checks/rules/majority.ts",
+  "sim/parts/items/condition.ts satisfies": "checks/rules/condition.ts",
+  "sim/parts/items/capacity-units.ts readUnits": "checks/rules/capacity-units.ts",
+  "sim/parts/items/capacity-units.ts writeUnits": "checks/rules/capacity-units.ts",
+  "sim/parts/items/capacity-units.ts indexWriteUnits": "systems/dynamodb/rules/write-charge.ts",
+  "sim/parts/items/key-range.ts contains": "systems/dynamodb/rules/key-range.ts",
+  "sim/systems/cassandra/levels.ts computeRequiredResponses": "systems/cassandra/rules/quorums.ts",
+  "sim/systems/cassandra/rows.ts mergeRows": "systems/cassandra/rules/later-write.ts",
+  "sim/systems/mongodb/concerns.ts getImplicitWriteConcern":
+    "systems/mongodb/rules/enough-members.ts",
+  "sim/systems/mongodb/oplog-writer.ts advanceCommitPoint":
+    "systems/mongodb/rules/enough-members.ts",
   "sim/systems/relational/commits.ts createConfirmationLookup":
-    "relational/rules/enough-servers.ts",
+    "systems/relational/rules/enough-servers.ts",
   "sim/systems/dynamodb/index-propagation/entries.ts projectIndexEntry":
-    "dynamodb/indexes/expected-entry.ts",
-  "sim/systems/dynamodb/admission/demand.ts computeDemand": "dynamodb/rules/request-price.ts",
-  "sim/systems/dynamodb/admission/demand.ts computeActualUnits": "dynamodb/rules/request-price.ts",
-  "sim/systems/dynamodb/admission/allocation.ts tableRate": "dynamodb/rules/capacity.ts",
-  "sim/systems/dynamodb/global-tables/versions.ts isNewer": "dynamodb/rules/last-writer.ts",
+    "systems/dynamodb/indexes/expected-entry.ts",
+  "sim/systems/dynamodb/admission/demand.ts computeDemand":
+    "systems/dynamodb/rules/request-price.ts",
+  "sim/systems/dynamodb/admission/demand.ts computeActualUnits":
+    "systems/dynamodb/rules/request-price.ts",
+  "sim/systems/dynamodb/admission/allocation.ts tableRate": "systems/dynamodb/rules/capacity.ts",
+  "sim/systems/dynamodb/global-tables/versions.ts isNewer": "systems/dynamodb/rules/last-writer.ts",
 };
 
 /**

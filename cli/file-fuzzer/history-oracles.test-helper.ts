@@ -235,7 +235,14 @@ function* checkFinalReads({ file, attempts, facts }: CaseRun) {
 function isLossByDesign(kind: string, count: number, { file, system, attempts }: CaseRun): boolean {
   if (kind === "lost-updates" && hasRequest(file, /read-then-put/)) return true;
   // Dynamo deletes only the versions that the client has read.
-  if (system === "dynamo") return kind === "undone-deletes";
+  if (system === "dynamo") {
+    // If that leaves an older sibling, the deleted put looks lost too.
+    const deletes = attempts.filter((it) => it.kind === "delete");
+    const deletedPuts = attempts.filter(
+      (put) => put.kind === "put" && deletes.some((it) => it.key === put.key && precedes(put, it)),
+    );
+    return kind === "undone-deletes" || (kind === "missing" && count <= deletedPuts.length);
+  }
   if (system === "cassandra") {
     // Without streaming, the new replicas of a range never get its data.
     if (file.faults?.some(({ streaming }: FileData) => streaming === false)) return true;

@@ -60,10 +60,9 @@ export async function* checkCutOff({
   const { index, metric, length, end } = longest;
   const expect = { metrics: { [metric]: { max: `${Math.floor(0.75e-3 * length)}ms` } } };
   const flag = `--for=${Math.round(end / 1e3)}ms`;
-  const own = { ...file, systems: [file.systems[index]], expect };
-  const { code, out, err } = await rerun("run", own, "--json", flag);
+  const { code, out, err } = await rerun("run", { ...file, expect }, "--json", flag);
   if (code > 2) return yield `exit code ${code}: ${flag} ${err}`;
-  const { properties } = (JSON.parse(out) as RunResult).cases[0]!;
+  const { properties } = (JSON.parse(out) as RunResult).cases[index]!;
   const check = properties.find(({ name }) => name.startsWith(`${metric} at most`));
   if (check?.verdict !== "broken" && check?.verdict !== "unknown")
     yield `${metric} passes when cut off: with ${flag}, ${check?.reason}`;

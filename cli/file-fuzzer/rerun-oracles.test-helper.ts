@@ -48,8 +48,8 @@ async function* checkExpectation({ file, seed, cases, rerun }: FileRun): Complai
   const shared = Object.entries(cases[0]!.measures).filter(([name]) =>
     cases.every(({ measures }) => name in measures),
   );
-  const [metric, { value, unit, upper = value }] = pickBySeed(shared, seed)!;
-  const above = Math.ceil(2 * Math.abs(upper ?? value)) + 1;
+  const [metric, { value, unit, lower = value, upper = value }] = pickBySeed(shared, seed)!;
+  const above = Math.ceil(2 * Math.abs(upper ?? lower)) + 1;
   const bounds = unit.startsWith("share")
     ? { [value > 0.5 ? "max" : "min"]: value > 0.5 ? "25%" : "75%" }
     : { min: /^[mµ]?s$/.test(unit) ? `${above}${unit}` : above };

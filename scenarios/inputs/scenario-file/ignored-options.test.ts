@@ -32,6 +32,17 @@ for (const [systems, keys, expected] of [
   });
 }
 
+test("a note says that a function has no effect without writes", async (t) => {
+  const listNotes = async (requests: string) => {
+    const notes: string[] = [];
+    const file = `systems: dynamodb\ntable: { function: parallel=4 }\nworkload: { requests: ${requests} }`;
+    await parseScenario(file, { onNote: (note) => notes.push(note) });
+    return notes.join();
+  };
+  t.regex(await listNotes("get"), /function has no effect, because no item changes/);
+  t.is(await listNotes("put"), "");
+});
+
 test("a database without parallel scans does not read the table once for each segment", async (t) => {
   const countScans = async (segments: number) => {
     const workload = `{ rate: 5/s, requests: scan, segments: ${segments} }`;

@@ -48,6 +48,9 @@ function listInapplicable({ fields, table, load }: FileSetup) {
   const hasOnlyUpdates = Object.entries(mix).every(
     ([kind, weight]) => !weight || /^(get|update|delete)$/.test(kind),
   );
+  const hasOnlyReads = Object.entries(mix).every(
+    ([kind, weight]) => !weight || /^(get|query|scan|transactGet)$/.test(kind),
+  );
   const isEmpty = isGeneratedSortKey(sort) || items?.value === 0;
   const isOnDemand = table.capacity.mode === "on-demand";
   return [
@@ -65,6 +68,7 @@ function listInapplicable({ fields, table, load }: FileSetup) {
       "no request writes them; use put or sets",
     ],
     [segments, !mix.scan, "the workload has no scans"],
+    [readTableFields(fields.table).function, hasOnlyReads && !table.expiry, "no item changes"],
     [readTableFields(fields.table).start, isOnDemand, "the table starts in on-demand mode"],
   ] as const;
 }

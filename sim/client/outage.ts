@@ -64,9 +64,11 @@ export class Gaps {
   private readonly narrowest: Gap[];
   private readonly all: readonly Gap[];
   private readonly scopes: OutageScopes | undefined;
+  private readonly end: number;
 
   constructor(history: History, start: number, end: number, access: "read" | "write" = "write") {
     this.scopes = history.scopes;
+    this.end = end;
     this.attempts = listAttempts(history, start, end, access);
     const split = (scope: readonly Attempt[]) => splitAtSuccesses(scope, start);
     const zones = divide(this.attempts, "zone");
@@ -104,7 +106,8 @@ export class Gaps {
     shareSuccesses(troubles);
     const stalls = findStalls(this.all, excluded);
     const lower = stalls[0] ? getLength(stalls[0]) : 0;
-    const upper = this.attempts.some(({ isSuccess }) => isSuccess)
+    const hasEnded = stalls[0]?.until !== this.end && this.attempts.some((it) => it.isSuccess);
+    const upper = hasEnded
       ? troubles.reduce((max, { extent }) => Math.max(max, getLength(extent)), lower)
       : Number.POSITIVE_INFINITY;
     return { stalls, troubles, lower, upper };

@@ -224,3 +224,15 @@ test("a split brain that lasts until the final healing has no upper bound", asyn
   t.regex(await limit("6s"), /splitBrainDuration at least \d/);
   t.regex(await limit("15s"), /splitBrainDuration \d/);
 });
+
+test("the longest wait has no upper bound if the end of the workload cuts it off", async (t) => {
+  const file = [
+    "systems: dynamodb",
+    "workload: {rate: 100/s, writes: 100%}",
+    "faults: [{at: 1s, pause: leader, for: 2s}]",
+    "duration: 5s",
+    "expect: {maxOutage: 500ms}",
+  ];
+  t.is((await run(t, file)).code, 1);
+  t.is((await run(t, file, "--for=1100ms")).code, 2);
+});

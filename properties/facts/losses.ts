@@ -36,6 +36,9 @@ function listLosses(result: MeasuredWrites): readonly Loss[] {
   const { lost } = result;
   const counts: Partial<Record<LossKind, number>> = {};
   for (const { loss } of lost) counts[loss] = (counts[loss] ?? 0) + 1;
+  // A failover that leaves the logs diverged can also lose writes without a rollback.
+  if (counts["rolled-back"] && counts.missing)
+    [counts["rolled-back"], counts.missing] = [counts["rolled-back"] + counts.missing, 0];
   // A counter also lacks the lost writes, and overwritten increments are among the conflicts.
   const updates = Math.max(read("lostUpdates"), lost.length === 0 ? read("lostIncrements") : 0);
   if (updates > lost.length) counts["lost-updates"] = updates;

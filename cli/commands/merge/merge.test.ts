@@ -1,3 +1,5 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import test from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
 
@@ -15,4 +17,22 @@ test("the verdict names the missing shards, and the exit code covers the given r
   t.regex(JSON.parse(two.out).sentence, /Shards 1\/3 and 2\/3 are missing, .* only 1 of 3 planned/);
   // A merged file no longer records its shards.
   t.regex((await type("merge", "all")).out, /A shard is missing or unfinished, .* only 2 of 3/);
+});
+
+test("shards of a file that was edited in between are rejected", async (t) => {
+  const { directory, type } = createTestCli(t);
+  const sweep = (shard: string, lease: string, comment = "") => {
+    const text = `${comment}systems: dynamodb-partition\nsettings: {leaderLease: ${lease}}\nduration: 1s`;
+    writeFileSync(join(directory, "a.yaml"), text);
+    const flags = ["--seeds=1..2", "--jobs=1", `--shard=${shard}/2`, `--out=${shard}`];
+    return type("sweep", "a.yaml", ...flags);
+  };
+  const merge = () => type("merge", "1/results.jsonl", "2/results.jsonl");
+  await sweep("1", "1s");
+  await sweep("2", "1s", "# A comment changes nothing.\r\n");
+  t.is((await merge()).code, 0);
+  await sweep("2", "4s");
+  const { code, err } = await merge();
+  t.is(code, 254);
+  t.regex(err, /ran different contents of a\.yaml/);
 });

@@ -33,6 +33,14 @@ export function mergeResults(shards: readonly NamedResults[]): SweepResults {
         `${name} and ${first.name} belong to different sweeps: they differ in ${differingField === "manner" ? "options" : differingField}`,
       );
     }
+    const edited = head.scenarios.find(
+      (each) => head.descriptions?.[each] !== first.head.descriptions?.[each],
+    );
+    if (edited !== undefined) {
+      throw new UsageError(
+        `${name} and ${first.name} ran different contents of ${edited}: run all shards with the same file`,
+      );
+    }
     for (const line of lines) {
       const before = known.get(unitName(line));
       if (before === undefined) known.set(unitName(line), { line, from: name });

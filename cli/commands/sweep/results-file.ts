@@ -5,6 +5,7 @@
  */
 
 import * as v from "valibot";
+import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { splitIntoLines } from "../../../sim/parts/text/lines.ts";
 import {
@@ -29,6 +30,8 @@ export interface ResultsHeader extends SweepPlan {
   readonly is: "sweep";
   readonly version: string;
   readonly commit?: string;
+  /** The hash of each YAML or JSON file, by name. Absent if the sweep has none, and up to 0.4.0. */
+  readonly descriptions?: Readonly<Record<string, string>>;
 }
 
 export interface SweepResults {
@@ -36,12 +39,14 @@ export interface SweepResults {
   readonly lines: readonly SeedLine[];
 }
 
-export function createResultsHeader({
-  scenarios,
-  seeds,
-  manner,
-  ...plan
-}: SweepPlan): ResultsHeader {
+export function createResultsHeader(
+  { scenarios, seeds, manner, ...plan }: SweepPlan,
+  requested: readonly Scenario[],
+): ResultsHeader {
+  const hashes = scenarios.flatMap((name) => {
+    const hash = requested.find((each) => each.name === name)?.file?.hash;
+    return hash === undefined ? [] : [[name, hash]];
+  });
   return {
     tool: "quorate",
     is: "sweep",
@@ -50,6 +55,7 @@ export function createResultsHeader({
     seeds,
     manner,
     ...plan,
+    ...(hashes.length > 0 && { descriptions: Object.fromEntries(hashes) }),
   };
 }
 

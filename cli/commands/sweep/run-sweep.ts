@@ -109,7 +109,7 @@ async function sweepInto(
   const countsSeeds = request.inputs?.isCampaign && !plan.vary && !plan.baseline;
   const summary = summarizeSweep(plan, lines, study, countsSeeds ? "seed" : "run");
   const report = { plan, lines, summary, study, folder };
-  const results = { head: createResultsHeader(plan), lines };
+  const results = { head: createResultsHeader(plan, request.requested), lines };
   const timing: Timing = {
     seconds,
     ...(redis === undefined ? { jobs } : {}),

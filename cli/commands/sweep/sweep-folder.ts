@@ -57,7 +57,7 @@ export interface Timing {
  */
 export async function openSweepFolder(
   io: Io,
-  { plan, inputs, flags: { out } }: SweepRequest,
+  { plan, requested, inputs, flags: { out } }: SweepRequest,
 ): Promise<SweepFolder> {
   const path = resolve(io.directory, out ?? join("store", "sweeps", planName(plan)));
   const name = displayPath(io, path);
@@ -77,7 +77,7 @@ export async function openSweepFolder(
   }
   try {
     const head = JSON.stringify({
-      ...createResultsHeader(plan),
+      ...createResultsHeader(plan, requested),
       is: "journal",
       isCampaign: inputs?.isCampaign,
       // A scenario file can refer to table files.

@@ -14,6 +14,8 @@ export interface ScenarioOrigin {
   readonly hasCases?: true;
   /** The default seed of a single run. */
   readonly seed?: number;
+  /** Identifies the file's values and its tables, whatever the comments and the layout. */
+  readonly hash?: string;
   /** The file, and the tables that it refers to, as parsed. */
   readonly content?: {
     readonly name: string;

@@ -2,6 +2,7 @@
 
 import { leadPictures } from "../../../properties/results/lead.ts";
 import { FaultError } from "../../../sim/faults/fault-error.ts";
+import { Fingerprint } from "../../../sim/kernel/trace/fingerprint.ts";
 import { computeSettleTime } from "../../comparison/base-case.ts";
 import type { FileColumn } from "../../comparison/deployments.ts";
 import { prepare } from "../../engine/runner/prepare/prepare.ts";
@@ -180,6 +181,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
       edits,
       hasSeeds: fields.seeds !== undefined,
       ...(fields.seed && { seed: fields.seed.number(seedSchema) }),
+      hash: hashDescription(opened),
       content: { name, text, tables },
     },
     figures: { "–": answerMetrics },
@@ -225,6 +227,14 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
       throw error;
     }
   }
+}
+
+function hashDescription({ source, tables }: OpenedCase): string {
+  const fingerprint = new Fingerprint();
+  // A table's notes can contain paths, which differ between machines.
+  const described = tables.map((each) => ({ ...each.described, notes: undefined }));
+  fingerprint.addText(JSON.stringify([source.document.data, described]));
+  return fingerprint.hex();
 }
 
 function configureRunnable(

@@ -76,7 +76,7 @@ export function readPlanRequest(io: Io, flags: PlanFlags, scenario?: Scenario): 
     ...(input && (hasMetrics ? { metrics: input.metrics, scale } : { workload: input.workload })),
     ...(flags.prices !== undefined && { prices: readPrices(io, flags.prices) }),
   };
-  const file = scenario && planScenarioFile(options, scenario);
+  const file = scenario && planScenarioFile(options, scenario, targets);
   return {
     options: file?.options ?? options,
     ...(file && { file }),

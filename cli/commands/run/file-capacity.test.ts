@@ -110,3 +110,17 @@ test("throttling does not start before the spike that causes it", async (t) => {
   t.true(start > 4);
   t.is(start, Math.round(cases[0].facts.incidents[0].from / 1e4) / 100);
 });
+
+test("a plan misses its target if any case does", async (t) => {
+  const { run, json } = withFile(
+    t,
+    `systems: dynamodb
+table: { rcu: 50, wcu: 50 }
+workload: { rate: 20/s, keys: 1000, writes: 100% }
+cases: [{ name: today }, { name: sale, workload: { rate: 300/s } }]`,
+  );
+  t.is((await run("plan a.yaml --max-throttled 1% --no-report")).code, 1);
+  const { throttledShare, warnings } = await json("plan a.yaml");
+  t.true(Math.abs(throttledShare - (1 - 50 / 300)) < 0.01, `${throttledShare}`);
+  t.regex(warnings[0], /for the case sale\. .*: sale 83.*, today 0/);
+});

@@ -1,6 +1,9 @@
 /** Turns the DynamoDB table and the workload of a scenario file into the options of a plan. */
 
+import type { CapacityTargets } from "../../../properties/capacity/capacity-answer.ts";
+import { shareText } from "../../../properties/outcome/number-text.ts";
 import { type PlanOptions, withSharedCapacity } from "../../../scenarios/capacity/plan/options.ts";
+import { planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
 import { hasOwnLength } from "../../../scenarios/engine/overrides/rate-schedule.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { getFileVariation, omitEdits } from "../../../scenarios/engine/study/variants.ts";
@@ -12,7 +15,8 @@ import {
 import { resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
 import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import type { UserTable } from "../../run-store/stored-table.ts";
-import { UsageError, withUsageErrors } from "../../usage-error.ts";
+import { UsageError, withRangeErrorsAsUsage, withUsageErrors } from "../../usage-error.ts";
+import { missesTargets } from "../capacity-targets.ts";
 import { previewCases } from "../settings.ts";
 
 /** Returns the positions of the cases that run a table that a scenario file describes. */
@@ -81,32 +85,52 @@ export interface FilePlan {
   readonly warnings: readonly string[];
 }
 
-/** @throws UsageError if the file has no DynamoDB table, or if the options have another one */
-export function planScenarioFile(given: PlanOptions, scenario: Scenario): FilePlan {
+/**
+ * Plans the case that decides the answer: one that misses a target, or else the most throttled.
+ *
+ * @throws UsageError if the file has no DynamoDB table, or if the options have another one
+ */
+export function planScenarioFile(
+  given: PlanOptions,
+  scenario: Scenario,
+  targets: CapacityTargets = {},
+): FilePlan {
   const { name, cases, file } = scenario;
-  const position = cases.findIndex(({ table }) => table?.workloadOptions);
+  const positions = cases.flatMap(({ table }, index) => (table?.workloadOptions ? index : []));
   const unplanned = cases.find(({ table }) => table?.unplanned)?.table?.unplanned;
-  if (position < 0 && unplanned !== undefined)
+  if (positions.length === 0 && unplanned !== undefined)
     throw new UsageError(`a plan does not model the key ${unplanned} of ${name}: use quorate run`);
-  if (position < 0)
+  if (positions.length === 0)
     throw new UsageError(`a plan models only dynamodb, which ${name} does not list under systems`);
   if (given.table)
     throw new UsageError(
       `--table cannot be combined with a scenario file: use the key table in ${name}`,
     );
+  const ranked = (positions.length > 1 ? positions : [])
+    .map((position) => {
+      const options = addFileOptions(given, scenario, position);
+      const plan = withRangeErrorsAsUsage(() => withUsageErrors(() => planCapacity(options)));
+      const share = plan.throttledShare;
+      return { position, share, isMiss: missesTargets(targets, share, plan) };
+    })
+    .sort((one, other) => Number(other.isMiss) - Number(one.isMiss) || other.share - one.share);
+  const position = ranked[0]?.position ?? positions[0]!;
   const options = addFileOptions(given, scenario, position);
   const { table, expect, faults = scenario.faults } = cases[position]!;
   const noun = file?.hasCases ? "case" : "system";
+  const shares = ranked.map((it) => `${cases[it.position]!.column?.name} ${shareText(it.share)}`);
   const omitted = [
     faults.length > 0 && "faults",
     Object.keys(getFileVariation(file, given.changes)).length > 0 && "vary",
     expect.some(({ property }) => property.name !== "serves-requests") && "expectations",
-    ...cases.map(({ column }, other) => other !== position && `${noun} ${column?.name}`),
+    ...cases.map(({ column }, other) => !positions.includes(other) && `${noun} ${column?.name}`),
   ].filter(Boolean);
   const { load = {}, workload, metrics } = options;
   const isExtended =
     !(workload ?? metrics ?? load.length) && !hasOwnLength(parseWorkloadFlags(load).load.rate);
   const warnings = [
+    shares.length > 0 &&
+      `This answer is for the ${noun} ${cases[position]!.column?.name}. Throttled requests by ${noun}: ${shares.join(", ")}.`,
     omitted.length > 0 && `A plan does not model these parts of ${name}: ${omitted.join(", ")}.`,
     ...table!.indexes.map(
       (index) =>

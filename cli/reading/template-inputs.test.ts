@@ -228,3 +228,9 @@ test("suggested flags are quoted, and a long name leaves the columns aligned", a
   const { out } = await run(`plan ${flags} --rate 30000/s:2h`);
   t.regex(out, new RegExp(`throttles +partitions\\ntable ${TableName}\\sWCU .* \\d+ to \\d+\\n`));
 });
+
+test("a quoted value that continues at its key's indentation gets a hint", (t) => {
+  const text =
+    'Parameters:\n  Network:\n    Description: "one\n    two"\nResources:\n  T:\n    Type: AWS::DynamoDB::Table\n';
+  t.throws(() => parseTable(text, { from: "a.yaml" }), { message: /indent that line more/ });
+});

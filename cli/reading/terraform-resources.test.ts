@@ -271,3 +271,12 @@ test("an error names the variables that have no value", (t) => {
     /aws_dynamodb_table\.notes has no instances with the current var\.tables: set another value/,
   );
 });
+
+test("a Kinesis destination is reported only for its own table", (t) => {
+  const text = `${table("orders")}${table("audit")}
+resource "aws_dynamodb_kinesis_streaming_destination" "audit" {
+  table_name = aws_dynamodb_table.audit.name
+}`;
+  t.regex(JSON.stringify(read(text, "audit").notes), /kinesis/);
+  t.notRegex(JSON.stringify(read(text, "orders").notes ?? []), /kinesis/);
+});

@@ -44,7 +44,8 @@ export function convertResources(
       const notes = [...(table.notes ?? []), ...[table, ...attached].flatMap(auditResource)];
       const note: AddNote = (each) => notes.push(each);
       const values = mergeAttachments(table, attachments, note);
-      for (const { type, name } of ignoredResources) {
+      for (const { type, name, tables: addresses } of ignoredResources) {
+        if (addresses?.includes(table.address) === false) continue;
         note(
           warnIgnored(
             `${type}.${name}`,

@@ -7,6 +7,10 @@ import type { TemplateBudget } from "./template-budget.ts";
 
 export type Yaml = typeof import("yaml");
 
+/** PyYAML accepts a quoted value that continues at its key's indentation, so templates have them. */
+const indentationHint =
+  "; if a value continues on the next line, indent that line more than its key";
+
 /**
  * Parses YAML and expands CloudFormation's short-form tags. Returns an InputError if it exceeds a
  * limit, and another Error if it is invalid.
@@ -25,7 +29,10 @@ export function tryParseYaml(text: string, yaml: Yaml, budget: TemplateBudget): 
     const options = { logLevel: "silent", merge: true, uniqueKeys: false, lineCounter } as const;
     const document = yaml.parseDocument(text, options);
     const [error] = document.errors;
-    if (error !== undefined) return new Error(error.message.replace(/:?\n.*/s, ""));
+    if (error !== undefined) {
+      const hint = error.code === "MISSING_CHAR" ? indentationHint : "";
+      return new Error(error.message.replace(/:?\n.*/s, "") + hint);
+    }
     checkNodes(document.contents, yaml, budget, (offset) => lineCounter.linePos(offset).line);
     yaml.visit(document, { Node: (_, node) => expandShortTag(node, yaml) });
     return document.toJS({ maxAliasCount: -1 });

@@ -27,9 +27,9 @@ export function modifyCase(scenarioCase: Case, change: "faults" | "workload"): C
   };
 }
 
-/** True for the systems of a scenario file, and for other cases that no flag may remove. */
-export const isRequiredCase = ({ column, expect }: Case): boolean =>
-  column !== undefined || expect.some(({ isRequired }) => isRequired);
+/** True if the case has a required expectation, so that no flag may remove it. */
+export const isRequiredCase = ({ expect }: Case): boolean =>
+  expect.some(({ isRequired }) => isRequired);
 
 /**
  * False for expected failures and numeric checks, which include checks of metrics ("figure") and of

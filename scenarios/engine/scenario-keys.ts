@@ -42,7 +42,7 @@ const clientKeys = {
 const faultKeys = new Map<unknown, object>(
   Object.values(faultKinds).map(({ kind, fields }) => [
     kind,
-    { kind: true, ...acceptKeys(fields) },
+    { kind: true, disabled: true, ...acceptKeys(fields) },
   ]),
 );
 

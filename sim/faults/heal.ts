@@ -85,6 +85,7 @@ const isRestartedBefore = (spec: FaultSpec, at: Duration, faults: readonly Fault
   faults.some(
     (other) =>
       other.kind === "restart" &&
+      !other.disabled &&
       normalize(other.machine) === normalize(spec.machine) &&
       spec.from < other.from &&
       other.from <= at,

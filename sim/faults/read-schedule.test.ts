@@ -94,7 +94,7 @@ const refusals: readonly (readonly [data: unknown, sentence: string])[] = [
   ],
   [
     [{ kind: "clock-jump", machine: "a", by: 5, ...spell }],
-    'Fault 1 (clock-jump): there is no field "until"; expected machine, by or from.',
+    'Fault 1 (clock-jump): there is no field "until"; expected machine, by, from or disabled.',
   ],
 ];
 

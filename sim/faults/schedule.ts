@@ -6,17 +6,25 @@ import { type FaultKindName, faultKinds } from "./kinds.ts";
 import type { FaultKind } from "./shape.ts";
 
 /** One fault as plain data: the union of `Crash`, `Restart` and the types of all other kinds. */
-export type FaultSpec = Parameters<(typeof faultKinds)[FaultKindName]["create"]>[0];
+export type FaultSpec = Parameters<(typeof faultKinds)[FaultKindName]["create"]>[0] & {
+  /** The fault does not happen, but the placement, the other faults and their random draws stay. */
+  readonly disabled?: boolean;
+};
 
 /** The cast is needed because the union of all kinds cannot express that a spec fits its own. */
 export const getFaultKind = ({ kind }: Pick<FaultSpec, "kind">): FaultKind<FaultSpec> =>
   faultKinds[kind] as FaultKind<FaultSpec>;
 
 /** Creates the runtime behavior of a fault. The faults of a schedule may overlap in any way. */
-export const createFault = (spec: FaultSpec): Fault => getFaultKind(spec).create(spec);
+export function createFault(spec: FaultSpec): Fault {
+  const fault = getFaultKind(spec).create(spec);
+  const { name, about, from, until } = fault;
+  return spec.disabled ? { name, about, from, until, machines: [], zones: [] } : fault;
+}
 
 /** Describes a fault with its times, such as "outage of zone a from 10 s to 30 s". */
-export const describeFault = (spec: FaultSpec): string => getFaultKind(spec).describe(spec);
+export const describeFault = (spec: FaultSpec): string =>
+  `${getFaultKind(spec).describe(spec)}${spec.disabled ? " (disabled)" : ""}`;
 
 /** True for the faults that stop one machine's processes and leave its disk in place. */
 export const stopsMachine = (

@@ -3,7 +3,7 @@ import { suggestNearest } from "../parts/text/nearest.ts";
 import { FaultError, type FaultLocation } from "./fault-error.ts";
 import type { NamePlaces } from "./fault-formatting.ts";
 import { type FaultInterval, toSimTimes } from "./fault-interval.ts";
-import type { Field } from "./field.ts";
+import { type Field, flagField } from "./field.ts";
 
 /** The part of a fault's definition that the parser and the reference read. */
 export interface FaultShape<Spec extends { readonly kind: string }> {
@@ -47,6 +47,11 @@ export const targetMachine = (
   zones: [],
 });
 
+/** The field `disabled`, which every kind of fault accepts. */
+export const disabledField = flagField(
+  "Leaves out the fault, and changes nothing else in the run.",
+);
+
 type RawFields = Readonly<Record<string, unknown>>;
 
 /**
@@ -60,12 +65,13 @@ export function parseFaultSpec<Spec extends { readonly kind: string }>(
   where: FaultLocation = shape.kind,
 ): Spec {
   const fields: Readonly<Record<string, Field<unknown>>> = shape.fields;
-  rejectUnknownFields(Object.keys(input), Object.keys(fields), where);
+  rejectUnknownFields(Object.keys(input), [...Object.keys(fields), "disabled"], where);
   const parsed: Record<string, unknown> = { kind: shape.kind };
   for (const [name, field] of Object.entries(fields)) {
     const value = readField(name, field, input as RawFields, where);
     if (value !== undefined) parsed[name] = value;
   }
+  if (readField("disabled", disabledField, input as RawFields, where)) parsed.disabled = true;
   // Every field has been validated, so the record has the fault's type.
   const spec = parsed as unknown as Spec;
   const inconsistency = shape.clash?.(spec);

@@ -9,6 +9,7 @@ import { FaultError, type FaultLocation, withKind } from "./fault-error.ts";
 import { endOfWorkload } from "./fault-interval.ts";
 import type { Field } from "./field.ts";
 import { type FaultKindName, faultKindNames, faultKinds } from "./kinds.ts";
+import { disabledField } from "./shape.ts";
 
 export type RawFault = Readonly<Record<string, unknown>>;
 
@@ -85,8 +86,8 @@ function readOptions(
   kind: FaultKindName,
   where: FaultLocation,
 ): RawFault {
-  const fields = getFields(kind);
-  const optionNames = listEntryFields(kind).slice(1);
+  const fields: ReturnType<typeof getFields> = { ...getFields(kind), disabled: disabledField };
+  const optionNames = [...listEntryFields(kind).slice(1), "disabled"];
   const known = [...("until" in fields ? timeKeys : ["at"]), ...optionNames];
   const options: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(entry)) {
@@ -127,7 +128,7 @@ function findAction(entry: RawFault, where: FaultLocation): string {
     );
   }
   if (action !== undefined) return action;
-  const unknown = Object.keys(entry).find((key) => !timeKeys.includes(key));
+  const unknown = Object.keys(entry).find((key) => ![...timeKeys, "disabled"].includes(key));
   const actions = [...timelineActions, "heal"];
   if (unknown === undefined)
     throw new FaultError(where, ` names no fault; expected one of ${actions.join(", ")}`);

@@ -48,12 +48,13 @@ export class FaultDriver {
   add(fault: Fault): void {
     const { pending, now, recorder, streams, draws } = this.run;
     const index = this.faults.length;
-    const stream = streams(`fault/${index}/${fault.name}`);
+    const { position = index } = fault;
+    const stream = streams(`fault/${position}/${fault.name}`);
     const text = `${fault.name} ${fault.about}`;
     this.faults.push({
       fault,
       label: this.labelsEachFault ? recorder.labels.add(text) : recorder.labels.of(text),
-      random: draws?.faultStream(index, stream) ?? stream,
+      random: draws?.faultStream(position, stream) ?? stream,
       begins: pending.add(Math.max(now, fault.from), eventKinds.faultBegins, index, noCause),
       ends: Number.isFinite(fault.until)
         ? pending.add(Math.max(now, fault.until), eventKinds.faultEnds, index, noCause)

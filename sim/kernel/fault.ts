@@ -81,6 +81,8 @@ export interface Fault {
    */
   readonly machines: readonly string[];
   readonly zones: readonly string[];
+  /** The number of the fault's random stream. Defaults to its index in the simulation's faults. */
+  readonly position?: number;
   begin?(world: FaultActions): void;
   end?(world: FaultActions): void;
   /**

@@ -184,7 +184,8 @@ export function buildCaseResult(
     assembled,
     Math.min(simulation.now, assembled.phases.loadEnds),
   );
-  const isUserTimeline = scenarioCase.column && assembled.randomFaults === undefined;
+  const isUserTimeline =
+    scenarioCase.expect.some((each) => each.isRequired) && assembled.randomFaults === undefined;
   const discarded = schedule.filter(({ kind }) => kind === "duplication" && network.connections);
   const ineffectiveFaults = unused.length + (isUserTimeline ? discarded.length : 0);
   const overwrites = measures.lostUpdates && countOverwrites(history, staleness.reads.stale);

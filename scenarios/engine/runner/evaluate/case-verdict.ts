@@ -108,10 +108,11 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
   ];
   // A check that had nothing to examine normally makes the verdict unknown. It is skipped instead
   // if it is a system guarantee, if the user changed the faults or workload, or if it is an
-  // invariant in a scenario file, whose workload may have no writes.
+  // invariant of a case with a required expectation, whose workload may have no writes.
   const isModified = (scenarioCase.modified ?? scenarioCase.isUnderAnotherLoad) !== undefined;
   const hasRun = evidence.stopped === undefined && servedWorkload(evidence);
-  const fileInvariants = hasRun && scenarioCase.column ? invariants : [];
+  const isUserCase = scenarioCase.expect.some((each) => each.isRequired);
+  const fileInvariants = hasRun && isUserCase ? invariants : [];
   const skippable = hasRun && isModified ? rows : [...guarantees, ...fileInvariants];
   const isRequired = ({ name }: PropertyResult): boolean =>
     scenarioCase.expect.some((each) => each.isRequired && each.property.name === name);

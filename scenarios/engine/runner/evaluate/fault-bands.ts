@@ -47,7 +47,7 @@ export function describeFaultBands(
         origins?.get(other) === origin &&
         getFaultEnd(other) === getFaultEnd(spec),
     );
-    if (siblings.indexOf(spec) > 0) return [];
+    if (spec.disabled || siblings.indexOf(spec) > 0) return [];
     const { create, summarize, label, pluralLabel, family } = getFaultKind(spec);
     const targets = origin?.targets ?? [];
     const name = createPlaceNamer({ zones, regions, targets, titles: titlesByFault[index] });

@@ -39,6 +39,7 @@ import {
   type FaultContext,
   type FaultOrigin,
   type RoleResolution,
+  selectEnabled,
 } from "./fault-roles.ts";
 import { type LateTargets, planLateTargets } from "./late-targets.ts";
 import { buildNetworkSpec } from "./network-spec.ts";
@@ -87,7 +88,7 @@ export interface Assembled {
   placements: readonly Placement[];
   readonly network: NetworkSpec;
   readonly draws?: Scenario["draws"];
-  /** The faults with targets resolved to machines and zones, which may split or merge faults. */
+  /** The enabled faults, with targets resolved to machines and zones, which may split or merge them. */
   readonly schedule: readonly FaultSpec[];
   /** The scenario's fault that each fault of the schedule comes from. */
   readonly origins?: ReadonlyMap<FaultSpec, FaultOrigin>;
@@ -223,14 +224,14 @@ function replaceWorkload(original: Workload | undefined, replacement: Workload |
 
 function planFaults(
   scenario: Scenario,
-  { faults: planned = scenario.faults, modified, column }: Case,
+  { faults: planned = scenario.faults, modified, expect }: Case,
   context: FaultContext,
   servers: Deployment,
 ) {
   const isRandom = hasRandomFaults(scenario);
   // Random partitions often block nothing, so only those of a scenario file are reported.
   const createFault = (spec: FaultSpec): Fault =>
-    (column || "message" in spec) && !isRandom
+    (expect.some(({ isRequired }) => isRequired) || "message" in spec) && !isRandom
       ? watchPartition(createRunFault(spec), spec)
       : createRunFault(spec);
   const late = !isRandom && planLateTargets(planned, context, createFault);
@@ -239,13 +240,13 @@ function planFaults(
   // ones. A scenario that combines planned and random faults itself gets every fault that is drawn.
   const options = { machines: servers.machines, avoidsPlanned: modified !== undefined && isRandom };
   const { origins, drawnCount } = addRandomFaults(scenario, planned, context, options);
-  const schedule = [...origins.keys()];
+  const enabled = selectEnabled([...origins].map(([spec, origin]) => ({ spec, origin })));
   return {
-    schedule,
-    origins,
+    schedule: enabled.map(({ spec }) => spec),
+    origins: new Map(enabled.map(({ spec, origin }) => [spec, origin])),
     ...(isRandom && { randomFaults: drawnCount + (scenario.guidedFaults ?? 0) }),
     faultWarnings: listRandomFaultWarnings(scenario, servers),
-    faults: schedule.map(createFault),
+    faults: enabled.map(({ spec, position }) => ({ ...createFault(spec), position })),
   };
 }
 

@@ -24,6 +24,9 @@ export function computeConfigHash(scenario: Scenario, prepared: readonly Prepare
       canonicalText({ name, settings, clientSettings, machines, network, schedule, phases, load }),
       topologyGroup === undefined ? [] : listLogKeys(topologyGroup.workload),
     );
+    // A disabled fault is not in the schedule, but it numbers the random streams of later faults.
+    for (const [index, { position = index }] of assembled.faults.entries())
+      if (position !== index) fingerprint.add(position);
     for (const each of assembled.operations ?? []) fingerprint.addText(canonicalText(each));
     for (const { tenant, workload, settings, from, until, clients: locations } of clientGroups) {
       if (tenant === undefined) continue;

@@ -123,6 +123,10 @@ export const hasRoleTarget = ({ spec }: DerivedFault, places: FaultPlaces): bool
 export const endWithWorkload = (spec: FaultSpec, { loadEnds }: FaultContext): FaultSpec =>
   "until" in spec && spec.until === endOfWorkload ? { ...spec, until: loadEnds } : { ...spec };
 
+/** Leaves out the disabled faults. The others keep their positions, and so their random streams. */
+export const selectEnabled = (faults: readonly DerivedFault[]) =>
+  faults.flatMap((fault, position) => (fault.spec.disabled ? [] : { ...fault, position }));
+
 /**
  * Resolves roles in time order. It returns early if that adds or removes a fault, because the
  * probe's faults and random streams then differ from those of the real run.
@@ -160,10 +164,8 @@ function resolveRoles(
 }
 
 /** Holds the place of a fault in a run, until its roles are known. */
-export function createPlaceholder(spec: FaultSpec): Fault {
-  const { name, about, from, until } = createFault(spec);
-  return { name, about, from, until, machines: [], zones: [] };
-}
+export const createPlaceholder = (spec: FaultSpec): Fault =>
+  createFault({ ...spec, disabled: true });
 
 /** Merges an open-ended crash and a later restart of the same machine into one crash that ends. */
 function mergeRestarts(
@@ -184,7 +186,9 @@ function mergeRestarts(
   const merged = faults
     .filter((fault) => fault !== restart)
     .map((fault) =>
-      isEndedBy(fault, restart.spec) ? { ...fault, spec: { ...fault.spec, until } } : fault,
+      isEndedBy(fault, restart.spec) && !restart.spec.disabled
+        ? { ...fault, spec: { ...fault.spec, until } }
+        : fault,
     );
   return mergeRestarts(merged, places);
 }

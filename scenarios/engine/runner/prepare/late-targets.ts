@@ -22,6 +22,7 @@ import {
   hasRoleTarget,
   replaceNames,
   resolveFixedNames,
+  selectEnabled,
 } from "./fault-roles.ts";
 import { RoleFinder } from "./role-finder.ts";
 
@@ -46,14 +47,19 @@ export function planLateTargets(
 ) {
   if (context.roles !== "in-run") return undefined;
   const places = new FaultPlaces(context);
-  const derived = resolveFixedNames(planned, places, context);
-  const pending = new Set(derived.filter((fault) => hasRoleTarget(fault, places)));
-  if (pending.size === 0 || ![...pending].every((fault) => canWait(fault, derived, context)))
+  const all = resolveFixedNames(planned, places, context);
+  const withRoles = all.filter((fault) => hasRoleTarget(fault, places));
+  if (withRoles.length === 0 || !withRoles.every((fault) => canWait(fault, all, context)))
     return undefined;
+  const derived = selectEnabled(all);
+  const pending = new Set(derived.filter((fault) => hasRoleTarget(fault, places)));
   const schedule = derived.map(({ spec }) => endWithWorkload(spec, context));
   const origins = new Map(schedule.map((spec, index) => [spec, derived[index]!.origin]));
-  const faults = schedule.map((spec, index) =>
-    pending.has(derived[index]!) ? createPlaceholder(spec) : createFault(spec),
+  const faults = schedule.map(
+    (spec, index): Fault => ({
+      ...(pending.has(derived[index]!) ? createPlaceholder(spec) : createFault(spec)),
+      position: derived[index]!.position,
+    }),
   );
   let finder: RoleFinder | undefined = new RoleFinder(context);
 
@@ -67,7 +73,10 @@ export function planLateTargets(
     origins.clear();
     for (const [position, each] of schedule.entries()) origins.set(each, entries[position]!);
     if (pending.size === 0) finder = undefined;
-    return (faults[index] = createFault(schedule[index]));
+    return (faults[index] = {
+      ...createFault(schedule[index]),
+      position: derived[index]!.position,
+    });
   }
 
   const { onStep, ...selection } = finder.observer;

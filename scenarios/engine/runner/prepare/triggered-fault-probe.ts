@@ -48,7 +48,8 @@ export function findTriggeredFaults(
     ...inputs,
     seed,
     mode: "fast",
-    faults: planned.map(createRunFault),
+    // Disabling a fault must not move the triggered ones.
+    faults: planned.map((spec) => createRunFault({ ...spec, disabled: false })),
     maxEvents: context.maxEvents ?? maxEvents,
     triggerFaults(role, move) {
       const { machine } = move.actor;

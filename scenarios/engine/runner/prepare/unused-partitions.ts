@@ -8,22 +8,23 @@ import type { Fault } from "../../../../sim/kernel/fault.ts";
 import { isNetworkPartition } from "../evaluate/network-sides.ts";
 
 interface WatchedFault extends Fault {
-  isUnused?: boolean;
+  readonly use?: { readonly isUnused: boolean };
 }
 
 /** Returns a fault with the same effect. One of these kinds also records whether it was used. */
 export function watchPartition(fault: Fault, spec: FaultSpec): Fault {
   const isSelective = "message" in spec || "between" in spec;
   if (!isNetworkPartition(spec) && !isSelective) return fault;
+  const use = { isUnused: true };
   const watched: WatchedFault = {
     ...fault,
-    isUnused: true,
+    use,
     filter(from, to, verdict, random, now, message) {
       const wasDropped = verdict.drop;
       verdict.drop = false;
       fault.filter?.(from, to, verdict, random, now, message);
       const isSelected = isSelective && affectsMessage(spec, from, to, message);
-      if (verdict.drop || isSelected) watched.isUnused = false;
+      if (verdict.drop || isSelected) use.isUnused = false;
       verdict.drop ||= wasDropped;
     },
   };
@@ -35,8 +36,8 @@ export const describeUnusedPartitions = (
   { schedule, faults }: { schedule: readonly FaultSpec[]; faults: readonly WatchedFault[] },
   now: number,
 ): readonly string[] =>
-  faults.flatMap(({ isUnused, until }, index) => {
-    if (!isUnused || until > now) return [];
+  faults.flatMap(({ use, until }, index) => {
+    if (!use?.isUnused || until > now) return [];
     const spec = schedule[index]!;
     return "message" in spec
       ? `A fault had no effect, because no such message was sent: ${describeFault(spec)}.`

@@ -21,6 +21,7 @@ export type TimelineEntry = {
   readonly at: string | 0;
   readonly for?: string | undefined;
   readonly until?: string | undefined;
+  readonly disabled?: boolean | undefined;
   readonly "update-table"?: "on-demand" | SchemaValue<typeof capacityChangeSchema>;
   readonly "drain-node"?: string;
   readonly join?: string | readonly string[];

@@ -2,6 +2,7 @@
 
 import type { Field } from "../../../../sim/faults/field.ts";
 import { type FaultKindName, faultKindNames, faultKinds } from "../../../../sim/faults/kinds.ts";
+import { disabledField } from "../../../../sim/faults/shape.ts";
 import {
   kindAliases,
   listEntryFields,
@@ -78,6 +79,7 @@ function describeAction(action: string) {
         rest.map(([name, field]) => [name, described(field.meaning, schemaByUnit[field.unit]!)]),
       ),
       [action]: main,
+      disabled: described(disabledField.meaning, { type: "boolean" }),
     }),
     required: ["at", action, ...required.map(([name]) => name)],
     not: { required: ["for", "until"] },

@@ -20,6 +20,7 @@ const topologyKeys = {
   halfOpenResponses: true,
   membership: true,
   regionRouting: true,
+  drains: false,
   placement: true,
   withinZone: true,
   acrossZones: true,
@@ -122,6 +123,7 @@ export const scenarioKeys = {
   hasEarlyFinalReads: false,
   endsAfterFinalReads: false,
   keepsIndexReadLevels: false,
+  keepsLateSteps: false,
   draws: false,
   swarm: "randomFaults",
 } as const;

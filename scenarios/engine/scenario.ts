@@ -195,6 +195,8 @@ export interface Scenario {
   readonly endsAfterFinalReads?: boolean;
   /** Set by `replay` for releases up to 0.4.0, in which `--reads` did not affect index reads. */
   readonly keepsIndexReadLevels?: true;
+  /** Set by `replay` for releases up to 0.4.0, in which `--for` cut off only faults. */
+  readonly keepsLateSteps?: true;
   /** Set in shrunk scenarios: creates the source of the run's random values. */
   readonly draws?: () => DrawSource;
   readonly seeds: { readonly first: number; readonly count: number };

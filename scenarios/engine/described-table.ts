@@ -56,7 +56,10 @@ export interface DescribedTable {
 export interface DeployedTable extends DescribedTable {
   readonly indexes: readonly DeployedIndex[];
   /** `index` names the GSI whose capacity changes instead of the table's. */
-  readonly updates?: readonly (DescribedUpdate & { readonly index?: string })[];
+  readonly updates?: readonly (DescribedUpdate & {
+    readonly index?: string;
+    readonly disabled?: boolean;
+  })[];
   /** The initial number of partitions. By default, it follows from capacity and size. */
   readonly partitions?: number;
   /** The user described no table, so this one is as large as the workload needs. */
@@ -71,6 +74,8 @@ export interface DeployedIndex extends DescribedIndex {
   readonly partitions?: number;
   /** When the GSI is added. By default, it is created with the table. */
   readonly addedAt?: Duration;
+  /** The GSI is never added. */
+  readonly disabled?: boolean;
 }
 
 /** The mean item size that the table's size and item count imply, within DynamoDB's limits. */

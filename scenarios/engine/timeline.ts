@@ -4,8 +4,10 @@
  */
 
 import { formatExactDuration } from "../../sim/faults/fault-formatting.ts";
-import { describeFault, type FaultSpec } from "../../sim/faults/schedule.ts";
-import type { Duration } from "../../sim/kernel/time.ts";
+import { endOfWorkload } from "../../sim/faults/fault-interval.ts";
+import { describeFault, type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
+import type { Plan } from "../../sim/kernel/system.ts";
+import { type Duration, minutes } from "../../sim/kernel/time.ts";
 import type { DeployedIndex, DeployedTable } from "./described-table.ts";
 import type { Case, Scenario, Topology } from "./scenario.ts";
 
@@ -15,6 +17,7 @@ interface EntrySpecs {
   readonly "random-faults": NonNullable<Scenario["swarm"]>;
   readonly membership: NonNullable<Topology["membership"]>[number];
   readonly "switch-region": NonNullable<Topology["regionRouting"]>["switches"][number];
+  readonly "drain-node": NonNullable<Topology["drains"]>[number];
   readonly "update-table": NonNullable<DeployedTable["updates"]>[number];
   readonly "add-index": DeployedIndex;
 }
@@ -25,6 +28,8 @@ export type TimelineEntry = {
     readonly spec: EntrySpecs[Kind];
     /** Random faults can begin at any time, so theirs is 0. */
     readonly at: Duration;
+    /** The last planned moment. It equals `at` unless the entry is a fault that has an end. */
+    readonly until: Duration;
     /** A phrase with the time, such as "join of storage-a-2 at 5 s". */
     readonly label: string;
     /** The entry keeps its place in the list and in the deployment, but does not happen. */
@@ -43,35 +48,138 @@ export function listTimeline(
 ): readonly TimelineEntry[] {
   const { faults = [], swarm, topology, table } = { ...scenario, ...scenarioCase };
   return [
-    ...(swarm ? [createEntry("random-faults", swarm, 0, "random faults")] : []),
-    ...faults.map((spec) => createEntry("fault", spec, spec.from, describeFault(spec))),
+    ...(swarm ? [{ ...createEntry("random-faults", swarm, 0, ""), label: "random faults" }] : []),
+    ...faults.map((spec) => ({
+      ...createEntry("fault", spec, spec.from, ""),
+      until: getFaultEnd(spec) === endOfWorkload ? spec.from : getFaultEnd(spec),
+      label: describeFault(spec),
+    })),
     ...(topology?.membership ?? []).map((spec) => {
       const subject = `${spec.kind === "join" ? "join" : "removal"} of ${spec.machine}`;
-      return createStep("membership", spec, spec.at, subject);
+      return createEntry("membership", spec, spec.at, subject);
     }),
     ...(topology?.regionRouting?.switches ?? []).map((spec) => {
       const subject = `switch of the clients to ${spec.region ?? "their own Regions"}`;
-      return createStep("switch-region", spec, spec.at, subject);
+      return createEntry("switch-region", spec, spec.at, subject);
     }),
+    ...(topology?.drains ?? []).map((spec) =>
+      createEntry("drain-node", spec, spec.at, `drain of ${spec.node}`),
+    ),
     ...(table?.indexes ?? [])
       .filter(({ addedAt }) => addedAt !== undefined)
-      .map((spec) => createStep("add-index", spec, spec.addedAt!, `creation of GSI ${spec.name}`)),
+      .map((spec) => createEntry("add-index", spec, spec.addedAt!, `creation of GSI ${spec.name}`)),
     ...(table?.updates ?? []).map((spec) => {
       const target = spec.index === undefined ? "the table" : `GSI ${spec.index}`;
       const capacity = "onDemand" in spec ? "on-demand" : `${spec.read} RCU and ${spec.write} WCU`;
-      return createStep("update-table", spec, spec.at, `change of ${target} to ${capacity}`);
+      return createEntry("update-table", spec, spec.at, `change of ${target} to ${capacity}`);
     }),
   ].sort((one, other) => one.at - other.at);
 }
 
-const createEntry = <Kind extends keyof EntrySpecs>(
+function createEntry<Kind extends keyof EntrySpecs>(
   kind: Kind,
   spec: EntrySpecs[Kind],
   at: number,
-  label: string,
-) => ({ kind, spec, at, label, isDisabled: isDisabled(spec) }) as TimelineEntry;
-
-const createStep: typeof createEntry = (kind, spec, at, subject) =>
-  createEntry(kind, spec, at, `${subject} at ${formatExactDuration(at as Duration)}`);
+  subject: string,
+) {
+  const label = `${subject} at ${formatExactDuration(at as Duration)}`;
+  return { kind, spec, at, until: at, label, isDisabled: isDisabled(spec) } as TimelineEntry;
+}
 
 const isDisabled = (spec: object): boolean => "disabled" in spec && spec.disabled === true;
+
+/** A step is an operator's action: any entry that is not a fault. */
+export const isStep = ({ kind }: TimelineEntry): boolean =>
+  kind !== "fault" && kind !== "random-faults";
+
+/**
+ * Returns a scenario with only this case, in which the entry at this position of `listTimeline`
+ * does not happen. The deployment, the duration and the other entries stay the same.
+ */
+export function disableEntry(scenario: Scenario, scenarioCase: Case, position: number): Scenario {
+  const entry = listTimeline(scenario, scenarioCase)[position];
+  if (entry === undefined) throw new RangeError(`the timeline has no entry ${position}`);
+  return {
+    ...disableEntries(scenario, [entry]),
+    cases: [disableEntries(scenarioCase, [entry])],
+  };
+}
+
+/**
+ * Disables those of the entries that a scenario or a case itself holds. Random faults are removed
+ * instead, which moves nothing because they follow all other faults.
+ */
+export function disableEntries<Source extends TimelineSource>(
+  source: Source,
+  entries: readonly TimelineEntry[],
+): Source {
+  if (entries.length === 0) return source;
+  const specs = new Set<object>(entries.map(({ spec }) => spec));
+  const { swarm, ...planned } = source;
+  return mapSpecs(specs.has(swarm!) ? (planned as Source) : source, (spec) =>
+    specs.has(spec) ? { ...spec, disabled: true } : spec,
+  );
+}
+
+function mapSpecs<Source extends TimelineSource>(
+  source: Source,
+  change: <Spec extends object>(spec: Spec) => Spec,
+): Source {
+  const { faults, topology, table } = source;
+  const { membership, drains, regionRouting: routing } = topology ?? {};
+  const changedTopology = {
+    ...topology,
+    ...(membership && { membership: membership.map(change) }),
+    ...(drains && { drains: drains.map(change) }),
+    ...(routing && { regionRouting: { ...routing, switches: routing.switches.map(change) } }),
+  };
+  const updates = table?.updates && { updates: table.updates.map(change) };
+  return {
+    ...source,
+    ...(faults && { faults: faults.map(change) }),
+    ...(topology && { topology: changedTopology }),
+    ...(table && { table: { ...table, indexes: table.indexes.map(change), ...updates } }),
+  };
+}
+
+/** Removes the disabled capacity changes, and the GSIs whose creation is disabled. */
+export function omitDisabledChanges({ updates = [], ...table }: DeployedTable): DeployedTable {
+  const indexes = table.indexes.filter(({ disabled }) => !disabled);
+  const enabled = updates.filter(
+    ({ disabled, index }) => !disabled && (!index || indexes.some(({ name }) => name === index)),
+  );
+  return { ...table, indexes, ...(enabled.length > 0 && { updates: enabled }) };
+}
+
+/** A system that was built with a table or with drains uses these instead, if they are present. */
+export interface StepPlan extends Plan {
+  readonly table?: DeployedTable | undefined;
+  readonly drains?: Topology["drains"] | undefined;
+}
+
+/** No run lasts this long. */
+const never = minutes(365 * 24 * 60);
+
+/**
+ * Returns the steps for the system and the clients. A disabled step is postponed beyond the run, so
+ * that a node stays outside the ring, and a GSI keeps its partitions and their leaders.
+ */
+export function planSteps(topology: Topology, table: DeployedTable | undefined) {
+  const { membership, regionRouting } = topology;
+  const source = { topology, ...(table && { table }) };
+  if (!listTimeline(source).some((each) => each.isDisabled)) return { membership, regionRouting };
+  const updates = table && {
+    table: { ...table, updates: omitDisabledChanges(table).updates ?? [] },
+  };
+  const postponed = mapSpecs({ ...source, ...updates }, (spec) => {
+    const time = "addedAt" in spec ? "addedAt" : "at";
+    const { disabled, ...fields } = Object(spec);
+    return disabled ? { ...fields, [time]: never + fields[time] } : spec;
+  });
+  return {
+    membership: postponed.topology.membership,
+    regionRouting: postponed.topology.regionRouting,
+    drains: postponed.topology.drains,
+    table: postponed.table,
+  };
+}

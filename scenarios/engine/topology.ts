@@ -1,6 +1,7 @@
 import type { RegionRouting } from "../../sim/client/client-state.ts";
 import type { Distribution } from "../../sim/kernel/random/distribution.ts";
 import type { MembershipChange, Zone } from "../../sim/kernel/system.ts";
+import type { Duration } from "../../sim/kernel/time.ts";
 
 export interface Topology {
   readonly zones: readonly Zone[];
@@ -28,7 +29,13 @@ export interface Topology {
   /** The zones of each Region, by the name that users know, such as "us-east-1". */
   readonly regions?: Readonly<Record<string, readonly string[]>>;
   /** Joins and removals of nodes in order of time, for a system with a ring. */
-  readonly membership?: readonly MembershipChange[];
+  readonly membership?: readonly (MembershipChange & { readonly disabled?: boolean })[];
+  /** The storage nodes that DynamoDB drains. Set by a scenario file, whose systems have them too. */
+  readonly drains?: readonly {
+    readonly node: string;
+    readonly at: Duration;
+    readonly disabled?: boolean;
+  }[];
   /** Lets the clients of a global table use other Regions than their own. */
   readonly regionRouting?: RegionRouting;
 }

@@ -11,6 +11,7 @@ import { describeFirstLeader } from "../../../sim/systems/dynamodb/system.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import { onePartitionPeaks } from "../../engine/runner/prepare/previous-peak.ts";
 import type { Case, CaseSetup, Topology } from "../../engine/scenario.ts";
+import type { StepPlan } from "../../engine/timeline.ts";
 import {
   buildTableSpec,
   createStreamConsumers,
@@ -40,19 +41,22 @@ export function deployTable(
   const { tableQuota, accountQuota } = configure(
     parseDynamoDbSettings(configure(), pickQuotas(changes)),
   );
-  const system = fleet({
-    tables: [buildTableSpec(table)],
-    changes: listTableChanges(table),
-    consumers: createStreamConsumers(table, topology.zones[0]!.name),
-    ...(table.transactions && { transactions: true }),
-    // A write with multi-Region strong consistency waits for another Region.
-    ...(table.strong && crossRegionTimeouts),
-    ...(table.isImplicit && onePartitionPeaks),
-    ...fleetOptions,
-    // The table is checked against the quotas here, before other settings are applied.
-    tableQuota,
-    accountQuota,
-  });
+  const system = withReplaceableSteps(({ table: planned = table, drains }) =>
+    fleet({
+      tables: [buildTableSpec(planned)],
+      changes: listTableChanges(planned),
+      consumers: createStreamConsumers(table, topology.zones[0]!.name),
+      ...(table.transactions && { transactions: true }),
+      // A write with multi-Region strong consistency waits for another Region.
+      ...(table.strong && crossRegionTimeouts),
+      ...(table.isImplicit && onePartitionPeaks),
+      ...fleetOptions,
+      ...(drains && { updates: drains }),
+      // The table is checked against the quotas here, before other settings are applied.
+      tableQuota,
+      accountQuota,
+    }),
+  );
   return {
     system: table.isImplicit && table.regions === undefined ? withFirstLeader(system) : system,
     table,
@@ -61,6 +65,22 @@ export function deployTable(
     settle: seconds(2),
     drain: minutes(5),
     readsBackWrites: true,
+  };
+}
+
+/** Builds the system again for a plan in which some of its table changes or drains are disabled. */
+export function withReplaceableSteps(
+  build: (steps: Partial<StepPlan>) => SystemUnderTest,
+  system = build({}),
+): SystemUnderTest {
+  return {
+    ...system,
+    deploy: (plan: StepPlan) => ((plan.table ?? plan.drains) ? build(plan) : system).deploy(plan),
+    with: (texts) =>
+      withReplaceableSteps(
+        (steps) => build(steps).with(texts) as SystemUnderTest,
+        system.with(texts) as SystemUnderTest,
+      ),
   };
 }
 

@@ -80,6 +80,7 @@ const release040: ReleaseAdapter = {
   adaptScenario: (scenario) => ({
     ...withEarlierSettings(scenario, { preVoteAsksSuccessor: "off", leavesLongSyncCycles: "off" }),
     keepsIndexReadLevels: true,
+    keepsLateSteps: true,
   }),
   loadFuzzer: async () => (await import("./fuzzer-0.4.0.ts")).fuzzer,
 };

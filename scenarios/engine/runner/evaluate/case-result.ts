@@ -30,6 +30,7 @@ import type { GuaranteeWatch } from "../simulate/guarantee-watch.ts";
 import { measureAvailability } from "./availability-metrics.ts";
 import { type CaseVerdict, runFinalChecks } from "./case-verdict.ts";
 import { createOutageScopes, listNetworkSides } from "./outage-scopes.ts";
+import { countMissedEntries } from "./required-expectations.ts";
 import { summarizeCase } from "./result-summary.ts";
 import { collectSystemMetrics, measureCase, measureFinalCopies } from "./run-metrics.ts";
 import { selectChecks } from "./select-checks.ts";
@@ -179,7 +180,7 @@ export function buildCaseResult(
   const allSkipped = [...skipped, ...(caseVerdict.skipped ?? [])];
   const evidence = collectEvidence(assembled, history, simulation.now, allSkipped);
   const staleReads = summarizeStaleness(staleness.reads, staleCause, history.scopes?.rolledBack);
-  const missedFaults = countMissedFaults(scenarioCase, assembled);
+  const missedFaults = countMissedEntries(scenarioCase, assembled);
   const unused = describeUnusedPartitions(
     assembled,
     Math.min(simulation.now, assembled.phases.loadEnds),
@@ -268,15 +269,6 @@ export function buildResultWithoutMetrics(
     evidence: collectEvidence(assembled, history, now, [...skipped, ...unexercised]),
   };
 }
-
-/** Counts the faults that would have started only after the workload. */
-const countMissedFaults = (
-  { modified }: Case,
-  { schedule, phases, operations = [] }: Assembled,
-): number =>
-  (modified?.missedFaults ?? 0) +
-  schedule.filter(({ from }) => from >= phases.loadEnds).length +
-  operations.filter(({ at }) => at >= phases.loadEnds).length;
 
 /**
  * Counts what a run exercised: faults injected, requests served, and writes acknowledged and read

@@ -19,28 +19,28 @@ export const createUndecided = (
   isRequired: true,
 });
 
-/** A run that ends before its faults do can refute an expectation, but cannot confirm it. */
-export function guardTimeline(
-  { expect, modified, table }: Case,
-  { schedule, operations = [], phases: { loadEnds } }: Assembled,
-): readonly Expectation[] {
+/** Counts the entries of the timeline that were cut off, or that would begin after the workload. */
+export const countMissedEntries = (
+  { modified }: Case,
+  { schedule, steps = [], phases: { loadEnds } }: Assembled,
+): number =>
+  (modified?.missedFaults ?? 0) +
+  schedule.filter(({ from }) => from >= loadEnds).length +
+  steps.filter(({ at, isDisabled }) => !isDisabled && at >= loadEnds).length;
+
+/** A run that ends before its timeline does can refute an expectation, but cannot confirm it. */
+export function guardTimeline(scenarioCase: Case, assembled: Assembled): readonly Expectation[] {
+  const { expect, modified } = scenarioCase;
   const hasOwnExpectation = expect.some(
     ({ isRequired, property }) => isRequired && property.name !== "serves-requests",
   );
   if (modified === undefined || !hasOwnExpectation) return [];
-  const starts = [
-    ...schedule.map(({ from }) => from),
-    ...[...operations, ...(table?.updates ?? [])].map(({ at }) => at),
-    ...(table?.indexes ?? []).flatMap(({ addedAt }) => addedAt ?? []),
-  ];
-  const isCut =
-    modified.missedFaults || modified.hasShortenedFault || starts.some((at) => at >= loadEnds);
-  if (!isCut) return [];
+  if (!modified.hasShortenedFault && countMissedEntries(scenarioCase, assembled) === 0) return [];
   const check = {
     name: "timeline-completes",
     label: "expectations hold for the whole timeline",
     statement: "Every planned fault and table change fits into the workload.",
   };
-  const reason = `the workload ends at ${lengthText(loadEnds)}, before the last fault or table change does`;
+  const reason = `the workload ends at ${lengthText(assembled.phases.loadEnds)}, before the last fault or table change does`;
   return [createUndecided(check, reason)];
 }

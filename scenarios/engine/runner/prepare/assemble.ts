@@ -16,7 +16,6 @@ import {
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import type { Fault } from "../../../../sim/kernel/fault.ts";
 import type { Deployment, System } from "../../../../sim/kernel/system.ts";
-import type { Duration } from "../../../../sim/kernel/time.ts";
 import type { NetworkSpec, Placement } from "../../../../sim/kernel/topology.ts";
 import { suggestNearest } from "../../../../sim/parts/text/nearest.ts";
 import { drawPlacement } from "../../placement.ts";
@@ -28,6 +27,7 @@ import {
   type Topology,
   withCaseSetup,
 } from "../../scenario.ts";
+import { isStep, listTimeline, planSteps, type TimelineEntry } from "../../timeline.ts";
 import {
   buildClientGroups,
   type ClientGroup,
@@ -93,8 +93,8 @@ export interface Assembled {
   /** The scenario's fault that each fault of the schedule comes from. */
   readonly origins?: ReadonlyMap<FaultSpec, FaultOrigin>;
   readonly regions?: Topology["regions"];
-  /** The topology's joins, removals and Region switches. */
-  readonly operations?: readonly { readonly at: Duration }[];
+  /** The entries of the timeline that are not faults, including the disabled ones. */
+  readonly steps?: readonly TimelineEntry[];
   /** How many faults of the schedule were drawn at random. Absent if none were requested. */
   readonly randomFaults?: number;
   readonly faultWarnings?: readonly string[];
@@ -138,7 +138,8 @@ export function assemble(
 
   const clients = clientGroups.reduce((sum, each) => sum + each.clients.length, 0);
   const stored = listInitialItems([workload, ...tenants.map((each) => each.workload)], topology);
-  const { fullMesh, warmStart, membership, regionRouting } = topology;
+  const { fullMesh, warmStart } = topology;
+  const { regionRouting, ...steps } = planSteps(topology, scenarioCase.table);
   const usesDatagrams = topology.transport === "datagrams";
   const filtersIndexes = clientGroups.some(
     ({ workload: each }) =>
@@ -153,9 +154,9 @@ export function assemble(
     fullMesh,
     warmStart,
     usesDatagrams,
-    membership,
+    ...steps,
   });
-  if (membership && !servers.membership)
+  if (steps.membership && !servers.membership)
     throw new RangeError(`${system.name} does not model joins and removals of nodes`);
   const { timerPhases = "fixed" } = topology;
   if (timerPhases !== "fixed" && timerPhases !== "random")
@@ -197,7 +198,7 @@ export function assemble(
     network,
     draws,
     regions,
-    operations: [...(membership ?? []), ...(regionRouting?.switches ?? [])],
+    steps: listTimeline(scenario, scenarioCase).filter(isStep),
     phases,
     eventBudget,
     labelsEachFault: options.roles !== "as-released",

@@ -27,7 +27,9 @@ export function computeConfigHash(scenario: Scenario, prepared: readonly Prepare
     // A disabled fault is not in the schedule, but it numbers the random streams of later faults.
     for (const [index, { position = index }] of assembled.faults.entries())
       if (position !== index) fingerprint.add(position);
-    for (const each of assembled.operations ?? []) fingerprint.addText(canonicalText(each));
+    for (const { kind, spec } of assembled.steps ?? [])
+      if (kind === "membership" || kind === "switch-region")
+        fingerprint.addText(canonicalText(spec));
     for (const { tenant, workload, settings, from, until, clients: locations } of clientGroups) {
       if (tenant === undefined) continue;
       const clients = locations.map(({ address }) => address);

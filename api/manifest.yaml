@@ -46,7 +46,7 @@ properties/cassandra/finals/cassandra-rows-are-as-written:
 properties/cassandra/histories/increments-count-once:
   properties/systems/cassandra/histories/increments-count-once.ts: incrementsCountOnce
 properties/cassandra/histories/no-stale-rows-in-queries:
-  properties/systems/cassandra/histories/no-stale-rows-in-queries.ts: noStaleRowsInQueries
+  properties/checks/histories/no-stale-rows-in-queries.ts: noStaleRowsInQueries
 properties/cassandra/histories/serial-reads-settle:
   properties/systems/cassandra/histories/serial-reads-resolve-timed-out-writes.ts: serialReadsResolveTimedOutWrites as serialReadsSettle
 properties/cassandra/histories/timed-out-writes:

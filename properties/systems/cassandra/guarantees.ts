@@ -8,6 +8,7 @@ import { exemptEachItem, toItemLoss } from "../../checks/exemptions/item-exempti
 import { acknowledgedWritesSurvive } from "../../checks/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../checks/histories/linearizable.ts";
 import { listWrongCounters, noLostUpdates } from "../../checks/histories/no-lost-updates.ts";
+import { noStaleRowsInQueries } from "../../checks/histories/no-stale-rows-in-queries.ts";
 import { recoversAfterHealing } from "../../checks/histories/recovers-after-healing.ts";
 import type { Guarantee } from "../../guarantee.ts";
 import { getHealingTime, type RunConditions } from "../../guarantee.ts";
@@ -31,7 +32,6 @@ import { cassandraNodesRecover } from "./finals/cassandra-nodes-recover.ts";
 import { cassandraReplicasConverge } from "./finals/cassandra-replicas-converge.ts";
 import { cassandraWritesKeepTheirReplicas } from "./finals/cassandra-writes-keep-their-replicas.ts";
 import { incrementsCountOnce } from "./histories/increments-count-once.ts";
-import { noStaleRowsInQueries } from "./histories/no-stale-rows-in-queries.ts";
 import { isConditionalWrite, restrictToSerial } from "./histories/serial-operations.ts";
 import { serialReadsResolveTimedOutWrites } from "./histories/serial-reads-resolve-timed-out-writes.ts";
 import { explainItemLoss } from "./loss-exemption.ts";

@@ -20,6 +20,7 @@ import { streamServer } from "../../../sim/systems/dynamodb/streams/stream-serve
 import { soleTable } from "../../../sim/systems/dynamodb/tables.ts";
 import { transactionCoordinator } from "../../../sim/systems/dynamodb/transactions/coordinator.ts";
 import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
+import { noStaleRowsInQueries } from "../../checks/histories/no-stale-rows-in-queries.ts";
 import {
   type FaultTargetChecks,
   groupByRole,
@@ -170,7 +171,12 @@ const faultTargets: FaultTargetChecks = {
 export const dynamodbChecks: SystemChecks = {
   invariants,
   guarantees: dynamodbGuarantees,
-  optional: [partitionsWithinSize, itemCollectionsWithinSizeLimit, consumersCaughtUp],
+  optional: [
+    partitionsWithinSize,
+    itemCollectionsWithinSizeLimit,
+    consumersCaughtUp,
+    noStaleRowsInQueries,
+  ],
   readFinalState,
   listIndexes,
   listTableFeatures,

@@ -1,6 +1,6 @@
 import { timesThatOf } from "../../../properties/checks/figures/figures.ts";
 import { allServed } from "../../../properties/checks/histories/all-served.ts";
-import { noStaleRowsInQueries } from "../../../properties/systems/cassandra/histories/no-stale-rows-in-queries.ts";
+import { noStaleRowsInQueries } from "../../../properties/checks/histories/no-stale-rows-in-queries.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { prefixed, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

@@ -4,8 +4,8 @@
  */
 
 import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { noStaleRowsInQueries } from "../../../properties/checks/histories/no-stale-rows-in-queries.ts";
 import { cassandraReplicasConverge } from "../../../properties/systems/cassandra/finals/cassandra-replicas-converge.ts";
-import { noStaleRowsInQueries } from "../../../properties/systems/cassandra/histories/no-stale-rows-in-queries.ts";
 import { cassandraLatestWriteWins } from "../../../properties/systems/cassandra/invariants/cassandra-latest-write-wins.ts";
 import { cassandraReadsSeeAcknowledged } from "../../../properties/systems/cassandra/invariants/cassandra-reads-see-acknowledged.ts";
 import { cassandraWritesMeetConsistencyLevel } from "../../../properties/systems/cassandra/invariants/cassandra-writes-meet-consistency-level.ts";

@@ -28,6 +28,12 @@ export const lockSettings = {
     meaning: "The zones that have a member of the lock service, but no database server.",
     source: "chosen by the scenario",
   }),
+  witnessZones: text({
+    ...nameList,
+    expected: "zones with servers, such as c",
+    meaning: "The zones whose server takes part in the leader lock, but has no data.",
+    source: "chosen by the scenario",
+  }),
   nofailover: text({
     ...nameList,
     expected: "zones or machines, such as c or storage-b-2,storage-c-1",

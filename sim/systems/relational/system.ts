@@ -104,14 +104,16 @@ function deploy(
   );
   const places = storage.flatMap(({ name, zone }) => [zone, name]);
   const nofailover = [...neverPromoted, ...parsePlaces(config, "nofailover", places)];
+  const storageZones = serverZones.map(({ name }) => name);
+  const witnessZones = [...witnesses, ...parsePlaces(config, "witnessZones", storageZones)];
   const emptyZones = zones.filter(({ machines }) => machines === 0).map(({ name }) => name);
   const lockZones = [
-    ...(config.lockService === "dedicated" ? serverZones.map(({ name }) => name) : []),
+    ...(config.lockService === "dedicated" ? storageZones : []),
     ...parsePlaces(config, "voterZones", emptyZones),
   ];
   const servers = storage.map(({ name: address, zone }) => ({
     address,
-    isWitness: witnesses.includes(zone),
+    isWitness: witnessZones.includes(zone),
     isNeverPromoted: nofailover.includes(zone) || nofailover.includes(address),
   }));
   const dataServers = servers.filter(({ isWitness }) => !isWitness).map(({ address }) => address);
@@ -164,7 +166,11 @@ function deploy(
   };
 }
 
-function parsePlaces(config: Config, setting: "nofailover" | "voterZones", known: string[]) {
+function parsePlaces(
+  config: Config,
+  setting: "nofailover" | `${"voter" | "witness"}Zones`,
+  known: string[],
+) {
   const names = new Set(config[setting] === "none" ? [] : config[setting].split(","));
   const unknown = [...names].find((name) => !known.includes(name));
   if (unknown === undefined) return names;

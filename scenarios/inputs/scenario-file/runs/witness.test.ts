@@ -15,3 +15,11 @@ duration: 10s`);
   for (const seed of seeds) t.is(run(seed), "holds", `seed ${seed}`);
   t.true(seeds.some((seed) => run(seed, { bug: "witness-reports-stale-position" }) === "broken"));
 });
+
+test("a relational witness is no standby, and must be in a zone with a server", async (t) => {
+  const parse = (settings: string) =>
+    parseScenario(`systems: [postgres]\nsettings: { synchronousStandbys: 2, ${settings} }`);
+  await t.notThrowsAsync(parse(""));
+  await t.throwsAsync(parse("witnessZones: c"), { message: /synchronousStandbys/ });
+  await t.throwsAsync(parse("witnessZones: d"), { message: /"d" for setting witnessZones/ });
+});

@@ -26,7 +26,7 @@ export const eventsBySystem = {
     consumer-resumed batch-failed records-discarded=records-put-aside shard-finished=shard-read-out`),
   dynamo: parseEvents("hint-stored=hint-kept peer-failed siblings-read"),
   cassandra: parseEvents(`write-acknowledged hint-delivered hint-dropped node-joining node-left
-    paxos-committed=paxos-agreed`),
+    paxos-committed=paxos-agreed index-queried=index-asked index-results-compared=index-compared`),
   mongodb: parseEvents(`election-won leadership-transferred=handed-over stepped-down rolled-back
     range-migrated=range-moved causal-read-waited=read-waits-for-its-session write-conflict
     transaction-retry-detected=transaction-known write-delayed-by-flow-control=write-slowed`),

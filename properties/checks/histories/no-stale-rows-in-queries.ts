@@ -1,10 +1,10 @@
-import type { Operation } from "../../../../sim/client/history.ts";
-import { itemName } from "../../../../sim/client/item-key.ts";
-import { counted } from "../../../../sim/parts/text/counted.ts";
-import { groupWritesByItem } from "../../../checks/histories/possible-writes.ts";
-import { splitTransactions } from "../../../checks/histories/single-item-operations.ts";
-import { classifyFreshness } from "../../../checks/staleness/freshness-by-value.ts";
-import { defineHistoryCheck } from "../../../property.ts";
+import type { Operation } from "../../../sim/client/history.ts";
+import { itemName } from "../../../sim/client/item-key.ts";
+import { counted } from "../../../sim/parts/text/counted.ts";
+import { defineHistoryCheck } from "../../property.ts";
+import { classifyFreshness } from "../staleness/freshness-by-value.ts";
+import { groupWritesByItem } from "./possible-writes.ts";
+import { splitTransactions } from "./single-item-operations.ts";
 
 /**
  * Rows that a query omits are not checked, because the history does not record each item's indexed

@@ -95,7 +95,11 @@ export const capacityChangeSchema = {
 };
 
 const timelineEntry = (action: string, value: object) => ({
-  ...mapping("An operator's action.", { at: reference("time"), [action]: value }),
+  ...mapping("An operator's action.", {
+    at: reference("time"),
+    [action]: value,
+    disabled: toggle("Leaves out the step, and changes nothing else."),
+  }),
   required: ["at", action],
 });
 

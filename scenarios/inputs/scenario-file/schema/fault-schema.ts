@@ -116,6 +116,7 @@ const operation = <Action extends string, Options extends object>(
     at: described("When the step starts.", reference("time")),
     ...({ [action]: value } as Record<Action, object>),
     ...options,
+    disabled: described("Leaves out the step, and changes nothing else.", { type: "boolean" }),
   }),
   required: ["at", action],
 });

@@ -1,7 +1,10 @@
 /**
- * Chooses the start time and the sleeps of each run, and repeats a run whose timing is in doubt, so
- * that neither a busy machine nor the date of a replay changes a verdict. A pause is real time in
- * which the command sent no request. It is simulated as a sleep once a second run confirms it.
+ * Chooses the start time and the sleeps of each run, so that neither a busy machine nor the date of a
+ * replay changes a verdict.
+ *
+ * A pause is real time in which the command sent no request. Either the program slept or the machine
+ * was slow, so the run is repeated. A pause that occurs again is confirmed, and is simulated as a
+ * sleep. The first run has no faults, and later runs start from its confirmed pauses.
  */
 
 import { formatMilliseconds } from "../../../aws/calls/call-fault.ts";
@@ -17,6 +20,7 @@ export type Timing = Pick<
 >;
 
 type TimedRun = ServedCalls & Pick<SeedRun, "failure">;
+type RunWithTiming<Run> = (timing: Timing) => Promise<Run>;
 
 export interface TimingPlan {
   /** The value of `--start` in Unix milliseconds. */
@@ -33,6 +37,7 @@ const maxRepeats = 3;
 const toConfirmedPauses = ({ pauses, sleeps }: TimedRun): Pauses =>
   new Map([...pauses].map(([n, { operation }]) => [n, { operation, ms: sleeps.get(n) ?? 0 }]));
 
+/** Finds a pause that the plan does not list, and that was not simulated at its full length. */
 const findShortenedPause = ({ pauses, sleeps }: TimedRun, listedSleeps: Sleeps) =>
   [...pauses].find(
     ([request, { ms }]) => !listedSleeps.has(request) && ms > (sleeps.get(request) ?? 0),
@@ -59,8 +64,8 @@ export class RunTiming {
   private faultFreeRun: TimedRun | undefined;
   /** The first run that failed, while the search is replaying and shrinking it. */
   private failedRun: TimedRun | undefined;
-  /** True while the seed of a replay command, which has --start and one seed, is running. */
-  private isReplay = false;
+  /** True while the seed of a replay command is running. */
+  private isReplayedSeed = false;
 
   constructor(plan: TimingPlan, now: () => Date) {
     this.plan = plan;
@@ -91,37 +96,35 @@ export class RunTiming {
     ];
   }
 
-  /** Once a run has failed, later runs keep its sleeps, so that they are comparable. */
-  async run<Run extends TimedRun>(
-    seed: number,
-    runWith: (timing: Timing) => Promise<Run>,
-  ): Promise<Run> {
+  async run<Run extends TimedRun>(seed: number, runWith: RunWithTiming<Run>): Promise<Run> {
     if (this.failedRun !== undefined) return this.runAfterFailure(this.failedRun, runWith);
-    const { givenStart, seeds, sleeps } = this.plan;
-    const hasReplayFlags = givenStart !== undefined && seeds.first === seeds.last;
-    this.isReplay = hasReplayFlags && seeds.first === seed;
-    const runWithMinSleep = (minSleepMs: number, earlierPauses?: Pauses) =>
-      this.runUntilConfirmed((pauses = earlierPauses) =>
-        runWith({ ...this.getTiming(pauses), minSleepMs }),
-      );
-    // Faults target the calls of the fault-free run, so a replay repeats that run first. Its sleeps
-    // may precede different requests than the listed sleeps, but they are at least as long.
-    const isReplayBaseline = hasReplayFlags && !this.isReplay;
-    const shortestSleepMs = Math.min(
-      minReplaySleepMs,
-      ...(isReplayBaseline ? sleeps.values() : []),
-    );
-    let run = await runWithMinSleep(hasReplayFlags ? shortestSleepMs : 0);
-    if (isReplayBaseline && run.failure !== undefined && findShortenedPause(run, sleeps))
-      run = await runWithMinSleep(0, run.pauses);
+    const { givenStart, seeds } = this.plan;
+    const isReplayCommand = givenStart !== undefined && seeds.first === seeds.last;
+    this.isReplayedSeed = isReplayCommand && seeds.first === seed;
+    const run =
+      isReplayCommand && !this.isReplayedSeed
+        ? await this.runBeforeReplay(runWith)
+        : await this.runUntilConfirmed(runWith, isReplayCommand ? minReplaySleepMs : 0);
     this.faultFreeRun ??= run;
     if (run.failure !== undefined) this.failedRun = run;
     return run;
   }
 
+  /**
+   * Faults target the calls of the fault-free run, so a replay repeats that run first. Its sleeps may
+   * precede different requests than the listed sleeps, but they are at least as long.
+   */
+  private async runBeforeReplay<Run extends TimedRun>(runWith: RunWithTiming<Run>): Promise<Run> {
+    const { sleeps } = this.plan;
+    const minSleepMs = Math.min(minReplaySleepMs, ...sleeps.values());
+    const run = await this.runUntilConfirmed(runWith, minSleepMs);
+    return this.mayHaveMissedSleep(run) ? this.runUntilConfirmed(runWith, 0, run.pauses) : run;
+  }
+
+  /** Later runs keep the sleeps of the run that failed, so that they are comparable. */
   private async runAfterFailure<Run extends TimedRun>(
     failedRun: TimedRun,
-    runWith: (timing: Timing) => Promise<Run>,
+    runWith: RunWithTiming<Run>,
   ): Promise<Run> {
     const runWithPauses = (pauses: Pauses) =>
       runWith({ ...this.getTiming(pauses), sleeps: this.sleeps });
@@ -133,33 +136,39 @@ export class RunTiming {
       : run;
   }
 
+  /** @param knownPauses the pauses to start from if no fault-free run has finished yet */
   private async runUntilConfirmed<Run extends TimedRun>(
-    runWithPauses: (earlierPauses: Pauses | undefined) => Promise<Run>,
+    runWith: RunWithTiming<Run>,
+    minSleepMs: number,
+    knownPauses?: Pauses,
   ): Promise<Run> {
-    const { faultFreeRun, plan } = this;
-    let run = await runWithPauses(faultFreeRun && toConfirmedPauses(faultFreeRun));
-    // A failure may come from a sleep that the program makes only after a fault.
-    let needsRepeat = Boolean(faultFreeRun && run.failure && findShortenedPause(run, plan.sleeps));
+    const { faultFreeRun } = this;
+    const runWithPauses = (pauses?: Pauses) => runWith({ ...this.getTiming(pauses), minSleepMs });
+    let run = await runWithPauses(faultFreeRun ? toConfirmedPauses(faultFreeRun) : knownPauses);
     let canConfirm = true;
     for (let repeats = 0; repeats < maxRepeats; repeats += 1) {
-      needsRepeat =
-        this.followMachineClock(run) || needsRepeat || (canConfirm && run.hasUnconfirmedSleep);
-      if (!needsRepeat) break;
+      const startedInPast = this.followMachineClock(run);
+      // A failure may come from a sleep that the program makes only after a fault.
+      const mayHaveNewSleep = repeats === 0 && faultFreeRun && this.mayHaveMissedSleep(run);
+      if (!startedInPast && !mayHaveNewSleep && !(canConfirm && run.hasUnconfirmedSleep)) break;
       const hadPassed = run.failure === undefined;
       run = await runWithPauses(run.pauses);
       // Concurrent calls arrive in a different order in each run, so two equal outcomes are enough.
       canConfirm = !run.hasOverlap || hadPassed !== (run.failure === undefined);
-      needsRepeat = false;
     }
     return run;
   }
 
+  private mayHaveMissedSleep(run: TimedRun): boolean {
+    return run.failure !== undefined && findShortenedPause(run, this.plan.sleeps) !== undefined;
+  }
+
   private describeIgnoredPause(): readonly string[] {
-    const { isReplay, failedRun, plan } = this;
-    const ignoredPause = isReplay && failedRun && findShortenedPause(failedRun, plan.sleeps);
-    if (!ignoredPause || ignoredPause[1].ms >= minReplaySleepMs) return [];
+    const { isReplayedSeed, failedRun, plan } = this;
+    const [request, pause] = (failedRun && findShortenedPause(failedRun, plan.sleeps)) ?? [];
+    if (!isReplayedSeed || pause === undefined || pause.ms >= minReplaySleepMs) return [];
     return [
-      `This replay did not simulate a pause of ${formatMilliseconds(ignoredPause[1].ms)} before request ${ignoredPause[0]}. If it is a new sleep, omit --start.`,
+      `This replay did not simulate a pause of ${formatMilliseconds(pause.ms)} before request ${request}. If it is a new sleep, omit --start.`,
     ];
   }
 

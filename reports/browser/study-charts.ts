@@ -2,14 +2,15 @@
 
 import * as Plot from "@observablehq/plot";
 import { measureText } from "../../properties/outcome/number-text.ts";
-import type { ChartMetric, ChartRun, StudyData } from "./study-protocol.ts";
+import type { ChartMetric, StudyData, VariedSetting } from "./study-protocol.ts";
 
 /** A run that the reader can select, in the units of the chart's scales. */
 export interface Target {
   readonly x: number;
   readonly y: number;
   readonly point: number;
-  readonly run: ChartRun;
+  readonly seed: number;
+  readonly isLowerBound: boolean;
 }
 
 export interface StudyChart {
@@ -22,9 +23,11 @@ export interface StudyChart {
   readonly options: Plot.PlotOptions;
 }
 
-export const seriesColors = "ok unknown b0 failed b1 b2 ink kill packet b3 faint"
-  .split(" ")
-  .map((name) => `var(--${name})`);
+/** The theme's variables are named after their main use. A study needs only their hues. */
+export const seriesColors = Object.values({
+  ...{ blue: "ok", amber: "unknown", teal: "b0", crimson: "failed", violet: "b1", olive: "b2" },
+  ...{ black: "ink", rose: "kill", lime: "packet", brown: "b3", gray: "faint" },
+}).map((variable) => `var(--${variable})`);
 const maxHeatMaps = 12;
 const characterWidth = 7;
 const frame = { height: 320, marginLeft: 64, marginRight: 28, marginTop: 28, marginBottom: 44 };
@@ -36,10 +39,20 @@ const shorten = (text: string, width: number): string => {
   return text.length > length ? `${text.slice(0, length / 2)}…${text.slice(1 - length / 2)}` : text;
 };
 /** Separates runs with equal values. The golden ratio spreads seeds evenly over ±0.5. */
-const getJitter = ([seed]: ChartRun): number => ((seed * 0.618034) % 1) - 0.5;
+const getJitter = (seed: number): number => ((seed * 0.618034) % 1) - 0.5;
 
 const listSpreads = ({ points }: StudyData, { spreads }: ChartMetric) =>
   spreads.flatMap((spread, point) => (spread ? [{ point, ...points[point]!, ...spread }] : []));
+
+const listRuns = ({ spreads }: ChartMetric) =>
+  spreads.flatMap((spread, point) =>
+    (spread?.runs ?? []).map(([seed, value, mark]) => ({
+      point,
+      seed,
+      value,
+      isLowerBound: !!mark,
+    })),
+  );
 
 function createMetricScale({ label, unit, spreads }: ChartMetric, ticks: number) {
   const ends = spreads.flatMap((spread) => (spread ? [spread.min, spread.max] : []));
@@ -60,13 +73,13 @@ function createMetricScale({ label, unit, spreads }: ChartMetric, ticks: number)
 }
 
 /** Varied values need not be numbers, so they are evenly spaced. Crowded labels are left out. */
-function createValueScale([label, values]: StudyData["vary"][number], width: number) {
+function createValueScale({ name, values }: VariedSetting, width: number) {
   const labels = values.map((value) => shorten(value, 112));
   const needed = (Math.max(...labels.map(({ length }) => length)) + 1) * characterWidth;
   const step = Math.max(1, Math.ceil((needed * values.length) / width));
   return {
     ...axis,
-    label,
+    label: name,
     labelAnchor: "center" as const,
     domain: [-0.5, values.length - 0.5],
     ticks: [...values.keys()].filter((index) => index % step === 0),
@@ -76,30 +89,33 @@ function createValueScale([label, values]: StudyData["vary"][number], width: num
 
 const drawRuns = (targets: readonly Target[], color: (target: Target) => string | undefined) => [
   Plot.dot(
-    targets.filter(({ run }) => !run[2]),
+    targets.filter(({ isLowerBound }) => !isLowerBound),
     { x: "x", y: "y", r: 3, fill: color, fillOpacity: 0.55 },
   ),
   Plot.dot(
-    targets.filter(({ run }) => run[2]),
+    targets.filter(({ isLowerBound }) => isLowerBound),
     { x: "x", y: "y", r: 4, stroke: color, symbol: "triangle", className: "lower-bounds" },
   ),
 ];
 
 const describeRuns = (targets: readonly Target[]): string =>
-  `Each dot is one run.${targets.some(({ run }) => run[2]) ? " A triangle is a lower bound: the true value may be higher." : ""}`;
+  `Each dot is one run.${targets.some(({ isLowerBound }) => isLowerBound) ? " A triangle is a lower bound: the true value may be higher." : ""}`;
 
 function createTrend(data: StudyData, metric: ChartMetric, width: number): StudyChart[] {
-  const { points, vary } = data;
+  const { points } = data;
+  const [varied] = data.vary;
   const legend = listDistinct(points.map(({ series }) => series));
-  if (vary[0] === undefined || legend.length > seriesColors.length) return [];
+  if (varied === undefined || legend.length > seriesColors.length) return [];
   const slot = Math.min(0.12, 0.7 / legend.length);
   const getSeries = (point: number) => legend.indexOf(points[point]!.series);
   const getX = (point: number) =>
     points[point]!.position[0]! + (getSeries(point) - (legend.length - 1) / 2) * slot;
   const stroke = ({ point }: { point: number }) => seriesColors[getSeries(point)];
-  const targets = listSpreads(data, metric).flatMap(({ point, runs }) =>
-    runs.map((run) => ({ point, run, x: getX(point) + getJitter(run) * slot * 0.7, y: run[1] })),
-  );
+  const targets = listRuns(metric).map((run) => ({
+    ...run,
+    x: getX(run.point) + getJitter(run.seed) * slot * 0.7,
+    y: run.value,
+  }));
   // A point without the metric stays in the list, so that it interrupts the line.
   const rows = metric.spreads.map((spread, point) => ({ point, x: getX(point), ...spread }));
   const measured = new Set(targets.map(({ point }) => getSeries(point)));
@@ -118,8 +134,8 @@ function createTrend(data: StudyData, metric: ChartMetric, width: number): Study
     drawRuns(targets, stroke),
     Plot.text(missing, { x: "x", text: () => "not measured", rotate: -90, fill: stroke }),
   ];
-  const [x, y] = [createValueScale(vary[0], width - 92), createMetricScale(metric, 5)];
-  const title = `${metric.label} by ${vary[0][0]}`;
+  const [x, y] = [createValueScale(varied, width - 92), createMetricScale(metric, 5)];
+  const title = `${metric.label} by ${varied.name}`;
   const caption = `${describeRuns(targets)} Lines join the medians and span the range. The values are evenly spaced.`;
   return [
     { kind: "trend", title, caption, legend: keys, targets, options: { ...frame, x, y, marks } },
@@ -133,8 +149,12 @@ function createHeatMaps(data: StudyData, metric: ChartMetric, width: number): St
   const medians = listSpreads(data, metric).map(({ p50 }) => p50);
   const [min, max] = [Math.min(...medians), Math.max(...medians)];
   const [low, high] = [min, max].map((value) => measureText({ value, unit: metric.unit }));
-  const marginLeft = 16 + characterWidth * Math.min(16, Math.max(...rows[1].map((v) => v.length)));
-  const hasText = (width - marginLeft) / columns[1].length >= 52;
+  const labelLength = Math.max(...rows.values.map(({ length }) => length));
+  const marginLeft = 16 + characterWidth * Math.min(16, labelLength);
+  const worstRuns = listRuns(metric).filter(
+    (it) => it.seed === metric.spreads[it.point]!.worstSeed,
+  );
+  const hasText = (width - marginLeft) / columns.values.length >= 52;
   return panels.map((name) => {
     const cells = data.points.flatMap(({ panel, position: [x = 0, y = 0] }, point) =>
       panel === name ? [{ point, x, y, ...metric.spreads[point] }] : [],
@@ -153,15 +173,15 @@ function createHeatMaps(data: StudyData, metric: ChartMetric, width: number): St
     ];
     return {
       kind: "heat-map",
-      title: `${metric.label} by ${columns[0]} and ${rows[0]}${name && `: ${name}`}`,
+      title: `${metric.label} by ${columns.name} and ${rows.name}${name && `: ${name}`}`,
       caption: `Each cell is a median, from ${low} (faintest) to ${high} (strongest).`,
       legend: [],
-      targets: cells.flatMap(({ runs = [], worstSeed, point, x, y }) =>
-        runs.filter(([seed]) => seed === worstSeed).map((run) => ({ point, x, y, run })),
+      targets: cells.flatMap(({ point, x, y }) =>
+        worstRuns.filter((run) => run.point === point).map((run) => ({ ...run, x, y })),
       ),
       options: {
         ...frame,
-        height: 72 + 40 * rows[1].length,
+        height: 72 + 40 * rows.values.length,
         marginLeft,
         marginRight: 0,
         x: createValueScale(columns, width - marginLeft),
@@ -176,9 +196,11 @@ function createHeatMaps(data: StudyData, metric: ChartMetric, width: number): St
 function createDistribution(data: StudyData, metric: ChartMetric, width: number): StudyChart {
   const { points } = data;
   const spreads = listSpreads(data, metric);
-  const targets = spreads.flatMap(({ point, runs }) =>
-    runs.map((run) => ({ point, run, x: run[1], y: point + getJitter(run) * 0.3 })),
-  );
+  const targets = listRuns(metric).map((run) => ({
+    ...run,
+    x: run.value,
+    y: run.point + getJitter(run.seed) * 0.3,
+  }));
   const wraps = points.some(({ label }) => label.length * characterWidth > width - 150);
   const labels = points.map(({ label }, point) => {
     const spread = metric.spreads[point];
@@ -219,12 +241,10 @@ function createTradeOff(data: StudyData, against: string | undefined, width: num
     data.metrics.find((metric) => metric.name === name),
   );
   if (stale === undefined || other === undefined) return [];
-  const targets = listSpreads(data, stale).flatMap(({ point, runs }) => {
-    const others = new Map(other.spreads[point]?.runs.map((run) => [run[0], run]));
-    return runs.flatMap(([seed, y]) => {
-      const run = others.get(seed);
-      return run ? [{ point, run, x: run[1], y }] : [];
-    });
+  const otherRuns = new Map(listRuns(other).map((run) => [`${run.point} ${run.seed}`, run]));
+  const targets = listRuns(stale).flatMap(({ point, seed, value }) => {
+    const run = otherRuns.get(`${point} ${seed}`);
+    return run ? [{ ...run, x: run.value, y: value }] : [];
   });
   const names = (["label", "series", "panel"] as const)
     .map((key) => data.points.map((point) => point[key]))

@@ -1,5 +1,6 @@
 /** The data that a study's page embeds for its charts. */
 
+/** A tuple keeps the page small. */
 export type ChartRun = readonly [seed: number, value: number, isLowerBound?: 1];
 
 /** One metric at one point. The statistics cover every run, even if `runs` is a sample. */
@@ -32,8 +33,13 @@ export interface ChartPoint {
   readonly replay: readonly [beforeSeed: string, afterSeed: string];
 }
 
+export interface VariedSetting {
+  readonly name: string;
+  readonly values: readonly string[];
+}
+
 export interface StudyData {
-  readonly vary: readonly (readonly [name: string, values: readonly string[]])[];
+  readonly vary: readonly VariedSetting[];
   readonly points: readonly ChartPoint[];
   readonly metrics: readonly ChartMetric[];
   /** The names of the metric of stale reads, and of the metrics to plot it against. */

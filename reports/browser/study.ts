@@ -28,7 +28,7 @@ function select(
 ): void {
   selected = { point, seed };
   const { spreads, unit } = getMetric();
-  const runs = spreads[point]?.runs.toSorted((one, other) => other[1] - one[1]) ?? [];
+  const runs = spreads[point]?.runs.toSorted(([, one], [, other]) => other - one) ?? [];
   const options = runs.map(
     ([each, value, isBound]) =>
       new Option(`seed ${each}: ${isBound ? "≥ " : ""}${measureText({ value, unit })}`, `${each}`),
@@ -83,13 +83,13 @@ function createFigure(chart: StudyChart): HTMLElement {
       .map(locate)
       .map(({ cx, cy }) => Math.hypot(left + cx - clientX, top + cy - clientY));
     const nearest = targets[distances.indexOf(Math.min(...distances))];
-    if (nearest) select(nearest.point, nearest.run[0]);
+    if (nearest) select(nearest.point, nearest.seed);
   };
   markers.push(() => {
     svg.querySelector(".selected-run")?.remove();
     const isCell = kind === "heat-map";
     const target = targets.find(
-      ({ point, run }) => point === selected.point && (isCell || run[0] === selected.seed),
+      ({ point, seed }) => point === selected.point && (isCell || seed === selected.seed),
     );
     const size = isCell ? { rx: 34, ry: 15 } : { rx: 7, ry: 7 };
     if (target) appendSvg(svg, "ellipse", { class: "selected-run", ...size, ...locate(target) });

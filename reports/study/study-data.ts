@@ -76,7 +76,7 @@ export function selectStudyData(study: Study, formatReplay: FormatReplay) {
       .filter(Boolean)
       .join(", ");
   const data: StudyData = {
-    vary,
+    vary: vary.map(([name, values]) => ({ name, values })),
     metrics,
     tradeOff,
     selected: { point: indexes.indexOf(worst.point), seed: worst.seed },

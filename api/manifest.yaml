@@ -306,7 +306,7 @@ properties/dynamodb/recorders/committed-records:
 properties/dynamodb/recorders/consumer-progress:
   properties/systems/dynamodb/recorders/consumer-progress.ts: watchConsumers
 properties/dynamodb/recorders/gauge:
-  properties/systems/dynamodb/recorders/gauge.ts: type Gauge, type ReplicaMove
+  properties/systems/dynamodb/recorders/gauge.ts: type Gauge, type ReplicaStep as ReplicaMove
 properties/dynamodb/recorders/group-figures:
   properties/systems/dynamodb/recorders/group-metrics.ts: type GroupMetricsRecorder as GroupFigures
   api/compat/measures.ts: recordGroupFigures
@@ -832,7 +832,7 @@ properties/recording/commit-latency:
 properties/recording/committed-records:
   properties/systems/dynamodb/recorders/committed-records.ts: type CommittedRecords as Committed, followCommitted, isItemRecord as isOfAnItem, type LogCursors as LookedAt, readNewlyCommitted as newlyCommitted
 properties/recording/gauge:
-  properties/systems/dynamodb/recorders/gauge.ts: type Gauge, type ReplicaMove
+  properties/systems/dynamodb/recorders/gauge.ts: type Gauge, type ReplicaStep as ReplicaMove
 properties/recording/group-figures:
   properties/systems/dynamodb/recorders/group-metrics.ts: type GroupMetricsRecorder as GroupFigures
   api/compat/measures.ts: recordGroupFigures

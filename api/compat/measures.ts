@@ -24,7 +24,7 @@ import {
   countSizeLimitErrors,
 } from "../../properties/systems/dynamodb/measures.ts";
 import { computePathMetrics } from "../../properties/systems/dynamodb/path-metrics.ts";
-import { gaugeArrivalOrder as presentGaugeArrivalOrder } from "../../properties/systems/dynamodb/recorders/arrival-order.ts";
+import { createArrivalOrderGauge } from "../../properties/systems/dynamodb/recorders/arrival-order.ts";
 import { recordGroupMetrics } from "../../properties/systems/dynamodb/recorders/group-metrics.ts";
 import { createIndexGauge } from "../../properties/systems/dynamodb/recorders/gsi-lag.ts";
 import { createHealingGauge } from "../../properties/systems/dynamodb/recorders/healing-times.ts";
@@ -81,7 +81,7 @@ export const callFigures = adapt(computeRequestMetrics);
 export const capacityFigures = adapt(withPeakCost(computeCapacityMetrics));
 export const dnsMeasures = adapt(computeDnsMetrics);
 export const dynamodbMeasures = adapt(withPeakCost(computeDynamodbMetrics));
-export const gaugeArrivalOrder = adaptRecorder(presentGaugeArrivalOrder);
+export const gaugeArrivalOrder = adaptRecorder(createArrivalOrderGauge);
 export const gaugeHealing = adaptRecorder(createHealingGauge);
 export const gaugeIndexes = adaptRecorder(createIndexGauge);
 export const gaugeServing = adaptRecorder(createServingOverlapGauge);

@@ -34,11 +34,11 @@ function computeShortfall(writes: readonly Operation[], finalRead: FinalValue): 
     return Math.max(0, min - finalValue, hasUpperBound ? finalValue - max : 0);
   };
   return bases.reduce(
-    (least, base) =>
-      least === 0
+    (min, base) =>
+      min === 0
         ? 0
         : Math.min(
-            least,
+            min,
             measure(Number(base.argument ?? 0), getStart(base), getEffectDeadline(base)),
           ),
     mayBeUnset

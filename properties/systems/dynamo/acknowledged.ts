@@ -26,9 +26,9 @@ export interface WrittenVersion {
 export function readAcknowledged(): (step: Step) => readonly WrittenVersion[] {
   const pending = new Map<string, WrittenVersion>();
   return (step) => {
-    const move = step.by(node);
-    if (move === undefined) return none;
-    const { actor, effects } = move;
+    const roleStep = step.by(node);
+    if (roleStep === undefined) return none;
+    const { actor, effects } = roleStep;
     let acknowledged: WrittenVersion[] | undefined;
     for (const effect of effects) {
       if (effect.kind === "persist" && effect.record.kind === "keep") {

@@ -135,10 +135,10 @@ function recordDynamoVersions(): VersionRecorder {
       watches: [node],
       subscriptions: [subscribe(node, { effects: ["persist"] })],
       onStep(step) {
-        const move = step.by(node);
-        if (move === undefined || stamps.size >= maxStamps) return;
-        const { coordinated, setup, self } = move.actor.state;
-        for (const effect of move.effects) {
+        const roleStep = step.by(node);
+        if (roleStep === undefined || stamps.size >= maxStamps) return;
+        const { coordinated, setup, self } = roleStep.actor.state;
+        for (const effect of roleStep.effects) {
           // A coordinator starts a write by persisting the new version and notifying itself.
           if (effect.kind !== "persist" || effect.record.kind !== "keep") continue;
           const { tell: ack } = effect.record;

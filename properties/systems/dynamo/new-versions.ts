@@ -13,12 +13,12 @@ export interface NewVersion {
 
 /** Returns the version that this step created but has not yet flushed, or undefined. */
 export function findCreatedVersion(step: Step): NewVersion | undefined {
-  const move = step.by(node);
-  if (move === undefined) return undefined;
-  for (const effect of move.effects) {
+  const roleStep = step.by(node);
+  if (roleStep === undefined) return undefined;
+  for (const effect of roleStep.effects) {
     const created =
       effect.kind === "persist"
-        ? getCoordinatorVersion(move.actor.address, effect.record)
+        ? getCoordinatorVersion(roleStep.actor.address, effect.record)
         : undefined;
     if (created !== undefined) return created;
   }
@@ -30,10 +30,10 @@ export function findCreatedVersion(step: Step): NewVersion | undefined {
  * machine knows the version and a crash discards it.
  */
 export function findStoredVersion(step: Step): NewVersion | undefined {
-  const move = step.by(node);
-  const event = move?.event;
+  const roleStep = step.by(node);
+  const event = roleStep?.event;
   return event?.kind === "persisted"
-    ? getCoordinatorVersion(move!.actor.address, event.record)
+    ? getCoordinatorVersion(roleStep!.actor.address, event.record)
     : undefined;
 }
 

@@ -24,15 +24,15 @@ export function readCommits(): CommitReader {
   const singlePartition = followSinglePartitionWrites();
   const read: CommitReader = (step) => {
     singlePartition.observe(step);
-    const move = step.by(replica);
-    if (move === undefined) return noWrites;
-    const { state } = move.actor;
+    const roleStep = step.by(replica);
+    if (roleStep === undefined) return noWrites;
+    const { state } = roleStep.actor;
     const records = readNewlyCommitted(cursors, state);
     if (records.length === 0) return noWrites;
     const writes: CommittedWrite[] = [];
     for (const record of records) {
       const charge = () =>
-        findResponseCharge(move.effects, record) ?? computeChargeFromLog(state, record);
+        findResponseCharge(roleStep.effects, record) ?? computeChargeFromLog(state, record);
       const { request, lsn: position, value } = record;
       writes.push({ request, position, value, charge });
       if (state.setup.transactions === undefined) continue;
@@ -80,13 +80,13 @@ function followSinglePartitionWrites() {
   const clientRequests = new Map<number, number>();
   return {
     observe(step: Step): void {
-      const move = step.by(transactionCoordinator);
-      if (move === undefined) return;
-      for (const effect of move.effects) {
+      const roleStep = step.by(transactionCoordinator);
+      if (roleStep === undefined) return;
+      for (const effect of roleStep.effects) {
         if (effect.kind !== "send" || effect.message.kind !== "write-together") continue;
         const { request } = effect.message;
         // The kind "at-once" denotes a single-partition transaction.
-        const purpose = move.actor.state.pendingRequests.get(request)?.about;
+        const purpose = roleStep.actor.state.pendingRequests.get(request)?.about;
         if (purpose?.kind === "at-once") clientRequests.set(request, purpose.client.request);
       }
     },
@@ -126,11 +126,12 @@ export function followTransactionWrites(): (
     else prepared.delete(itemId);
     // The timestamp of the delete or write in this record. `extras.made` is set if the record left
     // the value unchanged.
-    const writeStamp = deleteStamp ?? (extras?.made === undefined ? extras?.stamp : undefined);
+    const writeTimestamp = deleteStamp ?? (extras?.made === undefined ? extras?.stamp : undefined);
     // A part is a transaction's action on one item. Find the part that has this timestamp and is no
     // longer prepared.
     const part = previouslyPrepared.find(
-      ({ id, stamp }) => stamp === writeStamp && stillPrepared.every((other) => other.id !== id),
+      ({ id, stamp }) =>
+        stamp === writeTimestamp && stillPrepared.every((other) => other.id !== id),
     );
     if (part === undefined) return undefined;
     const { partition, sort } = parseItemKey(key);

@@ -26,9 +26,9 @@ export interface Acknowledged {
 export function readAcknowledged(): (step: Step) => readonly Acknowledged[] {
   const pending = new Map<RequestId, Omit<Acknowledged, "at" | "request">>();
   return (step) => {
-    const move = step.by(member);
-    if (move === undefined) return none;
-    const { event, effects, actor } = move;
+    const roleStep = step.by(member);
+    if (roleStep === undefined) return none;
+    const { event, effects, actor } = roleStep;
     if (event?.kind === "message" && event.message.kind === "ask") {
       const { request } = event.message;
       const concern = resolveConcern(request, actor.state);

@@ -44,10 +44,10 @@ export function recordMongodb(): Recorder {
         subscribe(member, { receives: ["ask"], events: ["persisted"], sends: responseKinds }),
       ],
       onStep(step) {
-        const move = step.by(member);
-        if (move === undefined) return;
-        const { state } = move.actor;
-        const { event } = move;
+        const roleStep = step.by(member);
+        if (roleStep === undefined) return;
+        const { state } = roleStep.actor;
+        const { event } = roleStep;
         if (event?.kind === "message" && event.message.kind === "ask")
           ledger.receive(event.message.request);
         for (const { request, at, isWrite } of acknowledged(step))

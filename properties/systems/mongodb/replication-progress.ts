@@ -7,7 +7,7 @@ import { toOpTime } from "./entry-times.ts";
 import type { OplogTree } from "./oplog-tree.ts";
 
 /** One step of a member: the event that it handled, its effects, and the member itself. */
-export type MemberMove = RoleStep<MemberState, MongoMessage, MongoRecord>;
+export type MemberStep = RoleStep<MemberState, MongoMessage, MongoRecord>;
 
 /**
  * Tracks which members have received an entry and which have journaled it, regardless of what they report.
@@ -20,10 +20,10 @@ export class ReplicationProgress {
     journal: new Map<Address, number[]>(),
   };
 
-  record(move: MemberMove, tree: OplogTree): void {
-    const { address, state } = move.actor;
+  record(step: MemberStep, tree: OplogTree): void {
+    const { address, state } = step.actor;
     extend(this.ends.memory, address, state.last, tree);
-    for (const record of listDurableRecords(move)) {
+    for (const record of listDurableRecords(step)) {
       if (record.kind === "checkpoint") extend(this.ends.journal, address, record.data.at, tree);
       if (record.kind !== "checkpoint" && record.kind !== "entries") continue;
       const last = record.entries.at(-1);

@@ -7,8 +7,8 @@ import type { CommitLevel } from "../../../sim/systems/relational/settings.ts";
 import type { ServerState } from "../../../sim/systems/relational/state.ts";
 import type { RoleStep, Step } from "../../property.ts";
 
-/** One event that a server handled, and its effects. A move without an event is a start. */
-export type ServerMove = RoleStep<ServerState, RelationalMessage, DiskRecord>;
+/** One event that a server handled, and its effects. A step without an event is a start. */
+export type ServerStep = RoleStep<ServerState, RelationalMessage, DiskRecord>;
 
 export interface Acknowledged {
   readonly request: RequestId;
@@ -26,9 +26,9 @@ const writeKinds = new Set(["put", "update", "delete", "transact-write", "commit
 export function readAcknowledged(): (step: Step) => readonly Acknowledged[] {
   const pendingLevels = new Map<RequestId, CommitLevel>();
   return (step) => {
-    const move = step.by(server);
-    if (move === undefined) return none;
-    const { event, effects, actor } = move;
+    const roleStep = step.by(server);
+    if (roleStep === undefined) return none;
+    const { event, effects, actor } = roleStep;
     // A canceled commit no longer waits for standbys.
     if (event?.kind === "message" && event.message.kind === "cancel") {
       const { request } = event.message;

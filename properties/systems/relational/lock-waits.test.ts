@@ -4,7 +4,7 @@ import { trackLockWaits } from "./lock-waits.ts";
 type Move = Parameters<ReturnType<typeof trackLockWaits>["after"]>[0];
 
 /** Builds a server step with the given wait start time for each transaction. */
-const createMove = (
+const createStep = (
   address: string,
   at: number,
   waiting: Readonly<Record<number, number>>,
@@ -23,23 +23,23 @@ const createMove = (
 
 test("a wait lasts until its transaction gets the lock, regardless of other servers' steps", (t) => {
   const { after, found } = trackLockWaits();
-  after(createMove("primary", 100, { 1: 100 }, "lock-waited-for"), 100);
-  after(createMove("standby", 200, {}), 200);
-  after(createMove("primary", 1_100, {}), 1_100);
+  after(createStep("primary", 100, { 1: 100 }, "lock-waited-for"), 100);
+  after(createStep("standby", 200, {}), 200);
+  after(createStep("primary", 1_100, {}), 1_100);
   t.deepEqual([found.values.size, found.values.quantile(1)], [1, 1_000]);
 });
 
 test("a wait that a crash cuts off is not counted after the restart", (t) => {
   const { after, found } = trackLockWaits();
-  after(createMove("primary", 100, { 1: 100 }, "lock-waited-for"), 100);
-  after({ ...createMove("primary", 9_000, {}), event: undefined } as Move, 9_000);
-  after(createMove("primary", 9_100, {}), 9_100);
+  after(createStep("primary", 100, { 1: 100 }, "lock-waited-for"), 100);
+  after({ ...createStep("primary", 9_000, {}), event: undefined } as Move, 9_000);
+  after(createStep("primary", 9_100, {}), 9_100);
   t.is(found.values.size, 0);
 });
 
 test("a wait that only the final healing ended has no upper bound", (t) => {
   const { after, found } = trackLockWaits({ from: 50, healedAt: 1_000 });
-  after(createMove("primary", 100, { 1: 100 }, "lock-waited-for"), 100);
-  after(createMove("primary", 1_100, {}), 1_100);
+  after(createStep("primary", 100, { 1: 100 }, "lock-waited-for"), 100);
+  after(createStep("primary", 1_100, {}), 1_100);
   t.like(found.measure("lockWait").lockWaitMax, { lower: 1, upper: null });
 });

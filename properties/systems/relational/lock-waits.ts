@@ -4,7 +4,7 @@ import type { Address } from "../../../sim/kernel/role.ts";
 import type { LocalTime } from "../../../sim/kernel/time.ts";
 import { LagSeries } from "../../metrics/lag-series.ts";
 import type { PermanentFaults } from "../../recorders/forced-healing.ts";
-import type { ServerMove } from "./acknowledged.ts";
+import type { ServerStep } from "./acknowledged.ts";
 
 /** Call `after` with every step of a server. `found` collects the durations of the finished waits. */
 export function trackLockWaits(permanent?: PermanentFaults) {
@@ -13,7 +13,7 @@ export function trackLockWaits(permanent?: PermanentFaults) {
   const waits = new Map<Address, Map<number, LocalTime>>();
   return {
     found,
-    after({ event, effects, actor }: ServerMove, now: number): void {
+    after({ event, effects, actor }: ServerStep, now: number): void {
       // A step without an event is a restart. Waits that the crash cut off have no duration.
       if (event === undefined) return void waits.delete(actor.address);
       const hasNewWait = effects.some(

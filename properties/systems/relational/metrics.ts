@@ -34,14 +34,14 @@ export function recordRelational(permanent?: PermanentFaults): Recorder {
     observer: {
       watches: [server],
       onStep(step, { now }) {
-        const move = step.by(server);
-        if (move === undefined) return;
-        const { event } = move;
+        const roleStep = step.by(server);
+        if (roleStep === undefined) return;
+        const { event } = roleStep;
         if (event?.kind === "message" && event.message.kind === "ask")
           ledger.receive(event.message.request);
         for (const { request, position } of acknowledged(step))
           ledger.acknowledge(position, request);
-        lockWaits.after(move, now);
+        lockWaits.after(roleStep, now);
         if (event?.kind !== "persisted" || event.record.kind !== "rewound") return;
         for (const record of event.record.lost) {
           if (record.changes.length > 0) ledger.rollBack(toWalPosition(record));

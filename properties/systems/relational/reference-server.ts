@@ -21,7 +21,7 @@ import {
   type ItemContent,
   isSameContent,
 } from "../../checks/rules/expected-write.ts";
-import type { ServerMove } from "./acknowledged.ts";
+import type { ServerStep } from "./acknowledged.ts";
 import { checkJobCommit, checkPage, listActions } from "./expected-results.ts";
 import { ReferenceRows } from "./reference-rows.ts";
 import { ReferenceTransaction } from "./reference-transaction.ts";
@@ -44,7 +44,7 @@ export class ReferenceServer {
   private readonly committed = new Set<number>();
   private readonly keysToCompare = new Set<string>();
 
-  check(serverStep: ServerMove, countCheck: () => void): string | undefined {
+  check(serverStep: ServerStep, countCheck: () => void): string | undefined {
     const { event, effects, actor } = serverStep;
     const { state } = actor;
     this.followLog(serverStep);
@@ -82,7 +82,7 @@ export class ReferenceServer {
   }
 
   /** Replays the server's new log records, and starts over after a start, a demotion or a rewind. */
-  private followLog({ actor: { state }, event, effects }: ServerMove): void {
+  private followLog({ actor: { state }, event, effects }: ServerStep): void {
     const { wal, primaryState, applied, database } = state;
     const isDemoted =
       this.isPrimary &&

@@ -5,7 +5,7 @@
 
 import type { Address } from "../../../sim/kernel/role.ts";
 import type { LocalTime } from "../../../sim/kernel/time.ts";
-import type { ServerMove } from "./acknowledged.ts";
+import type { ServerStep } from "./acknowledged.ts";
 
 interface PrimaryProgress {
   /** The flushed position that each standby has reported. */
@@ -20,7 +20,7 @@ interface PrimaryProgress {
  * Creates a tracker for one run. Call it with every step of a server; it returns true while
  * replication is asynchronous.
  */
-export function trackSemiSyncFallback(): (move: ServerMove) => boolean {
+export function trackSemiSyncFallback(): (step: ServerStep) => boolean {
   const primaries = new Map<Address, PrimaryProgress>();
   return ({ event, actor }) => {
     const { address, state } = actor;

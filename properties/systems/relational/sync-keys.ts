@@ -5,7 +5,7 @@ import type { Config } from "../../../sim/systems/relational/settings.ts";
 import type { ServerSetup } from "../../../sim/systems/relational/state.ts";
 import type { SyncKey } from "../../../sim/systems/relational/sync-key.ts";
 import { listDurableRecords } from "../../checks/durable-records.ts";
-import type { ServerMove } from "./acknowledged.ts";
+import type { ServerStep } from "./acknowledged.ts";
 
 export const isManagedByPatroni = ({ replicationMode, synchronousStandbys }: Config): boolean =>
   synchronousStandbys > 0 && (replicationMode === "on" || replicationMode === "quorum");
@@ -22,10 +22,10 @@ export class SyncKeyHistory {
   /** The timelines that have a key on a majority's disks. */
   private readonly storedByMajority = new Set<number>();
 
-  record(move: ServerMove): void {
-    const { address, state } = move.actor;
+  record(step: ServerStep): void {
+    const { address, state } = step.actor;
     if (!isManagedByPatroni(state.setup.config)) return;
-    for (const record of listDurableRecords(move)) {
+    for (const record of listDurableRecords(step)) {
       const key = record.kind === "locked" ? record.renew.syncKey : undefined;
       if (key === undefined) continue;
       const entries = this.timelines.get(key.timeline) ?? [];

@@ -14,19 +14,19 @@ import type { CommitReader, CommittedWrite, SystemChecks } from "../../system-ch
 const readCommits = (): CommitReader => {
   const reported = new Set<number>();
   return (step) => {
-    const move = step.by(store);
-    if (move === undefined) return noCommits;
-    if (move.event === undefined) {
+    const roleStep = step.by(store);
+    if (roleStep === undefined) return noCommits;
+    if (roleStep.event === undefined) {
       // A write can survive a crash although its flush was never reported.
-      const survivors = listLoggedWrites(move.actor.disk.map(({ write }) => write));
+      const survivors = listLoggedWrites(roleStep.actor.disk.map(({ write }) => write));
       const unreported = survivors.filter(({ request }) => !reported.has(request));
       for (const { request } of unreported) reported.add(request);
       return unreported;
     }
-    if (move.event.kind !== "persisted") return noCommits;
-    const { request } = move.event.record.write;
+    if (roleStep.event.kind !== "persisted") return noCommits;
+    const { request } = roleStep.event.record.write;
     reported.add(request);
-    return move.effects.flatMap((effect) => {
+    return roleStep.effects.flatMap((effect) => {
       if (effect.kind !== "send" || effect.message.kind !== "done") return [];
       const { version: position } = effect.message;
       return position === undefined ? [] : [{ request, position }];

@@ -58,8 +58,8 @@ export const clientDriver: Role<DriverState, CassandraMessage, never, DriverSetu
       ring: cluster.members.filter((node) => !cluster.joining.includes(node)).join(" "),
       live: [],
       sessions: new Map(),
-      stamps: new Map(),
-      olderStamps: new Map(),
+      timestamps: new Map(),
+      olderTimestamps: new Map(),
       received: createDuplicateFilter(),
       roundRobin: 0,
     };
@@ -145,11 +145,12 @@ function assignTimestamp(
   at: LocalTime,
   effects: DriverEffects,
 ): number {
-  const { stamps, olderStamps, setup } = state;
+  const { timestamps, olderTimestamps, setup } = state;
   session.clock ??= createTimestampClock(setup.config, effects);
-  const stamp = stamps.get(retryOf) ?? olderStamps.get(retryOf) ?? nextTimestamp(session.clock, at);
-  stamps.set(retryOf, stamp);
-  if (stamps.size >= maxRememberedTimestamps)
-    [state.olderStamps, state.stamps] = [stamps, new Map()];
-  return stamp;
+  const timestamp =
+    timestamps.get(retryOf) ?? olderTimestamps.get(retryOf) ?? nextTimestamp(session.clock, at);
+  timestamps.set(retryOf, timestamp);
+  if (timestamps.size >= maxRememberedTimestamps)
+    [state.olderTimestamps, state.timestamps] = [timestamps, new Map()];
+  return timestamp;
 }

@@ -52,9 +52,9 @@ export interface DriverState {
   /** The nodes on the ring whose pools are open. */
   live: readonly Address[];
   readonly sessions: Map<Address, Session>;
-  /** Recent timestamps by the ID of the first attempt. A full `stamps` replaces `olderStamps`. */
-  stamps: Map<RequestId, number>;
-  olderStamps: Map<RequestId, number>;
+  /** Recent timestamps by the ID of the first attempt. A full `stamps` replaces `olderTimestamps`. */
+  timestamps: Map<RequestId, number>;
+  olderTimestamps: Map<RequestId, number>;
   /** Recent request IDs, used to ignore network duplicates. */
   readonly received: DuplicateFilter;
   /** The round-robin counter for nodes that are not replicas. */

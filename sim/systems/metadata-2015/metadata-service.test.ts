@@ -39,9 +39,9 @@ test("a disruption that affects all servers permanently overloads a service with
   const storm = { servers: 30, config: { metadataCores: 1 }, faults: [apart(20, 22)] };
   const simulation = runFleet(seconds(120), storm);
   t.true(statesOf(simulation).every(({ serving }) => !serving));
-  const calm = runFleet(seconds(120), { ...storm, faults: [] });
+  const faultFree = runFleet(seconds(120), { ...storm, faults: [] });
   t.true(
-    statesOf(calm).every(({ serving }) => serving),
+    statesOf(faultFree).every(({ serving }) => serving),
     "no disruption, no storm",
   );
 });

@@ -90,10 +90,10 @@ export function replicaSet(
     },
     persist: (record) => later(ms(0.1), () => tell(self, { kind: "persisted", record })),
     checkpoint: (record) => later(ms(0.1), () => tell(self, { kind: "persisted", record })),
-    setTimer(timer, least, most) {
+    setTimer(timer, min, max) {
       const number = ++turn;
       timers.set(`${self} ${timer}`, number);
-      later(least + (memberOptions[self]!.late ?? 0) * (most - least), () => {
+      later(min + (memberOptions[self]!.late ?? 0) * (max - min), () => {
         if (timers.get(`${self} ${timer}`) === number) tell(self, { kind: "timer", timer });
       });
     },

@@ -84,10 +84,10 @@ export function cluster(named: string, changes: Partial<Config> = {}) {
     },
     persist: (record) => write(self, record, writer),
     checkpoint: (record) => write(self, record, writer),
-    setTimer(timer, least) {
+    setTimer(timer, min) {
       const number = ++turn;
       timers.set(`${self} ${timer}`, number);
-      later(least, () => {
+      later(min, () => {
         if (timers.get(`${self} ${timer}`) === number) tell(self, { kind: "timer", timer });
       });
     },

@@ -42,12 +42,12 @@ export const cassandraCounterReadsAreCorrect = defineInvariant({
     const shareClocks = new Map<string, number>();
     const incrementTimestamps = new RecentMap<RequestId, number>(1 << 14);
     return (step) => {
-      const move = tracker.observe(step);
-      const { actor } = move;
+      const roleStep = tracker.observe(step);
+      const { actor } = roleStep;
       const shareError =
         requestedRange.size === 0
           ? undefined
-          : checkShareClocks(move, shareClocks, incrementTimestamps);
+          : checkShareClocks(roleStep, shareClocks, incrementTimestamps);
       if (shareError !== undefined) return shareError;
       if (tracker.startedRequest?.request.kind === "update") {
         const { key } = tracker.startedRequest;

@@ -52,8 +52,8 @@ export const cassandraHintsAreKept = defineInvariant({
     }
 
     return (step) => {
-      const move = tracker.observe(step);
-      const { event, actor } = move;
+      const roleStep = tracker.observe(step);
+      const { event, actor } = roleStep;
       if (event?.kind === "message") return undefined;
       const { address, state } = actor;
       if (event?.kind === "persisted") {
@@ -80,7 +80,7 @@ export const cassandraHintsAreKept = defineInvariant({
       if (event !== undefined && !(event.kind === "timer" && event.timer === "hints"))
         return undefined;
       if (tracker.hasLostData || !owedHints.has(address)) owedHints.set(address, new Map());
-      let error = findExpiredDelivery(move);
+      let error = findExpiredDelivery(roleStep);
       for (const hintId of owedHints.get(address)!.keys()) error ??= checkHint(state, hintId);
       return error;
     };

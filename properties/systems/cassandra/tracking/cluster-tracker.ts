@@ -39,7 +39,7 @@ import { listMutations, qualifyKey, resolveLevel, toPlainLevel } from "./request
 import { RingTracker, type RingView } from "./ring-tracker.ts";
 import { confirmInitialItem, listInitialMutations, recordStored } from "./stored-rows.ts";
 
-type NodeMove = RoleStep<NodeState, CassandraMessage, CassandraRecord>;
+type NodeStep = RoleStep<NodeState, CassandraMessage, CassandraRecord>;
 
 /** A request as of the step in which its coordinator received it. */
 export interface TrackedRequest extends LossCounts, RingView {
@@ -107,26 +107,26 @@ export class ClusterTracker {
   }
 
   /** Every invariant calls this first; only the first call for a step does any work. */
-  observe(step: Step): NodeMove {
-    const move = step.by(node)!;
-    if (step.number === this.stepNumber && step.actor === this.lastActor) return move;
+  observe(step: Step): NodeStep {
+    const roleStep = step.by(node)!;
+    if (step.number === this.stepNumber && step.actor === this.lastActor) return roleStep;
     this.stepNumber = step.number;
     this.lastActor = step.actor;
     this.startedRequest = undefined;
     this.created = this.completed = this.proposed = none;
-    const { event, actor } = move;
+    const { event, actor } = roleStep;
     if (this.setup === undefined) this.initialize(actor.state);
     this.maxClock = Math.max(this.maxClock, event?.at ?? actor.clock);
-    this.losses.observe(move);
+    this.losses.observe(roleStep);
     this.hasLostData = this.losses.hasLostDisk;
     if (this.hasLostData || this.losses.unsynced.length > 0) this.recordKeysWithoutCopies();
-    this.ring.observe(move, this.hasLostData, this.world.now);
+    this.ring.observe(roleStep, this.hasLostData, this.world.now);
     if (event === undefined) this.pending.set(actor.address, new Map());
     if (event?.kind !== "message")
-      for (const record of listDurableRecords(move)) recordStored(this, actor.address, record);
-    else if (event.message.kind === "ask") this.beginRequest(move, event.message);
-    this.followEffects(move);
-    return move;
+      for (const record of listDurableRecords(roleStep)) recordStored(this, actor.address, record);
+    else if (event.message.kind === "ask") this.beginRequest(roleStep, event.message);
+    this.followEffects(roleStep);
+    return roleStep;
   }
 
   getLog(key: string): KeyLog {
@@ -195,7 +195,7 @@ export class ClusterTracker {
       confirmInitialItem(this.getLog(each.key), each, this.listReplicas(each.key, ring), setup);
   }
 
-  private beginRequest({ actor, effects }: NodeMove, { request, stamp }: CoordinatorRequest): void {
+  private beginRequest({ actor, effects }: NodeStep, { request, stamp }: CoordinatorRequest): void {
     for (const effect of effects) {
       if (effect.kind === "mark" && effect.name === "copy-ignored") return;
       if (effect.kind === "send" && effect.message.kind === "rejected") return;
@@ -260,7 +260,7 @@ export class ClusterTracker {
     return quorum;
   }
 
-  private followEffects({ actor, effects }: NodeMove): void {
+  private followEffects({ actor, effects }: NodeStep): void {
     for (const effect of effects) {
       if (effect.kind === "persist" && effect.record.kind === "accepted") {
         const { to, call } = effect.record.tell;
@@ -282,7 +282,7 @@ export class ClusterTracker {
   }
 
   private recordProposal(
-    { state, address, clock }: NodeMove["actor"],
+    { state, address, clock }: NodeStep["actor"],
     call: number,
     { row }: Proposal,
   ): void {

@@ -41,9 +41,9 @@ export class DataLosses {
   }
 
   /** Call with every step. */
-  observe(move: RoleStep<NodeState, CassandraMessage, CassandraRecord>): void {
-    const { event, actor } = move;
-    this.hasLostDisk = this.disks.observe(move);
+  observe(step: RoleStep<NodeState, CassandraMessage, CassandraRecord>): void {
+    const { event, actor } = step;
+    this.hasLostDisk = this.disks.observe(step);
     this.unsynced = none;
     if (event !== undefined) return;
     const { address, disk, state, killedAt } = actor;

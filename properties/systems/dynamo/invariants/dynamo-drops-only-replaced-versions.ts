@@ -36,7 +36,7 @@ export const dynamoDropsOnlyReplacedVersions = defineInvariant({
   createCheck: ({ count }) => new HeldVersionChecker(count),
 });
 
-type NodeMove = RoleStep<NodeState, DynamoMessage, DynamoRecord>;
+type NodeStep = RoleStep<NodeState, DynamoMessage, DynamoRecord>;
 
 class HeldVersionChecker {
   private readonly count: () => void;
@@ -49,19 +49,19 @@ class HeldVersionChecker {
   }
 
   afterStep(step: Step): string | undefined {
-    const move = step.by(node)!;
-    const { event, actor } = move;
+    const roleStep = step.by(node)!;
+    const { event, actor } = roleStep;
     const { address, state } = actor;
     if (event === undefined) {
       // The machine has just started. Its disk may have finished writing records during the
       // crash, which no event reported.
       const unreported = actor.disk.slice(this.losses.countFlushed(address));
-      if (this.losses.observe(move) || !this.previous.has(address))
+      if (this.losses.observe(roleStep) || !this.previous.has(address))
         this.previous.set(address, new Map());
       return this.checkAllKeys(state, unreported);
     }
-    if (event.kind !== "persisted") return this.checkEffects(move);
-    this.losses.observe(move);
+    if (event.kind !== "persisted") return this.checkEffects(roleStep);
+    this.losses.observe(roleStep);
     const { record } = event;
     if (record.kind === "keep") return this.checkKey(state, record.key, record.versions);
     if (record.kind === "delivered") return this.checkKey(state, record.key, [], record.versions);
@@ -69,7 +69,7 @@ class HeldVersionChecker {
   }
 
   /** A machine that responds to a "store" or a "hand-off" confirms the versions in it. */
-  private checkEffects({ event, effects, actor: { state } }: NodeMove): string | undefined {
+  private checkEffects({ event, effects, actor: { state } }: NodeStep): string | undefined {
     const message = event?.kind === "message" ? event.message : undefined;
     let error: string | undefined;
     for (const effect of effects) {

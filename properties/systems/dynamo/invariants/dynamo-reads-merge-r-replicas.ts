@@ -34,7 +34,7 @@ interface PendingRead {
   readonly replies: Map<Address, Versions>;
 }
 
-type NodeMove = RoleStep<NodeState, DynamoMessage, DynamoRecord>;
+type NodeStep = RoleStep<NodeState, DynamoMessage, DynamoRecord>;
 
 export const dynamoReadsMergeRReplicas = defineInvariant({
   name: "dynamo-reads-merge-r-replicas",
@@ -76,21 +76,21 @@ export const dynamoReadsMergeRReplicas = defineInvariant({
 
 /** Checks the response to a read, and its repairs once the coordinator ends the call. */
 function checkEffects(
-  move: NodeMove,
+  roleStep: NodeStep,
   reads: Map<number, PendingRead>,
   call: number,
   count: () => void,
 ): string | undefined {
   const read = reads.get(call);
   if (read === undefined) return undefined;
-  const { address, state } = move.actor;
+  const { address, state } = roleStep.actor;
   let error: string | undefined;
-  for (const effect of move.effects) {
+  for (const effect of roleStep.effects) {
     if (effect.kind === "send" && effect.message.kind === "done") {
       count();
       error ??= checkResponse(read, effect.message, state.setup.config);
     } else if (effect.kind === "cancel-timer" && effect.timer === getCallTimerName(call)) {
-      error ??= checkRepairs(read, move);
+      error ??= checkRepairs(read, roleStep);
       reads.delete(call);
     }
   }
@@ -99,7 +99,7 @@ function checkEffects(
 
 /** Starts tracking a read. Returns undefined if the machine rejected or forwarded it. */
 function beginRead(
-  { actor: { state }, effects }: NodeMove,
+  { actor: { state }, effects }: NodeStep,
   { request, table, key: name }: Get,
 ): PendingRead | undefined {
   const isAccepted = effects.some((effect) =>
@@ -120,7 +120,7 @@ function beginRead(
   return { request, key, targets, replies };
 }
 
-function checkReply({ actor: { state }, effects }: NodeMove, key: string): string | undefined {
+function checkReply({ actor: { state }, effects }: NodeStep, key: string): string | undefined {
   for (const effect of effects) {
     if (effect.kind !== "send" || effect.message.kind !== "found") continue;
     const omitted = findDropped(listHeld(state, key), effect.message.versions, state.setup.config);
@@ -167,7 +167,7 @@ function checkResponse(
 
 function checkRepairs(
   read: PendingRead,
-  { actor: { state }, effects }: NodeMove,
+  { actor: { state }, effects }: NodeStep,
 ): string | undefined {
   const { config } = state.setup;
   if (!config.readRepair) return undefined;

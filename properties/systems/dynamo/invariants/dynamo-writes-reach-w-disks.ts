@@ -54,18 +54,18 @@ export const dynamoWritesReachWDisks = defineInvariant({
 
 /** Lists the IDs of the versions that this step flushed, or found already stored or replaced. */
 function listNewlyDurable(step: Step): readonly string[] {
-  const move = step.by(node);
-  if (move === undefined) return [];
-  const { event } = move;
+  const roleStep = step.by(node);
+  if (roleStep === undefined) return [];
+  const { event } = roleStep;
   if (event?.kind !== "message" || event.message.kind !== "store") {
     const stored: string[] = [];
-    for (const record of listDurableRecords(move)) {
+    for (const record of listDurableRecords(roleStep)) {
       if (record.kind !== "keep") continue;
       for (const version of record.versions) stored.push(formatVersionId(version));
     }
     return stored;
   }
-  const { state } = move.actor;
+  const { state } = roleStep.actor;
   const held = listHeld(state, event.message.key);
   return event.message.versions
     .filter((each) => accountsFor(held, each, state.setup.config))

@@ -79,9 +79,9 @@ function memoizePerStep(track: AdmissionTracker): AdmissionTracker {
 function createAdmissionTracker(): AdmissionTracker {
   const running = new Map<string, Map<number, AdmissionRequest>>();
   return (step) => {
-    const move = step.by(storageNode);
-    if (move === undefined) return undefined;
-    const { actor, event, effects } = move;
+    const roleStep = step.by(storageNode);
+    if (roleStep === undefined) return undefined;
+    const { actor, event, effects } = roleStep;
     const { config } = actor.state.setup;
     if (event === undefined) {
       running.set(actor.address, new Map());

@@ -95,10 +95,10 @@ export function observeStep(
   const { tables } = admission;
   const state = { admission, setup: { config, tables, routes: createRoutes(tables) } };
   const actor = { address: node, state, clock: world.now, starts, disk: [] };
-  const move = { actor, event, effects };
+  const roleStep = { actor, event, effects };
   stage.steps += 1;
-  const by = (asked: AnyRole) => (asked === role ? move : undefined);
-  const step = { ...move, number: stage.steps, by };
+  const by = (asked: AnyRole) => (asked === role ? roleStep : undefined);
+  const step = { ...roleStep, number: stage.steps, by };
   stage.wrong ??= stage.watcher.after(step as unknown as Step);
 }
 

@@ -21,7 +21,7 @@ import {
   getRequestDemand,
 } from "../rules/request-price.ts";
 
-export type RouterMove = RoleStep<RouterState, DynamoMessage, unknown>;
+export type RouterStep = RoleStep<RouterState, DynamoMessage, unknown>;
 
 export interface PricedRequest {
   readonly id: RequestId;
@@ -49,20 +49,20 @@ export interface RouterRequests {
 /** Updates `requests` with a step of the router, and returns its admission decisions in order. */
 export function trackDecisions(
   requests: RouterRequests,
-  move: RouterMove,
+  step: RouterStep,
 ): readonly RouterDecision[] {
   const { waiting, inFlight } = requests;
-  const { state } = move.actor;
+  const { state } = step.actor;
   const decisions: RouterDecision[] = [];
   for (const [id, request] of waiting) {
     if (state.waiting?.has(id)) continue;
     waiting.delete(id);
-    const isAdmitted = state.pending.has(id) || isUnroutable(findResponse(request, move));
+    const isAdmitted = state.pending.has(id) || isUnroutable(findResponse(request, step));
     decisions.push({ request, outcome: isAdmitted ? "admitted" : "throttled", hasWaited: true });
   }
-  for (const received of listArrivals(requests, move)) {
+  for (const received of listArrivals(requests, step)) {
     if (waiting.has(received.request) || inFlight.has(received.request)) continue;
-    const decision = classifyArrival(received, move);
+    const decision = classifyArrival(received, step);
     if (decision !== undefined) decisions.push(decision);
   }
   for (const { request, outcome } of decisions) {
@@ -74,7 +74,7 @@ export function trackDecisions(
   return decisions;
 }
 
-function listArrivals({ batches }: RouterRequests, { event }: RouterMove): readonly AnyRequest[] {
+function listArrivals({ batches }: RouterRequests, { event }: RouterStep): readonly AnyRequest[] {
   if (event?.kind !== "message") return [];
   const { message } = event;
   if (isBatch(message)) return batches.has(message.request) ? [] : message.requests;
@@ -82,8 +82,8 @@ function listArrivals({ batches }: RouterRequests, { event }: RouterMove): reado
 }
 
 /** Returns undefined for a duplicate or invalid request, which admission control does not see. */
-function classifyArrival(received: AnyRequest, move: RouterMove): RouterDecision | undefined {
-  const { pending, waiting } = move.actor.state;
+function classifyArrival(received: AnyRequest, step: RouterStep): RouterDecision | undefined {
+  const { pending, waiting } = step.actor.state;
   const { request: id } = received;
   // The router rewrites a GSI request to name the index's table.
   const routed = (pending.get(id) ?? waiting?.get(id))?.request;
@@ -98,7 +98,7 @@ function classifyArrival(received: AnyRequest, move: RouterMove): RouterDecision
   };
   if (routed !== undefined)
     return { request, outcome: pending.has(id) ? "admitted" : "waits", hasWaited: false };
-  const response = findResponse(request, move) ?? findSentResponse(request.batch, move);
+  const response = findResponse(request, step) ?? findSentResponse(request.batch, step);
   const isIndexRequest = "index" in received && received.index !== undefined;
   if (isUnroutable(response) && !isIndexRequest)
     return { request, outcome: "admitted", hasWaited: false };
@@ -116,13 +116,13 @@ const isUnroutable = (response: Response | undefined): boolean =>
  */
 export function trackCompletions(
   { inFlight }: RouterRequests,
-  move: RouterMove,
+  step: RouterStep,
 ): readonly { readonly request: PricedRequest; readonly units: number | undefined }[] {
   const completions = [];
   for (const [id, request] of inFlight) {
-    if (move.actor.state.pending.has(id)) continue;
+    if (step.actor.state.pending.has(id)) continue;
     inFlight.delete(id);
-    const response = findResponse(request, move);
+    const response = findResponse(request, step);
     completions.push({
       request,
       units: response && computeChargedUnits(response, request.estimate),
@@ -131,17 +131,17 @@ export function trackCompletions(
   return completions;
 }
 
-function findResponse({ id, batch }: PricedRequest, move: RouterMove): Response | undefined {
-  if (batch === undefined) return findSentResponse(id, move);
-  const sent = findSentResponse(batch, move);
+function findResponse({ id, batch }: PricedRequest, step: RouterStep): Response | undefined {
+  if (batch === undefined) return findSentResponse(id, step);
+  const sent = findSentResponse(batch, step);
   return sent?.kind === "done"
     ? sent.answers?.find(({ request }) => request === id)
-    : move.actor.state.batches?.get(batch)?.answers.get(id);
+    : step.actor.state.batches?.get(batch)?.answers.get(id);
 }
 
 function findSentResponse(
   id: RequestId | undefined,
-  { effects }: RouterMove,
+  { effects }: RouterStep,
 ): Response | undefined {
   for (const effect of effects) {
     if (effect.kind === "send" && isResponse(effect.message) && effect.message.request === id)

@@ -52,7 +52,7 @@ interface OpenAttempt extends TrackedAttempt {
   partUnits: number;
 }
 
-type RouterMove = RoleStep<RouterState, DynamoMessage, unknown>;
+type RouterStep = RoleStep<RouterState, DynamoMessage, unknown>;
 
 /** GSI updates and replicated writes are retried until they succeed, but under a new ID. */
 const isRetriedInternally = ({ kind }: AnyRequest): boolean =>
@@ -83,15 +83,15 @@ export class AttemptTracker {
     else this.clientRetries.add(request.request);
   }
 
-  onRouterMove(move: RouterMove, now: number): void {
-    const { actor, event, effects } = move;
+  onRouterStep(step: RouterStep, now: number): void {
+    const { actor, event, effects } = step;
     if (event?.kind === "message") {
       const { message } = event;
-      if (isRequest(message)) this.begin(message, move, now);
+      if (isRequest(message)) this.begin(message, step, now);
       else if (isBatch(message) && now < this.loadEnds) {
         const ids = message.requests.map(({ request }) => request);
         this.batches.set(message.request, ids);
-        for (const request of message.requests) this.begin(request, move, now);
+        for (const request of message.requests) this.begin(request, step, now);
       } else if (message.kind === "done") this.notePart(message);
     }
     for (const effect of effects) {
@@ -110,7 +110,7 @@ export class AttemptTracker {
     this.open.clear();
   }
 
-  private begin(received: AnyRequest, { actor }: RouterMove, now: number): void {
+  private begin(received: AnyRequest, { actor }: RouterStep, now: number): void {
     if (now >= this.loadEnds || this.open.has(received.request)) return;
     const request = resolveIndexRequest(withTables(actor.state), received, actor.clock);
     if (request?.table === undefined || readsInactiveIndex(actor.state, received)) return;

@@ -60,10 +60,10 @@ export function watchDemand(
       watches: [requestRouter],
       onNote: (_from, fact, now) => tracker.onNote(fact, now),
       onStep(step, world) {
-        const move = step.by(requestRouter);
-        if (move === undefined) return;
+        const roleStep = step.by(requestRouter);
+        if (roleStep === undefined) return;
         const { now } = world;
-        tracker.onRouterMove(move, now);
+        tracker.onRouterStep(roleStep, now);
         if (now < nextSampleTime) return;
         // One more sample after the workload covers a table whose only requests came at its end.
         const index = Math.min(Math.floor(now / interval), intervalCount);

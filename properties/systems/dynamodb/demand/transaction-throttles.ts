@@ -29,7 +29,7 @@ export class TransactionThrottles {
   private readonly throttled = new Map<number, { throttle: Throttle; index: number }>();
 
   /** Returns the throttle if this step is the first to throttle a transaction. */
-  onMove({
+  onStep({
     actor,
     event,
     effects,

@@ -35,12 +35,12 @@ export const consumersReadWholeShards = defineInvariant({
     return (step) => {
       for (const [name, shards] of step.by(streamServer)?.actor.state.shardsByPartition ?? [])
         partitions.set(name, shards);
-      const move = step.by(streamConsumer);
-      if (move === undefined) return undefined;
-      const { address, state } = move.actor;
+      const roleStep = step.by(streamConsumer);
+      if (roleStep === undefined) return undefined;
+      const { address, state } = roleStep.actor;
       const processed = processedByConsumer.get(address) ?? new Set<string>();
       processedByConsumer.set(address, processed);
-      for (const effect of move.effects) {
+      for (const effect of roleStep.effects) {
         let problem: string | undefined;
         if (effect.kind === "note" && effect.fact.kind === "stream-applied") {
           const { shard, records } = effect.fact as StreamApplied;

@@ -91,8 +91,8 @@ function findLastGrantTime(
   const { partition = "", established } = setup;
   // The first leader of a group that exists at the start of the run (`established`) has delegated
   // its lease since time 0. A later leader's delegation counts only once its node has recorded it.
-  const delegation = node?.covers.get(partition);
-  const hasNeverRestarted = node?.life === 0;
+  const delegation = node?.delegatedLeases.get(partition);
+  const hasNeverRestarted = node?.incarnation === 0;
   const isInitialDelegation =
     established === true &&
     setup.firstLeader === address &&
@@ -100,7 +100,7 @@ function findLastGrantTime(
     delegation === undefined &&
     delegatedPeers.includes(peer);
   const delegatedAt = isInitialDelegation ? 0 : delegation?.since.get(getHostAddress(peer));
-  const nodeGrant = node?.peers.get(getHostAddress(peer))?.granted;
+  const nodeGrant = node?.peers.get(getHostAddress(peer))?.leaseStart;
   return delegatedAt !== undefined && nodeGrant !== undefined && nodeGrant >= delegatedAt
     ? Math.max(directGrant, nodeGrant)
     : directGrant;

@@ -48,10 +48,10 @@ function checkReplicator(
   { byPosition, latest }: CommittedVersions,
   count: () => void,
 ): string | undefined {
-  const move = step.by(streamConsumer);
-  if (move?.actor.state.setup.replication === undefined) return undefined;
-  const { spec, replication } = move.actor.state.setup;
-  const batch = move.effects.flatMap((effect) =>
+  const roleStep = step.by(streamConsumer);
+  if (roleStep?.actor.state.setup.replication === undefined) return undefined;
+  const { spec, replication } = roleStep.actor.state.setup;
+  const batch = roleStep.effects.flatMap((effect) =>
     effect.kind === "note" && effect.fact.kind === "stream-applied"
       ? (effect.fact as StreamApplied).records
       : [],

@@ -64,7 +64,7 @@ export const tableTokensAreConserved = defineInvariant({
   },
 });
 
-type ServerMove = RoleStep<GlobalAdmissionState, DynamoMessage, PeakRecord>;
+type ServerStep = RoleStep<GlobalAdmissionState, DynamoMessage, PeakRecord>;
 
 interface ServerLedger {
   readonly setup: GlobalAdmissionSetup;
@@ -88,7 +88,7 @@ interface ServerLedger {
 const maxIgnoredRequests = 50;
 
 const createServerLedger = (
-  { actor }: ServerMove,
+  { actor }: ServerStep,
   previous: ServerLedger | undefined,
 ): ServerLedger => ({
   setup: actor.state.setup,
@@ -155,7 +155,7 @@ function checkResponse(
   server: ServerLedger,
   router: string,
   request: TokenRequest,
-  { actor, effects }: ServerMove,
+  { actor, effects }: ServerStep,
   count: () => void,
 ): string | undefined {
   const { table, life: incarnation, ask: requestNumber } = request;

@@ -13,8 +13,8 @@ import {
 } from "../admission/router-ledger.ts";
 import {
   type RouterDecision,
-  type RouterMove,
   type RouterRequests,
+  type RouterStep,
   trackCompletions,
   trackDecisions,
 } from "../admission/router-requests.ts";
@@ -70,14 +70,14 @@ const createAccounts = (config: Config): RouterAccounts => ({
 
 function checkStep(
   router: RouterAccounts,
-  move: RouterMove,
+  roleStep: RouterStep,
   count: () => void,
 ): string | undefined {
-  const { clock } = move.actor;
-  const message = move.event?.kind === "message" ? move.event.message : undefined;
+  const { clock } = roleStep.actor;
+  const message = roleStep.event?.kind === "message" ? roleStep.event.message : undefined;
   const hasNewGrant = message?.kind === "tokens" && applyGrant(router, message, clock);
   // A prepaid request, such as a transaction's commit, takes no tokens.
-  const decisions = trackDecisions(router, move).filter(
+  const decisions = trackDecisions(router, roleStep).filter(
     ({ request, outcome }) => request.estimate > 0 || outcome !== "admitted",
   );
   for (const decision of decisions) {
@@ -89,8 +89,8 @@ function checkStep(
     if (error !== undefined) return error;
   }
   const isBatch = message?.kind === "batch-get" || message?.kind === "batch-write";
-  const error = checkReports(router, move, isBatch) ?? checkRenewals(router, decisions, clock);
-  settleCompletedRequests(router, move);
+  const error = checkReports(router, roleStep, isBatch) ?? checkRenewals(router, decisions, clock);
+  settleCompletedRequests(router, roleStep);
   return error;
 }
 
@@ -101,8 +101,8 @@ function applyGrant({ tables, config }: RouterAccounts, response: TokenResponse,
 }
 
 /** Charges the difference between each completed request's actual cost and its estimate. */
-function settleCompletedRequests(router: RouterAccounts, move: RouterMove): void {
-  for (const { request, units } of trackCompletions(router, move)) {
+function settleCompletedRequests(router: RouterAccounts, roleStep: RouterStep): void {
+  for (const { request, units } of trackCompletions(router, roleStep)) {
     const ledger = router.tables.get(request.table);
     if (ledger === undefined) continue;
     if (units === undefined) ledger.isExact = false;
@@ -113,7 +113,7 @@ function settleCompletedRequests(router: RouterAccounts, move: RouterMove): void
 /** Checks the router's reports to its admission server and to auto scaling. */
 function checkReports(
   router: RouterAccounts,
-  { effects, actor }: RouterMove,
+  { effects, actor }: RouterStep,
   isBatch: boolean,
 ): string | undefined {
   for (const effect of effects) {

@@ -130,9 +130,9 @@ class LedgerChecker {
   }
 
   private checkResponses(step: Step): string | undefined {
-    const move = step.by(transactionCoordinator);
-    if (move === undefined) return undefined;
-    const { actor, event, effects } = move;
+    const roleStep = step.by(transactionCoordinator);
+    if (roleStep === undefined) return undefined;
+    const { actor, event, effects } = roleStep;
     if (event?.kind === "message" && event.message.kind === "transact-write") {
       const { request, token } = event.message;
       this.idsByRequest.set(request, token ?? `${actor.address}/${request}`);

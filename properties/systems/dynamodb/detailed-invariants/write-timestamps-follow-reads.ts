@@ -47,15 +47,15 @@ export const writeTimestampsFollowReads = defineInvariant({
           );
       }
       for (const { key, lsn, extras, deleteStamp } of readCommitted(step)?.records ?? []) {
-        const writeStamp = deleteStamp ?? extras?.stamp;
+        const writeTimestamp = deleteStamp ?? extras?.stamp;
         const item = `${state.setup.table} ${key}`;
-        if (writeStamp === undefined || writeStamp === lastWritten.get(item)) continue;
-        lastWritten.set(item, writeStamp);
+        if (writeTimestamp === undefined || writeTimestamp === lastWritten.get(item)) continue;
+        lastWritten.set(item, writeTimestamp);
         const read = lastRead.get(nameRead(key));
         if (read === undefined) continue;
         count();
-        if (writeStamp < read)
-          return `${address} wrote ${JSON.stringify(key)} at position ${lsn} with timestamp ${writeStamp}, after a read with timestamp ${read}`;
+        if (writeTimestamp < read)
+          return `${address} wrote ${JSON.stringify(key)} at position ${lsn} with timestamp ${writeTimestamp}, after a read with timestamp ${read}`;
       }
       return undefined;
     };

@@ -56,9 +56,9 @@ class FleetTracker implements PartitionTracker {
   readonly observer: Observer = {
     watches: [replica],
     onStep: (step) => {
-      const move = step.by(replica);
-      if (move === undefined) return;
-      const { event, actor } = move;
+      const roleStep = step.by(replica);
+      if (roleStep === undefined) return;
+      const { event, actor } = roleStep;
       const { setup, range, members, logMembers, promised: ballot } = actor.state;
       const { partitions, requests } = this.addPartition(setup);
       if (event?.kind === "message" && event.message.kind === "forward") {

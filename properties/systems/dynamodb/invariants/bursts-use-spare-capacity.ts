@@ -78,9 +78,9 @@ function applyCapacityUpdates(
   buckets: NodeBuckets,
   ratesByTable: Map<string, TableRates>,
 ): void {
-  const move = step.by(storageNode)!;
-  if (move.event === undefined) ratesByTable.clear();
-  for (const { table, rates } of listCapacityUpdates(move)) {
+  const roleStep = step.by(storageNode)!;
+  if (roleStep.event === undefined) ratesByTable.clear();
+  for (const { table, rates } of listCapacityUpdates(roleStep)) {
     if (rates.version <= (ratesByTable.get(table)?.version ?? 0)) continue;
     ratesByTable.set(table, rates);
     buckets.delete(table);

@@ -99,11 +99,11 @@ function forgetEvicted(step: Step, newest: Map<string, number>): void {
 }
 
 function getRouteHolder(step: Step): RouteHolder | undefined {
-  const move = step.by(metadataServer) ?? step.by(requestRouter);
-  if (move?.event?.kind !== "message") return undefined;
-  const receivedRoutes = extractRoutes(move.event.message);
+  const roleStep = step.by(metadataServer) ?? step.by(requestRouter);
+  if (roleStep?.event?.kind !== "message") return undefined;
+  const receivedRoutes = extractRoutes(roleStep.event.message);
   if (receivedRoutes === undefined || receivedRoutes.length === 0) return undefined;
-  const { address, starts, state } = move.actor;
+  const { address, starts, state } = roleStep.actor;
   return { address, starts, map: state.routes, receivedRoutes };
 }
 

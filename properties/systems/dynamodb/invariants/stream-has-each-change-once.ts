@@ -62,16 +62,16 @@ export const streamHasEachChangeOnce = defineInvariant({
     };
     return {
       afterStep(step) {
-        const replicaMove = step.by(replica);
-        if (replicaMove !== undefined) {
-          if (replicaMove.event === undefined)
-            recordInitialItems(initialized, items, replicaMove.actor.state);
-          recordCommitted(cursors, partitions, items, replicaMove.actor.state);
+        const replicaStep = step.by(replica);
+        if (replicaStep !== undefined) {
+          if (replicaStep.event === undefined)
+            recordInitialItems(initialized, items, replicaStep.actor.state);
+          recordCommitted(cursors, partitions, items, replicaStep.actor.state);
           return undefined;
         }
-        const serverMove = step.by(streamServer);
-        if (serverMove === undefined) return undefined;
-        const { event, actor } = serverMove;
+        const serverStep = step.by(streamServer);
+        if (serverStep === undefined) return undefined;
+        const { event, actor } = serverStep;
         if (event === undefined)
           return findFirstError(actor.state.shardsByPartition.values(), checkNewRecords);
         if (event.kind !== "message" || event.message.kind !== "stream-append") return undefined;

@@ -195,12 +195,12 @@ function handleCapacityChange(
   tables: Map<string, TableUsage>,
   world: World,
 ): void {
-  const move = step.by(globalAdmissionControl);
-  if (move === undefined) return;
-  for (const { table, rates } of listCapacityUpdates(move)) {
+  const roleStep = step.by(globalAdmissionControl);
+  if (roleStep === undefined) return;
+  for (const { table, rates } of listCapacityUpdates(roleStep)) {
     const spec = setup.tables.get(table);
     const server = findTokenServer(table, listServers(table, world));
-    if (spec === undefined || move.actor.address !== server) continue;
+    if (spec === undefined || roleStep.actor.address !== server) continue;
     for (const direction of ["read", "write"] as const) {
       const usage = getUsage(spec, direction, setup, tables, world);
       // An on-demand table may grow up to the per-table quota.

@@ -10,48 +10,48 @@ import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { type LogCursors, readNewlyCommitted } from "./committed-records.ts";
-import type { Gauge, ReplicaMove } from "./gauge.ts";
+import type { Gauge, ReplicaStep } from "./gauge.ts";
 
 interface GroupArrivals {
   /** The arrival number of each write that the group's leaders accepted, by request ID. */
-  readonly arrived: RecentMap<RequestId, number>;
-  /** The number of writes accepted so far, which is also the next arrival number. */
-  taken: number;
+  readonly arrivalByRequest: RecentMap<RequestId, number>;
+  /** This count is also the next arrival number. */
+  acceptedWrites: number;
   /** The arrival number of each key's newest committed write. */
-  readonly newest: Map<string, number>;
+  readonly lastArrivalByKey: Map<string, number>;
 }
 
 /**
  * `writesCheckedForOrder` counts the committed writes whose arrival was observed. `writesOutOfOrder` counts
  * those that arrived before, or duplicate, an earlier committed write of the same key.
  */
-export function gaugeArrivalOrder(): Gauge {
+export function createArrivalOrderGauge(): Gauge {
   const groups = new Map<string, GroupArrivals>();
   const cursors: LogCursors = new Map();
-  let ordered = 0;
+  let checked = 0;
   let outOfOrder = 0;
   return {
     subscription: subscribe(replica, { receives: ["forward"], changes: ["committed"] }),
-    after(move, groupName) {
+    after(step, groupName) {
       let group = groups.get(groupName);
       if (group === undefined) {
         group = createGroupArrivals();
         groups.set(groupName, group);
       }
-      recordArrival(group, move);
-      for (const record of readNewlyCommitted(cursors, move.actor.state)) {
-        const arrival = group.arrived.get(record.request);
+      recordArrival(group, step);
+      for (const record of readNewlyCommitted(cursors, step.actor.state)) {
+        const arrival = group.arrivalByRequest.get(record.request);
         if (arrival === undefined) continue;
-        ordered += 1;
-        if (arrival <= getNewestArrival(group, record)) outOfOrder += 1;
-        else group.newest.set(record.key, arrival);
+        checked += 1;
+        if (arrival <= getLastArrival(group, record)) outOfOrder += 1;
+        else group.lastArrivalByKey.set(record.key, arrival);
       }
     },
     measures: () =>
-      ordered === 0
+      checked === 0
         ? {}
         : {
-            writesCheckedForOrder: { value: ordered, unit: "count" },
+            writesCheckedForOrder: { value: checked, unit: "count" },
             writesOutOfOrder: { value: outOfOrder, unit: "count" },
           },
   };
@@ -64,23 +64,23 @@ export function gaugeArrivalOrder(): Gauge {
 const windowSize = 1 << 13;
 
 const createGroupArrivals = (): GroupArrivals => ({
-  arrived: new RecentMap(windowSize),
-  taken: 0,
-  newest: new Map(),
+  arrivalByRequest: new RecentMap(windowSize),
+  acceptedWrites: 0,
+  lastArrivalByKey: new Map(),
 });
 
-const getNewestArrival = ({ newest }: GroupArrivals, { key }: LogRecord): number =>
-  newest.get(key) ?? -1;
+const getLastArrival = ({ lastArrivalByKey }: GroupArrivals, { key }: LogRecord): number =>
+  lastArrivalByKey.get(key) ?? -1;
 
 /**
- * Assigns an arrival number if this step (`move`) accepted a write forwarded by a router. An
+ * Assigns an arrival number if this step accepted a write forwarded by a router. An
  * accepted write is the last record of the log. A rejected write does not count as an arrival.
  */
-function recordArrival(group: GroupArrivals, { actor: { state }, event }: ReplicaMove): void {
+function recordArrival(group: GroupArrivals, { actor: { state }, event }: ReplicaStep): void {
   if (event?.kind !== "message" || event.message.kind !== "forward") return;
   const { request } = event.message.request;
   const isAccepted = recordAt(state.log, state.log.last)?.request === request;
-  if (!isAccepted || group.arrived.get(request) !== undefined) return;
-  group.arrived.set(request, group.taken);
-  group.taken += 1;
+  if (!isAccepted || group.arrivalByRequest.get(request) !== undefined) return;
+  group.arrivalByRequest.set(request, group.acceptedWrites);
+  group.acceptedWrites += 1;
 }

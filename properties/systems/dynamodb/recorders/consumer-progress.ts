@@ -72,10 +72,10 @@ export function watchConsumers(): VisualRecorder {
         // Only a table with `helpers` can gain a stream during the run.
         if (setup?.derived !== undefined || setup?.helpers !== undefined)
           recordChanges(step, world);
-        const move = step.by(streamConsumer);
+        const roleStep = step.by(streamConsumer);
         // Skip DynamoDB's internal replicators for global tables, which have `replication` set.
-        if (move === undefined || move.actor.state.setup.replication !== undefined) return;
-        const { actor, event, effects } = move;
+        if (roleStep === undefined || roleStep.actor.state.setup.replication !== undefined) return;
+        const { actor, event, effects } = roleStep;
         const consumer = consumers.get(actor.address) ?? createConsumer(actor);
         consumers.set(actor.address, consumer);
         // A consumer writes a checkpoint whenever it advances.

@@ -4,8 +4,8 @@ import type { Step } from "../../../property.ts";
 
 /** Raises each partition's entry to the last log position that this step shows on a stream server's disk. */
 export function recordDurableStreamPositions(positions: Map<string, number>, step: Step): void {
-  const move = step.by(streamServer);
-  for (const record of move === undefined ? [] : listDurableRecords(move)) {
+  const roleStep = step.by(streamServer);
+  for (const record of roleStep === undefined ? [] : listDurableRecords(roleStep)) {
     for (const { partition, upTo } of record.kind === "stream-append" ? [record] : record.shelves) {
       positions.set(partition, Math.max(upTo, positions.get(partition) ?? 0));
     }

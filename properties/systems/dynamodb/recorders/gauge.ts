@@ -9,7 +9,7 @@ import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import type { Measures, RoleStep } from "../../../property.ts";
 
-export type ReplicaMove = RoleStep<ReplicaState, DynamoMessage, DiskRecord>;
+export type ReplicaStep = RoleStep<ReplicaState, DynamoMessage, DiskRecord>;
 
 /** Measures one metric across all replication groups. `group` identifies the group of each step. */
 export interface Gauge {
@@ -17,7 +17,7 @@ export interface Gauge {
   readonly subscription?: Subscription;
   /** Selects replicas at their first step. Defaults to all. */
   appliesTo?(first: Step): boolean;
-  after(move: ReplicaMove, group: string, now: SimTime): void;
+  after(step: ReplicaStep, group: string, now: SimTime): void;
   /**
    * Called when a node emits a coverage mark, which is a named signal that a code path was reached.
    */

@@ -7,9 +7,9 @@ import { append, type Lsn } from "../../../../sim/parts/replication/replicated-l
 import { configure } from "../../../../sim/systems/dynamodb/config.ts";
 import { createReplicaState } from "../../../../sim/systems/dynamodb/replication-group/initial-state.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { gaugeArrivalOrder } from "./arrival-order.ts";
+import { createArrivalOrderGauge } from "./arrival-order.ts";
 import { createCommitLatencyGauge } from "./commit-latency.ts";
-import type { Gauge, ReplicaMove } from "./gauge.ts";
+import type { Gauge, ReplicaStep } from "./gauge.ts";
 import { createReplicaLagGauge } from "./replica-lag.ts";
 import { createServingOverlapGauge } from "./serving-overlap.ts";
 
@@ -24,7 +24,7 @@ function createGroup() {
       const state = createReplicaState(address, setup, 0 as LocalTime);
       // A machine's clock may run at a different rate.
       const machine = { rate: 1 };
-      const actor: ReplicaMove["actor"] = {
+      const actor: ReplicaStep["actor"] = {
         address,
         machine: `machine-${address}`,
         zone: address,
@@ -44,7 +44,7 @@ function createGroup() {
     at: number,
     name: string,
     change: (state: ReplicaState) => void,
-    event?: ReplicaMove["event"],
+    event?: ReplicaStep["event"],
   ) => {
     now = at;
     const { state, actor } = actors.get(name)!;
@@ -68,7 +68,7 @@ const log = (request: number, key: string) => (state: ReplicaState) => {
   append(state.log, { lsn, ballot, key, value: 1, bytes: 1, request: request as RequestId });
 };
 
-const forward = (request: number, key: string): ReplicaMove["event"] => ({
+const forward = (request: number, key: string): ReplicaStep["event"] => ({
   kind: "message",
   at: 0 as LocalTime,
   from: "router" as Address,
@@ -169,7 +169,7 @@ test("consecutive leases do not overlap", (t) => {
 });
 
 test("writes of a key that commit in arrival order count as ordered", (t) => {
-  const gauge = gaugeArrivalOrder();
+  const gauge = createArrivalOrderGauge();
   const { step } = createGroup();
   step(gauge, 1, "a", log(7, "k"), forward(7, "k"));
   step(gauge, 2, "a", log(5, "k"), forward(5, "k"));
@@ -181,14 +181,14 @@ test("writes of a key that commit in arrival order count as ordered", (t) => {
 });
 
 test("a write that is logged twice, or after a later write of its key, counts as out of order", (t) => {
-  const twice = gaugeArrivalOrder();
+  const twice = createArrivalOrderGauge();
   const first = createGroup();
   first.step(twice, 1, "a", log(7, "k"), forward(7, "k"));
   first.step(twice, 2, "a", log(7, "k"), forward(7, "k"));
   first.step(twice, 3, "a", commit(2));
   t.is(twice.measures().writesOutOfOrder?.value, 1);
 
-  const turned = gaugeArrivalOrder();
+  const turned = createArrivalOrderGauge();
   const second = createGroup();
   second.step(turned, 1, "a", log(7, "k"), forward(7, "k"));
   second.step(turned, 2, "a", log(5, "k"), forward(5, "k"));

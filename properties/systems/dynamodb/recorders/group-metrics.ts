@@ -12,7 +12,7 @@ import type { Measures } from "../../../property.ts";
 import type { PermanentFaults } from "../../../recorders/forced-healing.ts";
 import type { IndexTimeline } from "../../../result.ts";
 import { type LagDistribution, summarizeLags } from "../../../results/lag-distribution.ts";
-import { gaugeArrivalOrder } from "./arrival-order.ts";
+import { createArrivalOrderGauge } from "./arrival-order.ts";
 import { createCommitLatencyGauge } from "./commit-latency.ts";
 import type { Gauge } from "./gauge.ts";
 import { createIndexGauge } from "./gsi-lag.ts";
@@ -37,7 +37,7 @@ export function recordGroupMetrics(permanent?: PermanentFaults): GroupMetricsRec
     replicaLag,
     createCommitLatencyGauge(),
     createServingOverlapGauge(permanent?.healedAt),
-    gaugeArrivalOrder(),
+    createArrivalOrderGauge(),
     healing,
     indexes,
   ];
@@ -45,8 +45,8 @@ export function recordGroupMetrics(permanent?: PermanentFaults): GroupMetricsRec
     subscription,
     appliesTo,
     onStep(step: Step, { now }: World): void {
-      const move = step.by(replica)!;
-      after(move, move.actor.state.setup.partition ?? "", now);
+      const roleStep = step.by(replica)!;
+      after(roleStep, roleStep.actor.state.setup.partition ?? "", now);
     },
   }));
   const markGauges = gauges.filter(({ onMark }) => onMark !== undefined);

@@ -10,7 +10,7 @@ import { getHostAddress } from "../../../../sim/systems/dynamodb/tables.ts";
 import type { RepairFacts } from "../../../facts/table-facts.ts";
 import { leaveOpenIf } from "../../../metrics/bounds.ts";
 import type { Measure, Measures } from "../../../property.ts";
-import type { Gauge, ReplicaMove } from "./gauge.ts";
+import type { Gauge, ReplicaStep } from "./gauge.ts";
 
 /** The crash or disk loss of a machine. */
 interface Failure {
@@ -58,10 +58,10 @@ export function createHealingGauge(
     healings.push({ group, failure });
     unfinished.set(group, [...(unfinished.get(group) ?? []), healings.at(-1)!]);
   };
-  const cancelIfMemberReturned = (move: ReplicaMove, group: string): void => {
+  const cancelIfMemberReturned = (step: ReplicaStep, group: string): void => {
     const groupHealings = unfinished.get(group);
     const healing = groupHealings?.find(
-      ({ failure: { machine } }) => !failures.has(machine) && hasRejoined(move, machine),
+      ({ failure: { machine } }) => !failures.has(machine) && hasRejoined(step, machine),
     );
     if (groupHealings === undefined || healing === undefined) return;
     groupHealings.splice(groupHealings.indexOf(healing), 1);
@@ -74,11 +74,11 @@ export function createHealingGauge(
       marks: [...healingMarks],
       during: { role: ["leader"] },
     }),
-    after(move, group, now) {
-      const replaced = failures.size > 0 ? findReplacedMachine(move) : undefined;
+    after(step, group, now) {
+      const replaced = failures.size > 0 ? findReplacedMachine(step) : undefined;
       if (replaced !== undefined) causeByGroup.set(group, failures.get(replaced));
       observedUntil = Math.min(now, healedAt);
-      if (now < healedAt) cancelIfMemberReturned(move, group);
+      if (now < healedAt) cancelIfMemberReturned(step, group);
       if (pendingMarks.length === 0) return;
       for (const mark of pendingMarks.splice(0)) {
         if (mark === "join-begun") beginHealing(group);
@@ -99,7 +99,7 @@ export function createHealingGauge(
 }
 
 /** Returns the machine of the member for which a leader requested a replacement in this step. */
-function findReplacedMachine({ effects }: ReplicaMove): string | undefined {
+function findReplacedMachine({ effects }: ReplicaStep): string | undefined {
   for (const effect of effects) {
     if (effect.kind === "send" && effect.message.kind === "ask-replica")
       return getHostAddress(effect.message.inPlaceOf);
@@ -110,7 +110,7 @@ function findReplacedMachine({ effects }: ReplicaMove): string | undefined {
 const groupSize = 3;
 
 /** True if the leader heard from a member on the machine, and has added none in its place. */
-const hasRejoined = ({ actor: { state }, event }: ReplicaMove, machine: string): boolean =>
+const hasRejoined = ({ actor: { state }, event }: ReplicaStep, machine: string): boolean =>
   state.role === "leader" &&
   state.members.length <= groupSize &&
   event?.kind === "message" &&

@@ -117,9 +117,9 @@ export function recordStreams(permanent?: PermanentFaults): StreamRecorder {
  * for global tables, which have `replication` set, do not count.
  */
 function isFunctionCall(step: Step): boolean {
-  const move = step.by(streamConsumer);
-  if (move === undefined) return false;
-  const { event, actor } = move;
+  const roleStep = step.by(streamConsumer);
+  if (roleStep === undefined) return false;
+  const { event, actor } = roleStep;
   if (event?.kind !== "timer" || actor.state.setup.replication !== undefined) return false;
   return event.timer.startsWith("work ") || event.timer.startsWith("lane-");
 }

@@ -99,16 +99,16 @@ export function recordThrottling(loadEnds: number): Recorder {
           isThrottlingStep = false;
           return;
         }
-        const coordinatorMove = step.by(transactionCoordinator);
-        if (coordinatorMove !== undefined) {
-          const throttle = log.transactions.onMove(coordinatorMove);
+        const coordinatorStep = step.by(transactionCoordinator);
+        if (coordinatorStep !== undefined) {
+          const throttle = log.transactions.onStep(coordinatorStep);
           if (throttle !== undefined) recordThrottle(throttle, current.now);
           return;
         }
-        const move = step.by(replica);
-        if (move === undefined) return history.observer.onStep(step);
+        const roleStep = step.by(replica);
+        if (roleStep === undefined) return history.observer.onStep(step);
         world = current;
-        const { actor, event } = move;
+        const { actor, event } = roleStep;
         const { now } = current;
         // The requests that a replica sends to routers are GSI updates.
         const message = event?.kind === "message" ? event.message : undefined;

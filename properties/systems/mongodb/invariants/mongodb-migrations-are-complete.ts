@@ -13,7 +13,7 @@ import {
 import { defineInvariant } from "../../../invariant.ts";
 import { getReplicaSetName } from "../entry-times.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
-import type { MemberMove } from "../replication-progress.ts";
+import type { MemberStep } from "../replication-progress.ts";
 
 /** A shard's documents, given by its oplog entries and the optime at which its oplog ends. */
 interface ShardContents {
@@ -45,8 +45,7 @@ export const mongodbMigrationsAreComplete = defineInvariant({
     /** By donor: the latest range that it has asked to hand over. */
     const offered = new Map<string, OfferedMove>();
     return (step) => {
-      const memberMove = step;
-      const { actor, event } = memberMove;
+      const { actor, event } = step;
       const { primaryState, last, term } = actor.state;
       const tree = updateTree(actor);
       if (primaryState === undefined || event?.kind !== "message") return undefined;
@@ -70,7 +69,7 @@ export const mongodbMigrationsAreComplete = defineInvariant({
         );
       }
       if (range === undefined || term < range.term) return undefined;
-      const key = findServedKey(memberMove, range);
+      const key = findServedKey(step, range);
       if (key === undefined || knowsOutcome(range, { tree, last })) return undefined;
       return `${actor.address} served ${key} before it knew the outcome of migration ${range.id}`;
     };
@@ -79,7 +78,7 @@ export const mongodbMigrationsAreComplete = defineInvariant({
 
 /** Returns the key of a routed request for the range, unless the member rejected or queued it. */
 function findServedKey(
-  { event, effects, actor: { state } }: MemberMove,
+  { event, effects, actor: { state } }: MemberStep,
   range: OfferedMove,
 ): string | undefined {
   if (event?.kind !== "message" || event.message.kind !== "ask") return undefined;

@@ -4,7 +4,7 @@ import { counted } from "../../../../sim/parts/text/counted.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
 import { listDurableRecords } from "../../../checks/durable-records.ts";
 import { defineInvariant } from "../../../invariant.ts";
-import type { MemberMove } from "../replication-progress.ts";
+import type { MemberStep } from "../replication-progress.ts";
 
 /**
  * Two primaries in one term require a rare race, so this checks the voting rules that prevent it.
@@ -35,13 +35,13 @@ export const mongodbVotesAreBinding = defineInvariant({
     const withEmptyDisk = new Set<Address>();
     const electedTerms = new Map<Address, number>();
 
-    function recordVotes(move: MemberMove, count: () => void): string | undefined {
-      const { address, starts, disk } = move.actor;
-      if (move.event === undefined && starts > 1 && disk.length === 0) {
+    function recordVotes(roleStep: MemberStep, count: () => void): string | undefined {
+      const { address, starts, disk } = roleStep.actor;
+      if (roleStep.event === undefined && starts > 1 && disk.length === 0) {
         withEmptyDisk.add(address);
         lastVote.delete(address);
       }
-      for (const record of listDurableRecords(move)) {
+      for (const record of listDurableRecords(roleStep)) {
         if (record.kind === "checkpoint") withEmptyDisk.delete(address);
         // Term 0 has no election. Its record only shows that the disk is the original one.
         if (record.kind !== "voted" || record.term === 0) continue;
@@ -82,7 +82,7 @@ function checkCandidate({
   event,
   effects,
   actor: { address, state },
-}: MemberMove): string | undefined {
+}: MemberStep): string | undefined {
   if (event?.kind !== "message" || event.message.kind !== "request-vote") return undefined;
   if (event.message.last >= state.last || !effects.some(({ kind }) => kind === "persist"))
     return undefined;

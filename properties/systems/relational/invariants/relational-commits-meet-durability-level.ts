@@ -8,7 +8,7 @@ import { toCheckId } from "../../../checks/check-aliases.ts";
 import { listDurableRecords } from "../../../checks/durable-records.ts";
 import { defineInvariant } from "../../../invariant.ts";
 import type { Step } from "../../../property.ts";
-import { type Acknowledged, readAcknowledged, type ServerMove } from "../acknowledged.ts";
+import { type Acknowledged, readAcknowledged, type ServerStep } from "../acknowledged.ts";
 import { formatWalPosition, getLsn, toWalPosition } from "../log-positions.ts";
 import { satisfiesCommitLevel } from "../rules/commit-level.ts";
 import { trackSemiSyncFallback } from "../semi-sync.ts";
@@ -53,12 +53,12 @@ class CommitLevelChecker {
   }
 
   afterStep(step: Step): string | undefined {
-    const move = step.by(server)!;
-    const { state } = move.actor;
-    this.recordProgress(move);
-    const required = this.isAsynchronous(move) ? 0 : countRequiredStandbys(state.setup.config);
-    this.syncKeys.record(move);
-    let error = this.checkStartOfService(move, required);
+    const roleStep = step.by(server)!;
+    const { state } = roleStep.actor;
+    this.recordProgress(roleStep);
+    const required = this.isAsynchronous(roleStep) ? 0 : countRequiredStandbys(state.setup.config);
+    this.syncKeys.record(roleStep);
+    let error = this.checkStartOfService(roleStep, required);
     if (error !== undefined) return error;
     for (const commit of this.listAcknowledged(step)) {
       this.count();
@@ -69,9 +69,9 @@ class CommitLevelChecker {
     return undefined;
   }
 
-  private recordProgress(move: ServerMove): void {
-    const { address, state } = move.actor;
-    for (const durable of listDurableRecords(move)) {
+  private recordProgress(roleStep: ServerStep): void {
+    const { address, state } = roleStep.actor;
+    for (const durable of listDurableRecords(roleStep)) {
       if (durable.kind !== "records") continue;
       for (const record of durable.records) {
         const position = toWalPosition(record);
@@ -91,7 +91,7 @@ class CommitLevelChecker {
   }
 
   /** The commits of earlier timelines are durable only once the new primary's first record is. */
-  private checkStartOfService({ effects, actor: { state } }: ServerMove, required: number) {
+  private checkStartOfService({ effects, actor: { state } }: ServerStep, required: number) {
     if (!effects.some((each) => each.kind === "mark" && each.name === "primary-serves"))
       return undefined;
     const firstPosition = toWalPosition(recordAt(state.wal.log, state.primaryState!.begins)!);

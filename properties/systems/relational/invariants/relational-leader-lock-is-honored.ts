@@ -1,7 +1,7 @@
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { server } from "../../../../sim/systems/relational/server.ts";
 import { defineInvariant } from "../../../invariant.ts";
-import type { ServerMove } from "../acknowledged.ts";
+import type { ServerStep } from "../acknowledged.ts";
 import { listLockService } from "../sync-keys.ts";
 
 /**
@@ -34,7 +34,7 @@ function createGrantCheck() {
   const grants = new Map<Address, { readonly holder: Address; at: number }>();
   /** The primaries that have given up their lock, each with its timeline. */
   const released = new Set<string>();
-  return ({ actor: { address, state, clock }, event, effects }: ServerMove): string | undefined => {
+  return ({ actor: { address, state, clock }, event, effects }: ServerStep): string | undefined => {
     if (effects.some((each) => each.kind === "send" && each.message.kind === "release")) {
       if (state.primaryState !== undefined) return `${address} released its lock as the primary`;
       released.add(`${address} ${state.timeline}`);
@@ -59,7 +59,7 @@ function createGrantCheck() {
 }
 
 /** A "renewed" response grants the lock only if it returns the time at which the request was sent. */
-const isGrant = (effect: ServerMove["effects"][number]): boolean =>
+const isGrant = (effect: ServerStep["effects"][number]): boolean =>
   effect.kind === "send" &&
   effect.message.kind === "renewed" &&
   effect.message.sentAt !== undefined;
@@ -69,7 +69,7 @@ function createSupportCheck() {
   /** By timeline and server, when the primary sent the newest request that the server granted. */
   const renewals = new Map<number, Map<Address, number>>();
   return (
-    { actor: { address, state }, event }: ServerMove,
+    { actor: { address, state }, event }: ServerStep,
     count: () => void,
   ): string | undefined => {
     if (event?.kind !== "message") return undefined;

@@ -7,7 +7,7 @@ import type { ServerState } from "../../../../sim/systems/relational/state.ts";
 import type { SyncKey } from "../../../../sim/systems/relational/sync-key.ts";
 import { listDurableRecords } from "../../../checks/durable-records.ts";
 import { defineInvariant } from "../../../invariant.ts";
-import type { ServerMove } from "../acknowledged.ts";
+import type { ServerStep } from "../acknowledged.ts";
 import { formatWalPosition, toWalPosition } from "../log-positions.ts";
 import { isManagedByPatroni, listLockService, SyncKeyHistory } from "../sync-keys.ts";
 
@@ -71,7 +71,7 @@ export const relationalPromotionsAreSafe = defineInvariant({
 });
 
 function checkVoteRequest(
-  { event, effects, actor: { address, state } }: ServerMove,
+  { event, effects, actor: { address, state } }: ServerStep,
   count: () => void,
 ): string | undefined {
   if (event?.kind !== "message" || event.message.kind !== "request-vote") return undefined;

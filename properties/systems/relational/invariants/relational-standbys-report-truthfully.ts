@@ -5,11 +5,11 @@ import { server } from "../../../../sim/systems/relational/server.ts";
 import { listDurableRecords } from "../../../checks/durable-records.ts";
 import { defineInvariant } from "../../../invariant.ts";
 import type { World } from "../../../property.ts";
-import type { ServerMove } from "../acknowledged.ts";
+import type { ServerStep } from "../acknowledged.ts";
 
 /**
  * Tracks what each server has on disk and compares it with the progress that the server reports. A
- * `move` is one event that a server handled, or a start or restart if `move.event` is undefined.
+ * A step is one event that a server handled, or a start or restart if it has no event.
  */
 export const relationalStandbysReportTruthfully = defineInvariant({
   name: "relational-standbys-report-truthfully",
@@ -57,7 +57,7 @@ export const relationalStandbysReportTruthfully = defineInvariant({
 
 /** A server that restarts with an empty disk may set `hasAllData` only after it has its data again. */
 function checkRecovery(
-  { event, actor }: ServerMove,
+  { event, actor }: ServerStep,
   durable: number,
   toRecover: Map<Address, number>,
 ): string | undefined {
@@ -74,7 +74,7 @@ function checkRecovery(
 }
 
 function checkReports(
-  { effects, actor: { address, state } }: ServerMove,
+  { effects, actor: { address, state } }: ServerStep,
   durable: number,
   world: World,
   count: () => void,

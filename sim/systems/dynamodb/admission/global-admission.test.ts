@@ -30,8 +30,8 @@ test("the routers together admit a table's rate and no more (§4.2)", (t) => {
 test("a router's share follows its demand", (t) => {
   const world = worldOf(provisioned(0, 600), noBurst);
   load(world, write, [900, 300, 0], seconds(0, 10));
-  const [busy = 0, calm = 0] = load(world, write, [900, 300, 0], seconds(10, 40));
-  t.true(Math.abs(busy / (busy + calm) - 0.75) < 0.05, `${busy} and ${calm}`);
+  const [busy = 0, quiet = 0] = load(world, write, [900, 300, 0], seconds(10, 40));
+  t.true(Math.abs(busy / (busy + quiet) - 0.75) < 0.05, `${busy} and ${quiet}`);
 });
 
 test("a table below its rate is never throttled, however uneven the load on its routers", (t) => {
@@ -68,9 +68,9 @@ test("routers request tokens about ten times per second when a table is over its
   const over = worldOf(provisioned(0, 300), { ...noBurst, routers: 1 });
   load(over, write, [600], seconds(0, 20));
   t.true(over.asks <= 10 * 20 + 1 && over.asks > 50, `${over.asks}`);
-  const calm = worldOf(provisioned(0, 300), { ...noBurst, routers: 1 });
-  load(calm, write, [100], seconds(0, 20));
-  t.true(calm.asks <= 20, `${calm.asks}`);
+  const quiet = worldOf(provisioned(0, 300), { ...noBurst, routers: 1 });
+  load(quiet, write, [100], seconds(0, 20));
+  t.true(quiet.asks <= 20, `${quiet.asks}`);
 });
 
 test("a duplicate response is applied only once", (t) => {
@@ -95,8 +95,8 @@ test("a server restart neither creates tokens nor blocks requests (§4.2)", (t) 
   load(world, write, [180, 180, 180], seconds(0, 10));
   for (let second = 10; second < 40; second += 5) {
     world.server = freshServer(world, at(second * 1_000), true);
-    const calm = load(world, write, [180, 180, 180], seconds(second, second + 5));
-    t.deepEqual(calm, [900, 900, 900], `restarted at ${second} s`);
+    const quiet = load(world, write, [180, 180, 180], seconds(second, second + 5));
+    t.deepEqual(quiet, [900, 900, 900], `restarted at ${second} s`);
   }
   for (let second = 40; second < 70; second += 5) {
     world.server = freshServer(world, at(second * 1_000), true);

@@ -74,7 +74,7 @@ test("reads and writes are limited independently", (t) => {
 test("a hot partition does not use the capacity of another partition on the same node", (t) => {
   const node = nodeWith({});
   t.is(admitted(node, of("hot", write), 5_000, 1_000), 1_000);
-  t.is(admitted(node, of("calm", write), 1_000, 1_000), 1_000);
+  t.is(admitted(node, of("quiet", write), 1_000, 1_000), 1_000);
 });
 
 test("a write is charged up front by its size", (t) => {

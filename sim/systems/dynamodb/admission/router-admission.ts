@@ -49,7 +49,7 @@ export interface RouterAdmission {
   /** The table definitions, which supply each table's capacity mode. */
   modes: ReadonlyMap<string, TableSpec>;
   /** Identifies the router's incarnation across restarts. */
-  readonly life: number;
+  readonly incarnation: number;
   readonly tables: Map<string, RouterTable>;
 }
 
@@ -60,7 +60,7 @@ export const routerAdmission = (
   servers: readonly Address[],
   tables: ReadonlyMap<string, TableSpec>,
   at: LocalTime,
-): RouterAdmission => ({ config, servers, modes: tables, life: at, tables: new Map() });
+): RouterAdmission => ({ config, servers, modes: tables, incarnation: at, tables: new Map() });
 
 /**
  * Admits a request, charges its minimum cost and returns undefined, or returns the throttling error.
@@ -143,7 +143,7 @@ export function stopWaiting(
 
 /** Reports the units admitted since the router started, for auto scaling. */
 export const reportConsumed = (
-  { life: incarnation, tables }: RouterAdmission,
+  { incarnation, tables }: RouterAdmission,
   { minute, tables: tableNames }: ConsumedCapacityRequest,
 ): ConsumedCapacityReport => ({
   kind: "consumed",
@@ -201,7 +201,7 @@ function requestTokens(
   const isRetry = table.unanswered !== undefined;
   table.unanswered ??= at;
   const { ask: requestNumber } = table;
-  const { life: incarnation } = state;
+  const { incarnation } = state;
   effects.send(server, {
     kind: "ask-tokens",
     table: name,

@@ -60,7 +60,7 @@ test("a rejected decrease of reads does not block an increase of writes", (t) =>
   const policy = { least: 10, most: 1_000 };
   const scaling = { read: policy, write: policy };
   const capacity = { mode: "provisioned", read: 100, write: 100, scaling } as const;
-  const { tell, fire } = createRoleHarness(autoScaling, {
+  const { deliver, fire } = createRoleHarness(autoScaling, {
     config: configure({ scaleOutEvaluationPeriods: 1, scaleInEvaluationPeriods: 1 }),
     tables: new Map([["t", { name: "t", capacity }]]),
     routers: ["router" as Address],
@@ -68,10 +68,10 @@ test("a rejected decrease of reads does not block an increase of writes", (t) =>
   });
   const listRequests = (effects: ReturnType<typeof fire>) =>
     sent(effects, "update-table").map(({ message }) => [message.read, message.write]);
-  const reject = () => listRequests(tell("control", { kind: "update-refused", table: "t" }));
+  const reject = () => listRequests(deliver("control", { kind: "update-refused", table: "t" }));
   fire("minute", seconds(60));
   const totals = [{ table: "t", read: 60 * 14, write: 60 * 140 }];
-  tell("router", { kind: "consumed", minute: 1, life: 0, totals });
+  deliver("router", { kind: "consumed", minute: 1, life: 0, totals });
   t.deepEqual(listRequests(fire("look-at-1", seconds(120))), [[20, 200]]);
   t.deepEqual(reject(), [[100, 200]]);
   // The increase can be rejected too, by a quota, and must not block the decrease then.

@@ -85,9 +85,9 @@ const report = (...partitions: readonly PartitionUse[]): CapacityReport => ({
 
 test("shortly after the first report, throttled partitions are boosted on all nodes", (t) => {
   const control = plane();
-  const first = control.tell("storage-a-1", report(use("t-00001", [100, 80])), seconds(30));
+  const first = control.deliver("storage-a-1", report(use("t-00001", [100, 80])), seconds(30));
   t.like(first[0], { kind: "set-timer", timer: "boosts", min: seconds(1) });
-  t.deepEqual(control.tell("storage-b-1", report(use("t-00002", [40, 0])), seconds(30)), []);
+  t.deepEqual(control.deliver("storage-b-1", report(use("t-00002", [40, 0])), seconds(30)), []);
   const set = sent(control.fire("boosts", seconds(31)), "capacity-set");
   t.is(set.length, nodes.length);
   t.deepEqual(set[0]!.message.allocations, [
@@ -97,16 +97,16 @@ test("shortly after the first report, throttled partitions are boosted on all no
 
 test("no allocations are sent while nothing changes, and old reports are discarded", (t) => {
   const control = plane();
-  control.tell("storage-a-1", report(use("t-00001", [100, 80])), seconds(30));
-  control.tell("storage-b-1", report(use("t-00002", [40, 0])), seconds(90));
+  control.deliver("storage-a-1", report(use("t-00001", [100, 80])), seconds(30));
+  control.deliver("storage-b-1", report(use("t-00002", [40, 0])), seconds(90));
   t.deepEqual(control.fire("boosts", seconds(91)), []);
 });
 
 test("a boosted partition moves off an overallocated node", (t) => {
   const control = plane([], { nodeWriteCapacity: 250 });
-  for (const { address } of nodes) control.tell(address, { kind: "node-health" }, seconds(30));
+  for (const { address } of nodes) control.deliver(address, { kind: "node-health" }, seconds(30));
   const both = report(use("t-00001", [100, 80]), use("t-00002", [20, 0]));
-  control.tell("storage-a-1", both, seconds(30));
+  control.deliver("storage-a-1", both, seconds(30));
   const asked = control.fire("boosts", seconds(31));
   t.true(marks(asked).includes("move-decided"), "140 and 100 are above 80 % of 250");
   t.deepEqual(sent(asked, "move-replica")[0]!.message, {
@@ -118,8 +118,8 @@ test("a boosted partition moves off an overallocated node", (t) => {
 
 test("a boosted partition stays on a node that has enough capacity", (t) => {
   const control = plane([], { nodeWriteCapacity: 350 });
-  for (const { address } of nodes) control.tell(address, { kind: "node-health" }, seconds(30));
-  control.tell("storage-a-1", report(use("t-00001", [100, 80]), use("t-00002", [20, 0])));
+  for (const { address } of nodes) control.deliver(address, { kind: "node-health" }, seconds(30));
+  control.deliver("storage-a-1", report(use("t-00001", [100, 80]), use("t-00002", [20, 0])));
   const asked = control.fire("boosts", seconds(1));
   t.deepEqual(marks(asked), ["allocations-set"]);
   t.deepEqual(sent(asked, "move-replica"), []);

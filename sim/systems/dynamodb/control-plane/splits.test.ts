@@ -24,7 +24,7 @@ const plane = () =>
 
 test("a split runs in the background for minutes before the leader is told to cut over", (t) => {
   const control = plane();
-  const asked = control.tell("storage-a", wanted("5"), seconds(1));
+  const asked = control.deliver("storage-a", wanted("5"), seconds(1));
   t.deepEqual(marks(asked), ["split-started"]);
   const timer = asked.find((effect) => effect.kind === "set-timer");
   t.like(timer, { timer: "split/p1", min: seconds(120), max: seconds(600) });
@@ -35,8 +35,8 @@ test("a split runs in the background for minutes before the leader is told to cu
 
 test("a partition has one split at a time, which uses the key and leader of the latest request", (t) => {
   const control = plane();
-  control.tell("storage-a", wanted("5"), seconds(1));
-  t.deepEqual(control.tell("storage-b", wanted("7", "p1@storage-b"), seconds(11)), []);
+  control.deliver("storage-a", wanted("5"), seconds(1));
+  t.deepEqual(control.deliver("storage-b", wanted("7", "p1@storage-b"), seconds(11)), []);
   t.deepEqual(sent(control.fire("split/p1", seconds(20)), "split-at"), [
     { to: "p1@storage-b" as Address, message: { kind: "split-at", at: "7" } },
   ]);
@@ -44,7 +44,7 @@ test("a partition has one split at a time, which uses the key and leader of the 
 
 test("a split that is no longer requested is dropped", (t) => {
   const control = plane();
-  control.tell("storage-a", wanted("5"), seconds(1));
+  control.deliver("storage-a", wanted("5"), seconds(1));
   const asked = control.fire("split/p1", seconds(200));
   t.deepEqual(marks(asked), ["split-dropped"]);
   t.deepEqual(sent(asked, "split-at"), []);
@@ -52,7 +52,7 @@ test("a split that is no longer requested is dropped", (t) => {
 
 test("a partition can request another split after one completes", (t) => {
   const control = plane();
-  control.tell("storage-a", wanted("5"), seconds(1));
+  control.deliver("storage-a", wanted("5"), seconds(1));
   control.fire("split/p1", seconds(5));
-  t.deepEqual(marks(control.tell("storage-a", wanted("3"), seconds(6))), ["split-started"]);
+  t.deepEqual(marks(control.deliver("storage-a", wanted("3"), seconds(6))), ["split-started"]);
 });

@@ -34,7 +34,7 @@ function createFollower() {
     const upTo = committed as Lsn;
     const from = ballot === 1 ? leader : third;
     const behind = { ballot: ballot as Ballot, previous, previousBallot };
-    return one.tell(from, { kind: "append", ...behind, records, committed: upTo });
+    return one.deliver(from, { kind: "append", ...behind, records, committed: upTo });
   };
   append([record(1, "k", "old")], 1);
   one.settle();
@@ -44,7 +44,12 @@ function createFollower() {
     return [...asked, ...one.fetched()];
   };
   const hear = (from: Address, upTo: number, members = one.state.members) =>
-    one.tell(from, { kind: "log-position", request: 9 as RequestId, upTo: upTo as Lsn, members });
+    one.deliver(from, {
+      kind: "log-position",
+      request: 9 as RequestId,
+      upTo: upTo as Lsn,
+      members,
+    });
   return { ...one, append, read, hear };
 }
 
@@ -71,9 +76,9 @@ test("a quorum read waits for a write to its item in another log, but not for wr
 });
 
 test("a replica reports the position of its last write to the item, committed or not", (t) => {
-  const { append, tell } = createFollower();
+  const { append, deliver } = createFollower();
   const positionOf = (key: string) =>
-    tell(third, { kind: "ask-log-position", request: 5 as RequestId, key }).flatMap((effect) =>
+    deliver(third, { kind: "ask-log-position", request: 5 as RequestId, key }).flatMap((effect) =>
       effect.kind === "send" && effect.message.kind === "log-position" ? [effect.message.upTo] : [],
     );
   append([record(2, "other", "new")], 1);
@@ -84,7 +89,7 @@ test("a replica reports the position of its last write to the item, committed or
 });
 
 test("writes committed by a new leader are not returned until it serves, because the old leader may still serve reads", (t) => {
-  const { append, read, hear, tell, settle } = createFollower();
+  const { append, read, hear, deliver, settle } = createFollower();
   const ballot = 2 as Ballot;
   append([record(2, "k", "inherited", ballot)], 2, ballot);
   settle();
@@ -93,8 +98,8 @@ test("writes committed by a new leader are not returned until it serves, because
   // Only a serving leader delegates its lease to the storage nodes.
   const last = 2 as Lsn;
   const beat = { kind: "heartbeat", ballot, committed: last, last, renew: undefined } as const;
-  t.deepEqual(responses(tell(third, beat)), []);
-  t.like(responses(tell(third, { delegate: true, ...beat }))[0], { value: "inherited" });
+  t.deepEqual(responses(deliver(third, beat)), []);
+  t.like(responses(deliver(third, { delegate: true, ...beat }))[0], { value: "inherited" });
 });
 
 test("before the new leader serves, items that it did not inherit can still be read", (t) => {

@@ -21,9 +21,9 @@ function createReplicator() {
       routers: ["router-1", "router-2"] as Address[],
     },
   });
-  self.tell("streams-us-a", { kind: "shards", shards: [{ id: "p:0", partition: "p" }] });
+  self.deliver("streams-us-a", { kind: "shards", shards: [{ id: "p:0", partition: "p" }] });
   const iterator = { shard: "p:0", after: 0 as Lsn, issued: 0 as LocalTime };
-  self.tell("streams-us-a", { kind: "iterator-given", shard: "p:0", iterator });
+  self.deliver("streams-us-a", { kind: "iterator-given", shard: "p:0", iterator });
   return self;
 }
 
@@ -40,7 +40,7 @@ const record = (sequence: number, key: string, region: string): StreamRecord => 
 function processBatch(self: ReturnType<typeof createReplicator>, records: readonly StreamRecord[]) {
   const next = { shard: "p:0", after: 9 as Lsn, issued: 0 as LocalTime };
   const batch = { kind: "stream-records", shard: "p:0", asked: 0 as Lsn, records, next } as const;
-  self.tell("streams-us-a", batch);
+  self.deliver("streams-us-a", batch);
   return self.fire("work p:0", 10);
 }
 
@@ -75,16 +75,16 @@ test("progress is checkpointed only after the whole batch is acknowledged", (t) 
   const asked = processBatch(self, [record(1, "a", "us"), record(2, "b", "us")]);
   t.false(isNoted(asked));
   const [first, second] = sent(asked, "replicate").map(({ message }) => message.request);
-  t.false(isNoted(self.tell("router-1", done(first!))));
-  t.false(isNoted(self.tell("router-1", done(first!))), "the same again");
-  t.true(isNoted(self.tell("router-1", done(second!))));
+  t.false(isNoted(self.deliver("router-1", done(first!))));
+  t.false(isNoted(self.deliver("router-1", done(first!))), "the same again");
+  t.true(isNoted(self.deliver("router-1", done(second!))));
 });
 
 test("a rejected write is retried after a backoff, and a timed-out write goes to the next router", (t) => {
   const self = createReplicator();
   const [asked] = sent(processBatch(self, [record(1, "a", "us")]), "replicate");
   const { request } = asked!.message;
-  const refused = self.tell("router-1", { kind: "rejected", request, reason: "throttled" });
+  const refused = self.deliver("router-1", { kind: "rejected", request, reason: "throttled" });
   const timer = refused.find(({ kind }) => kind === "set-timer");
   t.truthy(timer);
   t.false(isNoted(refused));

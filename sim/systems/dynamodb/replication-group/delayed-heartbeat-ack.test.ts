@@ -9,7 +9,7 @@ const follower = "orders@storage-b-1" as Address;
 
 /** `respond` delivers a heartbeat response and returns the position that the follower is known to have. */
 function createLeader() {
-  const { state, tell } = createLeaderHarness(
+  const { state, deliver } = createLeaderHarness(
     {},
     { members: ["orders@storage-a-1" as Address, follower] },
   );
@@ -22,19 +22,19 @@ function createLeader() {
       upTo: 0 as Lsn,
       committed: committed as Lsn,
     } as const;
-    tell(
+    deliver(
       follower,
       sent === undefined ? ack : { ...ack, delegated: true, sent: sent as LocalTime },
       900,
     );
     return state.progress.get(follower)!.knownCommit as number;
   };
-  return { tell, respond };
+  return { deliver, respond };
 }
 
 test("a response from before a follower's restart does not confirm its commit position", (t) => {
-  const { tell, respond } = createLeader();
-  tell("storage-a-1", { kind: "uncovered", by: "storage-b-1" as Address }, 800);
+  const { deliver, respond } = createLeader();
+  deliver("storage-a-1", { kind: "uncovered", by: "storage-b-1" as Address }, 800);
   t.deepEqual([respond(4, 700), respond(4, 850)], [0, 4]);
 });
 

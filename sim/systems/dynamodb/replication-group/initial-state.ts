@@ -92,7 +92,7 @@ const unsetFields = {
   children: undefined,
   weighed: undefined,
   waitingWrites: undefined,
-  readStamps: undefined,
+  readTimestamps: undefined,
   origins: undefined,
   readsHere: undefined,
   servedIn: undefined,

@@ -47,13 +47,13 @@ export function createLeaderHarness(
     waiting.push(...asked.filter(({ kind }) => kind === "persist" || kind === "fetch"));
     return asked;
   };
-  const tell = (from: string, message: DynamoMessage, at = 0): Asked =>
+  const deliver = (from: string, message: DynamoMessage, at = 0): Asked =>
     handle({ kind: "message", from: from as Address, message, at: at as LocalTime });
   /** Delivers a request without completing any disk operation. */
   const ask = (request: AnyRequest, at = 0, region?: Origin): Asked => {
     turn += 1;
     const message = { kind: "forward", request, turn } as const;
-    return tell("router", region === undefined ? message : { region, ...message }, at);
+    return deliver("router", region === undefined ? message : { region, ...message }, at);
   };
   const done = (next: Effect<DynamoMessage, DiskRecord>, now: LocalTime): Asked => {
     if (next.kind === "persist") return handle({ kind: "persisted", record: next.record, at: now });
@@ -79,7 +79,7 @@ export function createLeaderHarness(
     responses([...ask(request, at), ...settle(at)]).at(-1);
   const fire = (timer: string, at: number): Asked =>
     handle({ kind: "timer", timer, at: at as LocalTime });
-  return { state, tell, ask, fetched, settle, answer, fire };
+  return { state, deliver, ask, fetched, settle, answer, fire };
 }
 
 export const responses = (asked: Asked): readonly Response[] =>

@@ -7,12 +7,12 @@ import type { RoutedRequest } from "../request-path/state.ts";
 import { createLeaderHarness } from "./leader-harness.test-helper.ts";
 
 test("a router can tell a standalone replica's redirect of a write from that of its retry", (t) => {
-  const { state, tell } = createLeaderHarness();
+  const { state, deliver } = createLeaderHarness();
   state.role = "waiting";
   const item = { table: "orders", key: "k", value: "v", bytes: 10, condition: undefined };
   const request = { kind: "put", request: 1 as RequestId, ...item } as const;
   const forward: Forward = { kind: "forward", turn: 7, request };
-  const [turn] = tell("router", forward).flatMap((effect) =>
+  const [turn] = deliver("router", forward).flatMap((effect) =>
     effect.kind === "send" && effect.message.kind === "not-leader" ? [effect.message.turn] : [],
   );
   const target = "storage-a" as Address;

@@ -34,11 +34,11 @@ function createIdleGroup(setup: Parameters<typeof createLeaderHarness>[1] = {}) 
   syncProgress(group.state, 0 as LocalTime);
   /** Reports that a follower has persisted the log up to `upTo`. */
   const hold = (follower: Address, upTo: number, at = 0): Asked =>
-    group.tell(follower, { kind: "append-ack", ballot, upTo: upTo as Lsn }, at) as Asked;
+    group.deliver(follower, { kind: "append-ack", ballot, upTo: upTo as Lsn }, at) as Asked;
   const answerBeat = (follower: Address, upTo: number, at = 0): Asked => {
     const ends = { upTo: upTo as Lsn, committed: upTo as Lsn };
     const ack = { kind: "heartbeat-ack", ballot, renew: undefined, delegated: true } as const;
-    return group.tell(follower, { ...ack, ...ends }, at) as Asked;
+    return group.deliver(follower, { ...ack, ...ends }, at) as Asked;
   };
   /** Commits a write on the leader and the nearer follower. */
   const write = (request: number, at = 0): void => {
@@ -110,7 +110,7 @@ test("a replica contacts the archive only until all committed records are archiv
     t.true(timers(asked).includes("archive"));
   }
   const archived = { kind: "archived", partition: "orders", upTo: 1 as Lsn, segments: [] } as const;
-  group.tell("archive", archived);
+  group.deliver("archive", archived);
   t.deepEqual(timers(group.fire("archive")), []);
   group.ask(put(2));
   group.settle();
@@ -130,7 +130,7 @@ test("only the leader has a scrub timer, and the next leader sets its own", (t) 
     .flatMap((one) => (one.kind === "cancel-timer" ? one.timer : []));
   t.true(cancelled.includes("scrub") && cancelled.includes("expiry"));
   const notice = { kind: "commit-notice", ballot, committed: 1 as Lsn } as const;
-  t.false(timers(group.tell(near, notice) as Asked).includes("scrub"));
+  t.false(timers(group.deliver(near, notice) as Asked).includes("scrub"));
   group.state.role = "leader";
-  t.true(timers(group.tell(near, notice) as Asked).includes("scrub"));
+  t.true(timers(group.deliver(near, notice) as Asked).includes("scrub"));
 });

@@ -62,7 +62,7 @@ export interface ReplicaState extends MemberState<LogRecord> {
   /** Leader only: single writes that wait for a transaction to release their item, by key. */
   waitingWrites?: Map<string, WaitingWrite[]> | undefined;
   /** Leader only: timestamps left by read transactions, if that is enabled. */
-  readStamps?: ReadTimestamps | undefined;
+  readTimestamps?: ReadTimestamps | undefined;
   /**
    * Leader only, with multi-Region strong consistency: the source Region of each uncommitted write,
    * by key.

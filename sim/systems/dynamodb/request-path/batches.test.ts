@@ -34,17 +34,17 @@ function collectClientResponses(
   batchRequest: Batch,
   answers: readonly Response[],
 ): readonly Response[] {
-  const { tell } = router();
-  tell("client", batchRequest);
+  const { deliver } = router();
+  deliver("client", batchRequest);
   return answers.flatMap((answer) =>
-    tell("storage-a", answer).flatMap((effect) =>
+    deliver("storage-a", answer).flatMap((effect) =>
       effect.kind === "send" && effect.to === "client" ? [effect.message as Response] : [],
     ),
   );
 }
 
 test("each request in a batch goes to the leader of its own partition", (t) => {
-  const forwards = sent(router().tell("client", writes), "forward");
+  const forwards = sent(router().deliver("client", writes), "forward");
   t.is(forwards.length, 25);
   const nodes = new Set(forwards.map(({ to }) => to));
   t.deepEqual(nodes, new Set(["storage-a", "storage-b"] as Address[]));
@@ -71,8 +71,8 @@ test("a batch with no successes and one unknown outcome has an unknown outcome",
 });
 
 test("a network duplicate of a batch is ignored", (t) => {
-  const { tell } = router();
+  const { deliver } = router();
   const reads = batch("batch-get", [get(1), get(2, "key-1")]);
-  t.is(sent(tell("client", reads), "forward").length, 2);
-  t.is(sent(tell("client", reads), "forward").length, 0);
+  t.is(sent(deliver("client", reads), "forward").length, 2);
+  t.is(sent(deliver("client", reads), "forward").length, 0);
 });

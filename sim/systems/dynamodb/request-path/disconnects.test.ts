@@ -54,19 +54,19 @@ test("a write is resent only after a refusal, and a read after any disconnect", 
 
 test("after a reset, a load balancer fails writes, resends reads and skips the router", (t) => {
   const balancer = createBalancer();
-  balancer.tell("client", put(1));
-  balancer.tell("client", get(2));
+  balancer.deliver("client", put(1));
+  balancer.deliver("client", get(2));
   t.deepEqual(balancer.disconnect("client", "reset"), []);
   t.deepEqual(listSends(balancer.disconnect(near, "reset")), [
     "client failed internal-error",
     "far get",
   ]);
-  t.deepEqual(listSends(balancer.tell("client", put(3))), ["far put"]);
+  t.deepEqual(listSends(balancer.deliver("client", put(3))), ["far put"]);
 });
 
 test("a load balancer tries each refusing router once, and then rejects the write", (t) => {
   const balancer = createBalancer();
-  balancer.tell("client", put(1));
+  balancer.deliver("client", put(1));
   t.deepEqual(listSends(balancer.disconnect(near, "refused")), ["far put"]);
   t.deepEqual(listSends(balancer.disconnect(far, "refused")), ["client rejected unavailable"]);
 });
@@ -74,7 +74,7 @@ test("a load balancer tries each refusing router once, and then rejects the writ
 test("after a reset, a router fails writes and resends reads, but only those sent to that node", (t) => {
   for (const peer of ["storage-a", halves[0]!.leader!]) {
     const router = createRouter();
-    for (const request of [put(1), get(2), put(3, "key-1")]) router.tell("client", request);
+    for (const request of [put(1), get(2), put(3, "key-1")]) router.deliver("client", request);
     t.deepEqual(listSends(router.disconnect(peer, "reset")), [
       "client failed internal-error",
       "storage-b forward",
@@ -84,7 +84,7 @@ test("after a reset, a router fails writes and resends reads, but only those sen
 
 test("a router tries each refusing replica, then backs off, and finally rejects the write", (t) => {
   const router = createRouter();
-  router.tell("client", put(1));
+  router.deliver("client", put(1));
   t.deepEqual(listSends(router.disconnect("storage-a", "refused")), ["storage-b forward"]);
   t.deepEqual(listSends(router.disconnect("storage-b", "refused")), ["storage-c forward"]);
   t.deepEqual(listSends(router.disconnect("storage-c", "refused")), []);
@@ -95,7 +95,7 @@ test("a router tries each refusing replica, then backs off, and finally rejects 
 
 test("a refused write transaction goes to another coordinator, and a reset one fails", (t) => {
   const router = createRouter();
-  router.tell("client", transaction);
+  router.deliver("client", transaction);
   t.deepEqual(listSends(router.disconnect(near, "refused")), ["far transact-write"]);
   t.deepEqual(listSends(router.disconnect(far, "reset")), ["client failed internal-error"]);
 });

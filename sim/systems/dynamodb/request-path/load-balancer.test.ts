@@ -18,7 +18,7 @@ const done = (request: number) =>
 type Balancer = ReturnType<typeof balancer>;
 
 const routerOf = (one: Balancer, request: number, at = 0): Address | undefined =>
-  sent(one.tell("client", get(request), at), "get")[0]?.to;
+  sent(one.deliver("client", get(request), at), "get")[0]?.to;
 
 test("requests are distributed round-robin over the routers of the same zone only", (t) => {
   const one = balancer();
@@ -29,14 +29,14 @@ test("requests are distributed round-robin over the routers of the same zone onl
 test("a response is relayed to its client exactly once", (t) => {
   const one = balancer();
   const router = routerOf(one, 1)!;
-  t.deepEqual(sent(one.tell(router, done(1)), "done"), [
+  t.deepEqual(sent(one.deliver(router, done(1)), "done"), [
     { to: "client" as Address, message: done(1) },
   ]);
-  t.deepEqual(one.tell(router, done(1)), []);
+  t.deepEqual(one.deliver(router, done(1)), []);
 });
 
 test("a request is forwarded with its size", (t) => {
-  const asked = balancer().tell("client", put(1));
+  const asked = balancer().deliver("client", put(1));
   t.deepEqual(
     asked.map((effect) => (effect.kind === "send" ? effect.bytes : undefined)),
     [100, undefined],
@@ -64,7 +64,7 @@ test("a router that misses one request but responds to others is not skipped", (
   const one = balancer(["router-a-1"] as Address[]);
   routerOf(one, 1);
   routerOf(one, 2, ms(10));
-  one.tell("router-a-1", done(2), ms(12));
+  one.deliver("router-a-1", done(2), ms(12));
   t.deepEqual(marks(one.fire("sweep", ms(1_200))), []);
   t.is(one.state.pending.size, 0, "the client has given up by then");
 });
@@ -74,7 +74,7 @@ test("other zones' routers are used if none in the zone is available, and a resp
   routerOf(one, 1);
   one.fire("sweep", ms(1_200));
   t.is(routerOf(one, 2, ms(1_300)), far[0]);
-  one.tell("router-a-1", done(1), ms(1_400));
+  one.deliver("router-a-1", done(1), ms(1_400));
   t.is(routerOf(one, 3, ms(1_500)), "router-a-1" as Address);
 });
 

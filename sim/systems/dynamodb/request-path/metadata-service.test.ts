@@ -34,20 +34,20 @@ const lookUp = (wanted: LookUp["wanted"], table = "t"): LookUp => {
 };
 
 const versionOf = (one: ReturnType<typeof server>): number | undefined =>
-  sent(one.tell("router", lookUp("route")), "routes-found")[0]?.message.routes[0]?.version;
+  sent(one.deliver("router", lookUp("route")), "routes-found")[0]?.message.routes[0]?.version;
 
 const changed = (version: number) =>
   ({ kind: "route-changed", route: routeTo("p1", [0, 0.5], { version }) }) as const;
 
 test("a lookup returns the partition that owns the key", (t) => {
-  const [answer] = sent(server().tell("router", lookUp("route")), "routes-found");
+  const [answer] = sent(server().deliver("router", lookUp("route")), "routes-found");
   t.is(answer?.to, "router" as Address);
   t.deepEqual(answer?.message.routes, [halves[0]!]);
 });
 
 test("a table lookup returns all routes, or none for an unknown table", (t) => {
   const routes = (asked: LookUp): readonly Route[] | undefined =>
-    sent(server().tell("router", asked), "routes-found")[0]?.message.routes;
+    sent(server().deliver("router", asked), "routes-found")[0]?.message.routes;
   t.deepEqual(routes(lookUp("table")), halves);
   t.deepEqual(routes(lookUp("table", "none")), []);
   t.deepEqual(routes(lookUp("route", "none")), []);
@@ -67,20 +67,20 @@ test("the newer version wins regardless of arrival order", (t) => {
     [4, 2, 4],
   ]) {
     const one = server();
-    for (const version of order) one.tell("storage-a", changed(version));
+    for (const version of order) one.deliver("storage-a", changed(version));
     t.is(versionOf(one), 4, order.join(", "));
   }
 });
 
 test("a buggy server that accepts older versions keeps whichever arrived last", (t) => {
   const one = server(["metadata-takes-older-version"]);
-  for (const version of [4, 2]) one.tell("storage-a", changed(version));
+  for (const version of [4, 2]) one.deliver("storage-a", changed(version));
   t.is(versionOf(one), 2);
 });
 
 test("a change reaches every metadata server", (t) => {
   const one = server();
-  const [timer] = one.tell("storage-a", changed(2)).filter(({ kind }) => kind === "set-timer");
+  const [timer] = one.deliver("storage-a", changed(2)).filter(({ kind }) => kind === "set-timer");
   t.is(timer?.kind === "set-timer" ? timer.timer : undefined, "pass-p1");
   const passed = sent(one.fire("pass-p1", ms(50)), "pass-route");
   t.deepEqual(
@@ -88,7 +88,7 @@ test("a change reaches every metadata server", (t) => {
     peers,
   );
   const other = server();
-  const confirmed = sent(other.tell("self", passed[0]!.message), "route-passed");
+  const confirmed = sent(other.deliver("self", passed[0]!.message), "route-passed");
   t.deepEqual(
     confirmed.map(({ to, message }) => [to, message.version]),
     [["self" as Address, 2]],
@@ -98,34 +98,34 @@ test("a change reaches every metadata server", (t) => {
 
 test("a change is resent until the server acknowledges it", (t) => {
   const one = server();
-  one.tell("storage-a", changed(2));
+  one.deliver("storage-a", changed(2));
   one.fire("pass-p1", ms(50));
   const confirm = { kind: "route-passed", partition: "p1", version: 2 } as const;
-  one.tell("metadata-b", confirm);
+  one.deliver("metadata-b", confirm);
   const again = sent(one.fire("repeat", ms(1_050)), "pass-route");
   t.deepEqual(
     again.map(({ to }) => to),
     ["metadata-c" as Address],
   );
-  one.tell("metadata-c", confirm);
+  one.deliver("metadata-c", confirm);
   t.deepEqual(one.fire("repeat", ms(2_050)), [], "nothing is left to tell");
 });
 
 test("an acknowledgment of an older change does not count for a newer one", (t) => {
   const one = server();
-  one.tell("storage-a", changed(2));
-  one.tell("storage-a", changed(3));
+  one.deliver("storage-a", changed(2));
+  one.deliver("storage-a", changed(3));
   one.fire("pass-p1", ms(50));
   for (const peer of peers) {
-    one.tell(peer, { kind: "route-passed", partition: "p1", version: 2 });
+    one.deliver(peer, { kind: "route-passed", partition: "p1", version: 2 });
   }
   t.is(sent(one.fire("repeat", ms(1_050)), "pass-route").length, 2);
 });
 
 test("a change that is already known is not forwarded again", (t) => {
   const one = server();
-  one.tell("metadata-b", { kind: "pass-route", route: changed(2).route });
-  const asked = one.tell("storage-a", changed(2));
+  one.deliver("metadata-b", { kind: "pass-route", route: changed(2).route });
+  const asked = one.deliver("storage-a", changed(2));
   t.deepEqual(sent(asked, "pass-route"), []);
   t.is(sent(asked, "route-passed").length, 1, "and its node need not say it again");
 });
@@ -134,7 +134,7 @@ test("changes are forwarded with a median delay of 50 ms and a p99 of 500 ms", (
   const boundsOf = (drawn: number): readonly [number, number] => {
     const setup = { config: configure(), routes: mapOf(halves), peers };
     const one = createRoleHarness(metadataServer, setup, { pick: () => drawn });
-    const [timer] = one.tell("storage-a", changed(2));
+    const [timer] = one.deliver("storage-a", changed(2));
     return timer?.kind === "set-timer" ? [timer.min, timer.max] : [0, 0];
   };
   const [usual, slow] = [boundsOf(50), boundsOf(1)];
@@ -149,11 +149,11 @@ test("a restarted server serves no lookups until it has the map from a peer", (t
     sent(one.started, "ask-routes").map(({ to }) => to),
     ["metadata-b" as Address],
   );
-  t.deepEqual(marks(one.tell("router", lookUp("route"))), ["metadata-not-ready"]);
+  t.deepEqual(marks(one.deliver("router", lookUp("route"))), ["metadata-not-ready"]);
   const other = server();
-  other.tell("storage-a", changed(7));
-  const [told] = sent(other.tell("self", { kind: "ask-routes" }), "all-routes");
-  one.tell("metadata-b", told!.message);
+  other.deliver("storage-a", changed(7));
+  const [told] = sent(other.deliver("self", { kind: "ask-routes" }), "all-routes");
+  one.deliver("metadata-b", told!.message);
   t.is(versionOf(one), 7);
 });
 
@@ -173,11 +173,11 @@ test("a server that fell back to the initial map keeps asking each peer until it
   ask(1_000);
   t.deepEqual(ask(2_000), ["metadata-b", "metadata-c"]);
   const other = server();
-  other.tell("storage-a", changed(7));
-  const [map] = sent(other.tell("self", { kind: "ask-routes" }), "all-routes");
-  one.tell("metadata-c", map!.message);
+  other.deliver("storage-a", changed(7));
+  const [map] = sent(other.deliver("self", { kind: "ask-routes" }), "all-routes");
+  one.deliver("metadata-c", map!.message);
   t.is(versionOf(one), 7);
   t.deepEqual(ask(3_000), ["metadata-b"]);
-  one.tell("metadata-b", map!.message);
+  one.deliver("metadata-b", map!.message);
   t.deepEqual(ask(4_000), []);
 });

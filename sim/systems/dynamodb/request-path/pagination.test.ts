@@ -37,8 +37,8 @@ const router = (routes: readonly Route[] = halves, bugs: readonly Bug[] = []) =>
 
 type Router = ReturnType<typeof router>;
 
-const first = (one: Router, request: Parameters<Router["tell"]>[1]) =>
-  sent(one.tell("client", request), "forward")[0]!.message;
+const first = (one: Router, request: Parameters<Router["deliver"]>[1]) =>
+  sent(one.deliver("client", request), "forward")[0]!.message;
 
 // key-0 and key-4 are in the lower half of the hash space, key-1 and key-2 in the upper one.
 test("a scan queries the partitions in order and combines their pages", (t) => {
@@ -46,13 +46,13 @@ test("a scan queries the partitions in order and combines their pages", (t) => {
   const asked = first(one, scan(1));
   t.is(asked.partition, "p1");
   const [next] = sent(
-    one.tell("storage-a", page(asked, [item("key-0"), item("key-4")])),
+    one.deliver("storage-a", page(asked, [item("key-0"), item("key-4")])),
     "forward",
   );
   t.is(next?.message.partition, "p2");
   const { request } = next!.message;
   t.is(request.kind === "scan" ? getRemainingRange(request).from : undefined, pointAt(0.5));
-  const answer = sent(one.tell("storage-b", page(next!.message, [item("key-1")])), "done");
+  const answer = sent(one.deliver("storage-b", page(next!.message, [item("key-1")])), "done");
   t.deepEqual(
     answer.map(({ to }) => to),
     ["client" as Address],
@@ -70,13 +70,16 @@ test("the next partition gets the remaining limit, and the page ends where that 
   const one = router();
   const asked = first(one, scan(1, 3));
   const [next] = sent(
-    one.tell("storage-a", page(asked, [item("key-0"), item("key-4")])),
+    one.deliver("storage-a", page(asked, [item("key-0"), item("key-4")])),
     "forward",
   );
   const request = next!.message.request;
   t.is(request.kind === "scan" ? request.limit : undefined, 1);
   const last = itemKey("key-1");
-  const [answer] = sent(one.tell("storage-b", page(next!.message, [item("key-1")], last)), "done");
+  const [answer] = sent(
+    one.deliver("storage-b", page(next!.message, [item("key-1")], last)),
+    "done",
+  );
   t.is(answer?.message.page?.last, last);
   t.is(answer?.message.page?.items.length, 3);
 });
@@ -85,7 +88,7 @@ test("a page that one partition fills is the entire response", (t) => {
   const one = router();
   const asked = first(one, scan(1, 1));
   const done = page(asked, [item("key-0")], itemKey("key-0"));
-  const answered = one.tell("storage-a", done);
+  const answered = one.deliver("storage-a", done);
   t.deepEqual(sent(answered, "forward"), []);
   t.is(sent(answered, "done")[0]?.message.page?.last, itemKey("key-0"));
 });
@@ -95,12 +98,12 @@ test("the next partition is sent the bytes read so far, and the page ends at 1 M
   const asked = first(one, scan(1));
   t.false("gathered" in asked.request);
   const items = [item("key-0", 400_000), item("key-4", 400_000)];
-  const [next] = sent(one.tell("storage-a", page(asked, items)), "forward");
+  const [next] = sent(one.deliver("storage-a", page(asked, items)), "forward");
   t.is((next!.message.request as PagePart).gathered, 800_000);
 
   const full = router();
   const big = [...items, item("key-5", 400_000)];
-  const answered = full.tell("storage-a", page(first(full, scan(1)), big));
+  const answered = full.deliver("storage-a", page(first(full, scan(1)), big));
   t.deepEqual(sent(answered, "forward"), []);
   t.is(sent(answered, "done")[0]?.message.page?.last, getKeyJustBefore(pointAt(0.5)));
 });
@@ -120,8 +123,8 @@ test("a page is rounded up to 4 KB once instead of per partition, with or withou
         const { page: whole } = answer;
         return { ...answer, units, page: { ...whole!, ...(isFiltered ? filtered : {}) } };
       };
-      const [next] = sent(one.tell("storage-a", part(asked, [low])), "forward");
-      const [answer] = sent(one.tell("storage-b", part(next!.message, [high])), "done");
+      const [next] = sent(one.deliver("storage-a", part(asked, [low])), "forward");
+      const [answer] = sent(one.deliver("storage-b", part(next!.message, [high])), "done");
       t.is(answer?.message.units, consistency === "strong" ? 3 : 1.5);
     }
   }
@@ -135,8 +138,8 @@ test("attributes that an LSI does not project are charged per fetched item", (t)
     const answer = page(of, [item(key, 5_000)]);
     return { ...answer, units: 3, page: { ...answer.page!, read: { items: 1, bytes: 100 } } };
   };
-  const [next] = sent(one.tell("storage-a", part(asked, "key-0")), "forward");
-  const [answer] = sent(one.tell("storage-b", part(next!.message, "key-1")), "done");
+  const [next] = sent(one.deliver("storage-a", part(asked, "key-0")), "forward");
+  const [answer] = sent(one.deliver("storage-b", part(next!.message, "key-1")), "done");
   t.is(answer?.message.units, 2 + 4);
   t.false("read" in answer!.message.page!);
 });
@@ -145,20 +148,20 @@ test("a late response from one partition is not mistaken for the next one's", (t
   const one = router();
   const asked = first(one, scan(1));
   const done = page(asked, [item("key-0")]);
-  one.tell("storage-a", done);
-  t.deepEqual(one.tell("storage-a", done), []);
+  one.deliver("storage-a", done);
+  t.deepEqual(one.deliver("storage-a", done), []);
   t.is(one.state.pending.size, 1);
 });
 
 test("a route refresh for an earlier step does not satisfy the lookup for the next step", (t) => {
   const one = router([halves[0]!]);
   const asked = first(one, scan(1));
-  const beyond = one.tell("storage-a", page(asked, [item("key-0")]));
+  const beyond = one.deliver("storage-a", page(asked, [item("key-0")]));
   t.is(sent(beyond, "look-up").length, 1, "the upper half is not in the cache");
   const found = (key: string, route: Route) =>
     ({ kind: "routes-found", request: 1 as RequestId, key, routes: [route] }) as const;
-  t.deepEqual(one.tell("metadata-a", found("", halves[0]!)), []);
-  const [next] = sent(one.tell("metadata-a", found(pointAt(0.5), halves[1]!)), "forward");
+  t.deepEqual(one.deliver("metadata-a", found("", halves[0]!)), []);
+  const [next] = sent(one.deliver("metadata-a", found(pointAt(0.5), halves[1]!)), "forward");
   t.is(next?.message.partition, "p2");
 });
 
@@ -166,7 +169,7 @@ test("a partition that has split reports its new end, and the scan continues fro
   const one = router();
   const asked = first(one, scan(1));
   const done = page(asked, [item("key-5")], getKeyJustBefore(pointAt(0.25)));
-  const [next] = sent(one.tell("storage-a", done), "forward");
+  const [next] = sent(one.deliver("storage-a", done), "forward");
   const { request } = next!.message;
   t.is(request.kind === "scan" ? getRemainingRange(request).from : undefined, pointAt(0.25));
 });
@@ -180,10 +183,10 @@ test("items that a lagging follower still has from the other half are not return
   const asked = first(one, scan(1));
   // key-5 hashes to 0.10 of the space, key-0 to 0.27.
   const [next] = sent(
-    one.tell("storage-a", page(asked, [item("key-5"), item("key-0")])),
+    one.deliver("storage-a", page(asked, [item("key-5"), item("key-0")])),
     "forward",
   );
-  const [answer] = sent(one.tell("storage-a", page(next!.message, [item("key-0")])), "done");
+  const [answer] = sent(one.deliver("storage-a", page(next!.message, [item("key-0")])), "done");
   t.deepEqual(answer?.message.page?.items, [item("key-5"), item("key-0")]);
 });
 
@@ -219,12 +222,12 @@ test("a query visits every partition that holds its items, in either direction",
     const [low, high] = [item("key-0", 100, 9), item("key-0", 100, 10)];
     const answers = backwards ? [high, low] : [low, high];
     const [next] = sent(
-      one.tell(backwards ? "storage-b" : "storage-a", page(asked, [answers[0]!])),
+      one.deliver(backwards ? "storage-b" : "storage-a", page(asked, [answers[0]!])),
       "forward",
     );
     t.is(next?.message.partition, order[1]);
     const node = backwards ? "storage-a" : "storage-b";
-    const [answer] = sent(one.tell(node, page(next!.message, [answers[1]!])), "done");
+    const [answer] = sent(one.deliver(node, page(next!.message, [answers[1]!])), "done");
     t.deepEqual(answer?.message.page, { items: answers, last: undefined });
   }
 });
@@ -232,13 +235,13 @@ test("a query visits every partition that holds its items, in either direction",
 test("a query whose items are in one partition visits no other", (t) => {
   const one = router();
   const asked = first(one, query(false));
-  const answered = one.tell("storage-a", page(asked, []));
+  const answered = one.deliver("storage-a", page(asked, []));
   t.deepEqual(sent(answered, "done")[0]?.message.page, { items: [], last: undefined });
 });
 
 test("a buggy router that stops after the first partition omits the rest of a scan", (t) => {
   const one = router(halves, ["page-without-what-lies-behind"]);
   const asked = first(one, scan(1));
-  const [answer] = sent(one.tell("storage-a", page(asked, [item("key-0")])), "done");
+  const [answer] = sent(one.deliver("storage-a", page(asked, [item("key-0")])), "done");
   t.deepEqual(answer?.message.page, { items: [item("key-0")], last: undefined });
 });

@@ -13,13 +13,13 @@ import type { DynamoMessage } from "../messages.ts";
 import { replicaOn } from "../tables.ts";
 import { emptyPartitionMap, type PartitionMap, withEntries } from "./partition-map.ts";
 
-type Asked = Effect<DynamoMessage, never>;
+type RoleEffect = Effect<DynamoMessage, never>;
 
-export interface Alone<State> {
+export interface RoleHarness<State> {
   readonly state: State;
-  tell(from: string, message: DynamoMessage, at?: number): readonly Asked[];
-  fire(timer: string, at: number): readonly Asked[];
-  disconnect(peer: string, reason: DisconnectReason, at?: number): readonly Asked[];
+  deliver(from: string, message: DynamoMessage, at?: number): readonly RoleEffect[];
+  fire(timer: string, at: number): readonly RoleEffect[];
+  disconnect(peer: string, reason: DisconnectReason, at?: number): readonly RoleEffect[];
 }
 
 /** `pick` replaces the kernel's random choices. */
@@ -27,22 +27,23 @@ export function createRoleHarness<State, Setup>(
   role: Role<State, DynamoMessage, never, Setup>,
   setup: Setup,
   { restarted = false, pick = (_count: number): number => 0 } = {},
-): Alone<State> & { readonly started: readonly Asked[] } {
+): RoleHarness<State> & { readonly started: readonly RoleEffect[] } {
   const buffer = new EffectBuffer();
   buffer.chooser = { below: pick };
-  const asked = (): readonly Asked[] => structuredClone(buffer.effects()) as readonly Asked[];
+  const copyEffects = (): readonly RoleEffect[] =>
+    structuredClone(buffer.effects()) as readonly RoleEffect[];
   const disk = { records: [], torn: undefined, restarted };
   const state = role.start("self" as Address, setup, disk, 0 as LocalTime, buffer);
-  const started = asked();
-  const handle = (event: Parameters<typeof role.handle>[1]): readonly Asked[] => {
+  const started = copyEffects();
+  const handle = (event: Parameters<typeof role.handle>[1]): readonly RoleEffect[] => {
     buffer.clear();
     role.handle(state, event, buffer);
-    return asked();
+    return copyEffects();
   };
   return {
     state,
     started,
-    tell: (from, message, at = 0) =>
+    deliver: (from, message, at = 0) =>
       handle({ kind: "message", from: from as Address, message, at: at as LocalTime }),
     fire: (timer, at) => handle({ kind: "timer", timer, at: at as LocalTime }),
     disconnect(peer, reason, at = 0) {
@@ -54,20 +55,20 @@ export function createRoleHarness<State, Setup>(
         at: at as LocalTime,
       } as const;
       role.onDisconnect!(state, event, buffer);
-      return asked();
+      return copyEffects();
     },
   };
 }
 
-export const marks = (asked: readonly Asked[]): string[] =>
-  asked.flatMap((effect) => (effect.kind === "mark" ? [effect.name] : []));
+export const marks = (copyEffects: readonly RoleEffect[]): string[] =>
+  copyEffects.flatMap((effect) => (effect.kind === "mark" ? [effect.name] : []));
 
 /** Returns the sent messages of one kind, each with its recipient. */
 export const sent = <Kind extends DynamoMessage["kind"]>(
-  asked: readonly Asked[],
+  copyEffects: readonly RoleEffect[],
   kind: Kind,
 ): { readonly to: Address; readonly message: Extract<DynamoMessage, { kind: Kind }> }[] =>
-  asked.flatMap((effect) => {
+  copyEffects.flatMap((effect) => {
     if (effect.kind !== "send" || effect.message.kind !== kind) return [];
     const message = effect.message as Extract<DynamoMessage, { kind: Kind }>;
     return [{ to: effect.to, message }];

@@ -36,31 +36,31 @@ const done = (request: number) =>
 test("a transaction goes to a coordinator in the same zone, and the response returns to the client", (t) => {
   const one = router([near, far]);
   t.deepEqual(
-    sent(one.tell("client", reading(1)), "transact-get").map(({ to }) => to),
+    sent(one.deliver("client", reading(1)), "transact-get").map(({ to }) => to),
     [near],
   );
-  t.deepEqual(sent(one.tell(near, done(1)), "done"), [
+  t.deepEqual(sent(one.deliver(near, done(1)), "done"), [
     { to: "client" as Address, message: done(1) },
   ]);
 });
 
 test("a duplicate of a pending transaction does not reach a coordinator", (t) => {
   const one = router([near, far]);
-  one.tell("client", reading(1));
-  t.deepEqual(one.tell("client", reading(1)), []);
+  one.deliver("client", reading(1));
+  t.deepEqual(one.deliver("client", reading(1)), []);
 });
 
 test("another zone's coordinator is used while one is unresponsive, and the first is tried again later", (t) => {
   const one = router([near, far]);
-  one.tell("client", reading(1));
+  one.deliver("client", reading(1));
   t.deepEqual(marks(one.fire("transactions", ms(1_200))), ["coordinator-silent"]);
   const reached = (request: number, at: number) =>
-    sent(one.tell("client", reading(request), at), "transact-get")[0]?.to;
+    sent(one.deliver("client", reading(request), at), "transact-get")[0]?.to;
   t.is(reached(2, ms(1_300)), far);
   t.is(reached(3, seconds(7)), near);
 });
 
 test("a fleet without coordinators rejects transactions", (t) => {
-  const [answer] = sent(router([]).tell("client", reading(1)), "rejected");
+  const [answer] = sent(router([]).deliver("client", reading(1)), "rejected");
   t.is(answer?.message.reason, "unsupported");
 });

@@ -92,7 +92,7 @@ test("an invalid request is rejected immediately and never reaches a partition",
     routes: mapOf(halves),
     metadata: [],
   });
-  const asked = router.tell("client", { ...put(1), bytes: 500_000 });
+  const asked = router.deliver("client", { ...put(1), bytes: 500_000 });
   t.deepEqual(
     sent(asked, "rejected").map(({ message }) => message.reason),
     ["item-too-large"],

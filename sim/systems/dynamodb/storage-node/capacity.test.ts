@@ -46,7 +46,7 @@ function write(state: Node, count: number): void {
     const request = { request: turn as never, key: "k", table: "t" };
     const put = { ...request, kind: "put", value: 1, bytes: 100, condition: undefined } as const;
     const at = Math.floor((turn * seconds(0.5)) / count);
-    state.tell(
+    state.deliver(
       "router",
       { kind: "forward", turn, partition: first.id, version: 1, request: put },
       at,
@@ -58,7 +58,7 @@ function write(state: Node, count: number): void {
       version: turn,
       units: 1,
     } as const;
-    state.tell(`${first.id}@self`, done, at);
+    state.deliver(`${first.id}@self`, done, at);
   }
 }
 
@@ -88,7 +88,7 @@ test("a boosted partition admits its allocation, and an allocation for a partiti
     direction: "write" as const,
     rate: 120,
   }));
-  boosted.tell("control-plane", { kind: "capacity-set", allocations });
+  boosted.deliver("control-plane", { kind: "capacity-set", allocations });
   write(boosted, 60);
   const [told] = sent(boosted.fire("capacity", seconds(30)), "capacity-report");
   t.deepEqual(
@@ -107,8 +107,8 @@ test("no reports are sent without adaptive capacity", (t) => {
 test("a throughput increase that needs more partitions makes the node request midpoint splits for those it leads", (t) => {
   const state = node({ admission: "gac" });
   t.deepEqual(sent(state.fire("split-watch", seconds(10)), "split-wanted"), []);
-  t.deepEqual(marks(state.tell("control-plane", raised(4))), ["table-rates-taken"]);
-  t.deepEqual(marks(state.tell("control-plane", raised(4))), [], "told again");
+  t.deepEqual(marks(state.deliver("control-plane", raised(4))), ["table-rates-taken"]);
+  t.deepEqual(marks(state.deliver("control-plane", raised(4))), [], "told again");
   t.deepEqual(sent(state.fire("split-watch", seconds(20)), "split-wanted"), [
     {
       to: "control-plane" as Address,
@@ -122,7 +122,7 @@ test("a throughput increase that needs more partitions makes the node request mi
     },
   ]);
   const route = { ...first, version: 2, splits: 1, range: { from: "", to: pointAt(0.25) } };
-  state.tell(`${first.id}@self`, { kind: "route-changed", route });
+  state.deliver(`${first.id}@self`, { kind: "route-changed", route });
   t.deepEqual(
     sent(state.fire("split-watch", seconds(30)), "split-wanted"),
     [],
@@ -132,6 +132,6 @@ test("a throughput increase that needs more partitions makes the node request mi
 
 test("no split is requested for a table that has enough partitions", (t) => {
   const state = node({ admission: "gac" });
-  state.tell("control-plane", raised(2));
+  state.deliver("control-plane", raised(2));
   t.deepEqual(sent(state.fire("split-watch", seconds(10)), "split-wanted"), []);
 });

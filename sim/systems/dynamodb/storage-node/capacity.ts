@@ -88,7 +88,7 @@ export function restoreCapacity(
   }
   const { control, canCapacityChange } = state.setup;
   if (control !== undefined && canCapacityChange)
-    effects.send(control, { kind: "ask-capacity", life: state.life });
+    effects.send(control, { kind: "ask-capacity", life: state.incarnation });
 }
 
 /**

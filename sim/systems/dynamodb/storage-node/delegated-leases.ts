@@ -4,8 +4,8 @@
  * replies renew the leader's lease.
  *
  * All groups start out delegated, and only differences from that are stored, so an idle group costs
- * nothing. The initial delegations apply only until this node first restarts. `state.covers` holds
- * the differences for local leaders, and `state.follows` holds those for local followers.
+ * nothing. The initial delegations apply only until this node first restarts. `delegatedLeases`
+ * holds the differences for local leaders, and `leaderNodes` holds those for local followers.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -26,13 +26,13 @@ import { getLocalPlacement, getLocalReplicaAddress } from "./replica-addresses.t
 
 /** Returns the lease that this node holds for the partition's local leader, if any. */
 export function getNodeLease(state: NodeState, partition: string): NodeLease | undefined {
-  const stored = state.covers.get(partition);
-  const isInitial = !hasRestarted(state) && !state.covers.has(partition);
+  const stored = state.delegatedLeases.get(partition);
+  const isInitial = !hasRestarted(state) && !state.delegatedLeases.has(partition);
   const delegation = isInitial ? getLocalPlacement(state, partition).initialLeadership : stored;
   if (delegation === undefined) return undefined;
   const grantTimes: LocalTime[] = [];
   for (const node of delegation.peers) {
-    const requestedAt = state.peers.get(node)?.granted;
+    const requestedAt = state.peers.get(node)?.leaseStart;
     // In the initial state, all grants count.
     const countsFrom = stored === undefined ? requestedAt : stored.since.get(node);
     if (requestedAt !== undefined && countsFrom !== undefined && requestedAt >= countsFrom)
@@ -60,8 +60,8 @@ function findNthLatest(times: readonly LocalTime[], count: number): LocalTime | 
 }
 
 export function getDelegatedLease(state: NodeState, partition: string): DelegatedLease | undefined {
-  const stored = state.covers.get(partition);
-  if (stored !== undefined || state.covers.has(partition)) return stored;
+  const stored = state.delegatedLeases.get(partition);
+  if (stored !== undefined || state.delegatedLeases.has(partition)) return stored;
   return hasRestarted(state) ? undefined : createInitialDelegatedLease(state, partition);
 }
 
@@ -81,11 +81,11 @@ function createInitialDelegatedLease(
   return { ballot, peers, since };
 }
 
-/** Returns the delegation, storing it in `covers` so that it can be modified. */
+/** Returns the delegation, storing it in `delegatedLeases` so that it can be modified. */
 function getMutableDelegatedLease(state: NodeState, partition: string): DelegatedLease | undefined {
   const delegation = getDelegatedLease(state, partition);
-  if (delegation !== undefined && !state.covers.has(partition))
-    state.covers.set(partition, delegation);
+  if (delegation !== undefined && !state.delegatedLeases.has(partition))
+    state.delegatedLeases.set(partition, delegation);
   return delegation;
 }
 
@@ -102,7 +102,7 @@ export function onCovered(
   }
   // A grant requested before this time does not include this group.
   if (!since.has(followerNode)) since.set(followerNode, at);
-  state.covers.set(partition, { ballot, peers, since });
+  state.delegatedLeases.set(partition, { ballot, peers, since });
   getOrCreatePeer(state, followerNode, at);
 }
 
@@ -124,7 +124,7 @@ export function dropIfWithdrawn(
 }
 
 export function onUncover(state: NodeState, { partition }: Uncover): void {
-  state.covers.set(partition, undefined);
+  state.delegatedLeases.set(partition, undefined);
 }
 
 /** A node has stopped granting this lease, so the leader must send its own heartbeats. */
@@ -145,49 +145,52 @@ export function dropGrantsFromNode(
   effects: NodeEffects,
 ): void {
   const peer = state.peers.get(followerNode);
-  if (peer !== undefined) peer.granted = undefined;
+  if (peer !== undefined) peer.leaseStart = undefined;
   for (const partition of listCoveredPartitions(state))
     loseDelegatedLease(state, partition, followerNode, effects);
 }
 
 /** Returns all partitions with a delegated lease on this node, in a deterministic order. */
 function listCoveredPartitions(state: NodeState): string[] {
-  const partitions = [...state.covers.keys()];
+  const partitions = [...state.delegatedLeases.keys()];
   if (hasRestarted(state)) return partitions;
   for (const id of listInitialPartitions(state)) {
-    if (getLocalPlacement(state, id).initialLeadership !== undefined && !state.covers.has(id))
+    if (
+      getLocalPlacement(state, id).initialLeadership !== undefined &&
+      !state.delegatedLeases.has(id)
+    )
       partitions.push(id);
   }
   return partitions;
 }
 
 export function onFollow(state: NodeState, { partition, leader }: Follow, at: LocalTime): void {
-  state.follows.set(partition, leader);
+  state.leaderNodes.set(partition, leader);
   const peer = getOrCreatePeer(state, leader, at);
-  peer.takenBack.delete(partition);
+  peer.revocations.delete(partition);
   // The leader's node may be silent because it has only now learned that it shares a group with
   // this one. Its timeout starts over, or a crash before its first heartbeat would go unreported.
-  if (peer.silent && state.sharedGroups !== undefined) {
-    peer.silent = false;
+  if (peer.haveHeartbeatsStopped && state.sharedGroups !== undefined) {
+    peer.haveHeartbeatsStopped = false;
     peer.lastHeartbeatAt = at;
   }
 }
 
 /**
- * Revokes a local follower's delegation. `peer.takenBack` records the number of the first heartbeat
+ * Revokes a local follower's delegation. `peer.revocations` records the number of the first heartbeat
  * reply that will report the revocation to the leader's node.
  */
 export function onUnfollow(state: NodeState, { partition }: Unfollow, at: LocalTime): void {
   const leader = getLeaderNode(state, partition);
-  state.follows.set(partition, undefined);
+  state.leaderNodes.set(partition, undefined);
   if (leader === undefined) return;
   const peer = getOrCreatePeer(state, leader, at);
-  peer.takenBack.set(partition, peer.replies + 1);
+  peer.revocations.set(partition, peer.repliesSent + 1);
 }
 
 /** Returns the node whose heartbeats represent the leader of the local follower. */
 export function getLeaderNode(state: NodeState, partition: string): Address | undefined {
-  if (state.follows.has(partition)) return state.follows.get(partition);
+  if (state.leaderNodes.has(partition)) return state.leaderNodes.get(partition);
   const route = state.setup.routes.get(partition);
   return !hasRestarted(state) && route !== undefined
     ? getInitialLeaderNode(state, route)
@@ -215,12 +218,12 @@ export function reportLeaderNodeSilent(
   effects: NodeEffects,
 ): void {
   const peer = getOrCreatePeer(state, leader, lastHeardAt);
-  const partitions = new Set([...state.follows.keys()]);
+  const partitions = new Set([...state.leaderNodes.keys()]);
   if (!hasRestarted(state)) for (const id of listInitialPartitions(state)) partitions.add(id);
   for (const partition of partitions) {
     if (getLeaderNode(state, partition) !== leader) continue;
-    state.follows.set(partition, undefined);
-    peer.takenBack.set(partition, peer.replies + 1);
+    state.leaderNodes.set(partition, undefined);
+    peer.revocations.set(partition, peer.repliesSent + 1);
     effects.send(getLocalReplicaAddress(state, partition), {
       kind: "leader-node-silent",
       heard: lastHeardAt,

@@ -51,14 +51,14 @@ const reply = (asked: number, number: number, takenBack: string[] = [], life = 0
 
 /** Returns the lease that the node attaches to a request at this time. */
 function leaseAt(of: Node, turn: number, at: number) {
-  const [forward] = sent(of.tell("router-a", ask(turn), at), "forward");
+  const [forward] = sent(of.deliver("router-a", ask(turn), at), "forward");
   return forward?.message.lease;
 }
 
 test("one heartbeat reply renews a local leader's lease, counted from when the heartbeat was sent", (t) => {
   const self = node();
   t.is(leaseAt(self, 1, 0), undefined);
-  self.tell("storage-b", reply(250_000, 1), 251_000);
+  self.deliver("storage-b", reply(250_000, 1), 251_000);
   t.deepEqual(leaseAt(self, 2, 252_000), {
     ballot: createBallot(1, 0),
     end: (250_000 + lease) as LocalTime,
@@ -67,40 +67,40 @@ test("one heartbeat reply renews a local leader's lease, counted from when the h
 
 test("a delayed older grant does not shorten the lease", (t) => {
   const self = node();
-  self.tell("storage-b", reply(500_000, 2), 501_000);
-  self.tell("storage-b", reply(250_000, 1), 502_000);
+  self.deliver("storage-b", reply(500_000, 2), 501_000);
+  self.deliver("storage-b", reply(250_000, 1), 502_000);
   t.is(leaseAt(self, 1, 503_000)?.end, (500_000 + lease) as LocalTime);
 });
 
 test("a reply that revokes a group does not renew its lease, and the leader is notified", (t) => {
   const self = node();
-  const asked = self.tell("storage-b", reply(250_000, 1, ["p"]), 251_000);
+  const asked = self.deliver("storage-b", reply(250_000, 1, ["p"]), 251_000);
   t.deepEqual(
     sent(asked, "uncovered").map(({ to, message }) => [to, message.by]),
     [["p@self", b]],
   );
   t.is(leaseAt(self, 1, 252_000), undefined);
   // The other follower's node and the leader still form a majority.
-  self.tell("storage-c", reply(250_000, 1), 253_000);
+  self.deliver("storage-c", reply(250_000, 1), 253_000);
   t.is(leaseAt(self, 2, 254_000)?.end, (250_000 + lease) as LocalTime);
 });
 
 test("grants requested before a follower delegated do not count for its group", (t) => {
   const self = node();
-  self.tell("storage-b", reply(250_000, 1, ["p"]), 251_000);
-  self.tell("storage-b", reply(500_000, 2), 501_000);
+  self.deliver("storage-b", reply(250_000, 1, ["p"]), 251_000);
+  self.deliver("storage-b", reply(500_000, 2), 501_000);
   const ballot = createBallot(1, 0);
   const peers = [b!, c!];
-  self.tell("p@self", { kind: "covered", partition: "p", ballot, by: b!, peers }, 502_000);
+  self.deliver("p@self", { kind: "covered", partition: "p", ballot, by: b!, peers }, 502_000);
   t.is(leaseAt(self, 1, 503_000), undefined);
-  self.tell("storage-b", reply(750_000, 3), 751_000);
+  self.deliver("storage-b", reply(750_000, 3), 751_000);
   t.is(leaseAt(self, 2, 752_000)?.end, (750_000 + lease) as LocalTime);
 });
 
 test("a restart of a follower's node cancels its grants", (t) => {
   const self = node();
-  self.tell("storage-b", reply(250_000, 1), 251_000);
-  const asked = self.tell("storage-b", reply(500_000, 1, [], 400_000), 501_000);
+  self.deliver("storage-b", reply(250_000, 1), 251_000);
+  const asked = self.deliver("storage-b", reply(500_000, 1, [], 400_000), 501_000);
   t.deepEqual(
     sent(asked, "uncovered").map(({ to }) => to),
     ["p@self" as Address],
@@ -110,13 +110,13 @@ test("a restart of a follower's node cancels its grants", (t) => {
 
 test("a restarted node holds no leases and hosts no leaders", (t) => {
   const self = node(true);
-  self.tell("storage-b", reply(250_000, 1), 251_000);
+  self.deliver("storage-b", reply(250_000, 1), 251_000);
   t.is(leaseAt(self, 1, 252_000), undefined);
 });
 
 test("an unresponsive node is reported once, with the time until which its leaders may still serve", (t) => {
   const self = node();
-  self.tell("storage-b", { kind: "beat", asked: 0 as LocalTime, life: 0, heard: 0 }, 100_000);
+  self.deliver("storage-b", { kind: "beat", asked: 0 as LocalTime, life: 0, heard: 0 }, 100_000);
   t.deepEqual(sent(self.fire("beat", 100_000 + detection), "leader-node-silent"), []);
   const found = sent(self.fire("beat", 100_001 + detection), "leader-node-silent");
   t.deepEqual(
@@ -131,9 +131,9 @@ test("a revocation is repeated in every reply until the peer acknowledges it", (
   const beat = (heard: number) =>
     ({ kind: "beat", asked: 0 as LocalTime, life: 0, heard }) as const;
   const taken = (heard: number): readonly string[] =>
-    sent(self.tell("storage-b", beat(heard), 1_000), "beat-reply")[0]?.message.takenBack ?? [];
+    sent(self.deliver("storage-b", beat(heard), 1_000), "beat-reply")[0]?.message.takenBack ?? [];
   t.deepEqual(taken(0), []);
-  self.tell("q@self", { kind: "unfollow", partition: "q" }, 2_000);
+  self.deliver("q@self", { kind: "unfollow", partition: "q" }, 2_000);
   t.deepEqual(taken(0), ["q"]);
   t.deepEqual(taken(1), ["q"]);
   t.deepEqual(taken(3), []);
@@ -142,8 +142,8 @@ test("a revocation is repeated in every reply until the peer acknowledges it", (
 test("an agreement that arrives after its withdrawal or a restart does not renew the lease", (t) => {
   for (const withdrawal of [reply(250_000, 1, ["p"]), reply(250_000, 1, [], 240_000)]) {
     const self = node();
-    self.tell("storage-b", withdrawal, 251_000);
-    self.tell(
+    self.deliver("storage-b", withdrawal, 251_000);
+    self.deliver(
       "p@self",
       {
         kind: "covered",
@@ -155,14 +155,14 @@ test("an agreement that arrives after its withdrawal or a restart does not renew
       },
       502_000,
     );
-    self.tell("storage-b", reply(750_000, 2, [], withdrawal.life), 751_000);
+    self.deliver("storage-b", reply(750_000, 2, [], withdrawal.life), 751_000);
     t.is(leaseAt(self, 1, 752_000), undefined);
   }
 });
 
 test("a reply number from another incarnation of the node does not confirm a withdrawal", (t) => {
   const self = node();
-  self.tell("q@self", { kind: "unfollow", partition: "q" }, 1_000);
+  self.deliver("q@self", { kind: "unfollow", partition: "q" }, 1_000);
   const heartbeat = {
     kind: "beat",
     asked: 0 as LocalTime,
@@ -170,16 +170,18 @@ test("a reply number from another incarnation of the node does not confirm a wit
     heard: 9,
     heardLife: -1,
   } as const;
-  t.deepEqual(sent(self.tell("storage-b", heartbeat, 2_000), "beat-reply")[0]?.message.takenBack, [
-    "q",
-  ]);
+  t.deepEqual(
+    sent(self.deliver("storage-b", heartbeat, 2_000), "beat-reply")[0]?.message.takenBack,
+    ["q"],
+  );
 });
 
 test("a node withdraws its grant for a replica that it has discarded", (t) => {
   const self = node();
-  self.tell("q@self", { kind: "give-up", partition: "q" }, 1_000);
+  self.deliver("q@self", { kind: "give-up", partition: "q" }, 1_000);
   const heartbeat = { kind: "beat", asked: 0 as LocalTime, life: 0, heard: 0 } as const;
-  t.deepEqual(sent(self.tell("storage-b", heartbeat, 2_000), "beat-reply")[0]?.message.takenBack, [
-    "q",
-  ]);
+  t.deepEqual(
+    sent(self.deliver("storage-b", heartbeat, 2_000), "beat-reply")[0]?.message.takenBack,
+    ["q"],
+  );
 });

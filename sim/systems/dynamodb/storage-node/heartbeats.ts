@@ -4,9 +4,9 @@
  * (`replication-group/delegation.ts`). A reply grants the lease to all of these groups except those
  * in its `takenBack` list, whose followers have revoked the delegation.
  *
- * `life` is a node's incarnation number, which increases with each restart. Replies are numbered,
- * and a heartbeat acknowledges the highest reply number received (`heard`) from the incarnation
- * `heardLife`. `peer.granted` is the request time of the newest lease that the peer has granted.
+ * In messages, `life` is a node's incarnation number, which increases with each restart. Replies are
+ * numbered, and a heartbeat acknowledges the highest reply number received (`heard`) from the
+ * incarnation `heardLife`.
  */
 
 import type { Address } from "../../../kernel/role.ts";
@@ -31,9 +31,9 @@ export function onHeartbeatTimer(state: NodeState, at: LocalTime, effects: NodeE
     effects.send(node, {
       kind: "beat",
       asked: at,
-      life: state.life,
-      heard: peer.heard,
-      heardLife: peer.life,
+      life: state.incarnation,
+      heard: peer.lastReplyNumber,
+      heardLife: peer.replyIncarnation,
     });
     detectSilence(state, node, peer, at, effects);
   }
@@ -53,15 +53,14 @@ function detectSilence(
   effects: NodeEffects,
 ): void {
   const { failureDetectionTimeout: timeout } = state.setup.config;
-  const { answered: lastReplyAt, isUnresponsive: haveRepliesStopped } = peer;
+  const { lastReplyAt, lastHeartbeatAt, haveRepliesStopped, haveHeartbeatsStopped } = peer;
   if (!haveRepliesStopped && between(lastReplyAt, at) > timeout) {
-    peer.isUnresponsive = true;
+    peer.haveRepliesStopped = true;
     dropGrantsFromNode(state, node, effects);
   }
-  const { lastHeartbeatAt, silent: haveHeartbeatsStopped } = peer;
   if (!haveHeartbeatsStopped && between(lastHeartbeatAt, at) > timeout) {
     effects.mark("node-silent");
-    peer.silent = true;
+    peer.haveHeartbeatsStopped = true;
     reportLeadersLost(state, node, lastHeartbeatAt, effects);
   }
 }
@@ -86,33 +85,33 @@ export function onHeartbeat(
     asked: sentAt,
     life: incarnation,
     heard: lastReplyNumber,
-    heardLife: replyIncarnation = state.life,
+    heardLife: replyIncarnation = state.incarnation,
   }: Heartbeat,
   at: LocalTime,
   effects: NodeEffects,
 ): void {
   const peer = getOrCreatePeer(state, from, at);
-  const { beatLife: knownIncarnation, lastHeartbeatAt, takenBack: revoked } = peer;
-  if (incarnation < knownIncarnation) return;
-  if (incarnation > knownIncarnation) {
+  const { heartbeatIncarnation, lastHeartbeatAt, revocations } = peer;
+  if (incarnation < heartbeatIncarnation) return;
+  if (incarnation > heartbeatIncarnation) {
     // The peer has restarted, so its replicas are no longer leaders.
     reportLeadersLost(state, from, lastHeartbeatAt, effects);
-    peer.beatLife = incarnation;
+    peer.heartbeatIncarnation = incarnation;
   }
   // Stop repeating the revocations that the peer has acknowledged.
-  if (revoked.size > 0 && replyIncarnation === state.life) {
-    for (const [partition, replyNumber] of revoked)
-      if (replyNumber <= lastReplyNumber) revoked.delete(partition);
+  if (revocations.size > 0 && replyIncarnation === state.incarnation) {
+    for (const [partition, replyNumber] of revocations)
+      if (replyNumber <= lastReplyNumber) revocations.delete(partition);
   }
   peer.lastHeartbeatAt = at;
-  peer.silent = false;
-  peer.replies += 1;
-  const takenBack = revoked.size === 0 ? noPartitions : [...revoked.keys()];
-  const replyNumber = peer.replies;
+  peer.haveHeartbeatsStopped = false;
+  peer.repliesSent += 1;
+  const takenBack = revocations.size === 0 ? noPartitions : [...revocations.keys()];
+  const replyNumber = peer.repliesSent;
   effects.send(from, {
     kind: "beat-reply",
     asked: sentAt,
-    life: state.life,
+    life: state.incarnation,
     number: replyNumber,
     takenBack,
   });
@@ -128,12 +127,12 @@ export function onHeartbeatReply(
 ): void {
   const peer = getOrCreatePeer(state, from, at);
   const { life: incarnation, asked: leaseRequestedAt, takenBack: revoked } = reply;
-  if (incarnation < peer.life) return;
-  if (incarnation > peer.life) {
+  if (incarnation < peer.replyIncarnation) return;
+  if (incarnation > peer.replyIncarnation) {
     // The peer has restarted and has forgotten its replicas' delegations.
     peer.restartSeenAt = at;
-    peer.life = incarnation;
-    peer.heard = 0;
+    peer.replyIncarnation = incarnation;
+    peer.lastReplyNumber = 0;
     dropGrantsFromNode(state, from, effects);
   }
   if (!state.setup.config.bugs.includes("beats-renew-what-was-taken-back")) {
@@ -143,9 +142,9 @@ export function onHeartbeatReply(
       loseDelegatedLease(state, partition, from, effects);
     }
   }
-  if (peer.granted === undefined || leaseRequestedAt > peer.granted)
-    peer.granted = leaseRequestedAt;
-  if (reply.number > peer.heard) peer.heard = reply.number;
-  peer.answered = at;
-  peer.isUnresponsive = false;
+  if (peer.leaseStart === undefined || leaseRequestedAt > peer.leaseStart)
+    peer.leaseStart = leaseRequestedAt;
+  if (reply.number > peer.lastReplyNumber) peer.lastReplyNumber = reply.number;
+  peer.lastReplyAt = at;
+  peer.haveRepliesStopped = false;
 }

@@ -25,7 +25,7 @@ import {
 export function restoreHostedReplicas(state: NodeState, records: readonly NodeDiskRecord[]): void {
   for (const record of records) {
     if (record.kind !== "rates-changed")
-      state.hosting.set(record.partition, record.kind === "hosted");
+      state.hostingChanges.set(record.partition, record.kind === "hosted");
   }
 }
 
@@ -63,7 +63,7 @@ export function hostReplica(
     ...(state.setup.tables.get(table)?.strong === undefined ? {} : { spansRegions: true }),
     ...omitUndefined({ control, archive, derived: derivedData, helpers, transactions }),
   };
-  state.hosting.set(partition, true);
+  state.hostingChanges.set(partition, true);
   effects.persist({ kind: "hosted", partition });
   effects.host({ address: replicaOn(partition, state.self), role: "replica", setup, disk });
 }
@@ -83,11 +83,11 @@ function getCurrentDerived(
 export function onDiscardReplica(state: NodeState, partition: string, effects: NodeEffects): void {
   if (!hostsPartition(state, partition)) return;
   effects.mark("replica-given-up");
-  state.hosting.set(partition, false);
+  state.hostingChanges.set(partition, false);
   state.pendingRemovals.add(partition);
   // End the replica's lease delegation, both as a leader and as a follower.
-  state.covers.set(partition, undefined);
-  state.follows.set(partition, undefined);
+  state.delegatedLeases.set(partition, undefined);
+  state.leaderNodes.set(partition, undefined);
   effects.persist({ kind: "given-up", partition });
 }
 
@@ -132,4 +132,4 @@ export function computeShutdownTime({ config }: NodeSetup, state: NodeState): Du
 
 /** Returns all hosted partitions in a deterministic order. */
 export const listHostedPartitions = (state: NodeState): string[] =>
-  listPartitionsWith(state, state.hosting.keys()).filter((id) => hostsPartition(state, id));
+  listPartitionsWith(state, state.hostingChanges.keys()).filter((id) => hostsPartition(state, id));

@@ -25,8 +25,8 @@ test("lists hosted partitions in layout order, and new partitions last", (t) => 
   const [discarded, ...kept] = listHostedPartitions(state);
   const received = all.find((id) => id > discarded! && !kept.includes(id))!;
   t.is(kept.length, 5);
-  state.hosting.set("child-2", true).set(received, true).set("child-1", true);
-  state.hosting.set(discarded!, false);
+  state.hostingChanges.set("child-2", true).set(received, true).set("child-1", true);
+  state.hostingChanges.set(discarded!, false);
   t.deepEqual(listHostedPartitions(state), [...[...kept, received].sort(), "child-2", "child-1"]);
 });
 

@@ -18,8 +18,7 @@ import { getLocalPlacement } from "./replica-addresses.ts";
 /** A request that has been forwarded to a local replica. */
 export interface AdmittedRequest {
   readonly router: Address;
-  /** The number of the router's message. */
-  readonly turn: number;
+  readonly routerSequenceNumber: number;
   readonly partition: string;
   readonly key: string;
   /** The capacity that was charged when the request was admitted. */
@@ -38,28 +37,26 @@ export interface DelegatedLease {
 /** State for another storage node, which may host both leaders and followers of local replicas. */
 export interface Peer {
   /** When this node requested the newest lease that the peer has granted. */
-  granted: LocalTime | undefined;
-  /** When the peer's last heartbeat reply arrived. */
-  answered: LocalTime;
+  leaseStart: LocalTime | undefined;
+  lastReplyAt: LocalTime;
   /** The highest reply number received from the peer's latest incarnation. */
-  heard: number;
-  /** The peer's incarnation number in its latest reply (see `NodeState.life`). */
-  life: number;
-  /** When the peer's last heartbeat arrived. */
+  lastReplyNumber: number;
+  /** The peer's incarnation number in its latest reply. */
+  replyIncarnation: number;
   lastHeartbeatAt: LocalTime;
-  /** The peer's incarnation number in its last heartbeat. */
-  beatLife: number;
+  /** The peer's incarnation number in its latest heartbeat. */
+  heartbeatIncarnation: number;
   /** The number of heartbeat replies sent to the peer, which also numbers them. */
-  replies: number;
+  repliesSent: number;
   /**
    * Groups whose local followers have revoked their delegation, each with the number of the first
    * reply that reports it.
    */
-  takenBack: Map<string, number>;
+  revocations: Map<string, number>;
   /** True if the peer's heartbeats have stopped and the local followers have been notified. */
-  silent: boolean;
-  /** True if the peer has stopped replying and the local leaders have been notified. */
-  isUnresponsive: boolean;
+  haveHeartbeatsStopped: boolean;
+  /** True if the peer's replies have stopped and the local leaders have been notified. */
+  haveRepliesStopped: boolean;
   /** By partition: when a reply last withdrew its grant. */
   grantWithdrawnAt?: Map<string, LocalTime>;
   /** When a reply last showed that the peer had restarted, which withdraws all grants. */
@@ -69,8 +66,8 @@ export interface Peer {
 export interface NodeState {
   readonly self: Address;
   readonly setup: NodeSetup;
-  /** The incarnation number. It is 0 until the first restart and increases with each one. */
-  readonly life: number;
+  /** It is 0 until the first restart and increases with each one. */
+  readonly incarnation: number;
   /** Set from a drain until the next restart. */
   isDrained?: true;
   /**
@@ -80,9 +77,9 @@ export interface NodeState {
   mayNeedThroughputSplit: boolean;
   readonly admission: NodeAdmission;
   /** The sequence number of the last request forwarded to a local replica. */
-  turn: number;
+  sequenceNumber: number;
   /** Detects network duplicates among the requests from routers. */
-  seen: ReplayWindow;
+  replayWindow: ReplayWindow;
   /** The requests that are waiting for a local replica's response. */
   pendingRequests: Map<RequestId, AdmittedRequest>;
   /** Routes that are newer than those in the setup. */
@@ -90,7 +87,7 @@ export interface NodeState {
   /** Route changes that the metadata service has not yet acknowledged. */
   unacknowledgedRoutes: Map<string, Route>;
   /** Replicas added (true) or removed (false) since the start of the run. */
-  hosting: Map<string, boolean>;
+  hostingChanges: Map<string, boolean>;
   /** Discarded replicas whose removal has not been persisted yet. */
   pendingRemovals: Set<string>;
   peers: Map<Address, Peer>;
@@ -102,19 +99,19 @@ export interface NodeState {
    * Delegated leases that differ from the initial state. The value is undefined if the group's
    * leader is no longer on this node.
    */
-  covers: Map<string, DelegatedLease | undefined>;
+  delegatedLeases: Map<string, DelegatedLease | undefined>;
   /**
    * For each local follower, the node whose heartbeats represent its leader, or undefined if it has
    * not delegated.
    */
-  follows: Map<string, Address | undefined>;
+  leaderNodes: Map<string, Address | undefined>;
   /** The current table definitions. Absent if they have not changed since the setup. */
   tables?: TrackedTables;
   /**
    * Tables that have changed, each with the sequence number of the control plane's last change to
    * it.
    */
-  changed?: Map<string, number>;
+  tableChanges?: Map<string, number>;
 }
 
 /** A node persists the replicas that it hosts and the capacity updates that it has applied. */
@@ -130,45 +127,45 @@ export const createNodeState = (
 ): NodeState => ({
   self,
   setup,
-  life: restarted ? Math.max(1, at) : 0,
+  incarnation: restarted ? Math.max(1, at) : 0,
   mayNeedThroughputSplit: true,
   admission: nodeAdmission(setup.config, setup.tables, at),
   // Start at the clock value so that numbers are not reused after a restart. A node forwards less
   // than one request per microsecond.
-  turn: Math.max(0, at),
-  seen: emptyWindow(),
+  sequenceNumber: Math.max(0, at),
+  replayWindow: emptyWindow(),
   pendingRequests: new Map(),
   routes: new Map(),
   unacknowledgedRoutes: new Map(),
-  hosting: new Map(),
+  hostingChanges: new Map(),
   pendingRemovals: new Set(),
   peers: new Map(setup.peers.map((peer) => [peer, createPeer(at)])),
   sharedGroups: setup.sharedGroups && new Map(setup.sharedGroups),
   groupPeers: new Map(),
-  covers: new Map(),
-  follows: new Map(),
+  delegatedLeases: new Map(),
+  leaderNodes: new Map(),
 });
 
 const createPeer = (at: LocalTime): Peer => ({
-  granted: undefined,
-  answered: at,
-  heard: 0,
-  life: 0,
+  leaseStart: undefined,
+  lastReplyAt: at,
+  lastReplyNumber: 0,
+  replyIncarnation: 0,
   lastHeartbeatAt: at,
-  beatLife: 0,
-  replies: 0,
-  takenBack: new Map(),
-  silent: false,
-  isUnresponsive: false,
+  heartbeatIncarnation: 0,
+  repliesSent: 0,
+  revocations: new Map(),
+  haveHeartbeatsStopped: false,
+  haveRepliesStopped: false,
 });
 
 export const getPartitionRoute = (state: NodeState, partition: string): Route | undefined =>
   state.routes.get(partition) ?? state.setup.routes.get(partition);
 
-export const hasRestarted = ({ life: incarnation }: NodeState): boolean => incarnation > 0;
+export const hasRestarted = ({ incarnation }: NodeState): boolean => incarnation > 0;
 
 export function hostsPartition(state: NodeState, partition: string): boolean {
-  const changed = state.hosting.get(partition);
+  const changed = state.hostingChanges.get(partition);
   if (changed !== undefined) return changed;
   return getLocalPlacement(state, partition).isInitialMember;
 }

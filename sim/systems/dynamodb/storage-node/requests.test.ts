@@ -15,9 +15,9 @@ test("a redirect carries the number of the forward that it responds to", (t) => 
   });
   const write = put(1);
   const forward = (turn: number, partition: string) =>
-    node.tell("router", { kind: "forward", turn, partition, version: 1, request: write });
+    node.deliver("router", { kind: "forward", turn, partition, version: 1, request: write });
   t.is(sent(forward(7, "q"), "wrong-partition")[0]?.message.turn, 7);
   forward(8, "p");
   const response = { kind: "not-leader", request: write.request, leader: undefined } as const;
-  t.is(sent(node.tell("p@self", response), "not-leader")[0]?.message.turn, 8);
+  t.is(sent(node.deliver("p@self", response), "not-leader")[0]?.message.turn, 8);
 });

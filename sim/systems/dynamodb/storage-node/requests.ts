@@ -34,9 +34,10 @@ export function onForward(
   effects: NodeEffects,
 ): void {
   // Ignore a network duplicate, which is detected by the sender's sequence number.
-  if (!admitOnce(state.seen, from, routerSequenceNumber)) return effects.mark("copy-ignored");
+  if (!admitOnce(state.replayWindow, from, routerSequenceNumber))
+    return effects.mark("copy-ignored");
   if (!hostsPartition(state, partition)) {
-    const origin = { router: from, turn: routerSequenceNumber, partition, key: request.key };
+    const origin = { router: from, routerSequenceNumber, partition, key: request.key };
     return sendWrongPartition(state, request.request, origin, effects);
   }
   const demand = computePartitionDemand(state, partition, request);
@@ -48,15 +49,14 @@ export function onForward(
   }
   state.pendingRequests.set(request.request, {
     router: from,
-    turn: routerSequenceNumber,
+    routerSequenceNumber,
     partition,
     key: request.key,
     demand,
   });
-  state.turn += 1;
+  state.sequenceNumber += 1;
   const lease = getNodeLease(state, partition);
-  const { turn: nodeSequenceNumber } = state;
-  const baseMessage = { kind: "forward", turn: nodeSequenceNumber, request } as const;
+  const baseMessage = { kind: "forward", turn: state.sequenceNumber, request } as const;
   const forward = region === undefined ? baseMessage : { region, ...baseMessage };
   effects.send(
     getLocalReplicaAddress(state, partition),
@@ -74,7 +74,7 @@ export function onReplicaResponse(
   const admitted = state.pendingRequests.get(response.request);
   if (admitted === undefined) return;
   state.pendingRequests.delete(response.request);
-  const { router, turn: routerSequenceNumber } = admitted;
+  const { router, routerSequenceNumber } = admitted;
   settleCharge(state, admitted, response, at);
   if (response.kind === "out-of-range") {
     return sendWrongPartition(state, response.request, admitted, effects);
@@ -118,7 +118,7 @@ function settleCharge(
 function sendWrongPartition(
   state: NodeState,
   request: RequestId,
-  { router, turn: routerSequenceNumber, partition, key }: Omit<AdmittedRequest, "demand">,
+  { router, routerSequenceNumber, partition, key }: Omit<AdmittedRequest, "demand">,
   effects: NodeEffects,
 ): void {
   effects.mark("wrong-partition");

@@ -20,7 +20,7 @@ export function onRouteChanged(
 ): void {
   // Only local replicas send routes to a node, for their own partition or for its children.
   const isHere = route.members.includes(replicaOn(route.id, state.self));
-  if (isHere && !state.hosting.has(route.id)) state.hosting.set(route.id, true);
+  if (isHere && !state.hostingChanges.has(route.id)) state.hostingChanges.set(route.id, true);
   const knownRoute = getPartitionRoute(state, route.id);
   if (!isNewer(route, knownRoute)) return;
   // A changed range means that the partition has split. Discard its usage monitor, because
@@ -34,7 +34,8 @@ export function onRouteChanged(
   state.routes.set(route.id, route);
   state.mayNeedThroughputSplit = true;
   if (route.leader === undefined || getHostAddress(route.leader) !== state.self) return;
-  if (state.changed !== undefined) sendTableSpecToReplica(state, route.id, route.table, effects);
+  if (state.tableChanges !== undefined)
+    sendTableSpecToReplica(state, route.id, route.table, effects);
   const { metadata } = state.setup;
   if (metadata.length === 0) return;
   const wasIdle = state.unacknowledgedRoutes.size === 0;

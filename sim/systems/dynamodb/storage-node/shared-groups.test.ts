@@ -49,7 +49,7 @@ const listRecipients = (node: Node, at = 0) =>
 const setsTimer = (effects: ReturnType<Node["fire"]>) =>
   effects.some((effect) => effect.kind === "set-timer" && effect.timer === "beat");
 const changeMembers = (node: Node, partition: string, on: Address[], at = 0) =>
-  node.tell(
+  node.deliver(
     `${partition}@self`,
     { kind: "route-changed", route: createRoute(partition, on, 1) },
     at,
@@ -83,7 +83,7 @@ test("an empty node has no heartbeat timer until it joins a group", (t) => {
   t.false(setsTimer(node.fire("beat", 0)));
   const joinedAt = 10 * failureDetectionTimeout;
   t.true(setsTimer(changeMembers(node, "p", [self, b, c], joinedAt)));
-  node.tell("p@self", { kind: "follow", partition: "p", leader: b }, joinedAt);
+  node.deliver("p@self", { kind: "follow", partition: "p", leader: b }, joinedAt);
   t.deepEqual(listRecipients(node, joinedAt), [b, c]);
   t.is(sent(node.fire("beat", joinedAt + failureDetectionTimeout), "leader-node-silent").length, 0);
   t.is(
@@ -94,26 +94,30 @@ test("an empty node has no heartbeat timer until it joins a group", (t) => {
 
 test("a node that discards its last replica stops sending heartbeats, but still replies", (t) => {
   const node = createNode("p");
-  node.tell("p@self", { kind: "give-up", partition: "p" }, 0);
+  node.deliver("p@self", { kind: "give-up", partition: "p" }, 0);
   t.deepEqual(listRecipients(node), []);
   const heartbeat = { kind: "beat", asked: 0 as LocalTime, life: 0, heard: 0 } as const;
-  t.deepEqual(sent(node.tell(b, heartbeat, 1), "beat-reply")[0]?.message.takenBack, ["p"]);
+  t.deepEqual(sent(node.deliver(b, heartbeat, 1), "beat-reply")[0]?.message.takenBack, ["p"]);
 });
 
 test("a delegation gets heartbeats even if the node's route is out of date", (t) => {
   const follower = createNode("p");
-  follower.tell("p@self", { kind: "follow", partition: "p", leader: d }, 0);
+  follower.deliver("p@self", { kind: "follow", partition: "p", leader: d }, 0);
   t.deepEqual(listRecipients(follower), [b, c, d]);
   const leader = createNode("p");
   const ballot = createBallot(2, 0);
-  leader.tell("p@self", { kind: "covered", partition: "p", ballot, by: d, peers: [b, d] }, 0);
+  leader.deliver("p@self", { kind: "covered", partition: "p", ballot, by: d, peers: [b, d] }, 0);
   t.deepEqual(listRecipients(leader), [b, c, d]);
 });
 
 test("a leader's node that fails before its first heartbeat is reported", (t) => {
   const node = createNode("p");
   node.fire("beat", 2 * failureDetectionTimeout);
-  node.tell("p@self", { kind: "follow", partition: "p", leader: c }, 3 * failureDetectionTimeout);
+  node.deliver(
+    "p@self",
+    { kind: "follow", partition: "p", leader: c },
+    3 * failureDetectionTimeout,
+  );
   t.is(sent(node.fire("beat", 4 * failureDetectionTimeout), "leader-node-silent").length, 0);
   t.is(sent(node.fire("beat", 4 * failureDetectionTimeout + 1), "leader-node-silent").length, 1);
 });

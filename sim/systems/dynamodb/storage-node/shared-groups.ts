@@ -84,9 +84,9 @@ function startHeartbeats(
   // The peer had no reason to send anything until now, so its timeouts start over.
   const peer = getOrCreatePeer(state, node, at);
   peer.lastHeartbeatAt = at;
-  peer.answered = at;
-  peer.silent = false;
-  peer.isUnresponsive = false;
+  peer.lastReplyAt = at;
+  peer.haveHeartbeatsStopped = false;
+  peer.haveRepliesStopped = false;
   const { leaderHeartbeatInterval } = state.setup.config;
   if (state.sharedGroups?.size === 0)
     effects.setTimer("beat", leaderHeartbeatInterval, leaderHeartbeatInterval);

@@ -66,7 +66,7 @@ function countAdmitted(
 ): number {
   let admitted = 0;
   for (let turn = first; turn < first + count; turn += 1) {
-    const asked = self.tell("router-a", put(turn), at);
+    const asked = self.deliver("router-a", put(turn), at);
     if (!marks(asked).includes("throttled-by-partition")) admitted += 1;
   }
   return admitted;
@@ -75,7 +75,7 @@ function countAdmitted(
 test("a node periodically reports its spare capacity and the replicated load to each peer", (t) => {
   const self = node();
   countAdmitted(self, 3, 1_000);
-  for (const request of [1, 2, 3]) self.tell("p@self", done(request), 2_000);
+  for (const request of [1, 2, 3]) self.deliver("p@self", done(request), 2_000);
   const told = sent(self.fire("room", 1_000_000), "node-room");
   t.deepEqual(
     told.map(({ to }) => to),
@@ -97,18 +97,18 @@ test("a write beyond the allocation needs spare capacity on the nodes of all mem
   const self = node();
   t.is(countAdmitted(self, 30, idle), 30, "nobody has anything against it");
   const refused = node();
-  refused.tell("storage-c", busy, idle);
+  refused.deliver("storage-c", busy, idle);
   t.is(countAdmitted(refused, 30, idle), 10, "the allocation alone is left");
-  refused.tell("storage-c", free, idle);
+  refused.deliver("storage-c", free, idle);
   t.is(countAdmitted(refused, 5, idle, 100), 5);
 });
 
 test("load replicated from another node is counted once, however often it is reported", (t) => {
   const self = node();
   const room = (): number => sent(self.fire("room", 0), "node-room")[0]!.message.write;
-  self.tell("storage-b", { kind: "node-room", write: 50, led: 30 });
-  self.tell("storage-b", { kind: "node-room", write: 50, led: 30 });
+  self.deliver("storage-b", { kind: "node-room", write: 50, led: 30 });
+  self.deliver("storage-b", { kind: "node-room", write: 50, led: 30 });
   t.is(room(), 70);
-  self.tell("storage-b", { kind: "node-room", write: 50, led: 45 });
+  self.deliver("storage-b", { kind: "node-room", write: 50, led: 45 });
   t.is(room(), 55);
 });

@@ -81,8 +81,8 @@ function read(state: NodeState, perSecond: number): LocalTime {
 test("a replica above 80% of its limit of 2,000 eventually consistent reads requests a split", (t) => {
   const busy = node();
   t.is(sent(look(busy, read(busy, 1_800)), "split-wanted").length, 1);
-  const calm = node();
-  t.deepEqual(sent(look(calm, read(calm, 1_500)), "split-wanted"), []);
+  const quiet = node();
+  t.deepEqual(sent(look(quiet, read(quiet, 1_500)), "split-wanted"), []);
 });
 
 test("a follower's split request names the current leader, although its route is older", (t) => {
@@ -96,8 +96,8 @@ test("a follower's split request names the current leader, although its route is
 test("no split is requested below the threshold or after too short a time above it", (t) => {
   const young = node();
   t.deepEqual(sent(look(young, write(young, 900, 100, scattered)), "split-wanted"), []);
-  const calm = node();
-  t.deepEqual(sent(look(calm, write(calm, 780, 185, scattered)), "split-wanted"), []);
+  const quiet = node();
+  t.deepEqual(sent(look(quiet, write(quiet, 780, 185, scattered)), "split-wanted"), []);
 });
 
 test("a split halves the traffic instead of the range", (t) => {
@@ -139,9 +139,9 @@ test("under the paper's rule, neither a single hot item nor sequential access ca
 
 test("keys are sampled only while a partition is above the threshold", (t) => {
   const sampleOf = (state: NodeState) => state.admission.monitors.get("p1")?.sample;
-  const calm = node();
-  write(calm, 780, 70, scattered);
-  t.is(sampleOf(calm), undefined);
+  const quiet = node();
+  write(quiet, 780, 70, scattered);
+  t.is(sampleOf(quiet), undefined);
   const busy = node();
   const end = write(busy, 900, 70, scattered);
   t.true((sampleOf(busy)?.accesses ?? 0) > 0);
@@ -167,8 +167,8 @@ test("no split is requested if splitting is off", (t) => {
 });
 
 test("a busy node reports its load, and offers replicas only above the threshold", (t) => {
-  const calm = node({ nodeWriteCapacity: 1_500, splitting: false });
-  const [load] = sent(look(calm, write(calm, 900, 61, scattered)), "node-load");
+  const quiet = node({ nodeWriteCapacity: 1_500, splitting: false });
+  const [load] = sent(look(quiet, write(quiet, 900, 61, scattered)), "node-load");
   t.like(load?.message, { used: 0.6, offers: [] });
   const busy = node({ nodeWriteCapacity: 1_000, splitting: false });
   const [cry] = sent(look(busy, write(busy, 900, 61, scattered)), "node-load");

@@ -59,7 +59,8 @@ export const storageNode: Role<NodeState, DynamoMessage, NodeDiskRecord, NodeSet
   start(self, setup, disk, at, effects) {
     const state = createNodeState(self, setup, disk.restarted, at);
     restoreHostedReplicas(state, disk.records);
-    for (const partition of state.hosting.keys()) updateSharedGroups(state, partition, at, effects);
+    for (const partition of state.hostingChanges.keys())
+      updateSharedGroups(state, partition, at, effects);
     if (disk.restarted) restoreCapacity(state, disk.records, at, effects);
     onHeartbeatTimer(state, at, effects);
     reportHealth(state, effects);

@@ -35,8 +35,8 @@ export function onTableSteps(
 
 /** Records that step `number` changed the table, and notifies the table's local replicas. */
 function changeTable(state: NodeState, table: string, number: number, effects: NodeEffects): void {
-  state.changed ??= new Map();
-  state.changed.set(table, number);
+  state.tableChanges ??= new Map();
+  state.tableChanges.set(table, number);
   for (const partition of listHostedPartitions(state)) {
     if (getPartitionRoute(state, partition)?.table === table)
       sendTableSpecToReplica(state, partition, table, effects);
@@ -53,7 +53,7 @@ export function sendTableSpecToReplica(
   table: string,
   effects: NodeEffects,
 ): void {
-  const number = state.changed?.get(table);
+  const number = state.tableChanges?.get(table);
   const spec = state.tables?.specs.get(table);
   if (number === undefined || spec === undefined) return;
   effects.send(replicaOn(partition, state.self), { kind: "table-is", number, spec });
@@ -73,7 +73,8 @@ function discardTable(state: NodeState, table: string, effects: NodeEffects): vo
  */
 function hostNewPartition(state: NodeState, route: Route, effects: NodeEffects): void {
   const { id: partition, table, range, members, leader: firstLeader } = route;
-  if (!members.includes(replicaOn(partition, state.self)) || state.hosting.has(partition)) return;
+  if (!members.includes(replicaOn(partition, state.self)) || state.hostingChanges.has(partition))
+    return;
   if (!state.routes.has(partition)) state.routes.set(partition, route);
   const { postSplitElectionDelay } = state.setup.config;
   // The disk is known to be new only before the node's first restart.

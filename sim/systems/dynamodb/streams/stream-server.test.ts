@@ -33,11 +33,11 @@ const append = (after: number, upTo: number, child?: string): StreamAppend => ({
 const show = (self: Server, upTo: number) => self.fire(`show ${upTo} p`, 0);
 
 const begin = (self: Server, type: IteratorType, shard = "p:0") =>
-  sent(self.tell("reader", { kind: "get-iterator", shard, type }), "iterator-given")[0]?.message
+  sent(self.deliver("reader", { kind: "get-iterator", shard, type }), "iterator-given")[0]?.message
     .iterator;
 
 const read = (self: Server, after: number, at: number = 0, limit = 100) =>
-  self.tell(
+  self.deliver(
     "reader",
     {
       kind: "get-records",
@@ -52,8 +52,8 @@ const sequences = (asked: ReturnType<typeof read>) =>
 
 test("a batch that would leave a gap is not appended, and the leader is told the current position", (t) => {
   const self = server();
-  self.tell("leader", append(0, 2));
-  const asked = self.tell("leader", append(4, 6));
+  self.deliver("leader", append(0, 2));
+  const asked = self.deliver("leader", append(4, 6));
   t.false(asked.some(({ kind }) => kind === "persist"));
   show(self, 6);
   t.deepEqual(sequences(read(self, 0)), [1, 2]);
@@ -61,7 +61,7 @@ test("a batch that would leave a gap is not appended, and the leader is told the
 
 test("readers see records only once they are visible, and then in order", (t) => {
   const self = server();
-  self.tell("leader", append(0, 3));
+  self.deliver("leader", append(0, 3));
   t.deepEqual(sequences(read(self, 0)), []);
   show(self, 2);
   t.deepEqual(sequences(read(self, 0)), [1, 2]);
@@ -72,7 +72,7 @@ test("readers see records only once they are visible, and then in order", (t) =>
 
 test("iterators start at the trim horizon, at the latest record, or at or after a sequence number", (t) => {
   const self = server();
-  self.tell("leader", append(0, 9));
+  self.deliver("leader", append(0, 9));
   show(self, 6);
   t.is(begin(self, { kind: "trim-horizon" })?.after, 0 as Lsn);
   t.is(begin(self, { kind: "latest" })?.after, 6 as Lsn);
@@ -83,7 +83,7 @@ test("iterators start at the trim horizon, at the latest record, or at or after 
 
 test("a closed shard has no next iterator once it is fully read", (t) => {
   const self = server();
-  self.tell("leader", append(0, 2, "q"));
+  self.deliver("leader", append(0, 2, "q"));
   show(self, 1);
   const next = (asked: ReturnType<typeof read>) => sent(asked, "stream-records")[0]?.message.next;
   t.not(next(read(self, 0)), undefined);
@@ -93,7 +93,7 @@ test("a closed shard has no next iterator once it is fully read", (t) => {
 
 test("an iterator is valid for fifteen minutes", (t) => {
   const self = server();
-  self.tell("leader", append(0, 2));
+  self.deliver("leader", append(0, 2));
   const late = read(self, 0, seconds(901));
   t.deepEqual(marks(late), ["reader-refused-expired-iterator"]);
   t.is(sent(late, "stream-refused")[0]?.to, "reader" as Address);
@@ -101,10 +101,10 @@ test("an iterator is valid for fifteen minutes", (t) => {
 
 test("an old shard is closed and replaced by a child shard", (t) => {
   const self = server({ streamShardLifetime: seconds(10) });
-  self.tell("leader", append(0, 2), 0);
-  self.tell("leader", append(2, 4), 9_000_000);
-  t.deepEqual(marks(self.tell("leader", append(4, 6), 10_000_000)), ["shard-rolled-over"]);
-  const [list] = sent(self.tell("reader", { kind: "list-shards", table: "t" }), "shards");
+  self.deliver("leader", append(0, 2), 0);
+  self.deliver("leader", append(2, 4), 9_000_000);
+  t.deepEqual(marks(self.deliver("leader", append(4, 6), 10_000_000)), ["shard-rolled-over"]);
+  const [list] = sent(self.deliver("reader", { kind: "list-shards", table: "t" }), "shards");
   t.deepEqual(list?.message.shards, [
     { id: "p:0", partition: "p" },
     { id: "p:4", partition: "p", parent: "p:0" },
@@ -124,7 +124,7 @@ test("shards and their IDs survive a restart", (t) => {
     [0, 0],
     [2, 12_000_000],
   ] as const) {
-    for (const effect of self.tell("leader", append(after, after + 2), at)) {
+    for (const effect of self.deliver("leader", append(after, after + 2), at)) {
       if (effect.kind === "persist") disk.push(effect.record);
     }
   }

@@ -57,7 +57,7 @@ function settle(on: Stage, asked: Asked, at = 0): Asked {
     const response = isTransactionPart(next.message)
       ? partOf(on, next.message)
       : ledgerOf(on, next.message);
-    waiting.push(...on.coordinator.tell(next.to, response, at));
+    waiting.push(...on.coordinator.deliver(next.to, response, at));
   }
   return toOthers;
 }
@@ -110,7 +110,7 @@ const write = (request: number, token?: string, value = 1): TransactWrite => ({
 });
 
 const ask = (on: Stage, message: DynamoMessage, at = 0): Asked =>
-  settle(on, on.coordinator.tell("router-a-1", message, at), at);
+  settle(on, on.coordinator.deliver("router-a-1", message, at), at);
 
 test("a transaction takes four sequential writes, and a fifth after the response", (t) => {
   const on = stage();
@@ -197,7 +197,7 @@ function respondBeforeLedgerWrite(on: Stage): Asked {
   ask(on, write(1, "t1"));
   on.silent.clear();
   return sent(on.coordinator.fire("asks", seconds(2)), "commit-part").flatMap(({ to, message }) =>
-    on.coordinator.tell(to, partOf(on, message), seconds(2)),
+    on.coordinator.deliver(to, partOf(on, message), seconds(2)),
   );
 }
 
@@ -228,7 +228,7 @@ test("a repeat that waits for a crashed coordinator finishes the transaction", (
 test("concurrent repeats of a completed transaction all succeed", (t) => {
   const on = stage();
   ask(on, write(1, "t1"));
-  const asked = [2, 3, 4].flatMap((n) => on.coordinator.tell("router-a-1", write(n, "t1"), 100));
+  const asked = [2, 3, 4].flatMap((n) => on.coordinator.deliver("router-a-1", write(n, "t1"), 100));
   const answers = sent(settle(on, asked, 100), "done");
   t.deepEqual(
     answers.map(({ message }) => [message.request, message.replayed]),
@@ -252,7 +252,7 @@ test("if two coordinators handle one transaction, the ledger lets only one decid
   const one = stage();
   const other = { ...stage(2), ledger: one.ledger };
   one.silent.add("prepare-part");
-  const begun = one.coordinator.tell("router-a-1", write(1, "t1"));
+  const begun = one.coordinator.deliver("router-a-1", write(1, "t1"));
   settle(one, begun);
   ask(other, finish, seconds(5));
   t.true(other.log.includes("ledger committing"));
@@ -317,7 +317,7 @@ const read: TransactGet = {
 /** Responds to all pending reads with these versions, in order. */
 const versions = (on: Stage, asked: Asked, numbers: readonly number[], itemBytes = 10): Asked =>
   sent(asked, "read-part").flatMap(({ to, message: { request } }, index) =>
-    on.coordinator.tell(to, {
+    on.coordinator.deliver(to, {
       kind: "done",
       request,
       value: index,
@@ -329,7 +329,7 @@ const versions = (on: Stage, asked: Asked, numbers: readonly number[], itemBytes
 
 test("a read transaction reads every item twice and is charged for both reads", (t) => {
   const on = stage();
-  const second = versions(on, on.coordinator.tell("router-a-1", read), [4, 7]);
+  const second = versions(on, on.coordinator.deliver("router-a-1", read), [4, 7]);
   t.is(sent(second, "read-part").length, 2);
   const answers = versions(on, second, [4, 7]);
   t.like(sent(answers, "done")[0]?.message, {
@@ -344,7 +344,7 @@ test("a read transaction reads every item twice and is charged for both reads", 
 test("a read transaction is limited to 4 MB", (t) => {
   const asked = (bytes: number) => {
     const on = stage();
-    return versions(on, on.coordinator.tell("router-a-1", read), [4, 7], bytes);
+    return versions(on, on.coordinator.deliver("router-a-1", read), [4, 7], bytes);
   };
   t.is(sent(asked(2_097_152), "read-part").length, 2, "it goes on with its second round");
   t.deepEqual(
@@ -355,7 +355,7 @@ test("a read transaction is limited to 4 MB", (t) => {
 
 test("a read transaction is canceled by a write between its rounds", (t) => {
   const on = stage();
-  const second = versions(on, on.coordinator.tell("router-a-1", read), [4, 7]);
+  const second = versions(on, on.coordinator.deliver("router-a-1", read), [4, 7]);
   const answers = versions(on, second, [4, 8]);
   t.like(sent(answers, "rejected")[0]?.message, { reasons: ["None", "TransactionConflict"] });
   t.deepEqual(marks(answers), ["read-transaction-canceled"]);
@@ -370,7 +370,7 @@ test("a read transaction is canceled by an item that another transaction has pre
 
 test("a timestamped read transaction takes one round and is charged for one", (t) => {
   const on = stage(1, { oneRoundReadTransactions: true });
-  const asked = on.coordinator.tell("router-a-1", read, 1_000);
+  const asked = on.coordinator.deliver("router-a-1", read, 1_000);
   const stamps = sent(asked, "read-part").map(({ message }) => message.stamp);
   t.deepEqual(stamps, [
     createTimestamp(1_000 as LocalTime, 1),
@@ -426,7 +426,7 @@ test("a one-round transaction is not retried, and an unknown outcome is reported
   ask(on, ofOneCustomer(1));
   const [id] = on.coordinator.state.pendingRequests.keys();
   const failed = { kind: "failed", request: id!, reason: "no-answer" } as const;
-  const [answer] = sent(on.coordinator.tell("router-a-1", failed, 0), "failed");
+  const [answer] = sent(on.coordinator.deliver("router-a-1", failed, 0), "failed");
   t.is(answer?.message.request, 1 as RequestId);
   t.deepEqual(on.log, ["write-together"]);
 });

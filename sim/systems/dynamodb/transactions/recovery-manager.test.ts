@@ -55,7 +55,7 @@ test("a scan sends only old, incomplete transactions to a coordinator", (t) => {
     entry("young", "preparing", seconds(6)),
     entry("over", "completed", seconds(1)),
   ];
-  const asked = one.tell("router-a-1", page(scan!.message.request, items), seconds(10));
+  const asked = one.deliver("router-a-1", page(scan!.message.request, items), seconds(10));
   t.deepEqual(
     sent(asked, "finish-transaction").map(({ message }) => message.id),
     ["old" as TransactionId],
@@ -66,7 +66,7 @@ test("a scan wraps around at the end of the ledger", (t) => {
   const one = manager();
   const [scan] = sent(one.fire("scan", seconds(10)), "scan");
   t.truthy(scan?.message.startAfter);
-  const next = one.tell("router-a-1", page(scan!.message.request, []), seconds(10));
+  const next = one.deliver("router-a-1", page(scan!.message.request, []), seconds(10));
   t.is(sent(next, "scan")[0]?.message.startAfter, undefined);
 });
 
@@ -74,23 +74,23 @@ test("a scan stops at its entry limit", (t) => {
   const one = manager();
   const [scan] = sent(one.fire("scan", seconds(10)), "scan");
   const items = ["t1", "t2", "t3"].map((id) => entry(id, "completed", 0));
-  const next = one.tell("router-a-1", page(scan!.message.request, items, "t3"), seconds(10));
+  const next = one.deliver("router-a-1", page(scan!.message.request, items, "t3"), seconds(10));
   t.deepEqual(sent(next, "scan"), []);
 });
 
 test("only the first of many reports of a stalled item triggers recovery", (t) => {
   const one = manager();
-  const [first] = sent(one.tell("p1@storage-a-1", stalled, ms(100)), "finish-transaction");
+  const [first] = sent(one.deliver("p1@storage-a-1", stalled, ms(100)), "finish-transaction");
   t.deepEqual(first?.message.found, { table: "orders", key: "k" });
-  t.deepEqual(one.tell("p1@storage-a-1", stalled, ms(200)), []);
-  t.is(sent(one.tell("p1@storage-a-1", stalled, ms(1_400)), "finish-transaction").length, 1);
+  t.deepEqual(one.deliver("p1@storage-a-1", stalled, ms(200)), []);
+  t.is(sent(one.deliver("p1@storage-a-1", stalled, ms(1_400)), "finish-transaction").length, 1);
 });
 
 test("a completed entry is deleted after ten minutes unless its token has been reused", (t) => {
   const one = manager();
   const [scan] = sent(one.fire("scan", seconds(700)), "scan");
   const items = [entry("old", "completed", seconds(100)), entry("new", "completed", seconds(101))];
-  const asked = one.tell("router-a-1", page(scan!.message.request, items), seconds(700));
+  const asked = one.deliver("router-a-1", page(scan!.message.request, items), seconds(700));
   t.deepEqual(
     sent(asked, "delete").map(({ message: { key, condition } }) => ({ key, condition })),
     [{ key: "old", condition: { kind: "equals", value: items[0]!.value } }],

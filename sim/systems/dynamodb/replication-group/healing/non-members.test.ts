@@ -8,13 +8,13 @@ import { createLeaderHarness } from "../leader-harness.test-helper.ts";
 /** Returns the responses of a follower, whose newest membership is at position 5, to a non-member's prepare. */
 function respondToCandidate(committed: number): readonly string[] {
   const members = ["orders@storage-a-1", "b", "c"] as Address[];
-  const { state, tell, settle } = createLeaderHarness({}, { members });
+  const { state, deliver, settle } = createLeaderHarness({}, { members });
   state.role = "follower";
   state.committed = 5 as Lsn;
   adoptMembership(state, { lsn: 5 as Lsn, members, roster: members });
   // Ballot 131 belongs to the fourth entry of the roster, which this member does not know.
   const prepare = { kind: "prepare", ballot: 131 as Ballot, committed: committed as Lsn } as const;
-  return [...tell("d", prepare), ...settle()].flatMap((effect) =>
+  return [...deliver("d", prepare), ...settle()].flatMap((effect) =>
     effect.kind === "send" && effect.to === "d" ? [effect.message.kind] : [],
   );
 }

@@ -7,7 +7,7 @@
  * read rejects older writes. This is the read rule of timestamp ordering (Bernstein and Goodman
  * 1981), which the paper applies only to one-round reads.
  *
- * The timestamps are kept only in the leader's memory, in `state.readStamps`. Its `floor` applies
+ * The timestamps are kept only in the leader's memory, in `state.readTimestamps`. Its `floor` applies
  * to every item that has no timestamp of its own. A read whose timestamp is more than `leaseSafetyMargin`
  * ahead is rejected, so a new leader, whose clock may be equally far behind, can compute an upper
  * bound on all earlier reads.
@@ -30,8 +30,8 @@ export const readsLeaveTimestamps = ({
   concurrentPrepares,
 }: Config): boolean => oneRoundReadTransactions || thomasWriteRule || concurrentPrepares;
 
-export const getReadTimestamp = ({ readStamps }: ReplicaState, key: string): Timestamp =>
-  readStamps?.byKey.get(key) ?? readStamps?.floor ?? (0 as Timestamp);
+export const getReadTimestamp = ({ readTimestamps }: ReplicaState, key: string): Timestamp =>
+  readTimestamps?.byKey.get(key) ?? readTimestamps?.floor ?? (0 as Timestamp);
 
 /**
  * True if the reader's clock is so far ahead of the leader's that the next leader could not account
@@ -51,17 +51,17 @@ export function initializeReadTimestampFloor(state: ReplicaState, at: LocalTime)
   const { config, transactions } = state.setup;
   if (transactions === undefined || !readsLeaveTimestamps(config)) return;
   const latest = after(after(at, config.leaseSafetyMargin), config.leaseSafetyMargin);
-  state.readStamps = { floor: createTimestamp(after(latest, us(1)), 0), byKey: new Map() };
+  state.readTimestamps = { floor: createTimestamp(after(latest, us(1)), 0), byKey: new Map() };
 }
 
 export function recordReadTimestamp(state: ReplicaState, key: string, stamp: Timestamp): void {
-  state.readStamps ??= { floor: 0 as Timestamp, byKey: new Map() };
-  const { readStamps } = state;
-  if (readStamps.byKey.size >= maxTrackedItems) {
-    for (const itemStamp of readStamps.byKey.values()) {
-      if (itemStamp > readStamps.floor) readStamps.floor = itemStamp;
+  state.readTimestamps ??= { floor: 0 as Timestamp, byKey: new Map() };
+  const { readTimestamps } = state;
+  if (readTimestamps.byKey.size >= maxTrackedItems) {
+    for (const itemTimestamp of readTimestamps.byKey.values()) {
+      if (itemTimestamp > readTimestamps.floor) readTimestamps.floor = itemTimestamp;
     }
-    readStamps.byKey.clear();
+    readTimestamps.byKey.clear();
   }
-  if (stamp > getReadTimestamp(state, key)) readStamps.byKey.set(key, stamp);
+  if (stamp > getReadTimestamp(state, key)) readTimestamps.byKey.set(key, stamp);
 }

@@ -29,7 +29,7 @@ const prepare = (of: PreparedPart): WritePart => ({ kind: "prepare-part", ...pla
 const commit = (of: PreparedPart): WritePart => ({ kind: "commit-part", ...place, part: of });
 const cancel = (name: string): WritePart => ({ kind: "cancel-part", ...place, id: id(name) });
 
-const stamping = (
+const createContext = (
   deleteStamp = 0,
   changes: Parameters<typeof configure>[0] = {},
 ): TimestampContext => ({
@@ -53,32 +53,32 @@ const prepared = (
   action: PartAction,
   at = 100,
   name = "t1",
-  by: TimestampContext = stamping(),
+  by: TimestampContext = createContext(),
 ): CurrentItem => after(evaluateWrite(prepare(part(action, at, name)), item, by), 8);
 
 const conflict = { kind: "refused", reason: "transaction-conflict" } as const;
 
 test("a prepared item keeps its value and the position of its last write", (t) => {
-  const prepared = after(evaluateWrite(prepare(part(put)), there, stamping()), 8);
+  const prepared = after(evaluateWrite(prepare(part(put)), there, createContext()), 8);
   t.is(prepared.value, "old");
   t.is(prepared.extras?.made, 7 as Lsn);
   t.deepEqual(prepared.extras?.transaction, part(put));
 });
 
 test("only one transaction can prepare an item, and it can repeat its prepare", (t) => {
-  const prepared = after(evaluateWrite(prepare(part(put)), there, stamping()), 8);
-  t.deepEqual(evaluateWrite(prepare(part(put, 101, "t2")), prepared, stamping()), conflict);
-  t.deepEqual(evaluateWrite(prepare(part(put)), prepared, stamping()), { kind: "nothing" });
+  const prepared = after(evaluateWrite(prepare(part(put)), there, createContext()), 8);
+  t.deepEqual(evaluateWrite(prepare(part(put, 101, "t2")), prepared, createContext()), conflict);
+  t.deepEqual(evaluateWrite(prepare(part(put)), prepared, createContext()), { kind: "nothing" });
 });
 
 test("a transaction that is not later than the item's last write is rejected", (t) => {
-  t.deepEqual(evaluateWrite(prepare(part(put, 90)), there, stamping()), conflict);
-  t.is(evaluateWrite(prepare(part(put, 91)), there, stamping()).kind, "write");
+  t.deepEqual(evaluateWrite(prepare(part(put, 90)), there, createContext()), conflict);
+  t.is(evaluateWrite(prepare(part(put, 91)), there, createContext()).kind, "write");
 });
 
 test("a missing item uses the partition's last delete as its last write", (t) => {
-  t.deepEqual(evaluateWrite(prepare(part(put, 100)), missing, stamping(100)), conflict);
-  const placeholder = after(evaluateWrite(prepare(part(put, 101)), missing, stamping(100)), 8);
+  t.deepEqual(evaluateWrite(prepare(part(put, 100)), missing, createContext(100)), conflict);
+  const placeholder = after(evaluateWrite(prepare(part(put, 101)), missing, createContext(100)), 8);
   t.is(placeholder.value, undefined);
   t.is(placeholder.extras?.transaction?.id, id("t1"));
 });
@@ -86,8 +86,8 @@ test("a missing item uses the partition's last delete as its last write", (t) =>
 test("a false condition is detected during the prepare", (t) => {
   const demanding = part({ ...put, condition: { kind: "absent" } });
   const refused = { kind: "refused", reason: "condition-failed" };
-  t.deepEqual(evaluateWrite(prepare(demanding), there, stamping()), refused);
-  t.is(evaluateWrite(prepare(demanding), missing, stamping()).kind, "write");
+  t.deepEqual(evaluateWrite(prepare(demanding), there, createContext()), refused);
+  t.is(evaluateWrite(prepare(demanding), missing, createContext()).kind, "write");
 });
 
 test("an item that would be too large is rejected during the prepare", (t) => {
@@ -97,40 +97,43 @@ test("an item that would be too large is rejected during the prepare", (t) => {
     [{ kind: "update", add: 1, bytes: 10 }, counted],
   ] as const) {
     const evaluate = (bytes: number) =>
-      evaluateWrite(prepare(part({ ...action, bytes })), item, stamping()) as unknown;
+      evaluateWrite(prepare(part({ ...action, bytes })), item, createContext()) as unknown;
     t.like(evaluate(409_600), { kind: "write" });
     t.deepEqual(evaluate(409_601), { kind: "refused", reason: "unsupported" });
   }
 });
 
 test("a commit applies the prepared action with the transaction's timestamp and releases the item", (t) => {
-  const prepared = after(evaluateWrite(prepare(part(put)), there, stamping()), 8);
-  const written = after(evaluateWrite(commit(part(put)), prepared, stamping()), 9);
+  const prepared = after(evaluateWrite(prepare(part(put)), there, createContext()), 8);
+  const written = after(evaluateWrite(commit(part(put)), prepared, createContext()), 9);
   t.deepEqual(written, { value: "new", bytes: 10, lsn: 9 as Lsn, extras: { stamp: stamp(100) } });
 });
 
 test("a duplicate commit changes nothing and reports the version that it created", (t) => {
-  const prepared = after(evaluateWrite(prepare(part(put)), there, stamping()), 8);
-  const written = after(evaluateWrite(commit(part(put)), prepared, stamping()), 9);
-  t.deepEqual(evaluateWrite(commit(part(put)), written, stamping()), {
+  const prepared = after(evaluateWrite(prepare(part(put)), there, createContext()), 8);
+  const written = after(evaluateWrite(commit(part(put)), prepared, createContext()), 9);
+  t.deepEqual(evaluateWrite(commit(part(put)), written, createContext()), {
     kind: "nothing",
     version: 9,
   });
-  t.deepEqual(evaluateWrite(commit(part(put)), there, stamping()), { kind: "nothing", version: 0 });
+  t.deepEqual(evaluateWrite(commit(part(put)), there, createContext()), {
+    kind: "nothing",
+    version: 0,
+  });
 });
 
 test("a condition check updates only the item's timestamp", (t) => {
   const check = part({ kind: "condition-check", condition: { kind: "exists" } });
-  const prepared = after(evaluateWrite(prepare(check), there, stamping()), 8);
-  const checked = after(evaluateWrite(commit(check), prepared, stamping()), 9);
+  const prepared = after(evaluateWrite(prepare(check), there, createContext()), 8);
+  const checked = after(evaluateWrite(commit(check), prepared, createContext()), 9);
   t.is(checked.value, "old");
   t.deepEqual(checked.extras, { stamp: stamp(100), made: 7 as Lsn });
 });
 
 test("a delete removes the item and records its timestamp in the partition", (t) => {
   const removal = part({ kind: "delete" });
-  const prepared = after(evaluateWrite(prepare(removal), there, stamping()), 8);
-  t.like(evaluateWrite(commit(removal), prepared, stamping()), {
+  const prepared = after(evaluateWrite(prepare(removal), there, createContext()), 8);
+  t.like(evaluateWrite(commit(removal), prepared, createContext()), {
     value: undefined,
     extras: undefined,
     deleteStamp: stamp(100),
@@ -138,39 +141,39 @@ test("a delete removes the item and records its timestamp in the partition", (t)
 });
 
 test("a cancel restores the item", (t) => {
-  const prepared = after(evaluateWrite(prepare(part(put)), there, stamping()), 8);
-  const released = after(evaluateWrite(cancel("t1"), prepared, stamping()), 9);
+  const prepared = after(evaluateWrite(prepare(part(put)), there, createContext()), 8);
+  const released = after(evaluateWrite(cancel("t1"), prepared, createContext()), 9);
   t.is(released.value, "old");
   t.deepEqual(released.extras, { stamp: stamp(90), made: 7 as Lsn });
 });
 
 test("a cancel removes the placeholder of a missing item", (t) => {
-  const placeholder = after(evaluateWrite(prepare(part(put)), missing, stamping()), 8);
-  const released = evaluateWrite(cancel("t1"), placeholder, stamping());
+  const placeholder = after(evaluateWrite(prepare(part(put)), missing, createContext()), 8);
+  const released = evaluateWrite(cancel("t1"), placeholder, createContext());
   t.deepEqual(released, { kind: "write", value: undefined, bytes: 0, extras: undefined });
 });
 
 test("a cancel for a different transaction changes nothing", (t) => {
-  const prepared = after(evaluateWrite(prepare(part(put)), there, stamping()), 8);
-  t.deepEqual(evaluateWrite(cancel("t2"), prepared, stamping()), { kind: "nothing" });
+  const prepared = after(evaluateWrite(prepare(part(put)), there, createContext()), 8);
+  t.deepEqual(evaluateWrite(cancel("t2"), prepared, createContext()), { kind: "nothing" });
 });
 
 const single = { kind: "put", ...place, value: "single", bytes: 6, condition: undefined } as const;
 
 test("a single write to a prepared item is rejected", (t) => {
-  const prepared = after(evaluateWrite(prepare(part(put)), there, stamping()), 8);
-  t.deepEqual(evaluateWrite(single, prepared, stamping()), conflict);
+  const prepared = after(evaluateWrite(prepare(part(put)), there, createContext()), 8);
+  t.deepEqual(evaluateWrite(single, prepared, createContext()), conflict);
 });
 
 test("a single write gets a non-transaction timestamp just after that of the item it overwrites", (t) => {
   const byTransaction: CurrentItem = { ...there, extras: { stamp: (stamp(90) + 3) as Timestamp } };
-  t.is(after(evaluateWrite(single, there, stamping()), 8).extras?.stamp, stamp(91));
-  t.is(after(evaluateWrite(single, byTransaction, stamping()), 8).extras?.stamp, stamp(91));
+  t.is(after(evaluateWrite(single, there, createContext()), 8).extras?.stamp, stamp(91));
+  t.is(after(evaluateWrite(single, byTransaction, createContext()), 8).extras?.stamp, stamp(91));
 });
 
 test("a transaction that started before a single write can still follow it", (t) => {
-  const written = after(evaluateWrite(single, there, stamping()), 8);
-  t.is(evaluateWrite(prepare(part(put, 92)), written, stamping()).kind, "write");
+  const written = after(evaluateWrite(single, there, createContext()), 8);
+  t.is(evaluateWrite(prepare(part(put, 92)), written, createContext()).kind, "write");
 });
 
 test("writes have no timestamps if transactions are disabled", (t) => {
@@ -178,7 +181,7 @@ test("writes have no timestamps if transactions are disabled", (t) => {
 });
 
 test("a single write ordered before a prepared transaction gets an earlier timestamp, and the transaction's write follows", (t) => {
-  const relaxed = stamping(0, { orderWritesBeforePrepared: true });
+  const relaxed = createContext(0, { orderWritesBeforePrepared: true });
   const prepared = after(evaluateWrite(prepare(part(put)), there, relaxed), 8);
   const passed = after(evaluateWrite(single, prepared, relaxed), 9);
   t.is(passed.value, "single");
@@ -187,14 +190,14 @@ test("a single write ordered before a prepared transaction gets an earlier times
 });
 
 test("no write is ordered before a transaction that has checked the item", (t) => {
-  const relaxed = stamping(0, { orderWritesBeforePrepared: true });
+  const relaxed = createContext(0, { orderWritesBeforePrepared: true });
   const demanding = part({ ...put, condition: { kind: "exists" } });
   const prepared = after(evaluateWrite(prepare(demanding), there, relaxed), 8);
   t.deepEqual(evaluateWrite(single, prepared, relaxed), conflict);
 });
 
 test("a put ordered after a prepared transaction wins, and the transaction's write is skipped", (t) => {
-  const relaxed = stamping(0, { orderWritesAfterPrepared: true });
+  const relaxed = createContext(0, { orderWritesAfterPrepared: true });
   const prepared = after(evaluateWrite(prepare(part(put)), there, relaxed), 8);
   const passed = after(evaluateWrite(single, prepared, relaxed), 9);
   const ended = evaluateWrite(commit(part(put)), passed, relaxed);
@@ -203,7 +206,7 @@ test("a put ordered after a prepared transaction wins, and the transaction's wri
 });
 
 test("a delete ordered after a prepared transaction wins, and the transaction does not bring the item back", (t) => {
-  const relaxed = stamping(0, { orderWritesAfterPrepared: true });
+  const relaxed = createContext(0, { orderWritesAfterPrepared: true });
   const prepared = after(evaluateWrite(prepare(part(put)), there, relaxed), 8);
   const removal = { kind: "delete", ...place, condition: undefined } as const;
   const removed = after(evaluateWrite(removal, prepared, relaxed), 9);
@@ -211,27 +214,30 @@ test("a delete ordered after a prepared transaction wins, and the transaction do
 });
 
 test("an older put is accepted and skipped if no later write depended on the item", (t) => {
-  const relaxed = stamping(0, { thomasWriteRule: true });
+  const relaxed = createContext(0, { thomasWriteRule: true });
   const newer = after(evaluateWrite(commit(part(put, 100)), prepared(there, put, 100), relaxed), 9);
   const older = part({ ...put, value: "older" }, 95, "t2");
-  t.deepEqual(evaluateWrite(prepare(older), newer, stamping()), conflict);
+  t.deepEqual(evaluateWrite(prepare(older), newer, createContext()), conflict);
   const waiting = after(evaluateWrite(prepare(older), newer, relaxed), 10);
   t.like(evaluateWrite(commit(older), waiting, relaxed), { value: "new", version: 0 });
 });
 
 test("a put ordered after a late transaction also follows the item's last write", (t) => {
-  const relaxed = stamping(0, { thomasWriteRule: true, orderWritesAfterPrepared: true });
+  const relaxed = createContext(0, { thomasWriteRule: true, orderWritesAfterPrepared: true });
   const waiting = prepared(there, put, 80, "t1", relaxed);
   t.is(after(evaluateWrite(single, waiting, relaxed), 9).extras?.stamp, stamp(91));
 });
 
 test("a single write is ordered after all reads of the item it overwrites", (t) => {
-  const read = { ...stamping(0, { oneRoundReadTransactions: true }), readStamp: stamp(110) };
+  const read = {
+    ...createContext(0, { oneRoundReadTransactions: true }),
+    readTimestamp: stamp(110),
+  };
   t.is(after(evaluateWrite(single, there, read), 8).extras?.stamp, stamp(111));
 });
 
 test("an older put is rejected after a later update, condition or delete", (t) => {
-  const relaxed = stamping(0, { thomasWriteRule: true });
+  const relaxed = createContext(0, { thomasWriteRule: true });
   const demanding: PartAction = { ...put, condition: { kind: "exists" } };
   const older = part(put, 95, "t2");
   const checked = after(
@@ -245,13 +251,13 @@ test("an older put is rejected after a later update, condition or delete", (t) =
     11,
   );
   t.deepEqual(evaluateWrite(prepare(older), later, relaxed), conflict);
-  const deleted = stamping(96, { thomasWriteRule: true });
+  const deleted = createContext(96, { thomasWriteRule: true });
   const newer = after(evaluateWrite(commit(part(put)), prepared(there, put), relaxed), 9);
   t.deepEqual(evaluateWrite(prepare(older), newer, deleted), conflict);
 });
 
 test("transactions that prepare an item together can finish in any order, and the newest wins", (t) => {
-  const relaxed = stamping(0, { concurrentPrepares: true });
+  const relaxed = createContext(0, { concurrentPrepares: true });
   const [one, two] = [part(put, 100), part({ ...put, value: "newest" }, 101, "t2")];
   const both = prepared(prepared(there, put), two.action, 101, "t2", relaxed);
   t.deepEqual(listPreparedParts(both.extras), [one, two]);
@@ -271,7 +277,7 @@ test("transactions that prepare an item together can finish in any order, and th
 });
 
 test("a delete among concurrent prepares removes the item unless a newer put commits", (t) => {
-  const relaxed = stamping(0, { concurrentPrepares: true });
+  const relaxed = createContext(0, { concurrentPrepares: true });
   const removal = part({ kind: "delete" }, 101, "t2");
   const both = prepared(prepared(there, put), removal.action, 101, "t2", relaxed);
   const removed = after(evaluateWrite(commit(removal), both, relaxed), 9);
@@ -287,13 +293,13 @@ test("a delete among concurrent prepares removes the item unless a newer put com
 });
 
 test("an update is never prepared together with other transactions", (t) => {
-  const relaxed = stamping(0, { concurrentPrepares: true });
+  const relaxed = createContext(0, { concurrentPrepares: true });
   const sum = part({ kind: "update", add: 1, bytes: 10 }, 101, "t2");
   t.deepEqual(evaluateWrite(prepare(sum), prepared(there, put), relaxed), conflict);
 });
 
 test("an item read at a later timestamp rejects an older transaction", (t) => {
-  const read = { ...stamping(0, { thomasWriteRule: true }), readStamp: stamp(110) };
+  const read = { ...createContext(0, { thomasWriteRule: true }), readTimestamp: stamp(110) };
   t.deepEqual(evaluateWrite(prepare(part(put, 105)), there, read), conflict);
   t.is(evaluateWrite(prepare(part(put, 111)), there, read).kind, "write");
 });

@@ -75,7 +75,7 @@ function evaluatePrepare(
   const isLate = stamp <= getLastWriteTimestamp(currentItem, timestampContext);
   if (isLate && !mayPrepareLate(currentItem, part, timestampContext))
     return reject("transaction-conflict");
-  if (timestampContext.readStamp !== undefined && stamp <= timestampContext.readStamp) {
+  if (timestampContext.readTimestamp !== undefined && stamp <= timestampContext.readTimestamp) {
     return reject("transaction-conflict");
   }
   const outcome =

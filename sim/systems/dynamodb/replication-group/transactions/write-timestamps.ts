@@ -19,7 +19,7 @@ export interface TimestampContext {
    * Timestamp of the last read transaction that may have read the item. Absent if reads do not
    * leave timestamps.
    */
-  readonly readStamp?: Timestamp;
+  readonly readTimestamp?: Timestamp;
   readonly config: Config;
 }
 
@@ -36,7 +36,7 @@ export function getTimestampContext(
   const highest = Math.max(deleteStamp, deletesLogged) as Timestamp;
   const context = { deleteStamp: highest, config: setup.config };
   return readsLeaveTimestamps(setup.config)
-    ? { readStamp: getReadTimestamp(state, key), ...context }
+    ? { readTimestamp: getReadTimestamp(state, key), ...context }
     : context;
 }
 
@@ -70,11 +70,11 @@ export function computeNextTimestamp(
   item: TimestampedItem,
   timestampContext: TimestampContext,
 ): Timestamp {
-  const { readStamp = 0, config } = timestampContext;
+  const { readTimestamp = 0, config } = timestampContext;
   const last = getLastWriteTimestamp(item, timestampContext);
   const ignoresReaders = config.bugs.includes("writes-slip-before-readers");
   return getSingleWriteTimestampAfter(
-    ignoresReaders || last > readStamp ? last : (readStamp as Timestamp),
+    ignoresReaders || last > readTimestamp ? last : (readTimestamp as Timestamp),
   );
 }
 

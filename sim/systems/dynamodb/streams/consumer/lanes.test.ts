@@ -29,12 +29,12 @@ function createConsumer(changes: Partial<ConsumerSpec>, records = ofTenItems) {
     spec,
     servers: ["streams-a" as Address],
   });
-  self.tell("streams-a", { kind: "shards", shards: [{ id: "p:0", partition: "p" }] });
+  self.deliver("streams-a", { kind: "shards", shards: [{ id: "p:0", partition: "p" }] });
   const iterator = { shard: "p:0", after: 0 as Lsn, issued: 0 as LocalTime };
-  self.tell("streams-a", { kind: "iterator-given", shard: "p:0", iterator });
+  self.deliver("streams-a", { kind: "iterator-given", shard: "p:0", iterator });
   const next = { ...iterator, after: 40 as Lsn };
   const given = { kind: "stream-records", shard: "p:0", asked: 0 as Lsn, records, next } as const;
-  let waiting = timersOf(self.tell("streams-a", given));
+  let waiting = timersOf(self.deliver("streams-a", given));
   /** Completes all running work repeatedly until none remains, and returns the number of rounds. */
   const finish = (maxRounds = 20): number => {
     let rounds = 0;

@@ -19,12 +19,14 @@ import type { Violation } from "./violations.ts";
 /** Next to another problem, the label mentions only failures with at least this share. */
 const notableShare = 0.01;
 
-/** In µs. Without a fault, a wait is mentioned from `notableWait` and a harm from `harmfulWait`. */
-const [notableWait, harmfulWait] = [1_000_000, 5_000_000];
+/** Without a fault, a wait of this many µs is mentioned. */
+const notableWait = 1_000_000;
+/** A wait of this many µs also degrades the outcome. */
+const degradingWait = 5_000_000;
 
 export interface AvailabilityFindings {
   readonly entry: Availability;
-  /** The main problems (harms), with the most important first. */
+  /** The most important comes first. */
   readonly harms: readonly Harm[];
   /** The main problem is conflicts between requests, so the system itself was available. */
   readonly isContention: boolean;
@@ -38,47 +40,12 @@ export function describeAvailability(
 ): AvailabilityFindings | undefined {
   const { requests, localOutage: outage = facts.outage } = facts;
   if (requests === undefined) return undefined;
-  const { total, served, longestWait } = requests;
+  const { total, served } = requests;
   const throttled = countFailures(requests, "throttled");
-  const outages = [describeOutages(facts), describeReadOutage(facts)].flatMap((text) =>
-    text === undefined ? [] : degraded(text, "outage"),
-  );
-  const failures = groupFailures(requests.failures, "cause");
-  const retriedTexts = throttled > 0 ? [] : describeOtherThrottling(result, facts);
-  const measuredTexts = [
-    ...outages.map(({ text }) => text),
-    ...failures.map(({ name, count }) => `${shareText(count / total)} ${name}`),
-    ...retriedTexts,
-  ];
-  // Omit failed availability checks if the measurements already state the problem with numbers.
-  const checks = violations.filter(
-    ({ aspect, check }) =>
-      aspect === "availability" &&
-      (measuredTexts.length === 0 || check.name === "recovers-after-healing"),
-  );
-  const problems = [...checks.map(({ text }) => text), ...measuredTexts];
-  const clientTexts = [describeUnsent, describeOwnWriteConflicts].flatMap(
-    (describe) => describe(requests) ?? [],
-  );
-  const details = [
-    ...(problems.length === 0 && (requests.isDelayedByFault || longestWait >= notableWait)
-      ? [describeWait(longestWait)]
-      : problems),
-    ...clientTexts,
-  ];
-  const mainHarms = [
-    ...checks.slice(0, 1),
-    ...outages,
-    ...findSlowdownBesideOutages(result, facts),
-    ...listFailureHarms(facts, outages.length > 0),
-  ];
-  const harms = mainHarms.length > 0 ? mainHarms : findMinorHarm(facts, retriedTexts);
-  // Throttling comes first if it is the reason that the table fails its workload.
-  if (facts.failsCapacity === "now")
-    harms.sort(
-      (one, other) => Number(other.failure === "throttled") - Number(one.failure === "throttled"),
-    );
-  harms.push(...clientTexts.map((text) => degraded(text, "availability")));
+  const symptoms = findSymptoms(result, facts, violations);
+  const details = listDetails(requests, symptoms);
+  const harms = rankHarms(result, facts, symptoms);
+  const { outages, failedChecks, failures } = symptoms;
   return {
     entry: {
       tone: harms[0]?.tone ?? "good",
@@ -89,8 +56,65 @@ export function describeAvailability(
       ...(outage && { writeOutage: outage.until - outage.from }),
     },
     harms,
-    isContention: failures[0]?.name === "aborted" && outages.length + checks.length === 0,
+    isContention: failures[0]?.name === "aborted" && outages.length + failedChecks.length === 0,
   };
+}
+
+type Symptoms = ReturnType<typeof findSymptoms>;
+
+function findSymptoms(result: MeasuredCase, facts: CaseFacts, violations: readonly Violation[]) {
+  const requests = facts.requests!;
+  const outages = [describeOutages(facts), describeReadOutage(facts)].flatMap((text) => text ?? []);
+  const failures = groupFailures(requests.failures, "cause");
+  const retriedThrottling =
+    countFailures(requests, "throttled") > 0 ? [] : describeOtherThrottling(result, facts);
+  // A failed check is omitted if a measurement already states the problem with numbers.
+  const isMeasured = outages.length + failures.length + retriedThrottling.length > 0;
+  const failedChecks = violations.filter(
+    ({ aspect, check }) =>
+      aspect === "availability" && (!isMeasured || check.name === "recovers-after-healing"),
+  );
+  const clientIssues = [describeUnsent, describeOwnWriteConflicts].flatMap(
+    (describe) => describe(requests) ?? [],
+  );
+  return { outages, failures, retriedThrottling, failedChecks, clientIssues };
+}
+
+/** Lists every symptom, for the availability entry. A long wait appears only if it is the only one. */
+function listDetails(
+  { total, longestWait, isDelayedByFault }: NonNullable<CaseFacts["requests"]>,
+  { failedChecks, outages, failures, retriedThrottling, clientIssues }: Symptoms,
+): readonly string[] {
+  const details = [
+    ...failedChecks.map(({ text }) => text),
+    ...outages,
+    ...failures.map(({ name, count }) => `${shareText(count / total)} ${name}`),
+    ...retriedThrottling,
+  ];
+  if (details.length === 0 && (isDelayedByFault || longestWait >= notableWait))
+    details.push(describeWait(longestWait));
+  return [...details, ...clientIssues];
+}
+
+/** Lists the symptoms that deserve the outcome's label, with the most important first. */
+function rankHarms(
+  result: MeasuredCase,
+  facts: CaseFacts,
+  { failedChecks, outages, retriedThrottling, clientIssues }: Symptoms,
+): readonly Harm[] {
+  const major = [
+    ...failedChecks.slice(0, 1),
+    ...outages.map((text) => degraded(text, "outage")),
+    ...findSlowdownBesideOutages(result, facts),
+    ...listFailureHarms(facts, outages.length > 0),
+  ];
+  const ranked = major.length > 0 ? major : findMinorHarm(facts, retriedThrottling);
+  // Throttling comes first if it is the reason that the table fails its workload.
+  if (facts.failsCapacity === "now")
+    ranked.sort(
+      (one, other) => Number(other.failure === "throttled") - Number(one.failure === "throttled"),
+    );
+  return [...ranked, ...clientIssues.map((text) => degraded(text, "availability"))];
 }
 
 const describeWait = (wait: number): string => `requests waited up to ${lengthText(wait)}`;
@@ -171,7 +195,7 @@ function findMinorHarm({ requests, throttling }: CaseFacts, [retried]: readonly 
   if (retried !== undefined)
     return [degraded(retried, "availability", describeThrottlingCauses(throttling))];
   const { longestWait, isDelayedByFault } = requests!;
-  return isDelayedByFault || longestWait >= harmfulWait
+  return isDelayedByFault || longestWait >= degradingWait
     ? [degraded(describeWait(longestWait), "availability")]
     : [];
 }

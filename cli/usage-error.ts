@@ -21,9 +21,13 @@ export function withUsageErrors<Result>(parse: () => Result): Result {
   }
 }
 
-/** Converts a RangeError, which describes invalid input, to a usage error. Others are unchanged. */
+/** Converts an error that describes invalid input to a usage error. Others are unchanged. */
 export const toUsageError = (error: unknown): unknown =>
-  error instanceof RangeError ? new UsageError(error.message, { cause: error }) : error;
+  error instanceof RangeError || error instanceof InputError
+    ? new UsageError(error.message, { cause: error })
+    : error;
+
+export const rejectAsUsage = (error: unknown) => Promise.reject(toUsageError(error));
 
 export function withRangeErrorsAsUsage<Result>(work: () => Result): Result {
   try {

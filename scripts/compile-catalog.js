@@ -25,7 +25,10 @@ const systemModules = {
  * @param {any} data
  */
 function formatScenarioModule(path, text, data) {
-  const names = [data.systems, [data.cases, data.catalog.compared].flat().map((it) => it?.system)]
+  const names = [
+    data.systems,
+    [data.cases, data.demonstration?.compared].flat().map((it) => it?.system),
+  ]
     .flat()
     .flatMap((entry) => (entry?.system ?? entry)?.split(":")[0] ?? []);
   const systems = Object.entries(systemModules)
@@ -40,7 +43,7 @@ function formatScenarioModule(path, text, data) {
     ...systems.map((system) => `import { ${system} } from "../../systems/${system}.ts";`),
     'import { readCatalogFile } from "../catalog-file.ts";',
     `export const text: string = ${JSON.stringify(text.replace(/\n+catalog:.*/s, "\n"))};`,
-    `export default readCatalogFile("${toScenarioName(path)}", ${JSON.stringify(data)}, ${modules});`,
+    `export default readCatalogFile("${toScenarioName(path)}", text, ${JSON.stringify(data)}, ${modules});`,
   ].join("\n");
 }
 

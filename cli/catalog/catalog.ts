@@ -1,14 +1,17 @@
 import { readdirSync } from "node:fs";
 import { basename, extname } from "node:path";
 import { resolveScenarioAlias, scenarioAliases } from "../../scenarios/catalog/aliases.ts";
+import { searchFaults } from "../../scenarios/engine/fuzz/fault-search.ts";
 import { fuzzPrefix } from "../../scenarios/engine/fuzz/prefix.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
+import { editScenario, fileEditors } from "../../scenarios/engine/study/edit-scenario.ts";
+import { selectPaths } from "../../scenarios/engine/study/variants.ts";
 import { databaseNames } from "../../scenarios/systems/databases.ts";
 import { counted } from "../../sim/parts/text/counted.ts";
 import { findNearestName } from "../../sim/parts/text/nearest.ts";
 import type { Io } from "../io.ts";
 import { splitSystemSuffix } from "../options/system-flag.ts";
-import { toUsageError, UsageError } from "../usage-error.ts";
+import { rejectAsUsage, UsageError } from "../usage-error.ts";
 import { loadUserScenario } from "./user-scenario/load.ts";
 import type { LoadOptions } from "./user-scenario/load-data-file.ts";
 import { filePath, isDataFile, isFile } from "./user-scenario/path.ts";
@@ -42,11 +45,16 @@ export async function findScenario(
   if (system !== undefined) {
     const target = options.renameSystem?.(system) ?? system;
     const source = await findScenario(io, base, { ...options, systems: [target] });
-    return { ...(await portToSystem(source, target)), name };
+    const { portScenario } = await import("../../scenarios/comparison/port-scenario.ts");
+    return { ...(await portScenario(source, target).catch(rejectAsUsage)), name };
   }
   if (name.startsWith(fuzzPrefix)) {
+    const target = name.slice(fuzzPrefix.length);
+    const isDatabase = databaseNames.some((database) => database === target);
+    if (isDataFile(target) || (!isDatabase && listScenarioFiles(io.scenarios).has(target)))
+      return searchFaults(await findScenario(io, target, options));
     const { findFuzzScenario } = await import("../commands/fuzz/fuzz-target.ts");
-    return findFuzzScenario(io.directory, name.slice(fuzzPrefix.length));
+    return findFuzzScenario(io.directory, target);
   }
   if (isDataFile(name) && (io.directory ?? options.text) !== undefined) {
     const { loadDataFile } = await import("./user-scenario/load-data-file.ts");
@@ -55,7 +63,8 @@ export async function findScenario(
   if (isFile(name) && io.directory !== undefined) return loadUserScenario(io.directory, name);
   const currentName = resolveScenarioAlias(name);
   const file = listScenarioFiles(io.scenarios).get(currentName);
-  const scenario = file && (await load(file, currentName));
+  const listed = file && (await load(file, currentName));
+  const scenario = listed && (await editPaths(listed, options.changes ?? {}));
   // A run that was started by an alias keeps the alias as its name, because output folders, JSON
   // fields and config hashes contain the name.
   if (scenario !== undefined) return currentName === name ? scenario : { ...scenario, name };
@@ -80,6 +89,17 @@ export async function findScenario(
   throw new UsageError(`unknown scenario "${name}": ${hint}`);
 }
 
+/** A sweep looks up its scenario for every run. */
+const edited = new Map<string, Promise<Scenario>>();
+
+/** A scenario in code has no paths, which the check of the settings reports. */
+function editPaths(scenario: Scenario, changes: Readonly<Record<string, string>>) {
+  if (!fileEditors.has(scenario)) return scenario;
+  const key = JSON.stringify([scenario.name, selectPaths(changes)]);
+  if (!edited.has(key)) edited.set(key, editScenario(scenario, changes));
+  return edited.get(key)!.catch(rejectAsUsage);
+}
+
 /** Returns the scenario file behind a named scenario, or undefined if it is written in code. */
 export async function readCatalogText(
   io: Pick<Io, "scenarios">,
@@ -97,15 +117,6 @@ export async function readFileSeed(
 ): Promise<number | undefined> {
   if (!isDataFile(name)) return undefined;
   return (await findScenario({ scenarios, directory }, filePath(name), { changes })).file?.seed;
-}
-
-async function portToSystem(scenario: Scenario, system: string): Promise<Scenario> {
-  const { portScenario } = await import("../../scenarios/comparison/port-scenario.ts");
-  try {
-    return await portScenario(scenario, system);
-  } catch (error) {
-    throw toUsageError(error);
-  }
 }
 
 /** The files that may export a scenario, by name and in order of name. */

@@ -105,7 +105,8 @@ function describeUnknownName(
   const path = findNearestName(respelled, [...settings, ...paths]);
   if (path !== undefined && paths.includes(path))
     return `unknown setting "${name}": did you mean ${path}?`;
-  if (isPath(name)) return `the path ${name} works only in a run of a YAML or JSON scenario`;
+  if (isPath(name))
+    return `the path ${name} works only in a YAML or JSON scenario, and this one is written in code`;
   return `unknown setting "${name}"${didYouMean(respelled, settings)}`;
 }
 

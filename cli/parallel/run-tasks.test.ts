@@ -88,7 +88,11 @@ test("a worker compares systems as the main thread does", async (t) => {
   const own = compareWithSeed(request, 7, () => {});
   const columns = await performAsWorker(io, { kind: "columns", input, count: 2 });
   t.deepEqual(columns, toReports(own.systems));
-  t.deepEqual(await performAsWorker(io, { kind: "seeds", input, count: 1 }), toReports([own]));
+  const sweep = { input, orders: [{ scenario: input.name, seed: 7 }] };
+  const [line] = await performAsWorker(io, { kind: "seeds", input: sweep, count: 1 });
+  t.like(line, {
+    result: { comparison: { ...own, systems: own.systems.map(({ course, ...each }) => each) } },
+  });
 });
 
 test("long tasks move to a worker, and the main thread repeats one that failed", async (t) => {

@@ -3,7 +3,6 @@ import { Ajv } from "ajv";
 import test from "ava";
 import { parse } from "yaml";
 import { scenarioFiles } from "../baselines/scenario-names.test-helper.ts";
-import { runScenario } from "../engine/run.ts";
 import { parseScenario } from "../inputs/scenario-file/scenario-file.ts";
 import { table as aliases } from "./generated/tables/case-aliases.generated.ts";
 
@@ -43,20 +42,31 @@ test("a case has its standard name in the file and its released name in results"
 
 test("what the file gives all cases stays on the scenario, where a program can replace it", async (t) => {
   const { default: scenario } = await load("mongodb-arbiter");
-  t.like(scenario, { duration: 28e6, faults: [{ machine: "storage-b-1" }], file: undefined });
+  t.like(scenario, { duration: 28e6, faults: [{ machine: "storage-b-1" }] });
   t.deepEqual(Object.keys(scenario.cases[0]).sort(), ["expect", "name", "system"]);
 });
 
+/** Everything but names and presentation. Functions count by their position. */
+function describeCompiled({ cases, compared, ...scenario }) {
+  const { name, topic, claims, figures, lead, answer, source, file, ...shared } = scenario;
+  const describeCase = ({ name, system, expect, ...setup }) => ({
+    ...setup,
+    system: [system.name, system.settings],
+    expect: expect.map(({ property, ...each }) => ({ ...each, statement: property.statement })),
+  });
+  const all = [...cases, ...(compared ? [compared] : [])].map(describeCase);
+  return JSON.parse(JSON.stringify({ ...shared, all, hash: file.hash, seeds: file.hasSeeds }));
+}
+
+// Every command starts from the compiled scenario, so equal scenarios give equal results.
 for (const name of names) {
-  test.serial(`a copy of ${name} holds, with the original's fingerprint`, async (t) => {
+  test.serial(`${name} and its copy compile equally, and use all their keys`, async (t) => {
+    const { text, default: named } = await load(name);
     const notes: string[] = [];
-    const copy = await parseScenario((await load(name)).text, { onNote: (it) => notes.push(it) });
-    const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
-    const { verdict, fingerprint, sentence } = runScenario(copy, options).recording.result;
-    const golden = readFileSync(`scenarios/golden/${name}.txt`, "utf8");
-    t.is(`seed 1  ${verdict}  ${fingerprint}`, golden.split("\n")[0]!, sentence);
+    const copy = await parseScenario(text, { onNote: (it) => notes.push(it) });
+    t.deepEqual(describeCompiled(copy), describeCompiled(named));
     t.deepEqual(
-      notes.filter((note) => /has no effect/.test(note)),
+      notes.filter((note) => /no effect/.test(note)),
       [],
     );
   });

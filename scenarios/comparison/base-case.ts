@@ -9,23 +9,21 @@ import { isSound } from "../engine/overrides/under-random-faults.ts";
 import { type Case, defaultSettle, type Scenario } from "../engine/scenario.ts";
 import { getComparisonProfile } from "./system-profiles.ts";
 
-/** A scenario that the user wrote has no topic. Its topology, faults and settings are kept. */
-export const isBuiltIn = ({ topic }: Scenario): boolean => topic !== undefined;
+/** True if each case is a column with its own workload and faults. */
+export const hasOwnCases = ({ file, isDemonstration }: Scenario): boolean =>
+  file?.hasCases === true && !isDemonstration;
 
 /**
- * Returns the case that supplies the workload and the faults. If a built-in scenario is about one
+ * Returns the case that supplies the workload and the faults. If a demonstration is about one
  * database, it is the case that the headline of `run` describes.
  */
 export function findBaseCase(scenario: Scenario): Case {
   const { compared, cases, lead, comparedQuestion } = scenario;
-  if (scenario.file?.hasCases) {
-    throw new RangeError(
-      `${scenario.name} has cases, which cannot move to other systems: add a case with the key system, and use run`,
-    );
-  }
+  // The scenario's own workload is that of its first case.
+  if (hasOwnCases(scenario)) return compared ?? cases[0]!;
   const soundCases = cases.filter(isSound);
   const leadName =
-    isBuiltIn(scenario) && comparedQuestion === undefined ? lead?.cases?.[0] : undefined;
+    scenario.isDemonstration && comparedQuestion === undefined ? lead?.cases?.[0] : undefined;
   const leadCase = soundCases.find(({ name, system }) => (name ?? system.name) === leadName);
   return compared ?? leadCase ?? soundCases[0] ?? cases[0]!;
 }
@@ -36,11 +34,11 @@ const listTunedSettings = ({ system }: Case): readonly string[] =>
     .map(({ name, value }) => `${name}=${value}`);
 
 /**
- * True if a built-in scenario is about the setup of its own database, which then keeps its settings,
+ * True if a demonstration is about the setup of its own database, which then keeps its settings,
  * machines and faults. DynamoDB with default settings is no special setup.
  */
 export function hasOwnSetup(scenario: Scenario): boolean {
-  if (!isBuiltIn(scenario) || scenario.comparedQuestion !== undefined) return false;
+  if (!scenario.isDemonstration || scenario.comparedQuestion !== undefined) return false;
   const base = findBaseCase(scenario);
   return base.system.name !== "dynamodb" || listTunedSettings(base).length > 0;
 }
@@ -53,7 +51,7 @@ export function findSharedQuestion(
   scenario: Scenario,
   contenders: readonly { readonly unlisted?: object; readonly obstacle?: string }[],
 ): string | undefined {
-  if (isBuiltIn(scenario)) return scenario.comparedQuestion;
+  if (scenario.isDemonstration) return scenario.comparedQuestion;
   return contenders.some(({ unlisted, obstacle }) => unlisted && !obstacle)
     ? undefined
     : scenario.question;
@@ -66,12 +64,12 @@ export function listWorkloads(scenario: Scenario): readonly Workload[] {
 }
 
 /**
- * Lists the cases whose systems, with their settings, take part in a comparison. A built-in
- * scenario contributes its base case if that case's setup is its subject or defines its tables.
+ * Lists the cases whose systems, with their settings, take part in a comparison. A
+ * demonstration contributes its base case if that case's setup is its subject or defines its tables.
  */
 export function listOwnCases(scenario: Scenario): readonly Case[] {
   const { compared, cases } = scenario;
-  if (!isBuiltIn(scenario))
+  if (!scenario.isDemonstration)
     return [...(compared === undefined ? [] : [compared]), ...cases].filter(
       (each) => each.column !== undefined || isSound(each),
     );
@@ -96,13 +94,20 @@ export const computeSettleTime = (
 ): Duration =>
   Math.max(settle, ...systems.map((system) => getSystemTiming(system).recovery)) as Duration;
 
+const describeLoad = ({ faults, duration, workload, tenants }: Case): string =>
+  JSON.stringify([faults, duration, workload?.arrivals, tenants]);
+
 /** Describes the settings, workloads and faults of the scenario's cases that a comparison leaves out. */
 export function describeIgnoredCases(scenario: Scenario): readonly string[] {
   const base = findBaseCase(scenario);
   const ownCases = listOwnCases(scenario);
-  if (!isBuiltIn(scenario)) {
+  if (!scenario.isDemonstration) {
     const others = ownCases.filter((each) => each !== base);
-    // A scenario file's cases differ only in consistency levels, and each column keeps those.
+    if (hasOwnCases(scenario))
+      return others.some((each) => describeLoad(each) !== describeLoad(base))
+        ? ["each case has its own workload and faults; the ones above are those of the first"]
+        : [];
+    // A scenario file's systems differ only in consistency levels, and each column keeps those.
     return others.some((each) => !each.column && (each.workload ?? each.faults ?? each.tenants))
       ? ["all columns run the workload and faults of the first case"]
       : [];
@@ -136,8 +141,9 @@ export function mapBaseCase(scenario: Scenario, change: (base: Case) => Case): S
  */
 export function withoutColumnLevels(scenario: Scenario): Scenario {
   if (findBaseCase(scenario).column === undefined) return scenario;
-  const removeLevels = ({ arrivals, table }: Workload, tenant = 0) => {
-    const shared = scenario.tenants?.[tenant]?.workload ?? scenario.workload;
+  const removeLevels = (own: Workload, tenant = 0) => {
+    const { arrivals, table } = own;
+    const shared = scenario.tenants?.[tenant]?.workload ?? scenario.workload ?? own;
     return withDefaultTable({ ...shared, arrivals } as Workload, table);
   };
   return mapBaseCase(scenario, ({ column: _, ...base }) => ({

@@ -53,7 +53,7 @@ export function listColumnFaults(
   if (column.ownCase?.column === undefined)
     return translateColumnFaults(scenario, [...plannedFaults, ...randomFaults], column);
   const { faults, lacks } = translateColumnFaults(scenario, randomFaults, column);
-  return { faults: [...plannedFaults, ...faults], lacks };
+  return { faults: [...(column.ownCase.faults ?? plannedFaults), ...faults], lacks };
 }
 
 export function createColumnCase({ system, client = {}, layout, setup }: Column): Case {
@@ -72,8 +72,8 @@ export function buildColumnScenario(
     return { ...replay, cases: [{ ...replay.cases[0]!, expect }] };
   }
   const { swarm: _, priorities: __, ...scenario } = setup.scenario;
-  const { duration = scenario.duration, modified } = setup.baseCase;
   const { ownCase, system } = column;
+  const { duration = scenario.duration, modified } = ownCase?.column ? ownCase : setup.baseCase;
   const keepsSettleTime = ownCase !== undefined && setup.randomFaults.length === 0;
   return {
     ...scenario,

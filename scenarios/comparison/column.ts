@@ -14,7 +14,7 @@ import type { System } from "../../sim/kernel/system.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
-import { findBaseCase, findLeaderZone, isBuiltIn, listWorkloads } from "./base-case.ts";
+import { findBaseCase, findLeaderZone, listWorkloads } from "./base-case.ts";
 import { type ClientLayout, getClientLayout, mapLayoutWorkloads } from "./client-layout.ts";
 import { adaptWorkload, type ConsistencyLevel } from "./consistency-level.ts";
 import type { Contender } from "./contenders.ts";
@@ -50,7 +50,7 @@ export function setUpColumn(scenario: Scenario, contender: Contender): Column {
   const ownCase =
     contender.ownCase ??
     (contender.deployment ? undefined : findCaseIfDefault(scenario, contender.system));
-  const workloads = listWorkloads(scenario);
+  const workloads = listWorkloads(ownCase?.column ? { ...scenario, compared: ownCase } : scenario);
   const entries = Object.entries(changes);
   const isClientSetting = ([name]: readonly [string, string]) => name.startsWith("client.");
   const systemAtLevel = withColumnLevel(scenario, contender, ownCase);
@@ -65,7 +65,7 @@ export function setUpColumn(scenario: Scenario, contender: Contender): Column {
   const shared = getClientLayout(scenario, hasOwnClients ? deployed : findBaseCase(scenario));
   const { zones } = shared.topology;
   const resized =
-    isBuiltIn(scenario) && ownCase === undefined
+    scenario.isDemonstration && ownCase === undefined
       ? getComparisonProfile(system).fitZones?.(zones, getSettingValues(system))
       : undefined;
   const { topology: deployedTopology = shared.topology } = deployed;
@@ -111,10 +111,10 @@ function withColumnLevel(scenario: Scenario, contender: Contender, ownCase?: Cas
   // The case of a scenario file already has its write level, and the user's settings on top of it.
   const { writes: _, ...readLevel } = level;
   const unapplied = level === ownCase?.column?.level ? readLevel : level;
-  // A built-in case may select its read level with a setting, which the column's level replaces.
+  // A demonstration's case may select its read level with a setting, which the column's level replaces.
   const { readLevelSetting } = getComparisonProfile(system);
   const hasOwnReadLevel =
-    isBuiltIn(scenario) &&
+    scenario.isDemonstration &&
     system.settings.some((each) => hasName(each, readLevelSetting ?? "") && !each.isDefault);
   const setsReadLevel = hasOwnReadLevel || listWorkloads(scenario).some(hasReadSteps);
   return withLevelSettings(system, unapplied, setsReadLevel);

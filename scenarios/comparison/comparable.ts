@@ -9,17 +9,17 @@ import { listedSystems } from "../systems/databases.ts";
  * it has cases for several databases or sets `compared`.
  */
 export function explainNotComparable(scenario: Scenario): string | undefined {
-  const { cases, workload, tenants, topic, compared } = scenario;
+  const { cases, workload, tenants, isDemonstration, compared } = scenario;
   if (compared !== undefined) return undefined;
   const names = [...new Set(cases.map(({ system }) => system.name))];
   const listedNames = names.filter((name) => listedSystems.some((listed) => listed.name === name));
   if (listedNames.length > 1) return undefined;
-  // A user-written scenario, which has no `topic`, may compare the user's own system.
-  if (listedNames.length === 0 && topic === undefined) return undefined;
+  // A user may compare a protocol of their own.
+  if (listedNames.length === 0 && !isDemonstration) return undefined;
   if (listedNames.length === 0) return `is about ${names.join(" and ")}, which is not a database`;
   const [first] = cases;
   // A scenario file or a user's table describes a workload for any system.
-  if (first?.column !== undefined || first?.table !== undefined) return undefined;
+  if (first?.column !== undefined || scenario.about !== undefined) return undefined;
   const usesTables = [first?.workload ?? workload, ...listTenantWorkloads(first, tenants)].some(
     (load) => load?.table !== undefined,
   );

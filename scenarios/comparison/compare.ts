@@ -18,7 +18,6 @@ import {
   describeIgnoredCases,
   findSharedQuestion,
   hasOwnSetup,
-  isBuiltIn,
   withoutColumnLevels,
 } from "./base-case.ts";
 import { type Column, setUpColumn } from "./column.ts";
@@ -33,7 +32,7 @@ export type { Contender };
 export interface CompareOptions {
   readonly seed: number;
   /**
-   * Runs a built-in scenario's faults as written. By default, a fault on the leader is extended
+   * Runs a demonstration's faults as written. By default, a fault on the leader is extended
    * until every system can fail over. Faults are never extended in a user's scenario, or in one
    * that is about one database's setup.
    */
@@ -113,7 +112,7 @@ export function planComparison(
   const source = withoutColumnLevels(input);
   const columns = contenders.map((each) => inColumn(each, () => setUpColumn(source, each)));
   const systems = listTimedSystems(columns, options);
-  const isExtensible = isBuiltIn(source) && !hasOwnSetup(source) && !keepsFaults;
+  const isExtensible = source.isDemonstration && !hasOwnSetup(source) && !keepsFaults;
   const extension = isExtensible ? extendLeaderFault(source, systems, options) : undefined;
   const scenario = extension?.scenario ?? source;
   const shared = prepareSharedSetup(scenario, seed);
@@ -129,9 +128,9 @@ export function planComparison(
     window: Math.ceil(loadEnds / windowCount),
   };
   const notes = [...(extension ? [extension.note] : []), ...describeIgnoredCases(source)];
-  // A built-in scenario's question is about its own faults.
+  // A demonstration's question is about its own faults.
   const question =
-    isBuiltIn(source) && keepsFaults ? undefined : findSharedQuestion(source, contenders);
+    source.isDemonstration && keepsFaults ? undefined : findSharedQuestion(source, contenders);
   const header: Omit<Comparison, "systems"> = {
     tool,
     version,

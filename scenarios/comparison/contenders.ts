@@ -18,7 +18,7 @@ import {
   singlePartitionName,
   systemNames,
 } from "../systems/databases.ts";
-import { isBuiltIn, listOwnCases, listWorkloads } from "./base-case.ts";
+import { hasOwnCases, listOwnCases, listWorkloads } from "./base-case.ts";
 import {
   type ConsistencyLevel,
   findIgnoringCase,
@@ -75,6 +75,10 @@ export async function loadContenders(
     }
     const [name = "", level] = spec.split(/:(.*)/s);
     const listed = findSystem(name, known);
+    if (hasOwnCases(scenario)) {
+      contenders.push(...(await selectCases(scenario, spec, listed)));
+      continue;
+    }
     const contender = await loadSystem(scenario, listed);
     const levels = level === undefined ? defaultLevels(listed) : [level];
     // A case from a scenario file already has the level that the user chose.
@@ -87,11 +91,22 @@ export async function loadContenders(
   return contenders;
 }
 
+/** Cases can differ in anything, so none of them can stand for a system that the file lacks. */
+async function selectCases(scenario: Scenario, spec: string, listed: ListedSystem) {
+  const system = await listed.load([]);
+  const all = listCaseContenders(scenario);
+  const selected = all.filter(({ ownCase }) => isCaseOf(scenario, ownCase!, listed.name, system));
+  if (selected.length > 0 && !spec.includes(":")) return selected;
+  throw new RangeError(
+    `${scenario.name} has no case "${spec}": expected ${all.map(({ name }) => name).join(", ")}; \`quorate run --system ${spec}\` moves every case to that system`,
+  );
+}
+
 const lacksDefaultReads = (scenario: Scenario, { defaultReads }: ListedSystem): boolean =>
   defaultReads !== undefined && listWorkloads(scenario).some(({ reads }) => reads !== defaultReads);
 
 function comparesOwnCases(scenario: Scenario): boolean {
-  if (isBuiltIn(scenario) || scenario.compared !== undefined) return false;
+  if (scenario.isDemonstration || scenario.compared !== undefined) return false;
   const cases = listOwnCases(scenario);
   return cases.length > 1 || cases[0]?.column !== undefined;
 }

@@ -1,10 +1,12 @@
 /** Moves a scenario to another database, for `quorate run --system`. */
 
 import type { Case, Scenario } from "../engine/scenario.ts";
+import { editScenario } from "../engine/study/edit-scenario.ts";
 import {
   computeSettleTime,
   findBaseCase,
   findSharedQuestion,
+  hasOwnCases,
   withoutColumnLevels,
 } from "./base-case.ts";
 import { setUpColumn, translateColumnFaults } from "./column.ts";
@@ -29,10 +31,11 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
     ({ column }) => column?.name.toLowerCase() === spec.toLowerCase(),
   );
   if (listed !== undefined) return selectFileCase(scenario, listed, spec);
+  if (hasOwnCases(scenario)) return moveCases(scenario, spec);
   const contender = (await loadContenders(scenario, [spec], () => undefined))[0]!;
   const { ownCase, name } = contender;
   // A user's own case for this system keeps its workload, faults and expectations.
-  const isUsersCase = ownCase !== undefined && scenario.topic === undefined;
+  const isUsersCase = ownCase !== undefined && !scenario.isDemonstration;
   const source = isUsersCase ? { ...scenario, compared: ownCase } : withoutColumnLevels(scenario);
   const column = setUpColumn(source, contender);
   if (column.obstacle !== undefined)
@@ -78,6 +81,12 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
     cases: [portedCase],
   };
 }
+
+const moveCases = (scenario: Scenario, spec: string): Promise<Scenario> =>
+  editScenario(scenario, {
+    ...scenario.file!.edits,
+    ...Object.fromEntries(scenario.cases.map((_, index) => [`cases.${index}.system`, spec])),
+  });
 
 /** Runs one entry of a file exactly as the whole file does. The case is named after its level. */
 function selectFileCase(scenario: Scenario, { name: _, ...listed }: Case, spec: string): Scenario {

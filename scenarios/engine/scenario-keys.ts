@@ -92,6 +92,7 @@ export const caseKeys = {
 export const scenarioKeys = {
   name: true,
   topic: true,
+  isDemonstration: true,
   question: true,
   comparedQuestion: true,
   answer: true,

@@ -127,7 +127,12 @@ export interface Scenario {
   readonly topic?: Topic;
   readonly question: string;
   /**
-   * Marks a built-in scenario whose subject is its workload and faults, so that it suits every
+   * The cases show one experiment, so `compare` runs the main one on every database instead of
+   * comparing them. A scenario with a `topic` is a demonstration.
+   */
+  readonly isDemonstration?: true;
+  /**
+   * Marks a demonstration whose subject is its workload and faults, so that it suits every
    * database. `compare` and `--system` show this question. Without it, they show a neutral one, and
    * the scenario's own database keeps the scenario's setup.
    */
@@ -277,6 +282,7 @@ export type ScenarioInput = Omit<Scenario, keyof typeof defaults> & Partial<Scen
 export function scenario(value: ScenarioInput): Scenario & WithCallableAnswer {
   const defined = readScenario({
     ...defaults,
+    ...(value.topic && { isDemonstration: true }),
     ...value,
     ...(value.answer && { answer: makeCallable(value.answer) }),
     source: removeInternalIds(value.source ?? ""),

@@ -3,20 +3,21 @@
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { getFileVariation, selectPaths } from "../../../scenarios/engine/study/variants.ts";
+import { getFileVariation, isPath, selectPaths } from "../../../scenarios/engine/study/variants.ts";
 import { InputError } from "../../../scenarios/inputs/parsing.ts";
-import { type FileNote, formatNotes } from "../../../scenarios/inputs/scenario-file/notes.ts";
+import type { FileNote } from "../../../scenarios/inputs/scenario-file/notes.ts";
 import {
-  attachNotes,
+  finishScenario,
   type ParseScenarioOptions,
   parseScenarioFile,
 } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
 import type { ReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
+import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import type { Io } from "../../io.ts";
 import { readText } from "../../reading/text-file.ts";
 import type { UserTable } from "../../run-store/stored-table.ts";
 import { printable } from "../../terminal/printable.ts";
-import { UsageError } from "../../usage-error.ts";
+import { rejectAsUsage, UsageError } from "../../usage-error.ts";
 import { readScenarioText } from "./scenario-text.ts";
 
 export interface LoadOptions extends Partial<Pick<ReleaseAdapter, "fileOptions" | "renameSystem">> {
@@ -26,6 +27,8 @@ export interface LoadOptions extends Partial<Pick<ReleaseAdapter, "fileOptions" 
   readonly changes?: Readonly<Record<string, string>>;
   /** The command runs a file's `vary`. Otherwise, a note says that it does not. */
   readonly usesVary?: boolean;
+  /** The other keys that the command reads, if not all. A note names the rest. */
+  readonly usedKeys?: readonly string[];
   /** The content of a YAML or JSON file on another machine. No local file is read. */
   readonly text?: string | undefined;
   /** The tables that `text` refers to. */
@@ -35,6 +38,8 @@ export interface LoadOptions extends Partial<Pick<ReleaseAdapter, "fileOptions" 
 interface LoadedFile {
   readonly scenario: Scenario;
   readonly notes: readonly FileNote[];
+  readonly keys: readonly string[];
+  readonly options: ParseScenarioOptions;
   /** The text of the scenario file and of its table files, by absolute path. */
   readonly texts: ReadonlyMap<string, string>;
 }
@@ -54,7 +59,7 @@ export async function loadDataFile(
   path: string,
   err?: Io["err"],
   options: ParseScenarioOptions = {},
-  { systems, changes = {}, usesVary, text: remoteText, tables }: LoadOptions = {},
+  { systems, changes = {}, usesVary, usedKeys, text: remoteText, tables }: LoadOptions = {},
 ): Promise<Scenario> {
   const textNotes: string[] = [];
   const location = resolve(directory, path);
@@ -68,30 +73,24 @@ export async function loadDataFile(
       remoteText === undefined
         ? /\btable\b/.test(text) && (await createTableReader(dirname(location), texts))
         : tables && ((reference: string) => findStoredTable(tables, reference));
-    try {
-      const parsed = await parseScenarioFile(
-        text,
-        {
-          name: path,
-          ...(readTable && { readTable }),
-          ...options,
-        },
-        edits,
-      );
-      file = { texts, ...parsed };
-    } catch (error) {
-      throw error instanceof InputError ? new UsageError(error.message) : error;
-    }
+    const all = { name: path, ...(readTable && { readTable }), ...options };
+    const parsed = await parseScenarioFile(text, all, edits).catch(rejectAsUsage);
+    file = { texts, options: all, ...parsed };
     loaded.set(key, file);
   }
-  const unused = usesVary ? [] : Object.keys(getFileVariation(file.scenario.file, changes));
+  const { scenario } = file;
+  const variesNothing = Object.keys(getFileVariation(scenario.file, changes)).length === 0;
+  const unused = file.keys.filter((each) =>
+    each === "vary"
+      ? !usesVary && !variesNothing
+      : isPath(each) && usedKeys?.includes(each) === false,
+  );
   if (unused.length > 0)
-    textNotes.push(
-      `${path}: only run and sweep use vary, so this command does not vary ${unused.join(", ")}`,
-    );
-  const notes = formatNotes(systems ? await selectNotes(file, systems) : file.notes);
-  for (const note of [...textNotes, ...notes]) err?.write(`quorate: note: ${printable(note)}\n`);
-  return attachNotes(file.scenario, notes);
+    textNotes.push(`${path}: this command does not use ${joinWithAnd(unused)}`);
+  const onNote = (note: string) => err?.write(`quorate: note: ${printable(note)}\n`);
+  for (const note of textNotes) onNote(note);
+  const notes = systems ? await selectNotes(file, systems) : file.notes;
+  return finishScenario({ scenario, notes }, text, { ...file.options, onNote });
 }
 
 /** Returns the text of a loaded scenario file, followed by those of the table files it refers to. */

@@ -32,7 +32,7 @@ import {
 } from "../../options/workload/load-flags.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
 import {
-  toUsageError,
+  rejectAsUsage,
   UsageError,
   withRangeErrorsAsUsage,
   withUsageErrors,
@@ -107,7 +107,7 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
   const changes = parseChanges(flags.set);
   const source = await findScenario(io, name, { systems: splitSystems(flags), changes });
   const adjusted = applyOptions(source, { ...load, ...faults, changes });
-  const { scenario, settings } = await rejectInvalidInput(async () =>
+  const { scenario, settings } = withRangeErrorsAsUsage(() =>
     applyTopologyChanges(adjusted, changes),
   );
   const reason = explainNotComparable(scenario);
@@ -124,7 +124,7 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
     rejectLateFaults(faults.schedule, at(duration));
   }
   const unconfiguredContenders = await readContenders(scenario, flags);
-  const contenders = await rejectInvalidInput(async () =>
+  const contenders = withRangeErrorsAsUsage(() =>
     distributeChanges(unconfiguredContenders, settings),
   );
   const deadline = parseDuration(changes["client.timeout"] ?? "");
@@ -187,11 +187,6 @@ export const formatCompareReplay = (
   ...seed: readonly string[]
 ): string => [...replayWords, ...seed].map(shellQuote).join(" ");
 
-const rejectInvalidInput = <Result>(work: () => Promise<Result>): Promise<Result> =>
-  work().catch((error: unknown) => {
-    throw toUsageError(error);
-  });
-
 const splitSystems = ({ systems }: CompareFlags) => systems?.split(",").map((spec) => spec.trim());
 
 async function readContenders(scenario: Scenario, flags: CompareFlags) {
@@ -202,11 +197,9 @@ async function readContenders(scenario: Scenario, flags: CompareFlags) {
       `invalid --systems "${systems}": expected comma-separated names, such as ${databaseNames.join(",")}`,
     );
   }
-  const contenders = await rejectInvalidInput(() =>
-    loadContenders(scenario, specs, ({ levels, allLevels = levels }) =>
-      pacelc ? allLevels : levels,
-    ),
-  );
+  const contenders = await loadContenders(scenario, specs, ({ levels, allLevels = levels }) =>
+    pacelc ? allLevels : levels,
+  ).catch(rejectAsUsage);
   const names = contenders.map(({ name }) => name);
   const duplicate = names.find((name, index) => names.indexOf(name) !== index);
   if (duplicate === undefined) return contenders;

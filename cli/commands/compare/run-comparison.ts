@@ -1,15 +1,25 @@
 /** Runs comparisons as parallel tasks: one per column for one seed, or one per seed for a range. */
 
-import type { ComparedSystem, Comparison } from "../../../properties/results/comparison-result.ts";
+import { rmSync } from "node:fs";
+import { countOf } from "../../../properties/outcome/number-text.ts";
+import type { ComparedSystem } from "../../../properties/results/comparison-result.ts";
 import { type ColumnPlan, compare, planComparison } from "../../../scenarios/comparison/compare.ts";
+import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
 import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
 import type { Progress as RunProgress } from "../../../scenarios/engine/run.ts";
 import type { Io } from "../../io.ts";
+import type { SeedRange } from "../../options/seed.ts";
+import { parseChanges } from "../../options/settings.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
 import type { TaskRunner } from "../../parallel/task-list.ts";
 import { createProgress, type Progress } from "../../terminal/progress.ts";
 import { UsageError } from "../../usage-error.ts";
+import type { SweepUnit } from "../sweep/plan.ts";
+import { scheduleRuns } from "../sweep/scheduler.ts";
+import { createEmptyLine, type SeedLine } from "../sweep/seed-line.ts";
+import { openSweepFolder } from "../sweep/sweep-folder.ts";
+import type { SweepWorkers } from "../sweep/sweep-workers.ts";
 import {
   type CompareInput,
   type CompareRequest,
@@ -45,17 +55,45 @@ export async function loadColumnRunner(
   return planColumns(await loadComparison(io, input), planner, () => {}).run;
 }
 
-export async function loadSeedRunner(io: Io, input: CompareInput): Promise<TaskRunner<Comparison>> {
-  const request = await loadComparison(io, input);
-  return (index) => compareWithSeed(request, request.seed + index, () => {});
+/** Runs a sweep with one comparison for each seed. `discard` removes its journal. */
+export async function sweepComparison(io: Io, request: CompareRequest, seeds: SeedRange) {
+  const { flags, scenario, input, parallelism } = request;
+  const manner = { changes: parseChanges(flags.set), ...input.load, ...input.faults };
+  const plan = { scenarios: [scenario.name], seeds, manner, compared: flags.systems ?? "all" };
+  const sweep = { plan, requested: [scenario], flags };
+  const folder = flags.report ? await openSweepFolder(io, sweep) : undefined;
+  const resumed = folder?.journal.earlierRuns.length;
+  if (resumed) io.err.write(`quorate: resumed after ${countOf(resumed, "seed")}\n`);
+  const runAll: SweepWorkers["runAll"] = async (orders, { onResult }) => {
+    const run = createSeedRunner(request, orders);
+    const tasks = { kind: "seeds", input: { input, orders }, count: orders.length, run } as const;
+    for await (const line of runTasks(io, parallelism, tasks)) onResult(line);
+  };
+  const { lines } = await scheduleRuns(io, sweep, folder?.journal, { runAll }).finally(
+    folder?.release,
+  );
+  const discard = () => {
+    folder?.journal.discard();
+    if (folder && flags.out === undefined) rmSync(folder.path, { recursive: true });
+  };
+  return { lines, discard };
 }
 
+export const loadSeedRunner = async (io: Io, task: { input: CompareInput; orders: SweepUnit[] }) =>
+  createSeedRunner(await loadComparison(io, task.input), task.orders);
+
+const createSeedRunner =
+  (request: CompareRequest, units: readonly SweepUnit[]): TaskRunner<SeedLine> =>
+  (index) => {
+    const unit = units[index]!;
+    const { systems, ...header } = compareWithSeed(request, unit.seed, () => {});
+    // Only the report of a single seed draws the time series.
+    const comparison = { ...header, systems: systems.map((each) => ({ ...each, course: [] })) };
+    return { ...createEmptyLine(unit), verdict: decideComparison(systems), comparison };
+  };
+
 /** Runs all columns of one seed on this thread. */
-export const compareWithSeed = (
-  request: CompareRequest,
-  seed: number,
-  show: Progress["show"],
-): Comparison =>
+export const compareWithSeed = (request: CompareRequest, seed: number, show: Progress["show"]) =>
   withCliErrors(request, seed, () =>
     compare(request.scenario, request.contenders, createOptions(request, seed, show)),
   );

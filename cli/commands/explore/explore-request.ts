@@ -4,6 +4,7 @@ import {
   buildSmallGroup,
   type ExplorableGroup,
 } from "../../../scenarios/engine/model-checker/small-group.ts";
+import { isRequiredCase } from "../../../scenarios/engine/overrides/modified-case.ts";
 import { resolveScenario, type Scenario } from "../../../scenarios/engine/scenario.ts";
 import type { OutputFlags } from "../../command.ts";
 import { type Changes, checkChanges, parseChanges } from "../../options/settings.ts";
@@ -36,6 +37,8 @@ export interface ExploreRequest {
   readonly changes: Changes;
   readonly flags: ExploreFlags;
   readonly replay: string;
+  /** What the scenario requires and the search leaves out, which makes a pass unknown. */
+  readonly unchecked: string | undefined;
 }
 
 /** The default limit on the number of states. More states would need over 2 GB of memory. */
@@ -96,7 +99,19 @@ export function readExploration(scenario: Scenario, flags: ExploreFlags): Explor
     options,
     flags,
     replay: formatReplayCommand({ ...requested, options, flags }),
+    unchecked: describeUnchecked(scenario),
   };
+}
+
+function describeUnchecked({ cases: [first, ...others] }: Scenario): string | undefined {
+  if (others.some(isRequiredCase)) return "only the first case was explored";
+  const names = first!.expect
+    .filter(({ isRequired, expected, property: { kind, name } }) => {
+      const isSearched = kind === "invariant" || name === "linearizable";
+      return isRequired && name !== "serves-requests" && !(isSearched && expected === "holds");
+    })
+    .map(({ property }) => property.label ?? property.name);
+  return names.length === 0 ? undefined : `the search cannot check "${names.join('", "')}"`;
 }
 
 export const countMachines = ({ deployment, players: roles }: ExplorableGroup): number =>
@@ -167,7 +182,7 @@ function formatReplayCommand({
   flags,
   options: { operations, writes, bounds, limit, order },
   changes,
-}: Omit<ExploreRequest, "replay">): string {
+}: Omit<ExploreRequest, "replay" | "unchecked">): string {
   const words = ["npx", "quorate", "explore", scenario];
   const needsMachinesFlag =
     group.deployment === undefined ? !group.isFixed : flags.machines !== undefined;

@@ -4,7 +4,7 @@ import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { type DatabaseName, databaseNames } from "../../../scenarios/systems/databases.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import { loadUserScenario } from "../../catalog/user-scenario/load.ts";
-import { isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
+import { isFile } from "../../catalog/user-scenario/path.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /** Loaded on demand, so that fuzzing one database does not import the other four. */
@@ -33,11 +33,6 @@ export async function findFuzzScenario(
 ): Promise<Scenario> {
   const cached = databaseScenarios.get(target);
   if (cached !== undefined) return cached;
-  if (isDataFile(target)) {
-    throw new UsageError(
-      `fuzz generates its own scenarios, so it does not accept ${target}: use \`quorate sweep ${target} --faults random\``,
-    );
-  }
   if (isFile(target) && directory !== undefined) {
     return loadUserScenario(directory, target, true);
   }
@@ -50,7 +45,7 @@ export async function findFuzzScenario(
   const near = findNearestName(target, databaseNames);
   const hint =
     near === undefined
-      ? `expected ${databaseNames.join(", ")} or a protocol file (.mjs, .js or .ts)`
+      ? `expected ${databaseNames.join(", ")}, a scenario or a protocol file`
       : `did you mean ${near}?`;
   throw new UsageError(`unknown system "${target}": ${hint}`);
 }

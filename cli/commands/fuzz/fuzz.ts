@@ -1,17 +1,19 @@
 import { Option } from "commander";
+import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { databaseNames } from "../../../scenarios/systems/databases.ts";
+import { findScenario } from "../../catalog/catalog.ts";
 import { loadUserScenario } from "../../catalog/user-scenario/load.ts";
-import { isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
+import { isCodeFile, isFile } from "../../catalog/user-scenario/path.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import type { Io } from "../../io.ts";
 import { parseSeed } from "../../options/seed.ts";
+import { parseChanges } from "../../options/settings.ts";
 import { UsageError } from "../../usage-error.ts";
 import { runSweep } from "../sweep/run-sweep.ts";
 import { withAdvancedSearchFlags, withSearchFlags } from "../sweep/search-flags.ts";
 import { sweepExitCode } from "../sweep/summary.ts";
 import { parseRealTime, readSweep, type SweepFlags } from "../sweep/sweep-request.ts";
-import { findFuzzScenario } from "./fuzz-target.ts";
 
 interface FuzzFlags extends SweepFlags {
   readonly time?: string;
@@ -29,7 +31,7 @@ export const fuzzCommand: CommandFactory = (io, done) => {
     "fuzz",
     "search for bugs with random configurations, workloads and faults",
   )
-    .argument("<system>", `${databaseNames.join(", ")} or a protocol file`)
+    .argument("<system>", `${databaseNames.join(", ")}, a scenario or a protocol file`)
     .optionsGroup("Options:")
     .addOption(
       new Option(
@@ -56,7 +58,7 @@ export const fuzzCommand: CommandFactory = (io, done) => {
       }),
     )
     .action(async (system: string, flags: FuzzFlags) => {
-      const scenario = await findTarget(io, system);
+      const scenario = await findTarget(io, system, flags);
       const request = readSweep(io, [scenario], toSweepFlags(system, flags));
       const summary = await runSweep(io, {
         ...request,
@@ -69,10 +71,11 @@ export const fuzzCommand: CommandFactory = (io, done) => {
 };
 
 /** A file that generates its runs anyway needs no `fuzz:` prefix in the printed commands. */
-async function findTarget({ directory }: Io, target: string): Promise<Scenario> {
-  const isModule = isFile(target) && !isDataFile(target);
-  const plain = isModule ? await loadUserScenario(directory, target) : undefined;
-  return plain?.generate === undefined ? findFuzzScenario(directory, target) : plain;
+async function findTarget(io: Io, target: string, { set }: FuzzFlags): Promise<Scenario> {
+  const plain = isCodeFile(target) ? await loadUserScenario(io.directory, target) : undefined;
+  return plain?.generate
+    ? plain
+    : findScenario(io, fuzzPrefix + target, { changes: parseChanges(set) });
 }
 
 function toSweepFlags(system: string, flags: FuzzFlags): SweepFlags {

@@ -15,10 +15,10 @@ import {
 import { UsageError } from "../../usage-error.ts";
 import { parseLine, type SeedLine } from "./seed-line.ts";
 
-export interface Journal<Line = SeedLine> {
+export interface Journal {
   /** The runs that an earlier sweep of the same plan completed. */
-  readonly earlierRuns: readonly Line[];
-  append(line: Line): void;
+  readonly earlierRuns: readonly SeedLine[];
+  append(line: SeedLine): void;
   close(): void;
   /** Closes and deletes the journal, once the results file contains all of its lines. */
   discard(): void;
@@ -30,23 +30,13 @@ export interface Journal<Line = SeedLine> {
  */
 const linesPerSync = 64;
 
-export const openJournal = (path: string, header: string): Journal =>
-  openJournalOf(path, header, parseLine);
-
-/** Returns undefined or throws a UsageError if the line is damaged. */
-type LineParser<Line> = (text: string, path: string) => Line | undefined;
-
 /**
  * Opens or creates the journal at `path`.
  *
  * @param header identifies the plan and the program; a journal with a different header is replaced
  */
-export function openJournalOf<Line>(
-  path: string,
-  header: string,
-  parse: LineParser<Line>,
-): Journal<Line> {
-  const { earlierRuns, bytes } = readJournal(path, header, parse);
+export function openJournal(path: string, header: string): Journal {
+  const { earlierRuns, bytes } = readJournal(path, header);
   if (bytes > 0) truncateSync(path, bytes);
   const file = openSync(path, bytes > 0 ? "a" : "w");
   if (bytes === 0) writeSync(file, `${header}\n`);
@@ -82,27 +72,21 @@ function writeAll(file: number, bytes: Uint8Array): void {
   for (let done = 0; done < bytes.length; ) done += writeSync(file, bytes, done);
 }
 
-interface JournalContents<Line> {
-  readonly earlierRuns: readonly Line[];
+interface JournalContents {
+  readonly earlierRuns: readonly SeedLine[];
   /** The length of the complete lines in the file, or 0 if the journal belongs to another plan. */
   readonly bytes: number;
 }
 
-function readJournal<Line>(
-  path: string,
-  header: string,
-  parse: LineParser<Line>,
-): JournalContents<Line> {
+function readJournal(path: string, header: string): JournalContents {
   const texts = readLines(path);
   if (texts.length < 2 || texts[0] !== header) return { earlierRuns: [], bytes: 0 };
-  const earlierRuns: Line[] = [];
+  const earlierRuns: SeedLine[] = [];
   let bytes = Buffer.byteLength(header) + 1;
   // Any text after the last newline is an incomplete line.
   for (const text of texts.slice(1, -1)) {
     try {
-      const line = parse(text, path);
-      if (line === undefined) break;
-      earlierRuns.push(line);
+      earlierRuns.push(parseLine(text, path));
     } catch (error) {
       if (error instanceof UsageError) break;
       throw error;

@@ -35,6 +35,8 @@ export interface SweepPlan {
   /** Whether faults are derived from those of earlier runs that reached new coverage. */
   readonly guided?: true;
   readonly shard?: Shard;
+  /** The value of `--systems`, if each run is a comparison. */
+  readonly compared?: string;
   /** Set in stored results if a signal ended the search early. */
   readonly interrupted?: true;
 }

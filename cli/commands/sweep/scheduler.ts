@@ -7,7 +7,7 @@ import type { Journal } from "./journal.ts";
 import { isBefore, listPlanUnits, type SweepUnit, type UnitList } from "./plan.ts";
 import type { RunOrder } from "./run-unit.ts";
 import { compactLine, type SeedLine } from "./seed-line.ts";
-import type { SweepRequest } from "./sweep-request.ts";
+import type { ScheduledSweep } from "./sweep-request.ts";
 import type { SweepCallbacks, SweepWorkers } from "./sweep-workers.ts";
 
 export interface SweepOutcome {
@@ -33,10 +33,10 @@ export interface SweepListener {
 /** Performs the runs that are not yet in the journal, and appends their results to it. */
 export async function scheduleRuns(
   io: Io,
-  request: SweepRequest,
+  request: ScheduledSweep,
   journal: Journal | undefined,
-  workers: SweepWorkers,
-  { interruption, describeRun, print }: SweepListener,
+  workers: Pick<SweepWorkers, "runAll">,
+  { interruption, describeRun, print }: Partial<SweepListener> = {},
 ): Promise<SweepOutcome> {
   const { plan, budget = Number.POSITIVE_INFINITY, flags } = request;
   const units = listPlanUnits(plan);
@@ -65,15 +65,15 @@ export async function scheduleRuns(
   const reportFinishedRuns = (): void => {
     const last = findStoppingRunIndex() ?? units.length;
     for (; reportedCount <= last && finished.at(reportedCount) !== undefined; reportedCount += 1) {
-      const text = describeRun(finished.at(reportedCount)!);
-      if (text === "") continue;
+      const text = describeRun?.(finished.at(reportedCount)!);
+      if (!text) continue;
       progress.done();
-      print(text);
+      print?.(text);
     }
   };
   reportFinishedRuns();
   const isOver = (): boolean =>
-    interruption.aborted || elapsed() >= budget || findStoppingRunIndex() !== undefined;
+    interruption?.aborted || elapsed() >= budget || findStoppingRunIndex() !== undefined;
   const callbacks: SweepCallbacks = {
     shouldStart: (unit) =>
       !isOver() && !(onFailure && earliestFailure !== undefined && isBefore(earliestFailure, unit)),
@@ -129,7 +129,7 @@ const firstTimedBatchSize = 1_000;
 
 /** Yields the remaining runs. Each batch must finish before the next is drawn. */
 function* listRemainingBatches(
-  { plan: { guided, coverage }, requested, isOpenEnded }: SweepRequest,
+  { plan: { guided, coverage }, requested, isOpenEnded }: ScheduledSweep,
   units: UnitList,
   finished: FinishedRuns,
 ): Generator<readonly RunOrder[]> {

@@ -5,6 +5,7 @@ import { skipCauses } from "../../../properties/guarantee.ts";
 import { type SeedEvidence, seedEvidence } from "../../../properties/outcome/evidence.ts";
 import type { Verdict } from "../../../properties/property.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
+import type { Comparison } from "../../../properties/results/comparison-result.ts";
 import { getCheckLabel } from "../../../properties/results/lead.ts";
 import type { CaseSample } from "../../../properties/study/study-types.ts";
 import { seedVerdict } from "../../../scenarios/engine/search-verdict.ts";
@@ -60,6 +61,8 @@ export interface SeedLine extends SweepUnit {
   readonly samples?: readonly CaseSample[];
   /** The details that only `run --seeds` reports. A run that passed has no sentence. */
   readonly campaign?: { readonly cases: readonly CaseVerdicts[]; readonly sentence?: string };
+  /** The result of `compare --seeds`, which only its journal stores. */
+  readonly comparison?: Comparison;
 }
 
 export interface SometimesResult extends CaseProperty {
@@ -114,7 +117,7 @@ const listSometimesResults = (cases: readonly CaseResult[]): readonly SometimesR
   );
 
 /** Creates the line for a run that threw an exception. */
-export const createCrashLine = ({ scenario, seed }: SweepUnit, error: unknown): SeedLine => ({
+export const createEmptyLine = ({ scenario, seed }: SweepUnit): SeedLine => ({
   scenario,
   seed,
   verdict: "unknown",
@@ -125,6 +128,10 @@ export const createCrashLine = ({ scenario, seed }: SweepUnit, error: unknown): 
   unknown: [],
   shown: [],
   idle: [],
+});
+
+export const createCrashLine = (unit: SweepUnit, error: unknown): SeedLine => ({
+  ...createEmptyLine(unit),
   crash: error instanceof Error ? `${error.name}: ${error.message}` : String(error),
 });
 

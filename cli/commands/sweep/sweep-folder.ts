@@ -30,7 +30,7 @@ import {
 } from "./results-file.ts";
 import type { Summary } from "./summary.ts";
 import { renderSweepResults } from "./sweep-page.ts";
-import type { SweepRequest } from "./sweep-request.ts";
+import type { ScheduledSweep } from "./sweep-request.ts";
 import { collectStudy } from "./sweep-study.ts";
 
 export interface SweepFolder {
@@ -57,7 +57,7 @@ export interface Timing {
  */
 export async function openSweepFolder(
   io: Io,
-  { plan, requested, inputs, flags: { out } }: SweepRequest,
+  { plan, requested, inputs, flags: { out } }: ScheduledSweep,
 ): Promise<SweepFolder> {
   const path = resolve(io.directory, out ?? join("store", "sweeps", planName(plan)));
   const name = displayPath(io, path);

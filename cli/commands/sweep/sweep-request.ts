@@ -70,6 +70,12 @@ export interface SweepRequest {
   readonly flags: SweepFlags;
 }
 
+/** What the scheduler and the journal need. */
+export type ScheduledSweep = Pick<SweepRequest, "plan" | "requested"> &
+  Partial<Pick<SweepRequest, "budget" | "isOpenEnded" | "inputs">> & {
+    readonly flags: Pick<SweepFlags, "out" | "quiet" | "stopOnFailure">;
+  };
+
 /** @throws UsageError for invalid input */
 export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFlags): SweepRequest {
   const sharedOptions = readSharedOptions(io, flags);

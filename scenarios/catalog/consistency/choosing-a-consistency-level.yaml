@@ -79,6 +79,7 @@ picture: metrics
 metrics: [eventualReadLatencyP50|strongReadLatencyP50, writeLatencyP50, staleReads]
 labels: { eventualReadLatencyP50|strongReadLatencyP50: median read latency, writeLatencyP50: median write latency }
 seeds: 200
+demonstration: true
 
 catalog:
   topic: consistency

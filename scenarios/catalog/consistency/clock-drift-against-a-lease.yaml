@@ -7,7 +7,7 @@ systems: [dynamodb-partition]
 topology: { leader: a, warmStart: false, placement: fixed }
 workload: { clients: 30, rate: 600/s, writes: 50%, reads: strong, keys: zipf:0.99:20 }
 duration: 14s
-expect: { holds: [linearizable, acknowledged-writes-survive] }
+expect: { holds: [strong-reads-linearizable, acknowledged-writes-survive] }
 
 cases:
   # A 1% drift extends the 2 s lease by 20 ms. That is safe, because the leader stops serving 50 ms early.
@@ -24,7 +24,7 @@ cases:
       - { at: 5s, partition: [a, [b, c]], for: 5s }
     expect:
       violated:
-        linearizable: the old leader returns values from before the new leader's writes
+        strong-reads-linearizable: the old leader returns values from before the new leader's writes
         lease-exclusion: a lease is not exclusive when clock drift exceeds the assumed bound
 
 answer:
@@ -44,6 +44,7 @@ headline: [leader's clock 15 % slow, leader's clock 1 % slow]
 picture: partition
 metrics: [linearizable, splitBrainDuration]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: consistency

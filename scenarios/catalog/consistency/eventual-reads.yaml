@@ -24,7 +24,7 @@ cases:
   - name: strong reads
     workload: { reads: strong }
     expect:
-      holds: [linearizable]
+      holds: [strong-reads-linearizable]
       metrics:
         readUnits:
           relativeTo: eventual reads
@@ -48,6 +48,7 @@ picture: lag
 metrics: [no-stale-reads, staleEventualReadShare, stalenessP50, stalenessP99, rcuPerEventualRead|rcuPerStrongRead]
 labels: { no-stale-reads: all reads up to date, rcuPerEventualRead|rcuPerStrongRead: RCU per read }
 seeds: 200
+demonstration: true
 
 catalog:
   topic: consistency

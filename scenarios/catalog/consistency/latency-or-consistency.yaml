@@ -10,11 +10,11 @@ duration: 3s
 
 cases:
   - name: DynamoDB, strong reads
-    expect: { holds: [all-served, linearizable], events: { write-acknowledged: 1000 } }
+    expect: { holds: [all-served, strong-reads-linearizable], events: { write-acknowledged: 1000 } }
   - name: DynamoDB, write quorum of three
     settings: { writeQuorum: 3 }
     expect:
-      holds: [linearizable]
+      holds: [strong-reads-linearizable]
       metrics:
         writeLatencyP50:
           relativeTo: DynamoDB, strong reads
@@ -24,7 +24,7 @@ cases:
   - name: DynamoDB, strong reads, slow leader disk
     faults: [{ at: 0s, slow-disk: storage-a, for: 3s }]
     expect:
-      holds: [linearizable]
+      holds: [strong-reads-linearizable]
       metrics:
         strongReadLatencyP50:
           relativeTo: DynamoDB, strong reads
@@ -85,8 +85,9 @@ picture: metrics
 metrics: [writeLatencyP50, eventualReadLatencyP50|strongReadLatencyP50, staleReads|staleEventualReadShare]
 labels: { writeLatencyP50: median write latency, eventualReadLatencyP50|strongReadLatencyP50: median read latency }
 seeds: 200
+demonstration:
+  comparedQuestion: On a healthy network, what are the latency and the consistency of each configuration?
 
 catalog:
   topic: consistency
   claims: { F6: [writeLatencyP50, strongReadLatencyP50, eventualReadLatencyP50, staleEventualReadShare] }
-  comparedQuestion: On a healthy network, what are the latency and the consistency of each configuration?

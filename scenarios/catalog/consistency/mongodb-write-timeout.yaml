@@ -46,6 +46,7 @@ labels:
   writeAttemptsIndeterminate: writes that timed out
   timed-out-writes-are-absent: timed-out writes rolled back
 seeds: 200
+demonstration: true
 
 catalog:
   topic: consistency

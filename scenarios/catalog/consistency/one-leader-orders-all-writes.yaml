@@ -13,7 +13,7 @@ faults:
   - { at: 5s, crash: storage-a, for: 3s }
 duration: 12s
 expect:
-  holds: [linearizable]
+  holds: [strong-reads-linearizable]
   metrics:
     writesOutOfOrder:
       max: 0
@@ -28,7 +28,7 @@ cases:
     expect:
       violated:
         writesOutOfOrder: a duplicate is logged again, after later writes
-        linearizable: an old value reappears after a newer one
+        strong-reads-linearizable: an old value reappears after a newer one
 
 answer:
   outcome:
@@ -49,6 +49,7 @@ picture: metrics
 metrics: [writesCheckedForOrder, writesOutOfOrder, linearizable]
 labels: { writesOutOfOrder: writes out of order or repeated }
 seeds: 200
+demonstration: true
 
 catalog:
   topic: consistency

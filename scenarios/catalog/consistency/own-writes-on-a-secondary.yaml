@@ -42,6 +42,7 @@ labels:
   eventualReadLatencyP50: median read latency
   eventualReadLatencyP99: p99 read latency
 seeds: 200
+demonstration: true
 
 catalog:
   topic: consistency

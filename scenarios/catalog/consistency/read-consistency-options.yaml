@@ -81,6 +81,7 @@ headline: ["no faults, write quorum of two (DynamoDB)", "zone outage, write quor
 picture: metrics
 metrics: [staleEventualReadShare, lost, longestOutage]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: consistency

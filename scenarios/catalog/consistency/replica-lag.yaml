@@ -51,6 +51,7 @@ headline: [normal conditions, a slow link to one zone]
 picture: lag
 metrics: [replicaLagP50, replicaLagP99, replicaLagMax, writeLatencyP50]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: consistency

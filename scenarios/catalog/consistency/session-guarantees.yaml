@@ -58,6 +58,7 @@ labels:
   strongNonMonotonicReadRate: strong reads not monotonic
   eventualNonMonotonicReadRate: eventual reads not monotonic
 seeds: 50
+demonstration: true
 
 catalog:
   topic: consistency

@@ -50,6 +50,7 @@ headline: [one counter per node, a unique version per write]
 picture: versions
 metrics: [additions, lostSetAdditions, maxSiblingsPerKey]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: consistency

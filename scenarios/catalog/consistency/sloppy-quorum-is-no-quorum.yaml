@@ -41,7 +41,7 @@ cases:
   - name: DynamoDB, strong reads
     system: dynamodb-partition
     settings: { firstLeader: b }
-    expect: { holds: [linearizable, no-stale-reads] }
+    expect: { holds: [strong-reads-linearizable, no-stale-reads] }
 
 answer:
   outcome:
@@ -58,6 +58,7 @@ headline: ["Dynamo, sloppy quorum", "Dynamo, strict quorum"]
 picture: partition
 metrics: [staleReads, writesServed, linearizable]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: consistency

@@ -20,7 +20,7 @@ faults:
   - { at: 1s, clock-drift: storage-b, partsPerMillion: 10000, for: 37s }
   - { at: 1s, clock-drift: storage-c, partsPerMillion: -5000, for: 37s }
 duration: 38s
-expect: { holds: [linearizable, no-stale-reads] }
+expect: { holds: [strong-reads-linearizable, no-stale-reads] }
 
 cases:
   - name: with a lease
@@ -29,7 +29,7 @@ cases:
     settings: { bug: read-without-lease }
     expect:
       violated:
-        linearizable: a leader that was deposed during a network partition returns old values
+        strong-reads-linearizable: a leader that was deposed during a network partition returns old values
         no-stale-reads: the deposed leader lacks writes that its successor acknowledged
 
 answer:
@@ -46,6 +46,7 @@ headline: [with a lease, "bug: reads without a lease"]
 picture: availability
 metrics: [linearizable, strongReadAttemptsServed, failovers]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: consistency

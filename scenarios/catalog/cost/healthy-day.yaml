@@ -20,7 +20,8 @@ answer:
 picture: metrics
 metrics: [strongReadLatencyP50, writeLatencyP50, strongReadLatencyP99, writeLatencyP99, requestsServed]
 seeds: 200
+demonstration:
+  comparedQuestion: What is the latency of reads and writes when nothing fails?
 
 catalog:
   topic: cost
-  comparedQuestion: What is the latency of reads and writes when nothing fails?

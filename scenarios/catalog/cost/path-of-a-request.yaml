@@ -15,7 +15,7 @@ workload: { clients: 9, rate: 300/s, writes: 50%, reads: strong, keys: 300, valu
 duration: 6s
 ending: { drain: 0s, settle: 5s, read: popular }
 expect:
-  holds: [linearizable]
+  holds: [strong-reads-linearizable]
   metrics:
     secondHopShare:
       max: 0%
@@ -90,6 +90,7 @@ picture: animation
 metrics: [messagesPerRequest, cacheHitShare, secondHopShare]
 labels: { messagesPerRequest: messages per attempt, secondHopShare: attempts that tried a second replica }
 seeds: 20
+demonstration: true
 
 catalog:
   topic: cost

@@ -134,6 +134,7 @@ headline: ["quorum of two, zone outage", "quorum of one, zone outage"]
 picture: metrics
 metrics: [writeLatencyP50, lost]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: cost

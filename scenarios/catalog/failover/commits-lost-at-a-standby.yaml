@@ -29,7 +29,7 @@ cases:
         acknowledged-writes-survive: no standby had received the writes when the primary crashed
   - name: crash, synchronous
     expect:
-      holds: [linearizable, relational-servers-converge]
+      holds: [strong-reads-linearizable, relational-servers-converge]
       metrics: { acknowledgedRolledBack: { max: 0, because: The promoted standby has every acknowledged commit. } }
   - name: partition, asynchronous, no fencing
     settings: { synchronousStandbys: 0, fencing: off }
@@ -75,6 +75,7 @@ picture: animation
 metrics: [acknowledgedRolledBack, longestOutage, staleEventualReadShare]
 labels: { acknowledgedRolledBack: acknowledged writes lost }
 seeds: 50
+demonstration: true
 
 catalog:
   topic: failover

@@ -24,7 +24,7 @@ faults:
   - { at: 30.9s, one-way-cut: storage-b, receivers: storage-a, for: 100ms }
   - { at: 31s, crash: storage-b, for: 2.6s }
 duration: 36s
-expect: { holds: [acknowledged-writes-survive, linearizable] }
+expect: { holds: [acknowledged-writes-survive, strong-reads-linearizable] }
 
 cases:
   # The lease lasts 2 s from its last renewal, and requests that time out are retried within 1 s.
@@ -53,7 +53,7 @@ cases:
     expect:
       violated:
         acknowledged-writes-survive: the new leader serves without the writes that it never received
-        linearizable: reads return values from before the lost writes
+        strong-reads-linearizable: reads return values from before the lost writes
         logs-agree: the new leader overwrites committed log positions with its own records
         leader-has-all-committed: the new leader starts serving before it has all committed records
 
@@ -69,6 +69,7 @@ headline: [repeated crashes, "bug: the new leader skips the catch-up"]
 picture: availability
 metrics: [failovers, acknowledged, lost, longestOutage]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: failover

@@ -11,7 +11,7 @@ faults:
   - { at: 14s, bridge: storage-c, sides: [storage-a, storage-b], for: 7s }
 duration: 25s
 expect:
-  holds: [linearizable, acknowledged-writes-survive, replicas-converge]
+  holds: [strong-reads-linearizable, acknowledged-writes-survive, replicas-converge]
   events:
     election-started: { max: 1, because: "No election starts after the first one, because the leader stays healthy." }
 
@@ -40,6 +40,7 @@ picture: availability
 metrics: [electionsStarted, electionsAbandoned, longestOutage, requestsServed]
 labels: { electionsStarted: "elections, including the first", electionsAbandoned: elections prevented }
 seeds: 200
+demonstration: true
 
 catalog:
   topic: failover

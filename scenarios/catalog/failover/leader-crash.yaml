@@ -8,7 +8,7 @@ workload: { clients: 20, rate: 100/s, writes: 50%, reads: strong, keys: zipf:0.9
 faults: [{ at: 5s, crash: storage-a, for: 5s }]
 duration: 15s
 expect:
-  holds: [acknowledged-writes-survive, linearizable, replicas-converge]
+  holds: [acknowledged-writes-survive, strong-reads-linearizable, replicas-converge]
   # The last lease expires at most 2 s after the crash. The election overlaps with that wait: detection takes 1 to 1.25
   # s, the pre-vote 0.1 s and the vote a few ms. Client timeouts add up to 1 s.
   writesResumeWithin: 4s
@@ -20,8 +20,9 @@ answer:
 picture: animation
 metrics: []
 seeds: 200
+demonstration:
+  comparedQuestion: How long do writes stop when a node crashes (the leader, if there is one), and are any lost?
 
 catalog:
   topic: failover
   claims: { F1: [failovers, acknowledged, lost], F2: [longestOutage] }
-  comparedQuestion: How long do writes stop when a node crashes (the leader, if there is one), and are any lost?

@@ -52,6 +52,7 @@ headline: ["arbiter, w:majority, secondary fails", "no arbiter, w:majority, seco
 picture: availability
 metrics: [longestOutage, writesServed, failovers]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: failover

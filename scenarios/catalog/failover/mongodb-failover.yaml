@@ -70,6 +70,7 @@ headline: [power loss, planned stepdown]
 picture: animation
 metrics: [longestOutage, writesServed, failovers]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: failover

@@ -29,7 +29,7 @@ cases:
         acknowledged-writes-survive: the other members never received the writes, so the old primary rolls them back
   - name: write concern w:majority
     expect:
-      holds: [linearizable]
+      holds: [strong-reads-linearizable]
       metrics:
         acknowledgedRolledBack:
           max: 0
@@ -52,6 +52,7 @@ headline: [write concern w:1, write concern w:majority]
 picture: animation
 metrics: [acknowledgedRolledBack, longestOutage, failovers]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: failover

@@ -27,7 +27,7 @@ expect:
 
 cases:
   - name: waiting for the old lease
-    expect: { holds: [linearizable], events: { leader-serving: 3 } }
+    expect: { holds: [strong-reads-linearizable], events: { leader-serving: 3 } }
   # Failure detection can finish as early as 0.85 s after the partition starts, while the lease can last until 1.95 s.
   - name: "bug: the new leader skips the lease wait"
     settings: { bug: no-lease-wait }
@@ -46,6 +46,7 @@ headline: [waiting for the old lease, "bug: the new leader skips the lease wait"
 picture: animation
 metrics: [failovers, splitBrainDuration, longestOutage]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: failover

@@ -87,6 +87,7 @@ headline: [lease of 2 s, lease of 10 s]
 picture: animation
 metrics: [longestOutage, requestsServed]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: failover

@@ -45,8 +45,9 @@ picture: availability
 metrics: [longestOutage, failovers, requestsServed, siblingReads]
 labels: { siblingReads: reads with conflicting versions }
 seeds: 200
+demonstration:
+  comparedQuestion: How does a storage node failure affect clients?
 
 catalog:
   topic: failover
   claims: { D3: [longestOutage, failovers], F2: [longestOutage] }
-  comparedQuestion: How does a storage node failure affect clients?

@@ -56,6 +56,7 @@ picture: availability
 metrics: [acknowledgedRolledBack, longestOutage, writesServed]
 labels: { acknowledgedRolledBack: acknowledged writes lost }
 seeds: 50
+demonstration: true
 
 catalog:
   topic: failover

@@ -31,6 +31,7 @@ answer:
 picture: availability
 metrics: []
 seeds: 200
+demonstration: true
 
 catalog:
   topic: any

@@ -25,6 +25,8 @@ answer:
 picture: availability
 metrics: []
 seeds: 200
+demonstration:
+  comparedQuestion: Do acknowledged writes survive a random mix of faults, and is the history linearizable?
 
 catalog:
   topic: any
@@ -33,4 +35,3 @@ catalog:
     W3: [leaderTerms, splitBrainDuration]
     R3: [strongReadAttemptsServed]
     F1: [failovers, lost]
-  comparedQuestion: Do acknowledged writes survive a random mix of faults, and is the history linearizable?

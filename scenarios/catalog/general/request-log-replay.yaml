@@ -30,5 +30,6 @@ answer:
     - This run used a synthetic workload. To replay your own request log, add --workload FILE.
 picture: throttling
 seeds: 20
+demonstration: true
 
 catalog: { topic: any }

@@ -32,7 +32,7 @@ randomFaults: { intensity: 6 }
 duration: 15s
 ending: { settle: 8s }
 expect:
-  holds: [linearizable, acknowledged-writes-survive, mongodb-members-converge]
+  holds: [strong-reads-linearizable, acknowledged-writes-survive, mongodb-members-converge]
   events: { range-migrated: 1 }
 
 answer:
@@ -41,6 +41,7 @@ answer:
   cause: A shard releases documents only after a majority of the destination shard's members has them.
 picture: availability
 metrics: []
+demonstration: true
 
 catalog:
   topic: any

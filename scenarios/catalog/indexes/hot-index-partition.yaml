@@ -46,6 +46,7 @@ answer:
 picture: throttling
 metrics: [throttledByGsi, requestsServed, indexBacklogMax]
 seeds: 50
+demonstration: true
 
 catalog:
   topic: indexes

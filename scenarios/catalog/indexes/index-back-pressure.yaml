@@ -90,6 +90,7 @@ headline: [underprovisioned GSI, "underprovisioned GSI, no back pressure"]
 picture: throttling
 metrics: [throttledByGsi, indexBacklogMax, indexLagMax]
 seeds: 50
+demonstration: true
 
 catalog:
   topic: indexes

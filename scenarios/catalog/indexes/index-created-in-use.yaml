@@ -49,6 +49,7 @@ picture: metrics
 metrics: [indexes-converge, acknowledged, requestsServed]
 labels: { indexes-converge: GSI matches the table at the end }
 seeds: 50
+demonstration: true
 
 catalog:
   topic: indexes

@@ -57,10 +57,7 @@ headline: [normal conditions, GSI updates sent without queueing]
 picture: lag
 metrics: [indexLagP50, indexLagP99, indexLagMax, replicaLagP50, replicaLagP99]
 seeds: 50
-
-catalog:
-  topic: indexes
-  claims: { K4: [indexLagP50, indexLagP99, indexLagMax, replicaLagP50, replicaLagP99] }
+demonstration:
   comparedQuestion: Does a query of a secondary index return the client's own writes?
   # Clients query the index for a customer's orders, which shows how far each database's index lags.
   compared:
@@ -71,3 +68,7 @@ catalog:
       keys: 25
       attributes: { customer: { values: 25 } }
       index: customer
+
+catalog:
+  topic: indexes
+  claims: { K4: [indexLagP50, indexLagP99, indexLagMax, replicaLagP50, replicaLagP99] }

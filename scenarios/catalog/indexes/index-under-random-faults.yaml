@@ -67,6 +67,7 @@ picture: metrics
 metrics: [indexes-converge, acknowledged, failovers]
 labels: { indexes-converge: GSI matches the table at the end }
 seeds: 50
+demonstration: true
 
 catalog:
   topic: indexes

@@ -102,6 +102,7 @@ picture: metrics
 metrics: [wcuPerPut, gsiWcuPerPut]
 labels: { wcuPerPut: total WCU per put, gsiWcuPerPut: of which WCU for GSIs }
 seeds: 20
+demonstration: true
 
 catalog:
   topic: indexes

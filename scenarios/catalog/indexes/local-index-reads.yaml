@@ -53,6 +53,7 @@ headline: [item collections limited to 40 KB, a leader crashes]
 picture: metrics
 metrics: [strongOwnWriteMissRate, itemCollectionLimitErrors]
 seeds: 50
+demonstration: true
 
 catalog:
   topic: indexes

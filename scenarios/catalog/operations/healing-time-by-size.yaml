@@ -134,6 +134,7 @@ headline: [10 GB, "1 TB, slower detection, no log replicas"]
 picture: metrics
 metrics: [faultToleranceRestoredAfter, fullyReplicatedAfter]
 seeds: 20
+demonstration: true
 
 catalog:
   topic: operations

@@ -104,6 +104,7 @@ headline: ["cold caches, lookup on every request", "cold caches, lookup on a mis
 picture: metrics
 metrics: [metadataLookupsPerRequest, strongReadLatencyP50]
 seeds: 20
+demonstration: true
 
 catalog:
   topic: operations

@@ -9,7 +9,7 @@ topology: { zones: { a: 3, b: 3, c: 3 }, warmStart: false, placement: fixed }
 workload: { rate: 500/s, requests: { get: 0.3, add-one: 0.7 }, reads: strong, keys: zipf:0.5:200, valueBytes: 100 }
 duration: 3s
 ending: { settle: 10s }
-expect: { holds: [linearizable] }
+expect: { holds: [strong-reads-linearizable] }
 
 cases:
   - name: normal migration
@@ -21,7 +21,7 @@ cases:
     settings: { bug: moves-without-the-last-changes }
     expect:
       violated:
-        linearizable: writes made during the migration stay on the old shard
+        strong-reads-linearizable: writes made during the migration stay on the old shard
         mongodb-migrations-are-complete: the destination shard lacks the final changes
   # After it restarts, this router loads a newer shard map than the others have.
   - name: "bug: stale routing tables accepted"
@@ -29,7 +29,7 @@ cases:
     faults: [{ at: 1.5s, crash: router-b, for: 200ms }]
     expect:
       violated:
-        linearizable: routers keep sending requests to the shard that used to own the range
+        strong-reads-linearizable: routers keep sending requests to the shard that used to own the range
 
 answer:
   outcome:
@@ -46,6 +46,7 @@ picture: availability
 metrics: [writeLatencyP50, writeLatencyMax, requestsServed, lost]
 labels: { writeLatencyMax: slowest write }
 seeds: 200
+demonstration: true
 
 catalog:
   topic: operations

@@ -71,6 +71,7 @@ picture: availability
 metrics: [acknowledged, acknowledgedRolledBack, longestOutage]
 labels: { acknowledged: writes reported as successful, acknowledgedRolledBack: writes lost }
 seeds: 200
+demonstration: true
 
 catalog:
   topic: operations

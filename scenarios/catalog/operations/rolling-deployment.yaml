@@ -16,7 +16,7 @@ duration: 22s
 # 300 ms is far above the expected outage. A handover takes two round trips and two flushes (about 3 ms), a router
 # retries after 20 ms, and 50 writes per second leave gaps of 20 ms.
 expect:
-  holds: [linearizable, acknowledged-writes-survive, replicas-converge]
+  holds: [strong-reads-linearizable, acknowledged-writes-survive, replicas-converge]
   maxOutage: 300ms
 
 cases:
@@ -40,6 +40,7 @@ picture: availability
 metrics: [longestOutage, writeLatencyMax, requestsServed]
 labels: { writeLatencyMax: slowest write }
 seeds: 200
+demonstration: true
 
 catalog:
   topic: operations

@@ -86,6 +86,7 @@ picture: metrics
 metrics: [staleReads, lost]
 labels: { staleReads: reads that missed their row }
 seeds: 50
+demonstration: true
 
 catalog:
   topic: operations

@@ -47,6 +47,7 @@ picture: availability
 metrics: [partitions-within-size, writeLatencyP50, writeLatencyMax, requestsServed]
 labels: { writeLatencyMax: slowest write }
 seeds: 20
+demonstration: true
 
 catalog:
   topic: operations

@@ -37,6 +37,7 @@ headline: [VACUUM takes 7 s, VACUUM takes 1 s]
 picture: availability
 metrics: [longestOutage, rejectedWithXidWraparound, writesServed]
 seeds: 50
+demonstration: true
 
 catalog:
   topic: operations

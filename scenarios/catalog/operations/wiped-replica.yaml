@@ -12,7 +12,7 @@ cases:
   # The other two replicas form a quorum, so writes do not wait for the wiped one.
   - name: the replica first recovers from its peers
     expect:
-      holds: [linearizable, acknowledged-writes-survive, replicas-converge]
+      holds: [strong-reads-linearizable, acknowledged-writes-survive, replicas-converge]
       maxOutage: 300ms
       events: { replica-recovered: 1 }
   - name: "bug: the replica rejoins without recovery"
@@ -36,6 +36,7 @@ headline: [the replica first recovers from its peers, "bug: the replica rejoins 
 picture: metrics
 metrics: [promises-are-kept, lost]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: operations

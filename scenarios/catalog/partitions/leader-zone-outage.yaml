@@ -14,7 +14,7 @@ workload: { rate: 300/s, writes: 50%, reads: strong, keys: zipf:0.99:100 }
 faults: [{ at: 10s, outage: a, for: 10s }]
 duration: 30s
 expect:
-  holds: [acknowledged-writes-survive, linearizable, replicas-converge]
+  holds: [acknowledged-writes-survive, strong-reads-linearizable, replicas-converge]
   # The old lease lasts 2 s from its last renewal, and failure detection (1.25 s) and one election finish within that
   # time. Clients that timed out retry within another 1 s.
   writesResumeWithin: 4s
@@ -26,8 +26,9 @@ answer:
 picture: animation
 metrics: []
 seeds: 200
+demonstration:
+  comparedQuestion: How long do writes stop when a zone fails (the leader's, if there is one), and are any lost?
 
 catalog:
   topic: zones
   claims: { W2: [acknowledged, lost, longestOutage], F1: [failovers, lost], F2: [longestOutage] }
-  comparedQuestion: How long do writes stop when a zone fails (the leader's, if there is one), and are any lost?

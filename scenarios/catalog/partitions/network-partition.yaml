@@ -9,7 +9,7 @@ workload: { clients: 20, rate: 200/s, writes: 50%, reads: strong, keys: zipf:0.9
 faults: [{ at: 5s, partition: [a, [b, c]], for: 10s }]
 duration: 20s
 expect:
-  holds: [acknowledged-writes-survive, linearizable, replicas-converge]
+  holds: [acknowledged-writes-survive, strong-reads-linearizable, replicas-converge]
   maxOutage: 500ms
 
 cases:
@@ -42,12 +42,13 @@ picture: partition
 metrics: [longestOutage, minorityOutage, failovers, splitBrainDuration]
 labels: { longestOutage: "write outage, majority side", minorityOutage: "write outage, minority side" }
 seeds: 200
+demonstration:
+  comparedQuestion: Which side of a network partition keeps serving, and can split brain occur?
+  # A comparison extends the partition to a minute. At this rate, it sends about as many requests as a single run.
+  compared: { workload: { rate: 60/s } }
 
 catalog:
   topic: zones
   claims:
     F4: [longestOutage, writeAttemptsRejected, writeAttemptsIndeterminate]
     W3: [failovers, splitBrainDuration]
-  comparedQuestion: Which side of a network partition keeps serving, and can split brain occur?
-  # A comparison extends the partition to a minute. At this rate, it sends about as many requests as a single run.
-  compared: { workload: { rate: 60/s } }

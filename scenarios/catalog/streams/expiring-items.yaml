@@ -30,7 +30,8 @@ cases:
     settings: { maxTtlDeletionDelay: 2s, ttlScanInterval: 200ms }
     workload: { requests: { get: 0.45, put: 0.5, delete: 0.05 }, reads: strong }
     expect:
-      holds: [expired-items-are-gone, stream-consumers-match-tables, acknowledged-writes-survive, linearizable]
+      holds:
+        [expired-items-are-gone, stream-consumers-match-tables, acknowledged-writes-survive, strong-reads-linearizable]
       events: { expired-item-removed: 50, election-won: 1 }
   # A few sessions expire quickly and are renewed constantly, so the bug misses at least one renewal.
   - name: "bug: TTL ignores a renewal in progress"
@@ -59,5 +60,6 @@ picture: metrics
 metrics: [only-expired-items-are-removed, expired-items-are-gone, expiredItems]
 labels: { only-expired-items-are-removed: every renewed item was kept, expiredItems: items deleted by TTL }
 seeds: 20
+demonstration: true
 
 catalog: { topic: streams }

@@ -47,6 +47,7 @@ labels:
   consumers-caught-up: the consumer caught up
   streamRecordsDiscarded|streamBacklog: changes set aside or waiting
 seeds: 20
+demonstration: true
 
 catalog:
   topic: streams

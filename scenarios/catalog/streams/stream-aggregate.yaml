@@ -70,6 +70,7 @@ picture: metrics
 metrics: [stream-consumers-match-tables, streamRecordsAppliedTwice]
 labels: { stream-consumers-match-tables: the aggregate matches the table }
 seeds: 20
+demonstration: true
 
 catalog:
   topic: streams

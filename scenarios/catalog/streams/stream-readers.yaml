@@ -76,6 +76,7 @@ headline: [three readers, no stream]
 picture: metrics
 metrics: [writeLatencyP50, writeLatencyP99, streamReadsThrottled, streamBacklog]
 seeds: 20
+demonstration: true
 
 catalog:
   topic: streams

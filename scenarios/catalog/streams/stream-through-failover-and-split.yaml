@@ -65,6 +65,7 @@ answer:
 picture: metrics
 metrics: [stream-has-each-change-once, streamRecordsOutOfOrder, failovers]
 seeds: 20
+demonstration: true
 
 catalog:
   topic: streams

@@ -34,6 +34,7 @@ picture: metrics
 metrics: [writesServed, partialBatches]
 labels: { writesServed: items written in the end, partialBatches: successful batches with unprocessed items }
 seeds: 20
+demonstration: true
 
 catalog:
   topic: throttling

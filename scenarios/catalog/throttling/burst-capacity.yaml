@@ -61,6 +61,7 @@ headline: [300 s of burst capacity, no burst capacity]
 picture: throttling
 metrics: [firstThrottledAfter, writesOfferedPerSecond]
 seeds: 20
+demonstration: true
 
 catalog:
   topic: throttling

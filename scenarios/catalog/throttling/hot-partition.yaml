@@ -139,6 +139,7 @@ labels:
   before.writeUnitsPerSecond: WCU admitted at first
   after.writeUnitsPerSecond|front.writeUnitsPerSecond: WCU admitted at the end, or overall with the initial burst
 seeds: 20
+demonstration: true
 
 catalog:
   topic: throttling

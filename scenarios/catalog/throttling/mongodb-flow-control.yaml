@@ -41,6 +41,7 @@ headline: [flow control, no flow control]
 picture: metrics
 metrics: [acknowledged, writeLatencyP99]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: throttling

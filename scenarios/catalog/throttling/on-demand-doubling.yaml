@@ -56,5 +56,6 @@ labels:
   beyond.served: served at 4 times the peak, at first
   later.served: served at 3.8 times the peak, after a pause
 seeds: 20
+demonstration: true
 
 catalog: { topic: throttling }

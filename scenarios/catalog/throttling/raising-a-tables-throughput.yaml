@@ -99,6 +99,7 @@ labels:
   raised.served: served after raising to 600 WCU
   lowered.served: served after lowering to 500 WCU
 seeds: 20
+demonstration: true
 
 catalog:
   topic: throttling

@@ -71,6 +71,7 @@ headline: [global admission control, capacity divided evenly among partitions]
 picture: throttling
 metrics: [writesOfferedPerSecond, writesAdmittedPerSecond, requestsServed]
 seeds: 20
+demonstration: true
 
 catalog:
   topic: throttling

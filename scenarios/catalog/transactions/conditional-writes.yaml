@@ -34,8 +34,9 @@ headline: [unconditional puts, conditional puts]
 picture: transactions
 metrics: [acknowledged, lostIncrements, conditionsFailed, writeLatencyP50]
 seeds: 200
+demonstration:
+  comparedQuestion: Do conditional writes prevent lost updates when many clients increment the same counters?
 
 catalog:
   topic: transactions
   claims: { U2: [acknowledged, lostIncrements, conditionsFailed, writeLatencyP50] }
-  comparedQuestion: Do conditional writes prevent lost updates when many clients increment the same counters?

@@ -49,6 +49,7 @@ headline: ["MySQL, repeatable read", "MySQL, read committed"]
 picture: transactions
 metrics: [deadlocks, lockWaits, transactionsPerSecond]
 seeds: 50
+demonstration: true
 
 catalog:
   topic: transactions

@@ -118,6 +118,7 @@ headline: ["Cassandra, plain writes at QUORUM", "Cassandra, lightweight transact
 picture: versions
 metrics: [acknowledged, lostIncrements, writeLatencyP50, messagesPerOperation]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: transactions

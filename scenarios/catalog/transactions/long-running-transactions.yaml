@@ -74,6 +74,7 @@ headline: ["MySQL, 1 s of think time", "MySQL, 1 ms of think time"]
 picture: metrics
 metrics: [transactionsPerSecond, lockWaits, lockWaitP50, deadlocks]
 seeds: 20
+demonstration: true
 
 catalog:
   topic: transactions

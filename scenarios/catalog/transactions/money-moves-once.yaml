@@ -37,11 +37,11 @@ cases:
   - name: transaction with a token
     workload: { requests: { transact-put: 0.8, transact-get: 0.2 } }
     expect:
-      holds: [transfers-apply-once, linearizable, no-item-is-prepared-forever]
+      holds: [transfers-apply-once, strong-reads-linearizable, no-item-is-prepared-forever]
       events: { transaction-committed: 50 }
   - name: conditional writes
     table: { transactions: true }
-    expect: { holds: [transfers-apply-once, linearizable] }
+    expect: { holds: [transfers-apply-once, strong-reads-linearizable] }
   - name: unconditional writes
     table: { transactions: true }
     workload: { transactions: { items: 12, accounts: 12, conditions: false } }
@@ -78,10 +78,11 @@ picture: metrics
 metrics: [transfers-apply-once, total-balance-is-constant, retries]
 labels: { transfers-apply-once: each transfer is applied once, total-balance-is-constant: balances add up }
 seeds: 20
+demonstration:
+  comparedQuestion: If a transfer is retried because its response was lost, does the money move exactly once?
+  # More databases support conditional writes than transactions.
+  compared: conditional writes
 
 catalog:
   topic: transactions
   claims: { U3: [transactWrites, transactWritesCommitted, retries] }
-  comparedQuestion: If a transfer is retried because its response was lost, does the money move exactly once?
-  # More databases support conditional writes than transactions.
-  compared: conditional writes

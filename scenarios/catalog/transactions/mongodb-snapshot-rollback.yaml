@@ -22,7 +22,7 @@ expect: { holds: [total-balance-is-constant] }
 
 cases:
   - name: w:majority
-    expect: { holds: [linearizable, transfers-apply-once], events: { transaction-retry-detected: 1 } }
+    expect: { holds: [strong-reads-linearizable, transfers-apply-once], events: { transaction-retry-detected: 1 } }
   # Each read still sees a consistent snapshot, even if that snapshot is later rolled back.
   - name: w:1, commits wait only for the primary
     settings: { writeConcern: w:1 }
@@ -48,6 +48,7 @@ headline: ["w:1, commits wait only for the primary", w:majority]
 picture: partition
 metrics: [acknowledgedRolledBack, linearizable, failovers]
 seeds: 50
+demonstration: true
 
 catalog:
   topic: transactions

@@ -44,6 +44,7 @@ headline: [MongoDB, "MySQL, serializable"]
 picture: transactions
 metrics: [rejectedWithWriteConflict, lockWaits, deadlocks, transactionsPerSecond]
 seeds: 200
+demonstration: true
 
 catalog:
   topic: transactions

@@ -49,6 +49,7 @@ picture: transactions
 metrics: [total-balance-is-constant, lockTimeouts, deadlocks, transactionsPerSecond]
 labels: { total-balance-is-constant: balances add up }
 seeds: 50
+demonstration: true
 
 catalog:
   topic: transactions

@@ -52,6 +52,7 @@ picture: transactions
 metrics: [total-balance-is-constant, serializationFailures, deadlocks, transactionsPerSecond]
 labels: { total-balance-is-constant: balances add up }
 seeds: 50
+demonstration: true
 
 catalog:
   topic: transactions

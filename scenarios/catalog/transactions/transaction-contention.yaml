@@ -94,6 +94,7 @@ headline: write transactions, 200 per second
 picture: transactions
 metrics: [cancelledShare, transactWritesCancelledShare, transactGetsCancelledShare, singleWritesCancelledShare]
 seeds: 20
+demonstration: true
 
 catalog:
   topic: transactions

@@ -80,6 +80,7 @@ labels:
   transactWriteToPutLatencyRatio: write transaction latency relative to a put
   transactGetToGetLatencyRatio: read transaction latency relative to a get
 seeds: 20
+demonstration: true
 
 catalog:
   topic: transactions

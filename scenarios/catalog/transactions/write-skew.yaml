@@ -57,6 +57,7 @@ picture: transactions
 metrics: [transactions-serializable, serializationFailures, deadlocks, transactionsPerSecond]
 labels: { transactions-serializable: serializable }
 seeds: 50
+demonstration: true
 
 catalog:
   topic: transactions

@@ -3,6 +3,7 @@
 import type { Variant } from "../../../properties/study/study-types.ts";
 import { type Case, type Scenario, type Topology, withCaseSetup } from "../../engine/scenario.ts";
 import { isObject, type JsonObject } from "../parsing.ts";
+import { readDemonstration } from "./demonstration.ts";
 import type { ParsedDocument, Path } from "./document.ts";
 import { Entry } from "./entry.ts";
 import { limits } from "./limits.ts";
@@ -25,30 +26,31 @@ export function splitCases(
   document: ParsedDocument,
   edits: Variant["values"],
 ): readonly { readonly document: ParsedDocument; readonly fileCase?: FileCase }[] {
-  const { cases } = new Entry(document).fields(scenarioFileSchema);
-  if (cases === undefined) return [{ document }];
+  const { cases, demonstration } = new Entry(document).fields(scenarioFileSchema);
+  const { compared } = readDemonstration(demonstration) ?? {};
+  if (cases === undefined) return compared?.fail("compared needs cases", "key") ?? [{ document }];
   const what = "a list such as [{ name: default }, { name: tuned, settings: { … } }]";
   const entries = cases.items(what, limits.cases);
   if (entries.length === 0) cases.expected(what);
   const names: string[] = [];
-  const split = entries.map((entry, index) => {
+  const split = [...entries, ...(isObject(compared?.value) ? [compared] : [])].map((entry) => {
     const fields = entry.fields(caseSchema);
-    const name = (fields.name ?? entry.fail('the case has no "name"')).line();
-    if (names.includes(name)) fields.name!.fail(`two cases are named "${name}"`);
+    const name =
+      entry === compared ? entry.key : (fields.name ?? entry.fail('the case has no "name"')).line();
+    if (names.includes(name)) (fields.name ?? entry).fail(`two cases are named "${name}"`);
     const fileCase = { name, entry, expect: fields.expect, earlierNames: [...names] };
     names.push(name);
-    return { document: applyCase(document, index), fileCase };
+    return { document: applyCase(document, entry), fileCase };
   });
   for (const path of Object.keys(edits)) {
-    if (entries.every((_, index) => findInCase(document, index, path.split("."))))
+    if (entries.every((entry) => findInCase(entry, path.split("."))))
       cases.fail(`every case replaces ${path}: expected a path that starts with cases.0`, "key");
   }
   return split;
 }
 
-function listChanges({ data }: ParsedDocument, index: number): JsonObject {
-  const { cases } = data as { readonly cases: readonly JsonObject[] };
-  const { name: _, expect: __, system, ...changes } = cases[index]!;
+function listChanges({ value }: Entry): JsonObject {
+  const { name: _, expect: __, system, ...changes } = value as JsonObject;
   return system === undefined ? changes : { ...changes, systems: [system] };
 }
 
@@ -56,9 +58,9 @@ function listChanges({ data }: ParsedDocument, index: number): JsonObject {
 const toMapping = (key: string, value: unknown): unknown =>
   key === "table" && typeof value === "string" ? { file: value } : value;
 
-function applyCase(document: ParsedDocument, index: number): ParsedDocument {
+function applyCase(document: ParsedDocument, entry: Entry): ParsedDocument {
   const { cases: _, ...data } = document.data as Record<string, unknown>;
-  for (const [key, value] of Object.entries(listChanges(document, index))) {
+  for (const [key, value] of Object.entries(listChanges(entry))) {
     const shared = toMapping(key, data[key]);
     const isMerged = mergedKeys.includes(key) && isObject(shared) && isObject(value);
     const kept = Object.entries(isMerged ? shared : {}).filter(
@@ -70,26 +72,26 @@ function applyCase(document: ParsedDocument, index: number): ParsedDocument {
   return {
     ...document,
     data,
-    locate: (path, part) => document.locate(findInCase(document, index, path) ?? path, part),
+    locate: (path, part) => document.locate(findInCase(entry, path) ?? path, part),
   };
 }
 
 /** Returns the position of a value in the case, or undefined if the case leaves it as it is. */
-function findInCase(document: ParsedDocument, index: number, path: Path): Path | undefined {
+function findInCase(entry: Entry, path: Path): Path | undefined {
   const [key = "", nested, ...rest] = path;
-  const value = listChanges(document, index)[key];
+  const value = listChanges(entry)[key];
   if (value === undefined) return undefined;
-  if (key === "systems") return ["cases", index, "system", ...rest];
+  if (key === "systems") return [...entry.path, "system", ...rest];
   const isMerged = mergedKeys.includes(`${key}`) && isObject(value) && nested !== undefined;
-  return isMerged && !Object.hasOwn(value, nested) ? undefined : ["cases", index, ...path];
+  return isMerged && !Object.hasOwn(value, nested) ? undefined : [...entry.path, ...path];
 }
 
 /** @param parts the scenario of each case, which has one system */
-export function combineCases(parts: readonly Scenario[], names: readonly string[]): Scenario {
+export function combineCases(parts: readonly Scenario[], fileCases: readonly FileCase[]): Scenario {
   const cases = parts.map((part, index): Case => {
     const own = part.cases[0]!;
     const { topology, settle, workload, faults, duration } = withCaseSetup(part, own);
-    const name = names[index]!;
+    const { name } = fileCases[index]!;
     const setup = { faults, duration, ...(workload && { workload }) };
     return { ...setup, ...own, topology, settle: settle!, name, column: { ...own.column, name } };
   });

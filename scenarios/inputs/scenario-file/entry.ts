@@ -22,7 +22,7 @@ export class EntryError extends InputError {
 export class Entry {
   readonly value: unknown;
   private readonly document: ParsedDocument;
-  private readonly path: Path;
+  readonly path: Path;
   private isHidden: (child: Entry) => boolean = () => false;
 
   constructor(document: ParsedDocument, value: unknown = document.data, path: Path = []) {

@@ -116,7 +116,9 @@ test("a node count that only some systems follow is reported", async (t) => {
   const text =
     "systems: [cassandra, postgres]\ntopology: {zones: {a: 2, b: 1, c: 1}}\nsettings: {serversPerZone: one}";
   await parseScenario(text, { onNote: (note) => notes.push(note) });
-  t.deepEqual(notes, ["scenario.yaml:2:23: a has 2 nodes, but postgres uses 1"]);
+  t.deepEqual(notes, [
+    "scenario.yaml:2:20: a has no effect on postgres: it uses 1 of these 2 nodes; list one zone for each node",
+  ]);
 });
 
 test("an assumed setting that can decide an expectation is named", async (t) => {

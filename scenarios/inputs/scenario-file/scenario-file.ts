@@ -66,5 +66,5 @@ export async function parseScenarioFile(
   const document = parseScenarioDocument(text, options.name ?? defaultFileName);
   const opened = openSource({ text, document, options }, edits);
   const modules = await Promise.all(opened.map(({ setup }) => loadSystemModules(setup)));
-  return readScenarioSource(opened, modules);
+  return { ...readScenarioSource(opened, modules), keys: Object.keys(document.data as object) };
 }

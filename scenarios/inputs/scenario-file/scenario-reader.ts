@@ -10,6 +10,7 @@ import { type Case, type Scenario, scenario } from "../../engine/scenario.ts";
 import type { ScenarioOrigin } from "../../engine/study/variants.ts";
 import { isObject } from "../parsing.ts";
 import { combineCases, splitCases } from "./cases.ts";
+import { readDemonstration, toDemonstration } from "./demonstration.ts";
 import { assignSettings, readSharedClient } from "./deployment/assignments.ts";
 import { configureSystem } from "./deployment/configure-system.ts";
 import { type LayoutSetting, listDynamoTimeouts, listLayoutSettings } from "./deployment/layout.ts";
@@ -23,7 +24,6 @@ import { answerMetrics } from "./expect/metrics.ts";
 import { type AssembledSystem, checkFaultEffects, rejectMissingIndexes } from "./fault-effects.ts";
 import type { FileFault } from "./faults.ts";
 import { type FileSetup, readFileSetup } from "./file-setup.ts";
-import { reportIgnoredOptions } from "./ignored-options.ts";
 import { limits } from "./limits.ts";
 import type { FileNote } from "./notes.ts";
 import { readPresentation } from "./presentation.ts";
@@ -57,8 +57,8 @@ export interface ScenarioSource {
   readonly text: string;
   readonly document: ParsedDocument;
   readonly options: ParseScenarioOptions;
-  /** The file is part of the catalog. */
-  readonly isBuiltIn?: boolean;
+  /** Tests have validated the file, so loading it need not simulate its start. */
+  readonly isValid?: boolean;
 }
 
 export const defaultFileName = "scenario.yaml";
@@ -102,10 +102,13 @@ export function readScenarioSource(
 ): ParsedScenario {
   const parts = opened.map((each, index) => readCase(each, modules[index]!));
   const scenarios = parts.map((part) => part.scenario);
-  const names = opened.flatMap(({ fileCase }) => fileCase?.name ?? []);
-  const built = names.length === 0 ? scenarios[0]! : combineCases(scenarios, names);
+  const fileCases = opened.flatMap(({ fileCase }) => fileCase ?? []);
+  const built = fileCases.length === 0 ? scenarios[0]! : combineCases(scenarios, fileCases);
+  const { fields } = opened[0]!.setup;
+  const read = { ...built, ...readPresentation(fields, built) };
+  const demonstration = readDemonstration(fields.demonstration);
   return {
-    scenario: scenario({ ...built, ...readPresentation(opened[0]!.setup.fields, built) }),
+    scenario: scenario(demonstration ? toDemonstration(read, demonstration, fileCases) : read),
     notes: parts.flatMap(({ notes }) => notes),
   };
 }
@@ -143,7 +146,6 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
     tenants: setup.tenants.map(({ entry }) => entry.key),
     faultStart: faults.map(({ spec }) => spec.from).sort((one, other) => one - other)[0],
     source: fields.source?.line(),
-    isBuiltIn: source.isBuiltIn,
   };
   const shared = readExpectations(fields.expect, context);
   const earlierCases = fileCase?.earlierNames;
@@ -165,8 +167,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
     return createCase(each, setup, expected, forOthers);
   });
   const notes = [
-    ...reportUnusedKeys(systems, layout, load),
-    ...reportIgnoredOptions(systems, setup),
+    ...reportUnusedKeys(systems, setup, layoutSettings),
     ...systems.flatMap((each, index) => describeAssumption(each, cases[index]!)),
     ...describeMissingLag(setup),
   ];
@@ -201,8 +202,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
     cases,
     ...(omitted.length > 0 && { omitted }),
   });
-  // Tests validate the catalog's files, so loading one need not simulate its start.
-  if (source.isBuiltIn) return { scenario: built, notes };
+  if (source.isValid) return { scenario: built, notes };
   rejectMissingIndexes(faults, setup.table);
   const assembled = cases.map((each, index) =>
     assembleCase(built, each, faults, fields.workload ?? systems[index]!.file.entry),

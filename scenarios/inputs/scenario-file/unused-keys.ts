@@ -1,110 +1,151 @@
-/** Finds keys that have no effect, so that the file never appears to say more than the run does. */
+/** Finds the keys that a system does not consume, so that a file never says more than its run does. */
 
+import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { hasName } from "../../../sim/parts/settings/setting.ts";
+import { attributeFeatures, type TableFeature } from "../../systems/databases.ts";
 import type { ConfiguredSystem } from "./deployment/configure-system.ts";
-import type { FileTopology } from "./deployment/topology.ts";
+import type { LayoutSetting } from "./deployment/layout.ts";
+import { readTableFields } from "./deployment/table.ts";
 import type { Entry } from "./entry.ts";
+import type { FileSetup } from "./file-setup.ts";
 import type { FileNote } from "./notes.ts";
+import { indexSchema } from "./schema/table-schema.ts";
 import type { FileWorkload } from "./workload.ts";
 
-const ringSettings = ["autoBootstrap", "decommission", "joinAfter", "leaveAfter", "leaveInterval"];
-
-const memberKeys = {
-  priority: ["mongodb"],
-  arbiter: ["mongodb"],
-  nofailover: ["mongodb", "relational"],
-  voter: ["mongodb", "relational"],
-};
-
 /**
- * Returns a note for each key that some of the systems do not follow.
- *
- * @throws InputError for a key that no system follows
+ * What one system does with one key. A key with several uses is consumed if one of them consumes it.
+ * `isMistake` makes it an error if every use agrees.
  */
+type KeyUse = readonly [
+  key: Entry | undefined,
+  isConsumed: unknown,
+  reason?: string | undefined,
+  isMistake?: boolean,
+];
+
+/** Each reader has its own `Entry` for a key. */
+const selectUses = (uses: readonly KeyUse[], key: Entry) =>
+  uses.filter(([other]) => other?.path.join() === key.path.join());
+
+/** Returns a note for each system and reason, with the keys that the system runs without. */
 export function reportUnusedKeys(
   systems: readonly ConfiguredSystem[],
-  { topology, zones, hasDataCenters, leader }: FileTopology,
-  { fields: { reads } }: FileWorkload,
+  setup: FileSetup,
+  layoutSettings: readonly LayoutSetting[],
 ): readonly FileNote[] {
-  if (systems.every(({ level }) => level?.reads !== undefined))
-    reads?.fail("reads has no effect, because every system has its own read level", "key");
-  const notes: FileNote[] = [];
-  const addNote = (
-    position: string,
-    concerned: readonly ConfiguredSystem[],
-    describe: FileNote["describe"],
-  ) => notes.push(...concerned.map(({ file }) => ({ position, system: file.heading, describe })));
-  // Only DynamoDB has a deployment. It chooses its own leaders and, across Regions, its nodes.
-  const fullTables = systems.filter(({ file }) => file.deployment !== undefined);
-  if (
-    fullTables.some(({ system }) => !system.settings.some(({ name }) => name === "firstLeader"))
-  ) {
-    const message = "leader has no effect on dynamodb, which spreads its leaders over all zones";
-    if (leader !== undefined) addNote(leader.describe("", "key"), fullTables, () => message);
-  }
-  const memberEntries = zones.flatMap(({ voter, members }) => [
-    voter,
-    ...members.flatMap(({ priority, arbiter, nofailover }) => [priority, arbiter, nofailover]),
+  const usesBySystem = systems.map((system) => [
+    ...listSettingUses(system, setup, layoutSettings),
+    ...listTableUses(system, setup),
+    ...setup.loads.flatMap((load) => listWorkloadUses(system, load)),
   ]);
-  for (const [key, names] of Object.entries(memberKeys)) {
-    const entry = memberEntries.find((each) => each?.key === key && each.value !== false);
-    const others = systems.filter(({ file }) => !names.includes(file.listed.name));
-    if (entry)
-      addNote(
-        entry.describe("", "key"),
-        others,
-        (all) => `${key} has no effect on ${joinWithAnd(all)}`,
-      );
-  }
-  for (const each of topology.membership ? [] : systems) {
-    if (each.assignments.some(({ setting }) => setting === "joiningNodes")) continue;
-    for (const { entry, name } of each.assignments.filter((it) =>
-      ringSettings.includes(it.setting),
-    ))
-      addNote(
-        entry.describe("", "key"),
-        [each],
-        () =>
-          `${name} has no effect, because no node joins or leaves: add an entry such as {at: 10s, join: storage-a-2} to faults`,
-      );
-  }
-  const nodeCount = zones.find(({ nodes, machines }) => nodes !== undefined && machines > 0)?.nodes;
-  if (hasDataCenters && nodeCount !== undefined) {
-    const message = "dynamodb has its own number of nodes, in three zones of each Region";
-    addNote(nodeCount.describe(""), fullTables, () => message);
-  }
-  const checked = hasDataCenters ? systems.filter((each) => !fullTables.includes(each)) : systems;
-  for (const { name, machines, nodes: entry, voter } of zones) {
-    if (voter?.value) continue;
-    const differing = checked.filter(({ nodes }) => nodes.get(name) !== machines);
-    if (entry === undefined || differing.length === 0) continue;
-    const counts = differing.map(({ file, nodes }) => `${file.name} uses ${nodes.get(name)}`);
-    const message = `${name} has ${machines} nodes, but ${[...new Set(counts)].join(" and ")}`;
-    if (differing.length === systems.length) entry.fail(`${message}: list one zone for each node`);
-    addNote(entry.describe(""), differing, () => message);
-  }
-  return [...notes, ...systems.flatMap((each) => reportUnusedSettings(each, systems))];
-}
-
-function reportUnusedSettings(
-  { file, system, assignments }: ConfiguredSystem,
-  all: readonly ConfiguredSystem[],
-): readonly FileNote[] {
-  return assignments.flatMap(({ entry, name, setting, isImplied }) => {
-    const reason = system.settings.find((each) => hasName(each, setting))?.unused;
-    if (reason === undefined || isImplied) return [];
-    const describe = (names: readonly string[]) =>
-      `${name} has no effect on ${joinWithAnd(names)}: ${reason}`;
-    if (!all.some((each) => usesKey(each, entry))) entry.fail(describe([file.heading]), "key");
-    return { position: entry.describe("", "key"), system: file.heading, describe };
+  return usesBySystem.flatMap((uses, index) => {
+    const system = systems[index]!.file.heading;
+    const unused = uses.filter(([key]) => key && !selectUses(uses, key).some((use) => use[1]));
+    return [...new Set(unused.map(([, , reason]) => reason))].map((reason) => {
+      const entries = unused.filter((use) => use[2] === reason).map(([key]) => key!);
+      const keys = [...new Set(entries.map(({ key }) => key))];
+      const describe = (names: readonly string[]) =>
+        `${joinWithAnd(keys)} ${keys.length > 1 ? "have" : "has"} no effect on ${joinWithAnd(names)}${reason ? `: ${reason}` : ""}`;
+      const isRejected = ([, isConsumed, , isMistake]: KeyUse) => !isConsumed && isMistake;
+      entries
+        .find((key) => selectUses(usesBySystem.flat(), key).every(isRejected))
+        ?.fail(describe([system]), "key");
+      return { position: entries[0]!.describe("", "key"), system, describe };
+    });
   });
 }
 
-/** Each system reads a shared key through its own `Entry`, so keys are compared by position. */
-const usesKey = ({ system, assignments }: ConfiguredSystem, key: Entry): boolean =>
-  assignments.some(
-    ({ entry, setting }) =>
-      entry.describe("", "key") === key.describe("", "key") &&
-      system.settings.find((each) => hasName(each, setting))?.unused === undefined,
+const ringSettings = ["autoBootstrap", "decommission", "joinAfter", "leaveAfter", "leaveInterval"];
+const noMembershipChange =
+  "no node joins or leaves; add an entry such as {at: 10s, join: storage-a-2} to faults";
+
+function listSettingUses(
+  { file, system, assignments, nodes }: ConfiguredSystem,
+  { layout: { topology, zones, hasDataCenters } }: FileSetup,
+  layoutSettings: readonly LayoutSetting[],
+): readonly KeyUse[] {
+  const hasMembershipChanges =
+    topology.membership || assignments.some(({ setting }) => setting === "joiningNodes");
+  const followed = layoutSettings.filter(
+    ({ systems, name }) =>
+      systems.includes(file.listed.name) && assignments.some(({ setting }) => setting === name),
   );
+  return [
+    ...assignments
+      .filter(({ isImplied }) => !isImplied)
+      .map(({ entry, setting }): KeyUse => {
+        if (ringSettings.includes(setting))
+          return [entry, hasMembershipChanges, noMembershipChange];
+        const reason = system.settings.find((each) => hasName(each, setting))?.unused;
+        return [entry, reason === undefined, reason, true];
+      }),
+    ...layoutSettings
+      .filter(({ isImplied }) => !isImplied)
+      .map(({ entry }): KeyUse => [entry, followed.some((each) => each.entry.key === entry.key)]),
+    ...zones.map(({ name, machines, nodes: entry, voter }): KeyUse => {
+      if (file.deployment && hasDataCenters)
+        return [entry, machines === 0, "it has its own nodes, in three zones of each Region"];
+      const count = nodes.get(name);
+      const reason = `it uses ${count} of these ${machines} nodes; list one zone for each node`;
+      return [entry, voter?.value || count === machines, reason, true];
+    }),
+  ];
+}
+
+/** Every other key of a table or an index applies only to DynamoDB, as any new key does. */
+const portableKeys = ["file", "name", "partitionKey", "regions", "allRegions"];
+
+function listTableUses(
+  { file: { deployment, listed } }: ConfiguredSystem,
+  { fields, table, actions, layout, loads }: FileSetup,
+): readonly KeyUse[] {
+  const { unsupported = [] } = listed;
+  const { indexes, sortKey, start, function: consumer, ...others } = readTableFields(fields.table);
+  const indexKeys = (indexes?.items("a list", Number.POSITIVE_INFINITY) ?? []).flatMap((index) =>
+    Object.values(index.fields(indexSchema)),
+  );
+  const updates = actions.filter(({ kind }) => kind === "update-table").map(({ value }) => value);
+  const changesItems =
+    table.expiry || loads.some((load) => !hasOnly(load, /^(get|query|scan|transactGet)$/));
+  const isProvisioned = table.capacity.mode !== "on-demand";
+  return [
+    ...[...Object.values(others), ...indexKeys, ...updates, ...Object.values(layout.routers)].map(
+      (entry): KeyUse => [entry, deployment ?? portableKeys.includes(entry?.key ?? "")],
+    ),
+    [indexes, deployment ?? !unsupported.includes("indexes")],
+    [sortKey, deployment ?? !unsupported.includes("sort keys")],
+    [start, deployment && isProvisioned, deployment && "the table starts in on-demand mode"],
+    [consumer, deployment && changesItems, deployment && "no item changes"],
+  ];
+}
+
+const hasOnly = ({ workload }: FileWorkload, kinds: RegExp): boolean =>
+  Object.entries(workload.mix).every(([kind, weight]) => !weight || kinds.test(kind));
+
+function listWorkloadUses(
+  { file: { deployment, listed }, level }: ConfiguredSystem,
+  load: FileWorkload,
+): readonly KeyUse[] {
+  const { items, reads, strongReads, writeLevel, filter, segments, sortKeys } = load.fields;
+  const { attributes, sets, condition, index } = load.fields;
+  const { mix, sort } = load.workload;
+  const lacks = (feature: TableFeature) => !deployment && listed.unsupported?.includes(feature);
+  const isEmpty = isGeneratedSortKey(sort) || items?.value === 0;
+  const writesAttributes =
+    !isEmpty || !hasOnly(load, /^(get|update|delete)$/) || (sets ?? condition ?? filter ?? index);
+  const hasPages = mix.query || mix.scan;
+  return [
+    [items, !isGeneratedSortKey(sort) || items?.value === 0, "every put generates a new sort key"],
+    level?.reads === undefined
+      ? [reads ?? strongReads, mix.get || hasPages, "the workload has no gets, queries or scans"]
+      : [reads ?? strongReads, false, "the level under systems replaces it", reads !== undefined],
+    [writeLevel, deployment ?? level?.writes === undefined, "the level under systems replaces it"],
+    [filter, hasPages, "the workload has no queries or scans"],
+    [segments, deployment && mix.scan, mix.scan ? undefined : "the workload has no scans"],
+    [sortKeys, !lacks("sort keys")],
+    lacks("indexes") && lacks(attributeFeatures)
+      ? [attributes, false]
+      : [attributes, writesAttributes, "no request writes them; use put or sets"],
+  ];
+}

@@ -25,12 +25,12 @@ const defaultDeadline: number = clientSettings.timeout.default;
 
 /** Drivers' timeouts differ, so only a timeout for all of a user's systems changes the deadline. */
 export const chooseDeadline = (
-  { client, topic }: Scenario,
+  { client, isDemonstration }: Scenario,
   scenarioCase: Case,
   changes: Readonly<Record<string, string>> = {},
 ): number =>
   parseDuration(changes["client.timeout"] ?? "") ??
-  (topic === undefined ? undefined : scenarioCase.client?.timeout) ??
+  (isDemonstration && scenarioCase.client?.timeout) ??
   client?.timeout ??
   defaultDeadline;
 

@@ -72,9 +72,9 @@ const joinAnswer = ({ answer }: Scenario, [sentence, cause]: ScenarioAnswer): st
   hasParts(answer) && answer.result.length === 0 ? cause : `${sentence} ${cause}`.trim();
 
 /** The summary of a user's module can include text that its system defines. */
-const describeOwnCase = ({ topic, cases }: Scenario, run: RunCases): string | false =>
+const describeOwnCase = ({ isDemonstration, cases }: Scenario, run: RunCases): string | false =>
   run.verdict === "holds" &&
-  !topic &&
+  !isDemonstration &&
   cases.length === 1 &&
   !cases[0]!.column &&
   run.cases[0]!.sentence;
@@ -151,11 +151,11 @@ function summarizeCases(scenario: Scenario, run: RunCases): string {
 }
 
 /** The author of a scenario module must not mistake a dropped expectation for one that was met. */
-function describeDroppedExpectations({ topic, generate, cases }: Scenario): string {
+function describeDroppedExpectations({ isDemonstration, generate, cases }: Scenario): string {
   const names = cases
     .flatMap(({ modified }) => modified?.dropped ?? [])
     .flatMap(({ name, cause }) => (cause === "modified-scenario" ? [name] : []));
-  if (topic !== undefined || generate !== undefined || names.length === 0) return "";
+  if (isDemonstration || generate !== undefined || names.length === 0) return "";
   return ` Left out of this modified run: ${[...new Set(names)].join("; ")}.`;
 }
 

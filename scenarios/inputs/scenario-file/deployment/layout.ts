@@ -26,13 +26,14 @@ export function listLayoutSettings(topology: FileTopology, file: Entry): readonl
   );
   const arbiters = [...members.filter(({ arbiter }) => arbiter?.value), ...voters];
   const join = (list: readonly { place: string }[]) => list.map(({ place }) => place).join(",");
-  const rank = ranked[0]?.priority ?? ranked[0]?.nofailover;
   return [
     ...listReplicationSettings(topology),
     ...listRelationalSettings(topology, file),
     ...ifPresent(leader, ["dynamodb", "mongodb", "relational"], "firstLeader", `${leader?.value}`),
-    ...ifPresent(rank, ["mongodb"], "priorities", priorities.join(",")),
-    ...ifPresent(arbiters[0]?.arbiter, ["mongodb"], "arbiters", join(arbiters)),
+    ...ranked.flatMap((it) =>
+      ifPresent(it.priority ?? it.nofailover, ["mongodb"], "priorities", priorities.join(",")),
+    ),
+    ...arbiters.flatMap((it) => ifPresent(it.arbiter, ["mongodb"], "arbiters", join(arbiters))),
     ...ifPresent(excluded[0]?.nofailover, ["relational"], "nofailover", join(excluded)),
   ];
 }

@@ -19,7 +19,6 @@ import {
   findUndecidedReads,
   includeQueries,
   noStaleGets,
-  noStaleReads,
 } from "../../../../properties/checks/histories/no-stale-reads.ts";
 import { recoversAfterHealing } from "../../../../properties/checks/histories/recovers-after-healing.ts";
 import { timedOutWritesAreAbsent } from "../../../../properties/checks/histories/timed-out-writes-are-absent.ts";
@@ -72,9 +71,6 @@ const commonChecks: readonly Property[] = [
   allServed,
 ];
 
-/** The same checks as a scenario in code has them, which results of the catalog were released with. */
-const catalogChecks = [linearizable, noStaleReads, transactionsSerializable];
-
 /** The checks that no system guarantees under these names, or that need a particular workload. */
 const optionalChecks: readonly Property[] = [
   ...(["strong", "eventual", "index"] as const).map(neverBackInTime),
@@ -88,11 +84,10 @@ const optionalChecks: readonly Property[] = [
 ];
 
 /** Returns the system's checks by their standard names. */
-export function listChecks(system: System, isBuiltIn = false): ReadonlyMap<string, Property> {
+export function listChecks(system: System): ReadonlyMap<string, Property> {
   const { guarantees = [], invariants, optional = [] } = getSystemChecks(system);
   const checks = new Map<string, Property>([["strong-reads-linearizable", linearizable]]);
   for (const check of [
-    ...(isBuiltIn ? catalogChecks : []),
     ...commonChecks,
     ...guarantees.map(({ property }) => property),
     ...invariants,

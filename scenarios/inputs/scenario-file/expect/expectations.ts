@@ -35,8 +35,7 @@ export function readExpectations(
   if (violated === undefined || isObject(violated.value))
     because?.fail("because explains a list under violated, which is missing", "key");
   const bounds = readBounds(fields, context);
-  const findChecks = (system: System) => listChecks(system, context.isBuiltIn);
-  const known = context.systems.flatMap((system) => [...findChecks(system).keys()]);
+  const known = context.systems.flatMap((system) => [...listChecks(system).keys()]);
   const readCheck = (item: Entry, given: string, reason?: string): FileExpectation => {
     const name = getCheckName(given);
     const named = reason === undefined ? [] : [...bounds, ...inherited];
@@ -54,7 +53,7 @@ export function readExpectations(
       forSystem(system, table) {
         const check = bound
           ? bound.forSystem(system, table)?.property
-          : findChecks(system).get(name);
+          : listChecks(system).get(name);
         if (check?.kind === "sometimes") item.fail(`${name} needs a max in order to be violated`);
         return check && (reason === undefined ? holds(check) : breaks(check, reason));
       },

@@ -1,6 +1,6 @@
 /** Reads one entry of `expect.metrics`, and builds the check of its bounds. */
 
-import { timesThatOf, within } from "../../../../properties/checks/figures/figures.ts";
+import { timesThatOf } from "../../../../properties/checks/figures/figures.ts";
 import { checkMetric, getBounds } from "../../../../properties/metrics/bounds.ts";
 import {
   toReleasedMetric,
@@ -52,13 +52,11 @@ export interface BoundsContext {
   readonly tenants?: readonly string[];
   /** The file's `source`. */
   readonly source?: string | undefined;
-  /** The file is part of the catalog, whose checks keep their released names. */
-  readonly isBuiltIn?: boolean | undefined;
 }
 
 export function readMetricBounds(
   entry: Entry,
-  { earlierCases = [], tenants = [], isBuiltIn, ...file }: BoundsContext = {},
+  { earlierCases = [], tenants = [], ...file }: BoundsContext = {},
 ): FileExpectation & { readonly check: MetricProperty } {
   const key = toStandardMetric(entry.key);
   const dot = key.lastIndexOf(".");
@@ -91,7 +89,7 @@ export function readMetricBounds(
     };
     return { check, entry, name: key, forSystem };
   };
-  if (isRatio) return finish(readRatio(entry, earlierCases, tenants.length > 0, isBuiltIn));
+  if (isRatio) return finish(readRatio(entry, earlierCases, tenants.length > 0));
   if (min === undefined && max === undefined) entry.expected("min, max or both");
   const [atLeast = 0, atMost = Number.POSITIVE_INFINITY] = [min, max].map(
     (each) => each && readBound(each, metric),
@@ -137,30 +135,15 @@ export function readMetricBounds(
     },
   });
   return {
-    ...finish(isBuiltIn ? withCatalogName(check, key, metric, [min, max]) : check),
+    ...finish(check),
     expectsFailures: serviceMetrics.test(name) ? !!max : atLeast > 0 && isFailureMetric(name),
   };
-}
-
-/** The catalog names a check after its bounds without their units, as in "lost at most 0". */
-function withCatalogName(
-  { metric: _, ...check }: MetricProperty,
-  key: string,
-  { unit }: MetricRecord,
-  bounds: readonly (Entry | undefined)[],
-): MetricProperty {
-  const [atLeast, atMost] = bounds.map(
-    (each) => each && (unit === "share" ? each.share() : Number.parseFloat(each.text(""))),
-  );
-  const { name, label } = within(key, omitUndefined({ atLeast, atMost }), "", "");
-  return { ...check, name, label: label! };
 }
 
 function readRatio(
   entry: Entry,
   earlierCases: readonly string[],
   isTenantMetric: boolean,
-  isBuiltIn?: boolean,
 ): MetricProperty {
   const { relativeTo, min, max } = entry.fields(ratioSchema);
   if (earlierCases.length === 0)
@@ -182,7 +165,7 @@ function readRatio(
     statement,
     "the scenario file",
   );
-  return isBuiltIn ? check : { ...check, label };
+  return { ...check, label };
 }
 
 /** Formats numbers in one unit, with enough digits to tell each from the limits and from 100 %. */

@@ -283,5 +283,5 @@ test("a system that cannot follow a step is left out, and a key without effect g
   );
   await parseScenario("systems: [cassandra]\nsettings: { auto_bootstrap: false }", { onNote });
   t.is(notes[0], "priority has no effect on postgres");
-  t.regex(notes[1]!, /^auto_bootstrap has no effect, because no node joins/);
+  t.regex(notes[1]!, /^auto_bootstrap has no effect on cassandra\S*: no node joins/);
 });

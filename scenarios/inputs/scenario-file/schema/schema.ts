@@ -198,6 +198,14 @@ export const caseSchema = {
   required: ["name"],
 };
 
+export const demonstrationSchema = mapping("What compare asks and runs.", {
+  comparedQuestion: text("The question for all databases. Each then has its default settings."),
+  compared: {
+    description: "The name of the case that compare runs, or the keys of a case that only it runs.",
+    anyOf: [text("The name of a case."), mapping("A case.", caseSchema.properties)],
+  },
+});
+
 const template = text("Text with placeholders, such as {longestOutage} or {lost of CASE}.");
 const caseName = text("The name of a case.");
 
@@ -298,6 +306,11 @@ export const scenarioFileSchema = {
       type: "object",
       description: "Labels for metrics and checks.",
       additionalProperties: text("A label."),
+    },
+    demonstration: {
+      description:
+        "The file describes one experiment. Other faults or another workload skip its numeric expectations and expected failures, and compare runs its main case on every database.",
+      anyOf: [{ type: "boolean" }, demonstrationSchema],
     },
     source: text("The publications that the scenario rests on."),
     picture: {

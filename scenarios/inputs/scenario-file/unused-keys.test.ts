@@ -21,8 +21,14 @@ for (const [systems, keys, expected] of [
   [
     "dynamodb",
     "table: { start: new }",
-    "start has no effect, because the table starts in on-demand mode",
+    "start has no effect on dynamodb: the table starts in on-demand mode",
   ],
+  [
+    "cassandra, mongodb",
+    "topology: { replicationFactor: 2 }",
+    "replicationFactor has no effect on mongodb",
+  ],
+  ["cassandra, mongodb", "topology: { leader: b }", "leader has no effect on cassandra"],
 ] as const) {
   test(`a note says that ${expected}`, async (t) => {
     const notes: string[] = [];
@@ -39,7 +45,7 @@ test("a note says that a function has no effect without writes", async (t) => {
     await parseScenario(file, { onNote: (note) => notes.push(note) });
     return notes.join();
   };
-  t.regex(await listNotes("get"), /function has no effect, because no item changes/);
+  t.regex(await listNotes("get"), /function has no effect on dynamodb: no item changes/);
   t.is(await listNotes("put"), "");
 });
 

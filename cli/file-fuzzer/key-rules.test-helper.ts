@@ -44,7 +44,8 @@ const hasRanges = (file: FileData) => hasSystem(file, "dynamodb", "mongodb", ...
 const hasAttribute = (file: FileData) => hasDynamoDb(file) && file.workload.attributes;
 const hasPartialStream = ({ table }: FileData) => /^(keys-only|new-image|old)/.test(table?.stream);
 const isScaled = ({ table }: FileData) => /\.\./.test(JSON.stringify(table ?? {}));
-const hasNoSites = (file: FileData) => listRegions(file).length === 0 && !file.topology.zones;
+const isOneRegion = (file: FileData) => listRegions(file).length === 0;
+const hasNoSites = (file: FileData) => isOneRegion(file) && !file.topology.zones;
 
 const tableRules: Record<string, KeyRule> = {
   table: {
@@ -54,6 +55,7 @@ const tableRules: Record<string, KeyRule> = {
   // A generated file stands alone. The readers of table files have their own tests.
   "table.file": { chance: 0 },
   "table.name": { value: oneOf("Orders") },
+  "table.prefixKeys": { when: (file) => !hasOnlySystems(file, "dynamodb"), value: () => true },
   "table.partitionKey": { value: oneOf("id") },
   "table.sortKey": { chance: 0.25, value: oneOf("day") },
   "table.indexes": { chance: (file) => (hasDynamoDb(file) ? 0.4 : 0.8) },
@@ -156,6 +158,10 @@ const topologyRules: Record<string, KeyRule> = {
     chance: (_, { dataCenters }) => (dataCenters ? 1 : 0.2),
     value: (draw, file) => draw.pick(listRegions(file).length > 0 ? ["20ms", "140ms"] : ["3ms"]),
   },
+  // The oracles expect a network that is fast compared with the timeouts.
+  "topology.roundTripInZone": { when: isOneRegion, value: oneOf("0.1ms", "0.6ms") },
+  "topology.p99Ratio": { when: isOneRegion, value: oneOf(1, 3) },
+  "topology.bandwidth": { when: isOneRegion, value: oneOf("100MB/s", "unlimited") },
   "topology.replicationFactor": {
     when: (file) => hasOnlySystems(file, "cassandra", "dynamo") && listRegions(file).length === 0,
     chance: 0.3,

@@ -62,6 +62,8 @@ export interface DeployedTable extends DescribedTable {
   })[];
   /** The initial number of partitions. By default, it follows from capacity and size. */
   readonly partitions?: number;
+  /** Requests to other databases name the table too, so items have the same names everywhere. */
+  readonly prefixKeys?: true;
   /** The user described no table, so this one is as large as the workload needs. */
   readonly isImplicit?: true;
   /** The workload of a scenario file as flags, from which the table's capacity is planned. */

@@ -101,7 +101,14 @@ function listTableUses(
   { fields, table, actions, layout, loads }: FileSetup,
 ): readonly KeyUse[] {
   const { unsupported = [] } = listed;
-  const { indexes, sortKey, start, function: consumer, ...others } = readTableFields(fields.table);
+  const {
+    indexes,
+    sortKey,
+    prefixKeys,
+    start,
+    function: consumer,
+    ...others
+  } = readTableFields(fields.table);
   const indexKeys = (indexes?.items("a list", Number.POSITIVE_INFINITY) ?? []).flatMap((index) =>
     Object.values(index.fields(indexSchema)),
   );
@@ -115,6 +122,7 @@ function listTableUses(
     ),
     [indexes, deployment ?? !unsupported.includes("indexes")],
     [sortKey, deployment ?? !unsupported.includes("sort keys")],
+    [prefixKeys, listed.name !== "dynamodb"],
     [start, deployment && isProvisioned, deployment && "the table starts in on-demand mode"],
     [consumer, deployment && changesItems, deployment && "no item changes"],
   ];

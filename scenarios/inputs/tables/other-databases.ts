@@ -23,8 +23,10 @@ export interface AdaptedTable {
 
 export const listPortableIndexes = (table: DeployedTable): readonly QueriedIndex[] =>
   listIndexQueries(table).flatMap((index) =>
-    isPortable(index) ? [{ name: index.name, key: index.by }] : [],
+    isPortable(index) ? [{ name: index.name, key: index.by, ...pickTableName(table) }] : [],
   );
+
+const pickTableName = ({ name, prefixKeys }: DeployedTable) => prefixKeys && { table: name };
 
 /**
  * @param system was loaded with the table's portable indexes
@@ -38,10 +40,12 @@ export function adaptTable(
 ): AdaptedTable {
   const { unsupported = [] } = listed;
   const obstacle = findObstacle(system, unsupported, table, workload);
+  // A single replication group has no tables.
+  const named = { ...workload, ...(listed.name !== "dynamodb" && pickTableName(table)) };
   return {
     system,
     workload: withIndexReads(
-      withoutSegments(unsupported.includes("sort keys") ? withoutSortKeys(workload) : workload),
+      withoutSegments(unsupported.includes("sort keys") ? withoutSortKeys(named) : named),
     ),
     lacks: listMissingFeatures(table, workload, listed),
     ...(obstacle !== undefined && { obstacle }),

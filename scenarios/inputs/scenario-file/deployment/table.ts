@@ -39,6 +39,7 @@ export function readTable(entry: Entry, readFile: TableReader | undefined): Depl
   let table: DeployedTable = {
     ...(file === undefined ? defaultTable : loadTable(file, readFile)),
     ...(name && { name: readName(name) }),
+    ...(fields.prefixKeys?.boolean() && { prefixKeys: true }),
     ...(partitionKey && { partitionKey: partitionKey.line() }),
     ...(sortKey && { sortKey: sortKey.line() }),
     ...(stream && { stream: readStreamView(stream) }),

@@ -10,6 +10,7 @@ import { type Duration, seconds } from "../../../../sim/kernel/time.ts";
 import { betweenRegions, region } from "../../../../sim/parts/replication/region.ts";
 import { placementModes, type Topology, transports } from "../../../engine/scenario.ts";
 import { isObject } from "../../parsing.ts";
+import { parseBytes } from "../../workload/quantities.ts";
 import { type Entry, suggest } from "../entry.ts";
 import { limits } from "../limits.ts";
 import {
@@ -107,10 +108,15 @@ export function readTopology(
     ...(hasDataCenters && { regions: Object.fromEntries(names.map((name) => [name, [name]])) }),
     ...(hasDataCenters && !fields.dataCenters && { acrossZones: betweenRegions.near }),
     ...(roundTrip && readDistances(roundTrip, names, hasDataCenters)),
+    ...(fields.roundTripInZone && { withinZone: readOneWayDelay(fields.roundTripInZone) }),
+    ...(fields.bandwidth && { bandwidth: readBandwidth(fields.bandwidth) }),
   };
+  const linkKey = fields.roundTripInZone ?? fields.p99Ratio ?? fields.bandwidth;
+  if (hasDataCenters)
+    linkKey?.fail(`${linkKey.key} applies only to the zones of one Region`, "key");
   const routers = { count: fields.routers, areCold: fields.coldRouters };
   return {
-    topology,
+    topology: applyP99Ratio(topology, fields.p99Ratio),
     zones,
     hasDataCenters,
     entry: zoneList,
@@ -240,4 +246,28 @@ function readOneWayDelay(entry: Entry): Distribution {
   const median = Math.round(roundTrip / 2);
   const spread = Math.min(median, Math.max(400, Math.round(median / 10)));
   return lognormal({ median: median as Duration, p99: (median + spread) as Duration });
+}
+
+function applyP99Ratio(topology: Topology, entry: Entry | undefined): Topology {
+  if (entry === undefined) return topology;
+  const ratio = entry.number(topologySchema.properties.p99Ratio);
+  const apply = (delay: Distribution) =>
+    "median" in delay
+      ? lognormal({ median: delay.median, p99: Math.round(delay.median * ratio) as Duration })
+      : delay;
+  const pairs = Object.entries(topology.pairs ?? {}).map(([pair, delay]) => [pair, apply(delay)]);
+  return {
+    ...topology,
+    withinZone: apply(topology.withinZone),
+    acrossZones: apply(topology.acrossZones),
+    ...(topology.pairs && { pairs: Object.fromEntries(pairs) }),
+  };
+}
+
+/** Returns bytes per second, or 0 if a message's size does not affect its delay. */
+function readBandwidth(entry: Entry): number {
+  const expectation = "a bandwidth such as 100MB/s, or unlimited";
+  const text = entry.string(expectation);
+  if (text === "unlimited") return 0;
+  return (text.endsWith("/s") && parseBytes(text.slice(0, -2))) || entry.expected(expectation);
 }

@@ -27,6 +27,58 @@ faults: [{ at: 23s, clog: [west, [north, east]], for: 2s }]`,
   t.deepEqual(run!.failures, []);
 });
 
+/** Returns the durations of a MongoDB client's reads, which never leave its zone. */
+async function timeLocalReads(links: string, workload = "") {
+  const [run] = await runEachSystem(`systems: [mongodb:local]
+settings: { membersPerShard: 1 }
+topology: { zones: [a], ${links} }
+workload: { rate: 20/s, writes: 0%, items: 100, ${workload} }
+duration: 1s
+ending: { settle: 0s }`);
+  const times = run!.attempts.map(({ invoked, completed }) => completed! - invoked);
+  return { min: Math.min(...times), max: Math.max(...times) };
+}
+
+test("roundTripInZone and p99Ratio set the delay of messages and its spread", async (t) => {
+  const near = await timeLocalReads("roundTripInZone: 10ms, p99Ratio: 1");
+  const far = await timeLocalReads("roundTripInZone: 20ms, p99Ratio: 1");
+  const spread = await timeLocalReads("roundTripInZone: 10ms, p99Ratio: 10");
+  t.true(near.min >= 10_000 && far.min >= near.min + 10_000);
+  t.true(near.max - near.min < 2_000);
+  t.true(spread.max - spread.min > 10_000);
+});
+
+test("bandwidth delays a large response", async (t) => {
+  const slow = await timeLocalReads("bandwidth: 10MB/s", "itemBytes: 100KB");
+  const fast = await timeLocalReads("bandwidth: unlimited", "itemBytes: 100KB");
+  t.true(slow.min > 9_000 && fast.min < 3_000);
+});
+
+test("invalid keys of links are rejected", async (t) => {
+  for (const [topology, message] of [
+    ["bandwidth: 100MB", /expected a bandwidth such as 100MB\/s/],
+    ["bandwidth: 0MB/s", /expected a bandwidth such as 100MB\/s/],
+    ["p99Ratio: 0.5", /invalid p99Ratio 0.5/],
+    ["regions: [east, west], p99Ratio: 2", /p99Ratio applies only to the zones of one Region/],
+  ] as const)
+    await t.throwsAsync(parseScenario(`systems: [mongodb]\ntopology: { ${topology} }`), {
+      message,
+    });
+});
+
+test("prefixKeys puts the table's name before the keys of another database", async (t) => {
+  const listKeys = async (prefixKeys: boolean) => {
+    const [run] = await runEachSystem(`systems: [postgres]
+table: { name: orders, prefixKeys: ${prefixKeys} }
+workload: { rate: 20/s, keys: 1 }
+duration: 1s`);
+    t.deepEqual(run!.failures, []);
+    return [...new Set(run!.attempts.map(({ key }) => key))];
+  };
+  t.deepEqual(await listKeys(false), ["key-0"]);
+  t.deepEqual(await listKeys(true), ["orders/key-0"]);
+});
+
 test("a client gets its first response after a power loss", async (t) => {
   const runs = await runEachSystem(`systems: [postgresql:local, mysql, mongodb, cassandra, dynamo]
 workload: { rate: [30/s:2s, 0/s:38s, 30/s] }

@@ -10,6 +10,7 @@ import { limits } from "../limits.ts";
 import { endingSchema, randomFaultsSchema } from "../run-options.ts";
 import { expectSchema } from "./expect-schema.ts";
 import { faultDefinitions, faultSchema, operationSchemas } from "./fault-schema.ts";
+import { linkSchemas } from "./link-schema.ts";
 import { boundsDefinitions } from "./metric-schema.ts";
 import { duration, integer, mapping, oneOrMore, reference, text, toggle } from "./schema-parts.ts";
 import { indexSchema, tableActionSchemas, tableSchema } from "./table-schema.ts";
@@ -88,6 +89,7 @@ export const topologySchema = {
         "Round-trip time between any two zones, or by pair, as in {east/west: 60ms, default: 20ms}. Default 0.8ms for zones and 75ms for Regions. Required for data centers.",
       anyOf: [roundTrip, { type: "object", additionalProperties: roundTrip }],
     },
+    ...linkSchemas,
     replicationFactor: integer(
       "Cassandra and Dynamo: replicas of each key. For Cassandra, in each data center.",
       1,

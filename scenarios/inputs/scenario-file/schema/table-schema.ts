@@ -56,6 +56,7 @@ export const maxIndexes = { global: 20, local: 5 } as const;
 export const inlineTableSchema = mapping("A table, or changes to the one in a file.", {
   file: text("A table file, relative to this one. FILE#NAME selects one of its tables."),
   name: name("The name of the table. Default my-table."),
+  prefixKeys: toggle("Whether other databases name an item TABLE/KEY, as DynamoDB does."),
   partitionKey: text("The partition key attribute. Default pk."),
   sortKey: text("The sort key attribute."),
   indexes: { type: "array", description: "GSIs and LSIs.", items: reference("index") },

@@ -166,6 +166,8 @@ export interface Scenario {
     readonly triggered?: "never" | "also" | "only";
     /** The faults that are timed by the clock drop or delay messages between servers, among restarts. */
     readonly messageFaults?: MessageFaultForm;
+    /** `intensity` is a rate, so a seed may draw no fault. By default, such a seed draws again. */
+    readonly isRate?: boolean;
   } & Pick<ScheduleOptions, "kinds" | "dense" | "timing" | "tail" | "wildClocks" | "destructive">;
   /** @deprecated Use `randomFaults`. */
   readonly swarm?: NonNullable<Scenario["randomFaults"]>;
@@ -174,6 +176,8 @@ export interface Scenario {
    * during the run.
    */
   readonly priorities?: number;
+  /** The cases that get the same random faults. Defaults to `cases`; see `selectCase`. */
+  readonly faultPeers?: readonly Case[];
   /** Set by a guided search: how many of `faults` it chose. They count as random faults. */
   readonly guidedFaults?: number;
   /** Length of the workload. Afterward, faults end, machines restart and the system settles. */
@@ -243,6 +247,13 @@ export function mapScenario(scenario: Scenario, transform: (each: Scenario) => S
     generate: (seed, changes) => transform(readScenario(generate(seed, changes))),
   };
 }
+
+/** Returns the scenario with only one case, which keeps its random faults. */
+export const selectCase = (scenario: Scenario, chosen: Case): Scenario => ({
+  ...scenario,
+  faultPeers: scenario.faultPeers ?? scenario.cases,
+  cases: [chosen],
+});
 
 /** Returns the scenario with the case's own topology and ending in place of the shared ones. */
 export function withCaseSetup(scenario: Scenario, scenarioCase: CaseSetup): Scenario {

@@ -3,6 +3,7 @@ import { Ajv } from "ajv";
 import test from "ava";
 import { parse } from "yaml";
 import { scenarioFiles } from "../baselines/scenario-names.test-helper.ts";
+import type { Case, Scenario } from "../engine/scenario.ts";
 import { parseScenario } from "../inputs/scenario-file/scenario-file.ts";
 import { table as aliases } from "./generated/tables/case-aliases.generated.ts";
 
@@ -47,15 +48,15 @@ test("what the file gives all cases stays on the scenario, where a program can r
 });
 
 /** Everything but names and presentation. Functions count by their position. */
-function describeCompiled({ cases, compared, ...scenario }) {
+function describeCompiled({ cases, compared, ...scenario }: Scenario) {
   const { name, topic, claims, figures, lead, answer, source, file, ...shared } = scenario;
-  const describeCase = ({ name, system, expect, ...setup }) => ({
+  const describeCase = ({ name, system, expect, ...setup }: Case) => ({
     ...setup,
     system: [system.name, system.settings],
     expect: expect.map(({ property, ...each }) => ({ ...each, statement: property.statement })),
   });
   const all = [...cases, ...(compared ? [compared] : [])].map(describeCase);
-  return JSON.parse(JSON.stringify({ ...shared, all, hash: file.hash, seeds: file.hasSeeds }));
+  return JSON.parse(JSON.stringify({ ...shared, all, hash: file!.hash, seeds: file!.hasSeeds }));
 }
 
 // Every command starts from the compiled scenario, so equal scenarios give equal results.

@@ -252,7 +252,7 @@ test("the random stream of an address continues when it is rehosted, instead of 
 test("the number of addresses in a run is limited by the trace format", (t) => {
   const babbler = createTestRole({
     start: (effects) => {
-      for (let n = 0; n < 65_535; n++) effects.send(address(`nobody-${n}`), { kind: "word" });
+      for (let n = 0; n < 65_535; n++) effects.send(address(`nobody-${n}`), { kind: "ping" });
     },
   });
   t.throws(() => simulateHosting({ a: babbler }, 1), {

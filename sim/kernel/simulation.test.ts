@@ -194,10 +194,10 @@ test("a role handles an injected message as its next event", (t) => {
   });
   const simulation = simulate({ a: hears });
   simulation.runUntil(at(ms(5)));
-  simulation.tell(address("a"), { kind: "word", n: 1 } as AnyMessage);
+  simulation.tell(address("a"), { kind: "ping", n: 1 } as AnyMessage);
   simulation.runUntil(at(ms(5)));
   t.deepEqual(simulation.world.at(address("a"), hears)?.state, [1, ms(5)]);
-  t.throws(() => simulation.tell(address("z"), { kind: "word" }), {
+  t.throws(() => simulation.tell(address("z"), { kind: "ping" }), {
     instanceOf: RangeError,
     message: 'cannot deliver the message: no role has address "z"',
   });

@@ -1,11 +1,11 @@
 import test from "ava";
-import { clockwork, diary, machine } from "../clockwork.test-helper.ts";
+import { createDiskWriter, createPeriodicSender, machine } from "../fault-fixtures.test-helper.ts";
 import { constant } from "../random/distribution.ts";
 import { fault, readEventLogs, simulate } from "../sketch.test-helper.ts";
 import { at, ms } from "../time.ts";
 
 test("a slow-disk fault multiplies latency until the fault ends", (t) => {
-  const role = diary();
+  const role = createDiskWriter();
   const slow = fault(
     0,
     15,
@@ -13,15 +13,18 @@ test("a slow-disk fault multiplies latency until the fault ends", (t) => {
     (world) => world.slowDisk(machine, 1),
   );
   const flush = constant(ms(2));
-  const simulation = simulate({ a: clockwork(), b: role }, { faults: [slow], machine: { flush } });
+  const simulation = simulate(
+    { a: createPeriodicSender(), b: role },
+    { faults: [slow], machine: { flush } },
+  );
   simulation.runUntil(at(ms(25)));
   t.deepEqual(readEventLogs(simulation, role), [
-    ["10 word 1", "16 persisted word 1", "20 word 2", "22 persisted word 2"],
+    ["10 ping 1", "16 persisted ping 1", "20 ping 2", "22 persisted ping 2"],
   ]);
 });
 
 test("a torn write is reported as torn after the restart", (t) => {
-  const role = diary();
+  const role = createDiskWriter();
   const tear = fault(
     11,
     15,
@@ -32,13 +35,16 @@ test("a torn write is reported as torn after the restart", (t) => {
     (world) => world.restart(machine),
   );
   const flush = constant(ms(5));
-  const simulation = simulate({ a: clockwork(), b: role }, { faults: [tear], machine: { flush } });
+  const simulation = simulate(
+    { a: createPeriodicSender(), b: role },
+    { faults: [tear], machine: { flush } },
+  );
   simulation.runUntil(at(ms(16)));
   t.deepEqual(readEventLogs(simulation, role), [["torn 1"]]);
 });
 
 test("a wiped machine restarts with an empty disk", (t) => {
-  const role = diary();
+  const role = createDiskWriter();
   const wiped = fault(
     15,
     20,
@@ -48,7 +54,7 @@ test("a wiped machine restarts with an empty disk", (t) => {
     },
     (world) => world.restart(machine),
   );
-  const simulation = simulate({ a: clockwork(), b: role }, { faults: [wiped] });
+  const simulation = simulate({ a: createPeriodicSender(), b: role }, { faults: [wiped] });
   simulation.runUntil(at(ms(20)));
   t.deepEqual(
     simulation.world.instancesOf(role).map(({ disk }) => disk),

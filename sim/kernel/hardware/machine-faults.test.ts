@@ -1,6 +1,12 @@
 import test from "ava";
-import { clockwork, crashed, diary, machine, paused } from "../clockwork.test-helper.ts";
 import type { Fault, FaultActions } from "../fault.ts";
+import {
+  crashed,
+  createDiskWriter,
+  createPeriodicSender,
+  machine,
+  paused,
+} from "../fault-fixtures.test-helper.ts";
 import { constant } from "../random/distribution.ts";
 import {
   createFilterFault,
@@ -12,15 +18,22 @@ import {
 import { at, ms, seconds } from "../time.ts";
 
 test("a crashed machine receives no messages and restarts with only its disk contents", (t) => {
-  const role = diary();
+  const role = createDiskWriter();
   const flush = constant(ms(1));
   const faults = [crashed(25, 45)];
-  const simulation = simulate({ a: clockwork(), b: role }, { faults, machine: { flush } });
+  const simulation = simulate(
+    { a: createPeriodicSender(), b: role },
+    { faults, machine: { flush } },
+  );
   simulation.runUntil(at(ms(30)));
-  t.deepEqual(readEventLogs(simulation, role), [], "nobody is there while it is down");
+  t.deepEqual(
+    readEventLogs(simulation, role),
+    [],
+    "the role does not exist while the machine is down",
+  );
   simulation.runUntil(at(ms(51)));
   t.deepEqual(readEventLogs(simulation, role), [
-    ["found 1", "found 2", "50 word 5", "51 persisted word 5"],
+    ["found 1", "found 2", "50 ping 5", "51 persisted ping 5"],
   ]);
   t.is(simulation.world.instancesOf(role)[0]?.starts, 2);
   t.is(simulation.world.traffic().dropped, 2);
@@ -30,9 +43,9 @@ test("a message sent before a restart is not delivered after it", (t) => {
   const role = listener();
   const network = { withinZone: constant(ms(20)), acrossZones: constant(ms(20)) };
   const faults = [crashed(10, 12)];
-  const simulation = simulate({ a: clockwork(), b: role }, { faults, network });
+  const simulation = simulate({ a: createPeriodicSender(), b: role }, { faults, network });
   simulation.runUntil(at(ms(40)));
-  t.deepEqual(readEventLogs(simulation, role), [["39 word 2"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["39 ping 2"]]);
 });
 
 test("a crash drops timers", (t) => {
@@ -42,18 +55,21 @@ test("a crash drops timers", (t) => {
       return [];
     },
   });
-  const simulation = simulate({ a: clockwork(), b: role }, { faults: [crashed(12, 14)] });
+  const simulation = simulate(
+    { a: createPeriodicSender(), b: role },
+    { faults: [crashed(12, 14)] },
+  );
   simulation.runUntil(at(ms(45)));
   const timers = readEventLogs(simulation, role)[0]?.filter((line) => line.includes("timer"));
-  t.deepEqual(timers, ["44 timer alarm"], "the second start's, not the first's");
+  t.deepEqual(timers, ["44 timer alarm"], "only the timer set after the restart fires");
 });
 
 test("with overlapping crashes, a machine restarts when the last one ends", (t) => {
   const role = listener();
   const faults = [crashed(5, 25), crashed(15, 45)];
-  const simulation = simulate({ a: clockwork(), b: role }, { faults });
+  const simulation = simulate({ a: createPeriodicSender(), b: role }, { faults });
   simulation.runUntil(at(ms(61)));
-  t.deepEqual(readEventLogs(simulation, role), [["50 word 5", "60 word 6"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["50 ping 5", "60 ping 6"]]);
 });
 
 test("drift affects timers, including pending ones, but a clock jump does not", (t) => {
@@ -63,22 +79,22 @@ test("drift affects timers, including pending ones, but a clock jump does not", 
       return [];
     },
   });
-  const ends = (begin: (world: FaultActions) => void): number => {
+  const measureTimer = (begin: (world: FaultActions) => void): number => {
     const simulation = simulate({ b: role }, { faults: [fault(50, 1_000, begin)] });
     while (readEventLogs(simulation, role)[0]?.length !== 1) simulation.step();
     return simulation.now / 1_000;
   };
   t.is(
-    ends((world) => world.driftClock(machine, -500_000)),
+    measureTimer((world) => world.driftClock(machine, -500_000)),
     150,
-    "half as fast for 50 ms of it",
+    "the last 50 ms take twice as long",
   );
   t.is(
-    ends((world) => world.driftClock(machine, 1_000_000)),
+    measureTimer((world) => world.driftClock(machine, 1_000_000)),
     75,
   );
   t.is(
-    ends((world) => world.jumpClock(machine, ms(-30))),
+    measureTimer((world) => world.jumpClock(machine, ms(-30))),
     100,
   );
 });
@@ -89,13 +105,13 @@ test("endFaults ends active faults and cancels future ones", (t) => {
     verdict.drop = true;
   });
   const faults = [crashed(5, 5_000), paused(8, 5_000), dropping, crashed(100, 200)];
-  const simulation = simulate({ a: clockwork(), b: role }, { faults });
+  const simulation = simulate({ a: createPeriodicSender(), b: role }, { faults });
   simulation.runUntil(at(ms(31)));
   simulation.endFaults();
   simulation.runUntil(at(seconds(6)));
   const lines = readEventLogs(simulation, role)[0]!;
-  t.is(lines[0], "40 word 4");
-  t.is(lines.length, 597, "and never again interrupted");
+  t.is(lines[0], "40 ping 4");
+  t.is(lines.length, 597, "every later message arrives");
 });
 
 test("a crash before the first start delays it", (t) => {

@@ -19,7 +19,7 @@ const numbers = (count: number): number[] => Array.from({ length: count }, (_, n
 const burst = (count: number, bytes = 0) =>
   createTestRole({
     start: (effects) => {
-      for (const n of numbers(count)) effects.send(b, { kind: "word", n }, bytes);
+      for (const n of numbers(count)) effects.send(b, { kind: "ping", n }, bytes);
     },
   });
 
@@ -32,7 +32,7 @@ test("a message arrives after the delay of its link", (t) => {
   const role = listener();
   const simulation = simulate({ a: burst(1), b: role });
   simulation.runUntil(at(seconds(1)));
-  t.deepEqual(readEventLogs(simulation, role), [["1 word 0"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["1 ping 0"]]);
 });
 
 test("each pair of zones has its own delay, in each direction", (t) => {
@@ -54,7 +54,7 @@ test("messages on one link are delivered in order", (t) => {
   const role = listener();
   const simulation = simulate({ a: burst(200), b: role }, { network: jittery });
   simulation.runUntil(at(seconds(1)));
-  const order = readEventLogs(simulation, role)[0]!.map((line) => line.split(" word ")[1]);
+  const order = readEventLogs(simulation, role)[0]!.map((line) => line.split(" ping ")[1]);
   t.deepEqual(order, numbers(200).map(String));
 });
 
@@ -66,7 +66,7 @@ test("a fault can reorder messages on one link", (t) => {
   const options = { network: jittery, faults: [reordering] };
   const simulation = simulate({ a: burst(200), b: role }, options);
   simulation.runUntil(at(seconds(1)));
-  const order = readEventLogs(simulation, role)[0]!.map((line) => Number(line.split(" word ")[1]));
+  const order = readEventLogs(simulation, role)[0]!.map((line) => Number(line.split(" ping ")[1]));
   t.notDeepEqual(order, numbers(200));
   t.deepEqual(
     order.toSorted((x, y) => x - y),
@@ -80,7 +80,7 @@ test("messages are transmitted one at a time at the link's bandwidth", (t) => {
   const network = { ...jittery, acrossZones: constant(ms(1)), bandwidth: 1_000_000 };
   const simulation = simulate({ a: burst(3, 10_000), b: role }, { network });
   simulation.runUntil(at(seconds(1)));
-  t.deepEqual(readEventLogs(simulation, role), [["11 word 0", "21 word 1", "31 word 2"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["11 ping 0", "21 ping 1", "31 ping 2"]]);
 });
 
 test("a message within one machine has no delay and bypasses faults", (t) => {
@@ -102,14 +102,14 @@ test("a message within one machine has no delay and bypasses faults", (t) => {
     faults: [dropping],
   });
   simulation.runUntil(at(seconds(1)));
-  t.deepEqual(readEventLogs(simulation, role), [["0 word 0"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["0 ping 0"]]);
 });
 
 test("dropping a message does not change the delay of other messages", (t) => {
   const sparse = createTestRole({
     start: (effects) => effects.setTimer("next", ms(100), ms(100)),
     handle: (_, _event, effects) => {
-      effects.send(b, { kind: "word" });
+      effects.send(b, { kind: "ping" });
       effects.setTimer("next", ms(100), ms(100));
     },
   });
@@ -135,14 +135,14 @@ test("overlapping faults add their delays and duplicates", (t) => {
   });
   const simulation = simulate({ a: burst(1), b: role }, { faults: [slow, slow] });
   simulation.runUntil(at(seconds(1)));
-  t.deepEqual(readEventLogs(simulation, role), [["21 word 0", "21 word 0", "21 word 0"]]);
+  t.deepEqual(readEventLogs(simulation, role), [["21 ping 0", "21 ping 0", "21 ping 0"]]);
 });
 
 test("every sent or duplicated message is delivered, dropped or in flight", (t) => {
   const chatter = createTestRole({
     start: (effects, _disk, self) => {
       const peer = self === "a" ? b : address("a");
-      for (const n of numbers(20)) effects.send(peer, { kind: "word", n });
+      for (const n of numbers(20)) effects.send(peer, { kind: "ping", n });
     },
     handle: (_, event, effects) => {
       if (event.kind === "message") effects.send(event.from, event.message as TestMessage);
@@ -164,7 +164,7 @@ test("every sent or duplicated message is delivered, dropped or in flight", (t) 
 });
 
 test("sending to an unknown address is reported as a bug in the sender", (t) => {
-  const lost = createTestRole({ start: (effects) => effects.send(address("x"), { kind: "word" }) });
+  const lost = createTestRole({ start: (effects) => effects.send(address("x"), { kind: "ping" }) });
   const error = t.throws(() => simulate({ a: lost }).runUntil(at(ms(1))));
   t.is(error?.message, 'a sent a message to "x", but no role has that address');
 });

@@ -116,7 +116,7 @@ const createPersistingRole = (acksEarly: boolean): ToyRole => ({
   start: (_self, _setup, { records }) => ({ kept: records.length }),
   handle(state, event, effects) {
     if (event.kind === "message") {
-      effects.persist({ kind: "word" });
+      effects.persist({ kind: "ping" });
       if (acksEarly) effects.send(outside, { kind: "kept" });
     } else if (event.kind === "persisted") {
       state.kept = (state.kept as number) + 1;

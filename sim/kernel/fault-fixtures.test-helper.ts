@@ -13,18 +13,18 @@ import {
 import { ms } from "./time.ts";
 
 const b = address("b");
-/** The machine of role b, the receiver of `clockwork`'s messages. */
+/** The machine of role b, the receiver of `createPeriodicSender`'s messages. */
 export const machine = "on-b";
 
 /** Sends b a numbered message every 10 ms. The first is sent at 9 ms and arrives at 10 ms. */
-export const clockwork = () =>
+export const createPeriodicSender = () =>
   createTestRole({
     start: (effects) => {
       effects.setTimer("next", ms(9), ms(9));
       return { n: 0 };
     },
     handle: (state, _event, effects) => {
-      effects.send(b, { kind: "word", n: ++state.n });
+      effects.send(b, { kind: "ping", n: ++state.n });
       effects.setTimer("next", ms(10), ms(10));
     },
   });
@@ -48,7 +48,7 @@ export const paused = (from: number, until: number) =>
   );
 
 /** A role that writes every message it receives to disk, and recovers them on start. */
-export const diary = () =>
+export const createDiskWriter = () =>
   listener({
     start: (_effects, { records, torn }) => [
       ...records.map((record) => `found ${record.n}`),

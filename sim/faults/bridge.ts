@@ -4,7 +4,7 @@ import { formatFaultInterval, formatGroups, summarizePartition } from "./fault-f
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { type Between, type Place, placeField, sidesField } from "./field.ts";
 import { findDuplicatePlace, findGroupIndex, targetPlaces } from "./link.ts";
-import { type FaultKind, parseFaultSpec } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Bridge {
   readonly kind: "bridge";
@@ -35,11 +35,11 @@ export function bridgeFault(spec: Bridge): Fault {
   const groups = [...spec.sides, [spec.bridge]];
   return {
     ...targetPlaces(spec, groups.flat(), `${formatGroups(spec.sides)}, over ${spec.bridge}`),
-    filter(from, to, verdict) {
+    filter(from, to, delivery) {
       const [one, other] = [findGroupIndex(from, groups), findGroupIndex(to, groups)];
       // Groups 0 and 1 are the two sides, and group 2 is the bridge.
       const across = (one === 0 && other === 1) || (one === 1 && other === 0);
-      if (across) verdict.drop = true;
+      if (across) delivery.drop = true;
     },
   };
 }
@@ -47,9 +47,9 @@ export function bridgeFault(spec: Bridge): Fault {
 export const describeBridge = (spec: Bridge): string =>
   `partial partition ${formatGroups(spec.sides)}, bridged by ${spec.bridge}, ${formatFaultInterval(spec)}`;
 
-export const bridgeKind: FaultKind<Bridge> = {
+export const bridgeKind = defineFaultKind<Bridge>({
   kind: "bridge",
-  does:
+  description:
     "A partial network partition: messages between the two sides are lost, but the bridge can reach both. A " +
     "machine named as the bridge does not belong to its zone's side.",
   source: "Jepsen bridge; partial partitions of Alquraan et al., OSDI '18",
@@ -58,7 +58,7 @@ export const bridgeKind: FaultKind<Bridge> = {
     bridge: placeField("the machine or zone that can reach both sides"),
     ...intervalFields,
   },
-  clash: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec),
+  validate: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec),
   create: bridgeFault,
   family: "cut",
   label: "partial network partition",
@@ -66,4 +66,4 @@ export const bridgeKind: FaultKind<Bridge> = {
   describe: describeBridge,
   summarize: (spec, name) =>
     `${summarizePartition(spec.sides, name)}, but ${name(spec.bridge)} could reach both sides`,
-};
+});

@@ -4,7 +4,7 @@ import { trackActiveFaults } from "./active-faults.ts";
 import { formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { driftRateField, machineField } from "./field.ts";
-import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
 export interface ClockDrift {
   readonly kind: "clock-drift";
@@ -45,9 +45,9 @@ const formatDrift = (partsPerMillion: number): string =>
 export const describeClockDrift = (spec: ClockDrift): string =>
   `the clock of ${spec.machine} ${formatDrift(spec.partsPerMillion)} ${formatFaultInterval(spec)}`;
 
-export const clockDriftKind: FaultKind<ClockDrift> = {
+export const clockDriftKind = defineFaultKind<ClockDrift>({
   kind: "clock-drift",
-  does:
+  description:
     "The machine's clock gains this many µs per second, or loses them if the value is negative. Overlapping drifts " +
     "add up. When the fault ends, the clock runs at the correct rate again but keeps its accumulated error.",
   source: "Jepsen with libfaketime, rate factor; FoundationDB timer(), up to 0.1 s ahead",
@@ -56,7 +56,7 @@ export const clockDriftKind: FaultKind<ClockDrift> = {
     partsPerMillion: driftRateField("the drift rate; 10000 is 1% fast"),
     ...intervalFields,
   },
-  clash: checkInterval,
+  validate: checkInterval,
   create: clockDriftFault,
   family: "clock",
   label: "clock drift",
@@ -64,4 +64,4 @@ export const clockDriftKind: FaultKind<ClockDrift> = {
   describe: describeClockDrift,
   summarize: ({ machine, partsPerMillion }, name) =>
     `the ${inflect(name, "clock")} of ${name(machine)} ran ${formatDrift(partsPerMillion)}`,
-};
+});

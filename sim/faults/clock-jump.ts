@@ -2,7 +2,7 @@ import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
 import { formatClockStep, formatExactDuration, inflect } from "./fault-formatting.ts";
 import { clockStepField, instantField, machineField } from "./field.ts";
-import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
 /** A clock jump is instantaneous, so it has no `until`. */
 export interface ClockJump {
@@ -28,9 +28,9 @@ export const clockJumpFault = (spec: ClockJump): Fault => ({
 export const describeClockJump = (spec: ClockJump): string =>
   `the clock of ${spec.machine} jumps ${formatClockStep(spec.by)} at ${formatExactDuration(spec.from)}`;
 
-export const clockJumpKind: FaultKind<ClockJump> = {
+export const clockJumpKind = defineFaultKind<ClockJump>({
   kind: "clock-jump",
-  does:
+  description:
     "The machine's clock jumps once, forward or (if the value is negative) backward, and is not reset, " +
     "as when a time service corrects it.",
   source: "Jepsen clock bump, about 11 ms to 288 s either way",
@@ -46,4 +46,4 @@ export const clockJumpKind: FaultKind<ClockJump> = {
   describe: describeClockJump,
   summarize: ({ machine, by }, name) =>
     `the ${inflect(name, "clock")} of ${name(machine)} jumped ${by > 0 ? "forward" : "back"} by ${formatExactDuration(Math.abs(by) as Duration)}`,
-};
+});

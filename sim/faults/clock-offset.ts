@@ -3,7 +3,7 @@ import type { Duration } from "../kernel/time.ts";
 import { formatExactDuration, formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { clockStepField, machineField } from "./field.ts";
-import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
 export interface ClockOffset {
   readonly kind: "clock-offset";
@@ -33,9 +33,9 @@ const formatOffset = (by: Duration): string =>
 export const describeClockOffset = (spec: ClockOffset): string =>
   `the clock of ${spec.machine} ${formatOffset(spec.by)} ${formatFaultInterval(spec)}`;
 
-export const clockOffsetKind: FaultKind<ClockOffset> = {
+export const clockOffsetKind = defineFaultKind<ClockOffset>({
   kind: "clock-offset",
-  does:
+  description:
     "The machine's clock is ahead by this amount, or behind if the value is negative. It jumps when the fault " +
     "starts and jumps back when it ends. Overlapping offsets add up.",
   source: "Jepsen clock bump and reset, about 11 ms to 288 s",
@@ -44,7 +44,7 @@ export const clockOffsetKind: FaultKind<ClockOffset> = {
     by: clockStepField("how far the clock is ahead; negative is behind"),
     ...intervalFields,
   },
-  clash: checkInterval,
+  validate: checkInterval,
   create: clockOffsetFault,
   family: "clock",
   label: "clock offset",
@@ -52,4 +52,4 @@ export const clockOffsetKind: FaultKind<ClockOffset> = {
   describe: describeClockOffset,
   summarize: ({ machine, by }, name) =>
     `the ${inflect(name, "clock")} of ${name(machine)} ${inflect(name, "was", "were")} ${formatOffset(by)}`,
-};
+});

@@ -8,7 +8,7 @@ import {
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { type Between, between, fractionField } from "./field.ts";
 import { drawFaultChance, isOnLinks, targetLinks } from "./link.ts";
-import { type FaultKind, parseFaultSpec } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface ConnectionReset {
   readonly kind: "connection-reset";
@@ -29,18 +29,19 @@ export const connectionReset = (
 
 export const connectionResetFault = (spec: ConnectionReset): Fault => ({
   ...targetLinks(spec),
-  filter(from, to, verdict, random) {
+  filter(from, to, delivery, random) {
     if (isOnLinks(spec.between, from, to) && drawFaultChance(spec.share, random))
-      verdict.reset = true;
+      delivery.reset = true;
   },
 });
 
 export const describeConnectionReset = (spec: ConnectionReset): string =>
   `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between)} reset their connection ${formatFaultInterval(spec)}`;
 
-export const connectionResetKind: FaultKind<ConnectionReset> = {
+export const connectionResetKind = defineFaultKind<ConnectionReset>({
   kind: "connection-reset",
-  does: "Each message breaks its connection with this probability. Both ends are notified, and the messages in flight are lost. A datagram is only lost.",
+  description:
+    "Each message breaks its connection with this probability. Both ends are notified, and the messages in flight are lost. A datagram is only lost.",
   source: "Toxiproxy `reset_peer`; FoundationDB's random connection failures",
   fields: {
     share: fractionField("the fraction of messages that break their connection", {
@@ -50,7 +51,7 @@ export const connectionResetKind: FaultKind<ConnectionReset> = {
     between,
     ...intervalFields,
   },
-  clash: checkInterval,
+  validate: checkInterval,
   create: connectionResetFault,
   family: "packet",
   label: "period of connection resets",
@@ -58,4 +59,4 @@ export const connectionResetKind: FaultKind<ConnectionReset> = {
   describe: describeConnectionReset,
   summarize: (spec, name) =>
     `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between, name)} reset their connection`,
-};
+});

@@ -3,7 +3,7 @@ import type { Duration } from "../kernel/time.ts";
 import { formatFaultInterval } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
-import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
 export interface Crash {
   readonly kind: "crash";
@@ -28,18 +28,18 @@ export const crashFault = (spec: Crash): Fault => ({
 export const describeCrash = (spec: Crash): string =>
   `${spec.machine} down ${formatFaultInterval(spec)}`;
 
-export const crashKind: FaultKind<Crash> = {
+export const crashKind = defineFaultKind<Crash>({
   kind: "crash",
-  does:
+  description:
     "The machine loses power and becomes silent. Its in-memory state is lost, and only a prefix of its unflushed disk " +
     "writes survives. When the fault ends, the machine restarts from its disk.",
   source: "VOPR replica crash; FoundationDB KillInstantly",
   fields: { machine: machineField("the machine that crashes"), ...intervalFields },
-  clash: checkInterval,
+  validate: checkInterval,
   create: crashFault,
   family: "kill",
   label: "crash",
   pluralLabel: "crashes",
   describe: describeCrash,
   summarize: ({ machine }, name) => `${name(machine)} crashed`,
-};
+});

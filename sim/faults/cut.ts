@@ -9,7 +9,7 @@ import {
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { groupsField, type Place } from "./field.ts";
 import { findDuplicatePlace, findGroupIndex, targetPlaces } from "./link.ts";
-import { type FaultKind, parseFaultSpec } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Cut {
   readonly kind: "cut";
@@ -40,12 +40,12 @@ export const cut = (options: Omit<Cut, "kind">): Cut => parseFaultSpec(cutKind, 
 
 export const cutFault = (spec: Cut): Fault => ({
   ...targetPlaces(spec, spec.groups.flat(), formatGroups(spec.groups)),
-  filter(from, to, verdict) {
+  filter(from, to, delivery) {
     const senderGroup = findGroupIndex(from, spec.groups);
     const receiverGroup = findGroupIndex(to, spec.groups);
     // An index of -1 means that the machine is in no group.
     if (senderGroup !== -1 && receiverGroup !== -1 && senderGroup !== receiverGroup)
-      verdict.drop = true;
+      delivery.drop = true;
   },
 });
 
@@ -62,9 +62,9 @@ function summarizeCut({ groups }: Cut, name: NamePlaces): string {
   return `${name(...side)} ${verb} isolated${side.length > 1 ? " from all other machines" : ""}`;
 }
 
-export const cutKind: FaultKind<Cut> = {
+export const cutKind = defineFaultKind<Cut>({
   kind: "cut",
-  does:
+  description:
     "A network partition: packets between different groups are lost, and connections stall. Messages within a group, or to and from a machine " +
     "in no group, are delivered. A machine that is listed by name overrides the group of its zone.",
   source:
@@ -73,11 +73,11 @@ export const cutKind: FaultKind<Cut> = {
     groups: groupsField("the groups of machines or zones that can still communicate internally"),
     ...intervalFields,
   },
-  clash: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec.groups),
+  validate: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec.groups),
   create: cutFault,
   family: "cut",
   label: "network partition",
   pluralLabel: "network partitions",
   describe: describeCut,
   summarize: summarizeCut,
-};
+});

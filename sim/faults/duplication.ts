@@ -9,7 +9,7 @@ import {
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { type Between, between, durationField, fractionField } from "./field.ts";
 import { drawFaultChance, isOnLinks, targetLinks } from "./link.ts";
-import { type FaultKind, parseFaultSpec } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Duplication {
   readonly kind: "duplication";
@@ -31,19 +31,20 @@ export const duplication = (
 
 export const duplicationFault = (spec: Duplication): Fault => ({
   ...targetLinks(spec),
-  filter(from, to, verdict, random) {
+  filter(from, to, delivery, random) {
     if (!isOnLinks(spec.between, from, to) || !drawFaultChance(spec.share, random)) return;
-    verdict.copies += 1;
-    if (spec.delay !== undefined) verdict.copyDelay = spec.delay;
+    delivery.copies += 1;
+    if (spec.delay !== undefined) delivery.copyDelay = spec.delay;
   },
 });
 
 export const describeDuplication = (spec: Duplication): string =>
   `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between)} duplicated ${formatFaultInterval(spec)}${spec.delay === undefined ? "" : `, with each copy ${formatExactDuration(spec.delay)} late`}`;
 
-export const duplicationKind: FaultKind<Duplication> = {
+export const duplicationKind = defineFaultKind<Duplication>({
   kind: "duplication",
-  does: "Each datagram is delivered twice with this probability. The duplicate has its own delay. A connection discards duplicates.",
+  description:
+    "Each datagram is delivered twice with this probability. The duplicate has its own delay. A connection discards duplicates.",
   // Other test tools inject this fault too: Jepsen duplicates 20% of messages, and VOPR
   // (TigerBeetle's simulator) duplicates between 0% and 50%.
   source: "Jepsen 20 %; VOPR replays 0 to 50 %",
@@ -61,7 +62,7 @@ export const duplicationKind: FaultKind<Duplication> = {
     between,
     ...intervalFields,
   },
-  clash: checkInterval,
+  validate: checkInterval,
   create: duplicationFault,
   family: "packet",
   label: "period of duplicated messages",
@@ -69,4 +70,4 @@ export const duplicationKind: FaultKind<Duplication> = {
   describe: describeDuplication,
   summarize: (spec, name) =>
     `${formatExactPercent(spec.share)} of ${formatAffectedMessages(spec.between, name)} were duplicated`,
-};
+});

@@ -3,7 +3,7 @@ import type { Duration } from "../kernel/time.ts";
 import { formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
-import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
 export interface Kill {
   readonly kind: "kill";
@@ -28,18 +28,18 @@ export const killFault = (spec: Kill): Fault => ({
 export const describeKill = (spec: Kill): string =>
   `${spec.machine} killed ${formatFaultInterval(spec)}`;
 
-export const killKind: FaultKind<Kill> = {
+export const killKind = defineFaultKind<Kill>({
   kind: "kill",
-  does:
+  description:
     "The machine's processes die, as with SIGKILL. Its operating system resets their connections, refuses new ones and " +
     "keeps their unflushed writes. They start again when the fault ends, or when a supervisor such as Patroni restarts them.",
   source: "Jepsen `kill`",
   fields: { machine: machineField("the machine whose processes are killed"), ...intervalFields },
-  clash: checkInterval,
+  validate: checkInterval,
   create: killFault,
   family: "kill",
   label: "kill",
   pluralLabel: "kills",
   describe: describeKill,
   summarize: ({ machine }, name) => `${name(machine)} ${inflect(name, "was", "were")} killed`,
-};
+});

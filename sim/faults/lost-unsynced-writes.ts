@@ -4,7 +4,7 @@ import { createCrashDiskHandlers } from "./crash-disk-faults.ts";
 import { formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { flagField, machineField } from "./field.ts";
-import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
 export interface LostUnsyncedWrites {
   readonly kind: "lost-unsynced-writes";
@@ -33,9 +33,9 @@ export const describeLostUnsyncedWrites = (spec: LostUnsyncedWrites): string =>
   `a crash of ${spec.machine} loses unflushed writes` +
   `${spec.confirmedToo ? " and writes reported as flushed" : ""} ${formatFaultInterval(spec)}`;
 
-export const lostUnsyncedWritesKind: FaultKind<LostUnsyncedWrites> = {
+export const lostUnsyncedWritesKind = defineFaultKind<LostUnsyncedWrites>({
   kind: "lost-unsynced-writes",
-  does:
+  description:
     "A crash, kill or restart during this fault loses all unflushed writes. With `confirmedToo`, the " +
     "disk also reports writes as flushed that a crash then loses. Otherwise the fault " +
     "has no effect.",
@@ -47,7 +47,7 @@ export const lostUnsyncedWritesKind: FaultKind<LostUnsyncedWrites> = {
     ),
     ...intervalFields,
   },
-  clash: checkInterval,
+  validate: checkInterval,
   create: lostUnsyncedWritesFault,
   family: "disk",
   label: "disk that loses unflushed writes",
@@ -57,4 +57,4 @@ export const lostUnsyncedWritesKind: FaultKind<LostUnsyncedWrites> = {
     confirmedToo
       ? `the ${inflect(name, "disk")} of ${name(machine)} falsely reported writes as flushed`
       : `the ${inflect(name, "disk")} of ${name(machine)} ${inflect(name, "was", "were")} set to lose all unflushed writes in a crash`,
-};
+});

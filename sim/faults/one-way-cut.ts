@@ -4,7 +4,7 @@ import { formatFaultInterval, formatPlaces } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { type Place, placeListField } from "./field.ts";
 import { isInPlaces, targetPlaces } from "./link.ts";
-import { type FaultKind, parseFaultSpec } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface OneWayPartition {
   readonly kind: "one-way-cut";
@@ -29,17 +29,17 @@ export const oneWayCutFault = (spec: OneWayPartition): Fault => ({
     [...spec.senders, ...spec.receivers],
     `${formatPlaces(spec.senders)} > ${formatPlaces(spec.receivers)}`,
   ),
-  filter(from, to, verdict) {
-    if (isInPlaces(from, spec.senders) && isInPlaces(to, spec.receivers)) verdict.drop = true;
+  filter(from, to, delivery) {
+    if (isInPlaces(from, spec.senders) && isInPlaces(to, spec.receivers)) delivery.drop = true;
   },
 });
 
 export const describeOneWayCut = (spec: OneWayPartition): string =>
   `messages from ${formatPlaces(spec.senders)} to ${formatPlaces(spec.receivers)} lost ${formatFaultInterval(spec)}`;
 
-export const oneWayCutKind: FaultKind<OneWayPartition> = {
+export const oneWayCutKind = defineFaultKind<OneWayPartition>({
   kind: "one-way-cut",
-  does:
+  description:
     "An asymmetric partition: messages from the senders to the receivers are lost, but the reverse direction works. This is " +
     "a typical gray failure, in which the two sides disagree about whether the link is up.",
   source: "VOPR asymmetric partitions; Cloudflare's outage of 2 November 2020",
@@ -48,7 +48,7 @@ export const oneWayCutKind: FaultKind<OneWayPartition> = {
     receivers: placeListField("the machines or zones that do not receive those messages"),
     ...intervalFields,
   },
-  clash: checkInterval,
+  validate: checkInterval,
   create: oneWayCutFault,
   family: "cut",
   label: "one-way network partition",
@@ -56,4 +56,4 @@ export const oneWayCutKind: FaultKind<OneWayPartition> = {
   describe: describeOneWayCut,
   summarize: ({ senders, receivers }, name) =>
     `messages from ${name(...senders)} to ${name(...receivers)} were lost`,
-};
+});

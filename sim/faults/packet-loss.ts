@@ -8,7 +8,7 @@ import {
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { type Between, between, fractionField, messageKind } from "./field.ts";
 import { affectsMessage, drawFaultChance, targetLinks } from "./link.ts";
-import { type FaultKind, parseFaultSpec } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface PacketLoss {
   readonly kind: "packet-loss";
@@ -30,18 +30,19 @@ export const packetLoss = (
 
 export const packetLossFault = (spec: PacketLoss): Fault => ({
   ...targetLinks(spec),
-  filter(from, to, verdict, random, _now, message) {
+  filter(from, to, delivery, random, _now, message) {
     if (affectsMessage(spec, from, to, message) && drawFaultChance(spec.share, random))
-      verdict.drop = true;
+      delivery.drop = true;
   },
 });
 
 export const describePacketLoss = (spec: PacketLoss): string =>
   `${formatExactPercent(spec.share)} of ${formatSelectedMessages(spec, undefined, "packets")} lost ${formatFaultInterval(spec)}`;
 
-export const packetLossKind: FaultKind<PacketLoss> = {
+export const packetLossKind = defineFaultKind<PacketLoss>({
   kind: "packet-loss",
-  does: "Each transmission of a message is lost independently with this probability. A connection retransmits it, and a datagram stays lost.",
+  description:
+    "Each transmission of a message is lost independently with this probability. A connection retransmits it, and a datagram stays lost.",
   source: "Jepsen 20 %; VOPR 0 to 30 %",
   fields: {
     share: fractionField("the fraction of packets that are lost", {
@@ -52,7 +53,7 @@ export const packetLossKind: FaultKind<PacketLoss> = {
     message: messageKind,
     ...intervalFields,
   },
-  clash: checkInterval,
+  validate: checkInterval,
   create: packetLossFault,
   family: "packet",
   label: "period of packet loss",
@@ -60,4 +61,4 @@ export const packetLossKind: FaultKind<PacketLoss> = {
   describe: describePacketLoss,
   summarize: (spec, name) =>
     `${formatExactPercent(spec.share)} of ${formatSelectedMessages(spec, name, "packets")} were lost`,
-};
+});

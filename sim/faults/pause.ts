@@ -3,7 +3,7 @@ import type { Duration } from "../kernel/time.ts";
 import { formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
-import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
 export interface Pause {
   readonly kind: "pause";
@@ -28,19 +28,19 @@ export const pauseFault = (spec: Pause): Fault => ({
 export const describePause = (spec: Pause): string =>
   `${spec.machine} paused ${formatFaultInterval(spec)}`;
 
-export const pauseKind: FaultKind<Pause> = {
+export const pauseKind = defineFaultKind<Pause>({
   kind: "pause",
-  does:
+  description:
     "The machine's processes are suspended while its clock keeps running and messages queue up. When the fault ends, they " +
     "resume with their old state, as after a long garbage collection or the migration of a virtual " +
     "machine.",
   source: "Jepsen `pause` (SIGSTOP); VOPR replica pause, at least 0 to 10 s; Antithesis hang",
   fields: { machine: machineField("the machine that is paused"), ...intervalFields },
-  clash: checkInterval,
+  validate: checkInterval,
   create: pauseFault,
   family: "pause",
   label: "pause",
   pluralLabel: "pauses",
   describe: describePause,
   summarize: ({ machine }, name) => `${name(machine)} ${inflect(name, "was", "were")} paused`,
-};
+});

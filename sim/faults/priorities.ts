@@ -4,7 +4,7 @@ import { formatExactDuration, formatFaultInterval, formatPlaces } from "./fault-
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { durationField, type Place, placeListField } from "./field.ts";
 import { findDuplicatePlace, targetPlaces } from "./link.ts";
-import { type FaultKind, parseFaultSpec } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Priorities {
   readonly kind: "priorities";
@@ -41,9 +41,9 @@ export function prioritiesFault(spec: Priorities): Fault {
   };
   return {
     ...targetPlaces(spec, order, formatPlaces(order)),
-    filter(_from, to, verdict) {
+    filter(_from, to, delivery) {
       const rank = findRank(to);
-      if (rank > 0) verdict.delay = (verdict.delay + Math.round(rank * step)) as Duration;
+      if (rank > 0) delivery.delay = (delivery.delay + Math.round(rank * step)) as Duration;
     },
   };
 }
@@ -52,9 +52,9 @@ export const describePriorities = (spec: Priorities): string =>
   `messages to ${formatPlaces(spec.order)} delayed by priority, by up to ${formatExactDuration(spec.delay)} ` +
   `for the last, ${formatFaultInterval(spec)}`;
 
-export const prioritiesKind: FaultKind<Priorities> = {
+export const prioritiesKind = defineFaultKind<Priorities>({
   kind: "priorities",
-  does:
+  description:
     "Messages to machines later in `order` are delayed more: the first gets no delay, the last gets " +
     "`delay`, and the others are spaced evenly in between. Message order on each link is preserved.",
   source: "PCT (Burckhardt et al., ASPLOS 2010), which always runs the highest-priority thread",
@@ -66,7 +66,7 @@ export const prioritiesKind: FaultKind<Priorities> = {
     }),
     ...intervalFields,
   },
-  clash: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec),
+  validate: (spec) => checkInterval(spec) ?? checkDuplicatePlaces(spec),
   create: prioritiesFault,
   family: "packet",
   label: "period of delayed messages",
@@ -74,4 +74,4 @@ export const prioritiesKind: FaultKind<Priorities> = {
   describe: describePriorities,
   summarize: ({ delay }) =>
     `messages to low-priority machines were delayed by up to ${formatExactDuration(delay)}`,
-};
+});

@@ -9,8 +9,13 @@ export const formatFaultReference = (): string =>
     "| Kind | Effect | Fields | Source |",
     "| --- | --- | --- | --- |",
     ...faultKindNames.map((kind) => {
-      const { does, fields, source } = faultKinds[kind];
-      return formatRow([formatNames([kind]), does, formatNames(Object.keys(fields)), source]);
+      const { description, fields, source } = faultKinds[kind];
+      return formatRow([
+        formatNames([kind]),
+        description,
+        formatNames(Object.keys(fields)),
+        source,
+      ]);
     }),
     "",
     "| Field | Kinds | Unit | Default | Meaning |",

@@ -16,7 +16,7 @@ import {
   messageKind,
 } from "./field.ts";
 import { affectsMessage, drawFaultChance, targetLinks } from "./link.ts";
-import { type FaultKind, parseFaultSpec } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface Reordering {
   readonly kind: "reordering";
@@ -44,11 +44,11 @@ export const reordering = (
 
 export const reorderingFault = (spec: Reordering): Fault => ({
   ...targetLinks(spec),
-  filter(from, to, verdict, random, _now, message) {
+  filter(from, to, delivery, random, _now, message) {
     if (!affectsMessage(spec, from, to, message) || !drawFaultChance(spec.share, random)) return;
-    verdict.delay = (verdict.delay + 1 + random.below(spec.delay)) as Duration;
-    verdict.unordered = true;
-    if (spec.acrossRestarts) verdict.acrossRestarts = true;
+    delivery.delay = (delivery.delay + 1 + random.below(spec.delay)) as Duration;
+    delivery.unordered = true;
+    if (spec.acrossRestarts) delivery.acrossRestarts = true;
   },
 });
 
@@ -56,9 +56,9 @@ export const describeReordering = (spec: Reordering): string =>
   `${formatExactPercent(spec.share)} of ${formatSelectedMessages(spec)} delayed by up to ` +
   `${formatExactDuration(spec.delay)} and reordered${spec.acrossRestarts ? ", even across restarts," : ""} ${formatFaultInterval(spec)}`;
 
-export const reorderingKind: FaultKind<Reordering> = {
+export const reorderingKind = defineFaultKind<Reordering>({
   kind: "reordering",
-  does:
+  description:
     "With this probability, a message is delayed by a random time from 1 µs to `delay`, and " +
     "later datagrams on the same link may overtake it. On a connection, later messages wait for it.",
   source: "Jepsen reorders 20 % by means of a delay; VOPR reorders by random delay",
@@ -79,7 +79,7 @@ export const reorderingKind: FaultKind<Reordering> = {
     message: messageKind,
     ...intervalFields,
   },
-  clash: checkInterval,
+  validate: checkInterval,
   create: reorderingFault,
   family: "packet",
   label: "period of reordered messages",
@@ -87,4 +87,4 @@ export const reorderingKind: FaultKind<Reordering> = {
   describe: describeReordering,
   summarize: (spec, name) =>
     `${formatExactPercent(spec.share)} of ${formatSelectedMessages(spec, name)} were delayed and reordered`,
-};
+});

@@ -3,7 +3,7 @@ import type { Duration } from "../kernel/time.ts";
 import { formatExactDuration, formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { intervalFields } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
-import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
 export interface Restart {
   readonly kind: "restart";
@@ -32,15 +32,15 @@ export const describeRestart = (spec: Restart): string =>
     ? `${spec.machine} restarted at ${formatExactDuration(spec.from)}`
     : `${spec.machine} restarted, down ${formatFaultInterval(spec)}`;
 
-export const restartKind: FaultKind<Restart> = {
+export const restartKind = defineFaultKind<Restart>({
   kind: "restart",
-  does:
+  description:
     "The machine's processes stop and restart from its disk, as in a deployment. " +
     "A process that supports an orderly shutdown first gets a signal, like SIGTERM, and time to hand over. Its connections are then reset, and its unflushed writes survive. " +
     "The machine starts as soon as it has stopped if `until` equals `from`, which is the default of `restart()`.",
   source: "Rolling deployments of USENIX ATC '22, §6.4",
   fields: { machine: machineField("the machine that restarts"), ...intervalFields },
-  clash: ({ from, until }) =>
+  validate: ({ from, until }) =>
     until >= from ? undefined : `"until" is ${until}; expected at least "from", which is ${from}`,
   create: restartFault,
   family: "kill",
@@ -49,4 +49,4 @@ export const restartKind: FaultKind<Restart> = {
   describe: describeRestart,
   summarize: ({ machine }, name) =>
     `${name(machine)} ${inflect(name, "was", "were")} shut down cleanly and restarted`,
-};
+});

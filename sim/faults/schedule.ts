@@ -3,7 +3,7 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
 import { type FaultKindName, faultKinds } from "./kinds.ts";
-import type { FaultKind } from "./shape.ts";
+import type { FaultKind, FaultShape } from "./shape.ts";
 
 /** One fault as plain data: the union of `Crash`, `Restart` and the types of all other kinds. */
 export type FaultSpec = Parameters<(typeof faultKinds)[FaultKindName]["create"]>[0] & {
@@ -12,8 +12,8 @@ export type FaultSpec = Parameters<(typeof faultKinds)[FaultKindName]["create"]>
 };
 
 /** The cast is needed because the union of all kinds cannot express that a spec fits its own. */
-export const getFaultKind = ({ kind }: Pick<FaultSpec, "kind">): FaultKind<FaultSpec> =>
-  faultKinds[kind] as FaultKind<FaultSpec>;
+export const getFaultKind = ({ kind }: Pick<FaultSpec, "kind">) =>
+  faultKinds[kind] as unknown as FaultKind<FaultSpec> & FaultShape<FaultSpec>;
 
 /** Creates the runtime behavior of a fault. The faults of a schedule may overlap in any way. */
 export function createFault(spec: FaultSpec): Fault {

@@ -6,24 +6,33 @@ import { type FaultInterval, toSimTimes } from "./fault-interval.ts";
 import { type Field, flagField } from "./field.ts";
 
 /** The part of a fault's definition that the parser and the reference read. */
-export interface FaultShape<Spec extends { readonly kind: string }> {
+interface FaultSchema<Spec extends { readonly kind: string }> {
   /** Matches the file name, such as "zone-outage". */
   readonly kind: Spec["kind"];
   /** The fault's effect while it is active, and what remains after it ends. */
-  readonly does: string;
+  readonly description: string;
   /** Other tools that inject this fault, or the real event that it models. */
   readonly source: string;
   readonly fields: {
-    readonly [Name in Exclude<keyof Spec, "kind">]-?: Field<Exclude<Spec[Name], undefined>>;
+    readonly [Name in Exclude<keyof Spec, "kind" | "disabled">]-?: Field<
+      Exclude<Spec[Name], undefined>
+    >;
   };
   /**
    * Validates the fields together. Returns the end of an error sentence, or undefined if they are
    * consistent.
    */
-  readonly clash?: (spec: Spec) => string | undefined;
+  readonly validate?: (spec: Spec) => string | undefined;
 }
 
-export interface FaultKind<Spec extends { readonly kind: string }> extends FaultShape<Spec> {
+/** A schema with the released names of `description` and `validate`. */
+export interface FaultShape<Spec extends { readonly kind: string }>
+  extends Omit<FaultSchema<Spec>, "description" | "validate"> {
+  readonly does: string;
+  readonly clash?: FaultSchema<Spec>["validate"];
+}
+
+export interface FaultKind<Spec extends { readonly kind: string }> extends FaultSchema<Spec> {
   readonly create: (spec: Spec) => Fault;
   /** Faults of one family share a color in reports. */
   readonly family: "kill" | "pause" | "cut" | "packet" | "disk" | "clock";
@@ -35,6 +44,14 @@ export interface FaultKind<Spec extends { readonly kind: string }> extends Fault
   /** Gives a complete clause in the past tense without times, such as "zone a was down". */
   readonly summarize: (spec: Spec, name: NamePlaces) => string;
 }
+
+export const defineFaultKind = <Spec extends { readonly kind: string }>(
+  kind: FaultKind<Spec>,
+): FaultKind<Spec> & FaultShape<Spec> => ({
+  ...kind,
+  does: kind.description,
+  clash: kind.validate,
+});
 
 /** Returns the name, times and target of a fault that acts on one machine. */
 export const targetMachine = (

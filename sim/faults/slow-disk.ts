@@ -4,7 +4,7 @@ import { trackActiveFaults } from "./active-faults.ts";
 import { formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { factorField, machineField } from "./field.ts";
-import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
 export interface SlowDisk {
   readonly kind: "slow-disk";
@@ -37,9 +37,10 @@ const multiplyFactors = (specs: readonly SlowDisk[]): number =>
 export const describeSlowDisk = (spec: SlowDisk): string =>
   `the disk of ${spec.machine} ${spec.factor} times slower ${formatFaultInterval(spec)}`;
 
-export const slowDiskKind: FaultKind<SlowDisk> = {
+export const slowDiskKind = defineFaultKind<SlowDisk>({
   kind: "slow-disk",
-  does: "Disk appends, flushes and reads take this many times as long. Overlapping factors multiply.",
+  description:
+    "Disk appends, flushes and reads take this many times as long. Overlapping factors multiply.",
   source: "FoundationDB DiskFailureInjection, throttle",
   fields: {
     machine: machineField("the machine whose disk is slow"),
@@ -49,7 +50,7 @@ export const slowDiskKind: FaultKind<SlowDisk> = {
     }),
     ...intervalFields,
   },
-  clash: checkInterval,
+  validate: checkInterval,
   create: slowDiskFault,
   family: "disk",
   label: "slow disk",
@@ -57,4 +58,4 @@ export const slowDiskKind: FaultKind<SlowDisk> = {
   describe: describeSlowDisk,
   summarize: ({ machine, factor }, name) =>
     `the ${inflect(name, "disk")} of ${name(machine)} ${inflect(name, "was", "were")} ${factor} times slower`,
-};
+});

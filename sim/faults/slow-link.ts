@@ -8,7 +8,7 @@ import {
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { type Between, between, durationField, messageKind } from "./field.ts";
 import { affectsMessage, targetLinks } from "./link.ts";
-import { type FaultKind, parseFaultSpec } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface SlowLink {
   readonly kind: "slow-link";
@@ -41,11 +41,11 @@ export const slowLink = (
 
 export const slowLinkFault = (spec: SlowLink): Fault => ({
   ...targetLinks(spec),
-  filter(from, to, verdict, random, _now, message) {
+  filter(from, to, delivery, random, _now, message) {
     if (!affectsMessage(spec, from, to, message)) return;
     const added = spec.delay - spec.jitter + random.below(2 * spec.jitter + 1);
-    verdict.delay = (verdict.delay + added) as Duration;
-    if (spec.message !== undefined) verdict.unordered = true;
+    delivery.delay = (delivery.delay + added) as Duration;
+    if (spec.message !== undefined) delivery.unordered = true;
   },
 });
 
@@ -53,9 +53,9 @@ export const describeSlowLink = (spec: SlowLink): string =>
   `${formatSelectedMessages(spec)} delayed by ${formatExactDuration(spec.delay)} ± ${formatExactDuration(spec.jitter)} ` +
   formatFaultInterval(spec);
 
-export const slowLinkKind: FaultKind<SlowLink> = {
+export const slowLinkKind = defineFaultKind<SlowLink>({
   kind: "slow-link",
-  does:
+  description:
     "Every message is delayed by an additional time, drawn uniformly from `delay` minus `jitter` to `delay` plus " +
     "`jitter`. Message order on each link is preserved.",
   source: "Jepsen 50 ms ± 10 ms; VOPR means of 30 to 100 ms",
@@ -72,7 +72,7 @@ export const slowLinkKind: FaultKind<SlowLink> = {
     message: messageKind,
     ...intervalFields,
   },
-  clash: (spec) => checkInterval(spec) ?? checkJitter(spec),
+  validate: (spec) => checkInterval(spec) ?? checkJitter(spec),
   create: slowLinkFault,
   family: "packet",
   label: "slow link",
@@ -80,4 +80,4 @@ export const slowLinkKind: FaultKind<SlowLink> = {
   describe: describeSlowLink,
   summarize: (spec, name) =>
     `${formatSelectedMessages(spec, name)} were delayed by ${formatExactDuration(spec.delay)}`,
-};
+});

@@ -2,7 +2,7 @@ import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
 import { formatExactDuration, inflect } from "./fault-formatting.ts";
 import { instantField, machineField } from "./field.ts";
-import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
 /** A step-down is a single request, so it has no `until`. */
 export interface StepDown {
@@ -24,9 +24,9 @@ const stepDownFault = (spec: StepDown): Fault => ({
   begin: (world) => world.stepDown(spec.machine),
 });
 
-export const stepDownKind: FaultKind<StepDown> = {
+export const stepDownKind = defineFaultKind<StepDown>({
   kind: "step-down",
-  does:
+  description:
     "Each leader on the machine hands over to another replica in an orderly way, and the machine keeps running. " +
     "A leader stays if no replica can take over.",
   source: "handover of USENIX ATC '22, §6.4; MongoDB `replSetStepDown`; `patronictl switchover`",
@@ -41,4 +41,4 @@ export const stepDownKind: FaultKind<StepDown> = {
   describe: ({ machine, from }) => `${machine} asked to step down at ${formatExactDuration(from)}`,
   summarize: ({ machine }, name) =>
     `${name(machine)} ${inflect(name, "was", "were")} asked to step down`,
-};
+});

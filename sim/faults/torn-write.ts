@@ -4,7 +4,7 @@ import { createCrashDiskHandlers } from "./crash-disk-faults.ts";
 import { formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
-import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
 export interface TornWrite {
   readonly kind: "torn-write";
@@ -29,15 +29,15 @@ export const tornWriteFault = (spec: TornWrite): Fault => ({
 export const describeTornWrite = (spec: TornWrite): string =>
   `a crash of ${spec.machine} tears the record being written ${formatFaultInterval(spec)}`;
 
-export const tornWriteKind: FaultKind<TornWrite> = {
+export const tornWriteKind = defineFaultKind<TornWrite>({
   kind: "torn-write",
-  does:
+  description:
     "A crash, kill or restart during this fault leaves the record that was being written half-written. Its checksum is " +
     "invalid, and all later records are lost. Otherwise the fault does " +
     "nothing.",
   source: "VOPR crash faults: 80 to 100 % of the sectors with a write pending",
   fields: { machine: machineField("the machine whose disk is affected"), ...intervalFields },
-  clash: checkInterval,
+  validate: checkInterval,
   create: tornWriteFault,
   family: "disk",
   label: "torn write",
@@ -45,4 +45,4 @@ export const tornWriteKind: FaultKind<TornWrite> = {
   describe: describeTornWrite,
   summarize: ({ machine }, name) =>
     `the ${inflect(name, "disk")} of ${name(machine)} ${inflect(name, "was", "were")} set to tear ${inflect(name, "its", "their")} last write in a crash`,
-};
+});

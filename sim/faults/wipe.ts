@@ -3,7 +3,7 @@ import type { Duration } from "../kernel/time.ts";
 import { formatExactDuration, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
-import { type FaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
 export interface Wipe {
   readonly kind: "wipe";
@@ -31,14 +31,14 @@ export const wipeFault = (spec: Wipe): Fault => ({
 export const describeWipe = (spec: Wipe): string =>
   `${spec.machine} loses its disk at ${formatExactDuration(spec.from)} and restarts empty at ${formatExactDuration(spec.until)}`;
 
-export const wipeKind: FaultKind<Wipe> = {
+export const wipeKind = defineFaultKind<Wipe>({
   kind: "wipe",
-  does:
+  description:
     "The machine loses power and all data on its disk. When the fault ends, it restarts with an empty disk, " +
     "under the same name and configuration.",
   source: "VOPR reformat, in 30 % of its runs; FoundationDB RebootAndDelete",
   fields: { machine: machineField("the machine that is wiped"), ...intervalFields },
-  clash: checkInterval,
+  validate: checkInterval,
   create: wipeFault,
   family: "kill",
   label: "disk wipe",
@@ -46,4 +46,4 @@ export const wipeKind: FaultKind<Wipe> = {
   describe: describeWipe,
   summarize: ({ machine }, name) =>
     `${name(machine)} crashed and lost ${inflect(name, "its disk", "their disks")}`,
-};
+});

@@ -3,7 +3,7 @@ import type { Duration } from "../kernel/time.ts";
 import { formatFaultInterval, inflect } from "./fault-formatting.ts";
 import { checkInterval, intervalFields, toSimTimes } from "./fault-interval.ts";
 import { zoneField } from "./field.ts";
-import { type FaultKind, parseFaultSpec } from "./shape.ts";
+import { defineFaultKind, parseFaultSpec } from "./shape.ts";
 
 export interface ZoneOutage {
   readonly kind: "zone-outage";
@@ -38,18 +38,18 @@ export const zoneOutageFault = (spec: ZoneOutage): Fault => ({
 export const describeZoneOutage = (spec: ZoneOutage): string =>
   `outage of zone ${spec.zone} ${formatFaultInterval(spec)}`;
 
-export const zoneOutageKind: FaultKind<ZoneOutage> = {
+export const zoneOutageKind = defineFaultKind<ZoneOutage>({
   kind: "zone-outage",
-  does:
+  description:
     "Every machine in the zone loses power, including client machines, so no message enters or " +
     "leaves the zone. When the fault ends, they all restart from their disks.",
   source: "FoundationDB killZone; availability of a zone in USENIX ATC '22, §6.1",
   fields: { zone: zoneField("the zone that goes down"), ...intervalFields },
-  clash: checkInterval,
+  validate: checkInterval,
   create: zoneOutageFault,
   family: "kill",
   label: "zone outage",
   pluralLabel: "zone outages",
   describe: describeZoneOutage,
   summarize: ({ zone }, name) => `${name(zone)} ${inflect(name, "was", "were")} down`,
-};
+});

@@ -56,13 +56,15 @@ const described = (description: string, ...anyOf: readonly object[]) => ({ descr
 
 function describeAction(action: string) {
   const kind = kindAliases[action] ?? (action as FaultKindName);
-  const { does } = faultKinds[kind];
+  const { description } = faultKinds[kind];
   const fields: Readonly<Record<string, Field<unknown>>> = faultKinds[kind].fields;
   const [first, ...rest] = listEntryFields(kind).map((name) => [name, fields[name]!] as const);
   const { unit, whenAbsent } = first![1];
   const takesList = unit === "name" || action === "isolate";
   const main = described(
-    action === "isolate" ? "Partitions these machines, zones or Regions from all others." : does,
+    action === "isolate"
+      ? "Partitions these machines, zones or Regions from all others."
+      : description,
     takesList ? reference("targets") : schemaByUnit[unit]!,
     ...(whenAbsent.kind === "refused" ? [] : [{ enum: ["all", true] }]),
   );

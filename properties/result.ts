@@ -263,6 +263,8 @@ export interface RunResult {
   readonly source: string;
   readonly seed: number;
   readonly configHash: string;
+  /** Identifies the description of a scenario that is not written in code. */
+  readonly descriptionHash?: string;
   readonly fingerprint: string;
   readonly verdict: Verdict;
   /** One plain sentence that answers the scenario's question or states what went wrong. */
@@ -311,7 +313,7 @@ export interface RunCapacity extends CapacityAnswer {
   readonly monthlyCost?: number;
   /** True if `--max-throttled` or `--max-cost` was exceeded. */
   readonly missesTargets: boolean;
-  /** Set for a scenario file, whose question may be another one: the case that has the table. */
+  /** The case that has the table. Absent if this answers the scenario's own question. */
   readonly caseName?: string;
 }
 

@@ -2,8 +2,6 @@
 
 import { Option } from "commander";
 import type { CapacityTargets } from "../../properties/capacity/capacity-answer.ts";
-import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
-import { exceedsMaxCost } from "../../properties/capacity/cost-answer.ts";
 import { parseAmount, parseShare } from "../../scenarios/inputs/workload/quantities.ts";
 import { UsageError } from "../usage-error.ts";
 
@@ -42,10 +40,5 @@ export function readTargets({ maxThrottled, maxCost }: TargetFlags): CapacityTar
   return { maxThrottled: share, maxCost: dollars };
 }
 
-export const missesTargets = (
-  targets: CapacityTargets,
-  throttledShare: number,
-  plan: CapacityPlan | undefined,
-): boolean =>
-  throttledShare > (targets.maxThrottled ?? 1) ||
-  (plan !== undefined && exceedsMaxCost(plan, targets));
+export const hasTargets = ({ maxThrottled, maxCost }: CapacityTargets = {}): boolean =>
+  (maxThrottled ?? maxCost) !== undefined;

@@ -6,30 +6,20 @@ import { bytesText, countOf, countText, plainText, shareText } from "../outcome/
 import { describeThrottling, formatUnits } from "../outcome/throttling-text.ts";
 import { describeShortfall, formatLongTime, formatStart } from "./capacity-limit-text.ts";
 import type { CapacityPlan, FullCollection, ReachedLimit } from "./capacity-plan.ts";
+import {
+  type CapacityAnswer,
+  type CapacityTargets,
+  describeUnmodeled,
+  getAnswerWord,
+  getExplanation,
+  isNo,
+  qualifyAnswer,
+} from "./capacity-verdict.ts";
 import { describeCost, describeCostRange, exceedsMaxCost } from "./cost-answer.ts";
 import { describeRecordedEvents } from "./recorded-metrics-text.ts";
 
-export { describeShortfall, formatLongTime };
-
-export interface CapacityAnswer {
-  readonly isYes: boolean;
-  /** Starts with "Yes." or "No.". */
-  readonly sentence: string;
-}
-
-export const getAnswerWord = (isYes: boolean): string => (isYes ? "Yes." : "No.");
-
-/** Returns the sentences after the answer's first word, for outputs that show that word apart. */
-export const getExplanation = ({ isYes, sentence }: CapacityAnswer): string =>
-  sentence.slice(getAnswerWord(isYes).length + 1);
-
-/** The limits that a user accepts. Without `maxThrottled`, no request may be throttled. */
-export interface CapacityTargets {
-  /** The fraction of requests that may still be throttled after their retries. */
-  readonly maxThrottled?: number | undefined;
-  /** Dollars per month. */
-  readonly maxCost?: number | undefined;
-}
+export type { CapacityAnswer, CapacityTargets };
+export { describeShortfall, formatLongTime, getAnswerWord, getExplanation, isNo };
 
 /** The outcome of a plan in which one default is replaced by its plausible opposite. */
 export interface TestedOpposite {
@@ -91,17 +81,12 @@ export function formatPlanAnswer(
       (name) => `GSI ${name} is falling behind, and would throttle writes if the load continued.`,
     ),
   ];
-  const { isYes, sentence } = composeAnswer(
-    isServed && !isCollectionFull(plan),
-    sentences,
-    plan,
-    targets,
-  );
+  const answer = composeAnswer(isServed && !isCollectionFull(plan), sentences, plan, targets);
   const deciding = opposites
     .filter(isDeciding)
     .sort((one, other) => Number(other.changesAnswer) - Number(one.changesAnswer))
-    .map((opposite) => describeOpposite(opposite, isYes));
-  return { isYes, sentence: [sentence, ...deciding].join(" ") };
+    .map((opposite) => describeOpposite(opposite, !isNo(answer)));
+  return { ...answer, sentence: [answer.sentence, ...deciding].join(" ") };
 }
 
 function describePlanOutcome(plan: CapacityPlan, hasOtherFailures: boolean, noun: string): string {
@@ -311,7 +296,7 @@ function composeAnswer(
   const cost = plan === undefined ? [] : describeCost(plan, targets);
   // The reason for a "No" comes first.
   const isCostFirst = isTooExpensive && isServed && fallsBehindAt === undefined;
-  const parts = [getAnswerWord(isYes), ...(isCostFirst ? cost : []), ...sentences];
+  const parts = [`${getAnswerWord({ isYes })}.`, ...(isCostFirst ? cost : []), ...sentences];
   if (fallsBehindAt !== undefined) {
     parts.push(
       `The stream consumer falls behind ${formatStart(fallsBehindAt)} and does not catch up.`,
@@ -319,7 +304,8 @@ function composeAnswer(
   }
   if (plan?.placementRisk !== undefined) parts.push(describePlacementRisk(plan.placementRisk));
   if (!isCostFirst) parts.push(...cost);
-  return { isYes, sentence: parts.join(" ") };
+  const answer = { isYes, sentence: parts.join(" ") };
+  return plan?.unmodeled ? qualifyAnswer(answer, describeUnmodeled(plan.unmodeled)) : answer;
 }
 
 /** For example: "starting after 5 min: table orders needs 120 WCU and has 100 provisioned". */

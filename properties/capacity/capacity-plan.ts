@@ -58,6 +58,10 @@ export interface CapacityPlan {
   readonly assumptions: readonly Assumption[];
   /** Sentences that say where this plan may disagree with the event simulation. */
   readonly caveats: readonly string[];
+  /** The parts of a scenario that the plan leaves out. They make a Yes an unknown answer. */
+  readonly unmodeled?: readonly string[];
+  /** Set if a partition can be busy enough for the placement of keys to matter. */
+  readonly dependsOnSeed?: true;
 }
 
 /** The item collection of the partition key with the most writes, if the workload repeats. */

@@ -59,8 +59,10 @@ export interface CaseFacts extends SystemFacts {
   readonly membership?: readonly MembershipFacts[];
   /** The Regions to which clients switched, in order of their first switch. */
   readonly regionSwitches?: readonly RegionSwitchFacts[];
-  /** The table of a scenario file fails its workload in this run, or later if the load continues. */
+  /** The user's table fails its workload in this run, or later if the load continues. */
   readonly failsCapacity?: "now" | "later";
+  /** The table has provisioned capacity, and no plan could check whether it sustains the load. */
+  readonly hasUnknownCapacity?: true;
 }
 
 export interface MembershipFacts extends MembershipChange {

@@ -109,7 +109,9 @@ function chooseLabel(result: MeasuredCase, aspects: Aspects, earlyStop: Label | 
     (missedFaults === undefined ? undefined : { tone: "unknown", text: missedFaults }) ??
     labelCapacityFailure(aspects) ??
     findLesserHarm(aspects) ??
-    labelHarmlessCase(result, aspects)
+    (aspects.facts.hasUnknownCapacity
+      ? { tone: "unknown", text: "whether the table can sustain this load is unknown" }
+      : labelHarmlessCase(result, aspects))
   );
 }
 

@@ -5,6 +5,7 @@
  * the main case.
  */
 
+import { getAnswerWord, isNo } from "../capacity/capacity-verdict.ts";
 import type { Verdict } from "../property.ts";
 import type { RunCapacity, RunResult, RunSubject } from "../result.ts";
 import { getCaseLabel, selectLeadCases } from "../results/lead.ts";
@@ -108,18 +109,16 @@ export const listTableHarms = ({ harms }: CaseFindings) =>
   harms.filter(({ tone, aspect }) => tone === "bad" || aspect !== "staleness");
 
 /** The answer can be "No" although this run served everything: the load may not last. */
-function labelCapacity({ isYes }: RunCapacity, findings: CaseFindings): Headline {
+function labelCapacity(answer: RunCapacity, findings: CaseFindings): Headline {
   const harms = listTableHarms(findings);
-  const [first] = harms;
-  if (first === undefined)
-    return isYes ? { label: "Yes", tone: "good" } : { label: "No", tone: "bad" };
+  const word = getAnswerWord(answer);
+  const tone = answer.isYes ? (harms[0]?.tone ?? "good") : isNo(answer) ? "bad" : "unknown";
+  if (harms.length === 0) return { label: word, tone };
   // The capacity answer names the limit.
   const text = harms
     .map((harm) => (harm.aspect === "availability" ? harm.text : formatHarm(harm)))
     .join(", ");
-  return isYes
-    ? { label: `Yes, but ${text}`, tone: first.tone }
-    : { label: `No: ${text}`, tone: "bad" };
+  return { label: `${word}${answer.isYes ? ", but" : ":"} ${text}`, tone };
 }
 
 /** Formats the label with the case that it describes: "892 writes lost (case: w:1)". */

@@ -5,23 +5,18 @@ import { getMetrics, toStandardMetric } from "../metrics/metric-aliases.ts";
 import { listScenarioMetrics, selectMetrics } from "../metrics/metric-labels.ts";
 import { examineCase, findEarlyStop } from "../outcome/case-outcome.ts";
 import { isControlRun } from "../outcome/expectations.ts";
-import { findHeadlineAnswer } from "../outcome/outcome.ts";
 import type { CaseResult, RunResult } from "../result.ts";
 import { getCaseLabel } from "../results/lead.ts";
 import { listFindings, toSampleMeasure } from "./findings.ts";
 import type { CaseSample, SampleMeasure } from "./study-types.ts";
 
 export function sampleCases(result: RunResult): CaseSample[] {
-  const failsCapacity = findHeadlineAnswer(result)?.isYes === false;
   return result.cases.map((each, index) => {
     const label = getCaseLabel(result, each);
     // All files have the same key metrics, and every system in a file is a subject.
     const isFile = each.properties.some(({ expectation }) => expectation);
     const isControl = !isFile && index !== result.lead?.cases?.[0] && isControlRun(result, each);
-    const facts = getCaseFacts(each);
-    const sample = sampleCase(
-      failsCapacity && index === 0 ? { ...each, facts: { failsCapacity: "now", ...facts } } : each,
-    );
+    const sample = sampleCase(each);
     const bug = isFile && each.settings.find(({ name }) => name === "bug")?.value;
     const cost = result.cases.length === 1 ? result.capacity?.monthlyCost : undefined;
     const shown = !isFile || result.lead?.metrics ? listScenarioMetrics(result) : [];

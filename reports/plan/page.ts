@@ -5,7 +5,9 @@ import {
   type CapacityTargets,
   formatLongTime,
   formatPlanAnswer,
+  getAnswerWord,
   getExplanation,
+  isNo,
   isThrottled,
   type TestedOpposite,
 } from "../../properties/capacity/capacity-answer.ts";
@@ -55,20 +57,21 @@ export interface PlanPageOptions {
 }
 
 export function renderPlan(plan: CapacityPlan, options: PlanPageOptions): string {
-  const answerWord = formatPlanAnswer(plan, options.targets).isYes ? "Yes" : "No";
+  const answerWord = getAnswerWord(formatPlanAnswer(plan, options.targets));
   const title = `${answerWord}: capacity plan for ${plan.table}`;
   return renderChartPage(title, renderPlanContent(plan, options)).markup;
 }
 
 export function renderPlanContent(plan: CapacityPlan, options: PlanPageOptions): Markup {
-  const { isYes, sentence } = formatPlanAnswer(plan, options.targets, options.opposites);
-  const answerWord = isYes ? "Yes" : "No";
+  const answer = formatPlanAnswer(plan, options.targets, options.opposites);
+  const answerWord = getAnswerWord(answer);
   // Throttling never gets a check mark, even if retries hide it or the target allows it.
   // The count of attempts is an expected value, so less than 0.5 rounds to none.
   const isUnthrottled = plan.throttledAttempts < 0.5 && !isThrottled(plan, 0);
   const { warnings = [] } = options;
   const isCertain = warnings.length === 0 && !options.opposites?.some((each) => each.changesAnswer);
-  const tone = isYes ? (isUnthrottled && isCertain ? "holds" : "unknown") : "broken";
+  const tone =
+    answer.isYes && isUnthrottled && isCertain ? "holds" : isNo(answer) ? "broken" : "unknown";
   const badge =
     tone === "unknown"
       ? markup`<span class="badge">${answerWord}</span>`
@@ -76,7 +79,7 @@ export function renderPlanContent(plan: CapacityPlan, options: PlanPageOptions):
   return markup`<div class="plan"><header>
 <p class="eyebrow">quorate · <b>plan</b></p>
 <h1>Can ${plan.table} handle this workload, and what does it cost?</h1>
-<div class="verdict ${tone}">${badge}<div><p class="answer">${getExplanation({ isYes, sentence })}</p>${warnings.map((warning) => markup`<p class="cause">${warning}</p>`)}</div></div>
+<div class="verdict ${tone}">${badge}<div><p class="answer">${getExplanation(answer)}</p>${warnings.map((warning) => markup`<p class="cause">${warning}</p>`)}</div></div>
 ${renderCommand(options.command, "reproduces this plan")}</header>
 ${renderCapacityPanel(plan)}${renderHotKeys(plan)}${plan.stream && renderStreamPanel(plan, plan.stream)}${renderBill(plan, options.pricing)}${renderAlternatives(plan, options)}${renderAssumptions(plan, options)}
 <footer>The plan counts requests per partition and time step. It does not check consistency or measure latency. The same version, seed and options reproduce this page.</footer></div>`;

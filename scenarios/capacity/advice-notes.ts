@@ -168,6 +168,9 @@ export function listNotes(
     isProvisioned &&
       write.requestedUnits === 0 &&
       `The workload has no writes, so --wcu ${unsizedText}.`,
+    trial.plans.length > 2 &&
+      !isSingleJob(stressRunner) &&
+      "The advice allows for a peak at any time. If the peak is predictable, scheduled scaling can cost less: test a schedule with plan --update-table.",
     length < hour &&
       "The workload is shorter than an hour, so burst capacity can hide throttling and auto scaling has little time to react (--length).",
     listed.some((fix) => raisesWarmThroughput(stressRunner, fix)) &&

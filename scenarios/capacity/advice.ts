@@ -25,7 +25,7 @@ import {
 } from "../inputs/workload/workload-flag-parser.ts";
 import { formatAssumption, listNotes, listWarnings } from "./advice-notes.ts";
 import { type AdviceOpposite, testAdviceOpposites } from "./advice-opposites.ts";
-import { planKeys } from "./plan/options.ts";
+import { type CaseOptions, planKeys } from "./plan/options.ts";
 import type { PlanOptions } from "./plan/plan.ts";
 import { getHiddenPeakPlan, recommend } from "./recommendation.ts";
 import { searchCapacity } from "./search.ts";
@@ -145,7 +145,13 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
   // A plan models only global admission control. The event simulation tests the other kinds.
   const { admission = "gac", ...changes } = resolvedOptions.changes ?? {};
   const isSimulated = admission !== "gac";
-  const planOptions = { ...resolvedOptions, changes };
+  const planOptions: CaseOptions = { ...resolvedOptions, changes };
+  // The event simulation of the worst moment takes its workload from flags.
+  const hasFlags = planOptions.demand === undefined || planOptions.stated !== undefined;
+  if (isSimulated && !hasFlags)
+    throw new RangeError(
+      `advice for admission=${admission} needs a workload that flags can express`,
+    );
   const runner = createTrialRunner(planOptions, { maxThrottled, onTrial });
   const skipped = new Set<string>();
   let isAboveQuota = false;
@@ -158,7 +164,7 @@ export function adviseOnCapacity(options: AdviceOptions): CapacityAdvice {
     const [plan, moreTrafficPlan, movedPeakPlan] = recommendation.stressRunner.run(trial).plans;
     const { requests, worstMoment, monthlyCost, limits, fullCollection } = plan!;
     const simulation =
-      skipsLatency && !isSimulated
+      (skipsLatency || !hasFlags) && !isSimulated
         ? undefined
         : runWorstMoment(resolvedOptions, worstMoment, isSimulated ? 10_000 : 500);
     const throttledShare = isSimulated ? simulation!.unservedShare : plan!.throttledShare;

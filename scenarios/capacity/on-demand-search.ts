@@ -6,9 +6,8 @@
 import { formatLongTime } from "../../properties/capacity/capacity-limit-text.ts";
 import type { CapacityPlan, HotKey } from "../../properties/capacity/capacity-plan.ts";
 import { countText } from "../../properties/outcome/number-text.ts";
-import { defaultSortKeys } from "../inputs/tables/table-workload.ts";
-import { parseCount } from "../inputs/workload/quantities.ts";
 import { chooseMaximum } from "./dimensions.ts";
+import { describeValues } from "./plan/index-entries.ts";
 import {
   type Change,
   combineChanges,
@@ -67,7 +66,7 @@ export function searchOnDemand(runner: TrialRunner, maxRisk = 1): OnDemandResult
     // Only the best number of shards is reported.
     let found: Trial | undefined;
     for (const shards of shardings) {
-      if (isSolved() && (found !== best || getPlacementRisk(best) <= maxRisk)) break;
+      if (isSolved() && (sharding === undefined || getPlacementRisk(best) <= maxRisk)) break;
       const trial = tryChanges(warm, shards);
       if (improves(trial, found ?? trials[0]!)) found = trial;
       if (improves(trial, best)) [best, sharding] = [trial, shards];
@@ -77,14 +76,14 @@ export function searchOnDemand(runner: TrialRunner, maxRisk = 1): OnDemandResult
   return { trials: [...trials.filter((trial) => trial !== best), best], sharding };
 }
 
-const getPlacementRisk = ({ plans }: Trial): number =>
+export const getPlacementRisk = ({ plans }: Trial): number =>
   Math.max(...plans.map(({ placementRisk = 0 }) => placementRisk));
 
 const maxShards = 1_000;
 
 /** Sharding only postpones the limit of a time series. Time buckets avoid it, unless a key is hot. */
-export const needsTimeBuckets = ({ current }: TrialRunner, shards: number): boolean =>
-  current.load.sortKeys === "time" &&
+export const needsTimeBuckets = ({ current, input }: TrialRunner, shards: number): boolean =>
+  input.workload.sort?.kind === "time-sortable" &&
   fillsCollection(current) &&
   shards < maxShards &&
   !current.plan.limits.some(({ kind }) => kind === "partition");
@@ -105,14 +104,12 @@ function shardKeys(
   { plan, plans }: Trial,
   headroom: number,
 ): Change | undefined {
-  const {
-    current: { load },
-    table,
-  } = runner;
+  const { current, table, input } = runner;
+  const { keys } = input.workload;
   const { resources, hotKeys, limits } = plan;
   const collection = plans.find(({ fullCollection }) => fullCollection)?.fullCollection;
   let change: Change | undefined;
-  let attributes = (load.attributes ?? "").split(",").map((part) => part.trim());
+  let attributes = current.load.attributes?.split(",").map((part) => part.trim()) ?? [];
   for (const { name, kind } of resources) {
     const overloaded = hotKeys.filter(
       ({ resource, direction, peak, limit }) =>
@@ -129,7 +126,7 @@ function shardKeys(
     const key = table.indexes?.find((index) => index.name === name)?.partitionKey;
     if (kind === "table" || key === table.partitionKey) {
       if (change?.flags.shards !== undefined) continue;
-      const total = Math.min(maxShards, shards * Number(load.shards ?? 1));
+      const total = Math.min(maxShards, shards * (keys.kind === "sharded" ? keys.into : 1));
       const copies = `${total} copies of each hot item`;
       const shardingText =
         collection && needsTimeBuckets(runner, total)
@@ -144,13 +141,16 @@ function shardKeys(
     }
     // Sharding multiplies the number of values, which can be expressed only for a uniform key.
     const isSortKey = key === table.sortKey;
+    const attribute = input.overrides.attributes?.find((each) => each.name === key);
+    const classes = attribute ? describeValues(attribute).classes : [];
     const values = isSortKey
       ? countSortKeys(runner)
-      : Number(attributes.find((part) => part.startsWith(`${key}=`))?.split("=")[1]);
+      : classes.length === 1
+        ? classes[0]!.count
+        : NaN;
     if (!Number.isInteger(values)) continue;
-    attributes = attributes.map((part) =>
-      part.startsWith(`${key}=`) ? `${key}=${values * shards}` : part,
-    );
+    const others = attributes.filter((part) => !part.startsWith(`${key}=`));
+    if (!isSortKey) attributes = [...others, `${key}=${values * shards}`];
     const shardingText = `${shards} shards per value of the GSI key ${key}`;
     const copies = `${shards} copies of each hot value of the GSI key ${key}`;
     change = combineChanges(change, {
@@ -163,10 +163,9 @@ function shardKeys(
 }
 
 /** Returns the number of sort keys per partition key, which is infinite if each put has a new one. */
-function countSortKeys({ table, current }: TrialRunner): number {
+function countSortKeys({ table, input: { workload } }: TrialRunner): number {
   if (table.sortKey === undefined) return 1;
-  const { sortKeys = `${defaultSortKeys}` } = current.load;
-  return parseCount(sortKeys) ?? Number.POSITIVE_INFINITY;
+  return workload.sort?.kind === "drawn" ? workload.sort.of : Number.POSITIVE_INFINITY;
 }
 
 /**
@@ -193,8 +192,8 @@ function describeSpreading(
   if (overloaded.some((key) => needsCopies(runner, key)))
     return isOnlyReads ? cache : `${shards} for the writes, and ${cache} for the reads`;
   // A query of a whole item collection would have to read every shard.
-  const { requests = "", limit } = runner.current.load;
-  const readsCollections = isOnlyReads && requests.includes("query") && limit === undefined;
+  const { mix, queries } = runner.input.workload;
+  const readsCollections = isOnlyReads && mix.query && queries?.limit === undefined;
   return readsCollections ? `a cache (DAX), narrower queries or ${shards}` : shards;
 }
 

@@ -8,6 +8,7 @@ import {
   type CapacityTargets,
   formatLongTime,
   formatPlanAnswer,
+  isNo,
   type TestedOpposite,
 } from "../../properties/capacity/capacity-answer.ts";
 import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
@@ -17,10 +18,10 @@ import {
 } from "../../sim/client/request-log/initial-table-state.ts";
 import { isGeneratedSortKey } from "../../sim/client/workload/sort-keys.ts";
 import { computeMaxItemSize } from "../../sim/client/workload/value-size.ts";
-import { InputError } from "../inputs/parsing.ts";
 import { listKeyAttributes } from "../inputs/tables/index-keys.ts";
 import { applyTableOverrides } from "../inputs/workload/table-overrides.ts";
 import { parseWorkloadFlags } from "../inputs/workload/workload-flag-parser.ts";
+import { tryPlan } from "./case-plan.ts";
 import { defaultTarget, toUnits } from "./dimensions.ts";
 import { computeKeyShares } from "./plan/key-shares.ts";
 import { type PlanInput, resolveInput } from "./plan/options.ts";
@@ -52,13 +53,12 @@ export function testOppositeAssumptions(
   );
   const input = resolveInput(table, options);
   const assumed = new Set(plan.assumptions.map(({ flag }) => flag));
-  const { isYes } = formatPlanAnswer(plan, targets);
+  const isYes = !isNo(formatPlanAnswer(plan, targets));
   const test = (opposite: Opposite, planner: Planner = planCapacity): TestedOpposite[] => {
-    const oppositePlan = tryPlan(planner, {
-      ...options,
-      load: { ...options.load, ...opposite.load },
-    });
-    if (oppositePlan === undefined) return [];
+    const load = { ...options.load, ...opposite.load };
+    const oppositePlan = tryPlan({ ...options, load }, planner);
+    // An opposite that contradicts another option is not plausible.
+    if (oppositePlan instanceof Error) return [];
     const { monthlyCost, month12Cost, fullCollection } = oppositePlan;
     // Recorded throttling happened, whether or not the puts were inserts.
     const isRecorded =
@@ -66,7 +66,7 @@ export function testOppositeAssumptions(
       plan.recordedThrottling?.some(({ cause }) => cause === "partition");
     const throttling = isRecorded ? plan : oppositePlan;
     const { throttledShare } = throttling;
-    const changesAnswer = formatPlanAnswer(throttling, targets).isYes !== isYes;
+    const changesAnswer = isNo(formatPlanAnswer(throttling, targets)) === isYes;
     const changesCost =
       differs(monthlyCost, plan.monthlyCost) ||
       differs(month12Cost ?? monthlyCost, plan.month12Cost ?? plan.monthlyCost);
@@ -100,16 +100,6 @@ export function testOppositeAssumptions(
     load: Object.assign({}, ...ofThrottling.map(({ load }) => load)),
   }).filter(({ changesAnswer }) => changesAnswer);
   return [...(combined.length > 0 ? combined : ofThrottling), ...otherOpposites];
-}
-
-/** Returns undefined if the opposite contradicts another option, and so is not plausible. */
-function tryPlan(planner: Planner, options: PlanOptions): CapacityPlan | undefined {
-  try {
-    return planner(options);
-  } catch (error) {
-    if (error instanceof RangeError || error instanceof InputError) return undefined;
-    throw error;
-  }
 }
 
 function opposeConstantRate({ metrics }: PlanInput): Opposite {

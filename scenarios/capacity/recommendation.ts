@@ -6,8 +6,9 @@
 import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
 import { countText, plainText } from "../../properties/outcome/number-text.ts";
 import { resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
+import { hasOwnLength } from "../engine/overrides/rate-schedule.ts";
 import { type Dimension, isFixed, isWellAbove, listDimensions, toFlags } from "./dimensions.ts";
-import { raiseMaximum, searchOnDemand } from "./on-demand-search.ts";
+import { getPlacementRisk, raiseMaximum, searchOnDemand } from "./on-demand-search.ts";
 import type { Planner } from "./plan/plan.ts";
 import { type OnSkipped, searchAutoScaling } from "./provisioned-search.ts";
 import { gradeThrottling, listApplicationChanges, switchTableClass } from "./search.ts";
@@ -80,8 +81,11 @@ export function recommend(runner: TrialRunner, onSkipped: OnSkipped): Recommenda
 }
 
 /** A rate with an end, such as `2500/s:5min`, does not show the traffic in the rest of the day. */
-export const isSingleJob = ({ current: { load, plans } }: TrialRunner): boolean =>
-  /^[^,]+:[^,]+$/.test(load.rate ?? "") && load.length === undefined && plans[0]!.length < 86_400e6;
+export const isSingleJob = ({ current, input: { overrides } }: TrialRunner): boolean =>
+  overrides.rate?.length === 1 &&
+  hasOwnLength(overrides.rate) &&
+  overrides.length === undefined &&
+  current.plans[0]!.length < 86_400e6;
 
 const isSteady = ({ resources, length }: CapacityPlan): boolean =>
   resources.every(({ kind, read, write }) =>
@@ -145,6 +149,9 @@ function compareCandidates(stressRunner: TrialRunner): (one: Trial, other: Trial
     // A change must not give up capacity that a peak within a data point may need.
     (trial) => Number(gradeHiddenPeak(trial) > gradeHiddenPeak(stressRunner.current)),
     ({ changesApplication }) => Number(changesApplication ?? false),
+    // Shards that fit only with this seed's placement are no fix.
+    (trial) =>
+      Number(trial.changesApplication === true && getPlacementRisk(trial) > maxPlacementRisk),
     weighCost,
   ];
   return (one, other) =>

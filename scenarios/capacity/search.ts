@@ -66,10 +66,10 @@ export const switchTableClass = ({ table, run }: TrialRunner, change: Change): T
   run(combineChanges(change, table.tableClass === undefined ? toStandardIa : toStandard));
 
 export function listApplicationChanges(runner: TrialRunner): readonly Change[] {
-  const { table, current, isGenerated, hasMetrics } = runner;
+  const { table, input, isGenerated, hasMetrics } = runner;
   const changes: Change[] = [];
   // Metrics record units, so a plan would only count more requests for the same units.
-  if (isGenerated && !hasMetrics && current.load.reads === "strong") {
+  if (isGenerated && !hasMetrics && input.workload.reads === "strong") {
     changes.push({ what: "eventually consistent reads", flags: { reads: "eventual" } });
   }
   // The projection of an LSI is fixed when its table is created.

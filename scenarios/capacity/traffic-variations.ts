@@ -79,7 +79,7 @@ export const planHiddenPeak: Planner = (options) =>
  * writes scale separately, so each has its own peak.
  */
 export function movePeak(timeline: Timeline): Timeline {
-  const { ends, read, write, readSize, writeSize, gsiReads, indexWrites } = timeline;
+  const { ends, read, write, readSize, writeSize, gsiReads, indexWrites, tenantRates } = timeline;
   const [reads, writes] = [planMove(ends, read), planMove(ends, write)];
   const queries = gsiReads?.map((rates) => rates && planMove(ends, rates));
   const length = ends[ends.length - 1]!;
@@ -99,6 +99,12 @@ export function movePeak(timeline: Timeline): Timeline {
     write: sample(writes.rateAt),
     ...(readSize && { readSize: rotate(readSize, reads) }),
     ...(writeSize && { writeSize: rotate(writeSize, writes) }),
+    ...(tenantRates && {
+      tenantRates: tenantRates.map((rates) => ({
+        read: rotate(rates.read, reads),
+        write: rotate(rates.write, writes),
+      })),
+    }),
     ...(queries && { gsiReads: queries.map((move) => move && sample(move.rateAt)) }),
     ...(indexWrites && {
       indexWrites: indexWrites.map((one) => one && { ...one, units: rotate(one.units, writes) }),

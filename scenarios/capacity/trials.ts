@@ -8,7 +8,7 @@ import {
   parseWorkloadFlags,
   type WorkloadFlagValues,
 } from "../inputs/workload/workload-flag-parser.ts";
-import { resolveInput } from "./plan/options.ts";
+import { type PlanInput, resolveInput } from "./plan/options.ts";
 import { type Planner, type PlanOptions, planCapacity } from "./plan/plan.ts";
 import { canHidePeak } from "./traffic-variations.ts";
 
@@ -34,6 +34,8 @@ export interface TrialRunner {
   /** The current table, after flags were applied. */
   readonly table: Partial<DescribedTable>;
   readonly config: Config;
+  /** The current workload, or that of the first tenant, and the values that the user chose. */
+  readonly input: Pick<PlanInput, "workload" | "overrides">;
   /** True if flags can change the keys and the read consistency, which a request log fixes. */
   readonly isGenerated: boolean;
   readonly hasMetrics: boolean;
@@ -69,7 +71,7 @@ export function createTrialRunner(
   }
   const { load = {} } = options;
   const table = applyTableOverrides(options.table ?? {}, parseWorkloadFlags(load).table);
-  const { config } = resolveInput(table, options);
+  const input = resolveInput(table, options);
   const cache = new Map([
     [toCacheKey(load), new Map<Planner, CapacityPlan>([[planCapacity, current]])],
   ]);
@@ -95,7 +97,8 @@ export function createTrialRunner(
         return run(noChange);
       },
       table,
-      config,
+      config: input.config,
+      input,
       isGenerated: options.workload === undefined,
       hasMetrics: options.metrics !== undefined,
       canHidePeak: canHidePeak(options),

@@ -66,9 +66,9 @@ export interface DeployedTable extends DescribedTable {
   readonly prefixKeys?: true;
   /** The user described no table, so this one is as large as the workload needs. */
   readonly isImplicit?: true;
-  /** The workload of a scenario file as flags, from which the table's capacity is planned. */
+  /** The workload of a scenario file as flags, if they can express it. */
   readonly workloadOptions?: Readonly<Record<string, string>>;
-  /** Set instead of `workloadOptions`: a key of the file that a plan does not model. */
+  /** A key of the table that a plan does not model. */
   readonly unplanned?: string;
 }
 

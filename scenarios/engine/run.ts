@@ -3,6 +3,8 @@
  * verdict. It is pure: it uses no files or clock, and the same arguments give the same result.
  */
 
+import type { RegionalPrices } from "../../properties/capacity/bills.ts";
+import type { CapacityTargets } from "../../properties/capacity/capacity-answer.ts";
 import { sortFeatures } from "../../properties/coverage/features.ts";
 import type { Measures } from "../../properties/property.ts";
 import type { CaseResult, RunRecording } from "../../properties/result.ts";
@@ -17,6 +19,7 @@ import { describeCaseInputs } from "./runner/evaluate/case-inputs.ts";
 import { worstVerdict } from "./runner/evaluate/case-verdict.ts";
 import { chooseLead, createKeyFinder } from "./runner/evaluate/lead.ts";
 import { answerRun } from "./runner/evaluate/run-answer.ts";
+import { chooseAnswer, evaluateCapacity } from "./runner/evaluate/run-capacity.ts";
 import { checksMetrics } from "./runner/evaluate/select-checks.ts";
 import type { Assembled } from "./runner/prepare/assemble.ts";
 import { computeConfigHash } from "./runner/prepare/config-hash.ts";
@@ -61,6 +64,9 @@ export interface RunOptions {
   readonly skipsWindows?: boolean;
   /** Leaves metrics and facts out of an unrecorded run, unless one of its checks reads a metric. */
   readonly skipsMetrics?: boolean;
+  /** The limits and prices for the capacity answer of a user's table. */
+  readonly targets?: CapacityTargets | undefined;
+  readonly prices?: RegionalPrices | undefined;
 }
 
 const optionKeys: OptionKeys<RunOptions> = {
@@ -75,6 +81,8 @@ const optionKeys: OptionKeys<RunOptions> = {
   maxEvents: true,
   coverage: true,
   usage: true,
+  targets: true,
+  prices: true,
   hashStates: true,
   endsAsPlanned: false,
   plansFaultsAsReleased: false,
@@ -199,22 +207,32 @@ export function planRun(
           options.onProgress?.({ caseName: name, virtualTime, until, events }),
       });
     },
-    combine: (runs) => ({
-      recording: addInputs(buildRecording(scenario, input, hashResolved(runs), runs)),
-      traces: runs.flatMap(({ trace }) => (trace === undefined ? [] : [trace])),
-      fingerprints: runs.map((run) => run.fingerprint),
-      reached: sortFeatures(runs.flatMap((run) => run.reached)),
-    }),
+    combine(runs) {
+      const evaluated = runs.map(({ recording: { result } }, index) =>
+        skipsMetrics ? { result } : evaluateCapacity(scenario, cases[index]!, result, options),
+      );
+      const recording = {
+        result: buildResult(scenario, input, hashResolved(runs), evaluated),
+        cases: runs.map((run, index) => ({ ...run.recording, result: evaluated[index]!.result })),
+      };
+      return {
+        recording: addInputs(recording),
+        traces: runs.flatMap(({ trace }) => (trace === undefined ? [] : [trace])),
+        fingerprints: runs.map((run) => run.fingerprint),
+        reached: sortFeatures(runs.flatMap((run) => run.reached)),
+      };
+    },
   };
 }
 
-function buildRecording(
+function buildResult(
   scenario: Scenario,
   { seed, changes, workload }: PrepareOptions,
   configHash: string,
-  runs: readonly CaseRun[],
-): RunRecording {
-  const results = runs.map(({ recording }) => recording.result);
+  evaluated: readonly ReturnType<typeof evaluateCapacity>[],
+): RunRecording["result"] {
+  const results = evaluated.map(({ result }) => result);
+  const capacity = chooseAnswer(evaluated.map((each) => each.answer));
   const lead = chooseLead(scenario, results);
   const verdict = worstVerdict(results.map((result) => result.verdict));
   const answer = answerRun(
@@ -223,26 +241,25 @@ function buildRecording(
     { changedSettings: Object.keys(changes), hasOtherWorkload: workload !== undefined },
   );
   return {
-    result: {
-      tool,
-      version,
-      scenario: scenario.name,
-      question: scenario.question,
-      source: scenario.source,
-      seed,
-      configHash,
-      fingerprint: combineFingerprints(results.map(({ fingerprint }) => fingerprint)),
-      verdict,
-      ...answer,
-      events: results.reduce((sum, { events }) => sum + events, 0),
-      virtualTime: results.reduce((max, { virtualTime }) => Math.max(max, virtualTime), 0),
-      replay: formatReplayCommand(scenario.name, seed, changes),
-      ...describeOverrides(changes),
-      ...listClaimMetrics(scenario, results),
-      ...(lead && { lead }),
-      cases: results,
-    },
-    cases: runs.map(({ recording }) => recording),
+    tool,
+    version,
+    scenario: scenario.name,
+    question: scenario.question,
+    source: scenario.source,
+    seed,
+    configHash,
+    ...(scenario.file?.hash && { descriptionHash: scenario.file.hash }),
+    fingerprint: combineFingerprints(results.map(({ fingerprint }) => fingerprint)),
+    verdict,
+    ...answer,
+    events: results.reduce((sum, { events }) => sum + events, 0),
+    virtualTime: results.reduce((max, { virtualTime }) => Math.max(max, virtualTime), 0),
+    replay: formatReplayCommand(scenario.name, seed, changes),
+    ...describeOverrides(changes),
+    ...listClaimMetrics(scenario, results),
+    ...(lead && { lead }),
+    cases: results,
+    ...(capacity && { capacity }),
   };
 }
 

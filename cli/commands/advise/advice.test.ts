@@ -99,7 +99,7 @@ test("the headline has the recommendation, the cheapest fit's risk and the decid
 test("a hot key that needs sharding only with more traffic is traced to the default keys", (t) => {
   const load = { rate: "9000/s", writes: "1", warmWcu: "40000", length: "2h" };
   const parameters = { scenario: "my-table", seed: 1, mode: "fast", changes: {}, load } as const;
-  const advice = computeAdvice({ load, skipsLatency: true }, parameters);
+  const { advice } = computeAdvice({ load, skipsLatency: true }, parameters);
   const { answer } = advice;
   t.regex(answer, /If keys are evenly spread \(--keys 10000\), the application needs no change/);
   const io = memoryIo({ directory: "." });

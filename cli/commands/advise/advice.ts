@@ -3,19 +3,25 @@
  * configuration, `cures` are the fixes that helped, and `others` are the fixes that did not.
  */
 
+import { describeUnmodeled } from "../../../properties/capacity/capacity-verdict.ts";
+import { shareText } from "../../../properties/outcome/number-text.ts";
 import {
   type AdviceOptions,
   adviseOnCapacity,
   type CapacityAdvice,
   type TestedFix,
 } from "../../../scenarios/capacity/advice.ts";
-import { isDataFile } from "../../catalog/user-scenario/path.ts";
+import { tryPlan } from "../../../scenarios/capacity/case-plan.ts";
+import { type Planner, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
+import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { type CasePlan, planCases } from "../../options/workload/file-plan.ts";
 import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
 import {
   formatRunOptions,
   type RunParameters,
   shellQuote,
 } from "../../run-store/replay-command.ts";
+import type { UserTable } from "../../run-store/stored-table.ts";
 import { withRangeErrorsAsUsage, withUsageErrors } from "../../usage-error.ts";
 import { formatAdviceAnswer } from "./advice-answer.ts";
 
@@ -31,23 +37,80 @@ export interface Advice extends CapacityAdvice<FixResult> {
   readonly answer: string;
 }
 
+/** Advice simulates the kinds of admission control that a plan does not model. */
+const planWithGac: Planner = ({ changes: { admission: _, ...changes } = {}, ...options }) =>
+  planCapacity({ ...options, changes });
+
 /**
+ * Advises on each case of the scenario. The result is the advice that also serves the other cases,
+ * if there is one, and its warnings have the advice for those.
+ *
  * @param parameters the same input as `options`, in the form from which commands are built
  * @throws UsageError if the options do not fit together
  */
 export function computeAdvice(
-  options: AdviceOptions,
+  { maxThrottled, skipsLatency, onTrial, ...given }: AdviceOptions,
   parameters: RunParameters,
-  priceFile?: string,
+  { priceFile, scenario }: { priceFile?: string | undefined; scenario?: Scenario | undefined } = {},
+): { readonly advice: Advice; readonly table: UserTable | undefined } {
+  const cases = planCases(given, scenario, planWithGac).map((each) => {
+    const options = { ...each.options, maxThrottled, skipsLatency, onTrial };
+    const advice = withRangeErrorsAsUsage(() => withUsageErrors(() => adviseOnCapacity(options)));
+    return { ...each, advice, load: advice.cures[0]?.load ?? given.load };
+  });
+  const [best] = cases
+    .map((own) => {
+      const others = cases
+        .filter((other) => other !== own)
+        .map((other) => {
+          const plan = tryPlan({ ...other.options, load: own.load }, planWithGac);
+          const isServed =
+            !(plan instanceof Error) && plan.throttledShare <= own.advice.maxThrottled;
+          const effect =
+            plan instanceof Error
+              ? `does not apply (${plan.message})`
+              : `throttles ${shareText(plan.throttledShare)} of requests`;
+          const text = `In the case ${other.name}, this configuration ${effect}. For that case alone: ${formatAdviceAnswer(other.advice)}`;
+          return { isServed, text };
+        });
+      return { ...own, others, missed: others.filter(({ isServed }) => !isServed).length };
+    })
+    .sort(
+      (one, other) =>
+        one.missed - other.missed || other.plan.throttledShare - one.plan.throttledShare,
+    );
+  const { name, plan, table, others, missed, warnings } = best!;
+  const advice = addCommands(best!.advice, best!, parameters, priceFile);
+  const answer = [
+    plan.unmodeled && `Unknown. ${describeUnmodeled(plan.unmodeled)}`,
+    missed > 0 && "No recommendation serves every case.",
+    others.length > 0 && `This advice is for the case ${name}.`,
+    advice.answer,
+  ];
+  return {
+    table,
+    advice: {
+      ...advice,
+      answer: answer.filter(Boolean).join(" "),
+      warnings: [...others.map(({ text }) => text), ...warnings, ...advice.warnings],
+    },
+  };
+}
+
+function addCommands(
+  advice: CapacityAdvice,
+  { table, options }: CasePlan,
+  parameters: RunParameters,
+  priceFile: string | undefined,
 ): Advice {
   const { scenario, seed, changes, table: tableFile, workload } = parameters;
-  const isPlanned = (changes.admission ?? "gac") === "gac";
+  const isPlanned = (options.changes?.admission ?? "gac") === "gac";
   const addCommand = ({ what, flags, load, ...outcome }: TestedFix): FixResult => ({
     what,
     flags: formatWorkloadArgs(flags).map(shellQuote).join(" "),
     replay: [
       isPlanned ? "npx quorate plan" : "npx quorate run",
-      ...(isPlanned && !isDataFile(scenario) ? [] : [shellQuote(scenario)]),
+      ...(isPlanned && table === undefined ? [] : [shellQuote(scenario)]),
       ...(seed === 1 && isPlanned ? [] : [`--seed ${seed}`]),
       formatRunOptions({
         changes,
@@ -59,7 +122,6 @@ export function computeAdvice(
     ].join(" "),
     ...outcome,
   });
-  const advice = withRangeErrorsAsUsage(() => withUsageErrors(() => adviseOnCapacity(options)));
   const hasRunOptions = (parameters.schedule ?? parameters.weather ?? parameters.for) !== undefined;
   return {
     answer: formatAdviceAnswer(advice),

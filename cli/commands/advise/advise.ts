@@ -1,7 +1,9 @@
 import { resolve } from "node:path";
 import { Option } from "commander";
+import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
+import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { tryParseJson } from "../../../scenarios/inputs/parsing.ts";
-import { findScenario, readFileSeed } from "../../catalog/catalog.ts";
+import { findScenario, listScenarioFiles } from "../../catalog/catalog.ts";
 import { isDataFile } from "../../catalog/user-scenario/path.ts";
 import { readScenarioText } from "../../catalog/user-scenario/scenario-text.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
@@ -12,7 +14,6 @@ import { parseScale } from "../../options/scale-flag.ts";
 import { type SdkFlag, sdkOption, sdkSetting } from "../../options/sdk-flag.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { collect, parseChanges } from "../../options/settings.ts";
-import { planScenarioFile } from "../../options/workload/file-plan.ts";
 import {
   type LoadFlags,
   readTableAndWorkload,
@@ -36,7 +37,7 @@ import { UsageError } from "../../usage-error.ts";
 import { loadStoredScenario } from "../replay/stored-version.ts";
 import { readPrices } from "../run/price-file.ts";
 import { toPlanOptions } from "../run/run-bill.ts";
-import { type Advice, computeAdvice } from "./advice.ts";
+import { computeAdvice } from "./advice.ts";
 import { renderAdvice } from "./advice-summary.ts";
 
 interface Flags extends LoadFlags, SdkFlag {
@@ -56,7 +57,7 @@ export const adviseCommand: CommandFactory = (io, done) =>
     createCommand(io, "advise", "recommend a DynamoDB configuration for a workload")
       .argument(
         "[what]",
-        "the folder or config.json of a my-table run, a scenario file or a workload file",
+        "a scenario's name or file, the folder or config.json of its run, or a workload file",
       )
       .option(
         "--max-throttled <share>",
@@ -85,38 +86,34 @@ export const adviseCommand: CommandFactory = (io, done) =>
     )
     .action(async (source: string | undefined, flags: Flags) => {
       const { maxThrottled } = readTargets(flags);
-      const { parameters, input, notes } = await readAdviceRequest(io, source, flags);
+      const { scenario, parameters, input, notes } = await readAdviceRequest(io, source, flags);
       const prices = flags.prices === undefined ? undefined : readPrices(io, flags.prices);
-      const given = toPlanOptions({ parameters, input, prices });
-      const file = isDataFile(parameters.scenario)
-        ? planScenarioFile(given, await findScenario(io, parameters.scenario, parameters))
-        : undefined;
-      const options = file?.options ?? given;
       const progress = createProgress(io, true);
-      let advice: Advice;
+      let result: ReturnType<typeof computeAdvice>;
       try {
         const onTrial = (trialDescription: string): void => progress.show(() => trialDescription);
-        advice = computeAdvice(
-          { ...options, maxThrottled, onTrial, skipsLatency: !flags.json },
+        const options = { maxThrottled, onTrial, skipsLatency: !flags.json };
+        result = computeAdvice(
+          { ...toPlanOptions({ parameters, input, prices }), ...options },
           parameters,
-          flags.prices,
+          { priceFile: flags.prices, scenario },
         );
       } finally {
         progress.done();
       }
+      const { table } = result;
       const inputNotes = [
         ...notes,
-        ...describeUserTable({ ...parameters, ...(file && { table: file.table }) }),
+        ...describeUserTable({ ...parameters, ...(table && { table }) }),
         ...describeInput(input),
       ];
       const skipped = input === undefined || "metrics" in input ? [] : describeSkippedLines(input);
-      advice = {
-        ...advice,
-        notes: [...inputNotes, ...advice.notes],
+      const advice = {
+        ...result.advice,
+        notes: [...inputNotes, ...result.advice.notes],
         warnings: [
-          ...(file?.warnings ?? []),
           ...skipped.map(([, text]) => `The advice leaves out ${text}`),
-          ...advice.warnings,
+          ...result.advice.warnings,
         ],
       };
       io.out.write(
@@ -133,6 +130,7 @@ export const adviseCommand: CommandFactory = (io, done) =>
     });
 
 interface AdviceRequest {
+  readonly scenario: Scenario | undefined;
   readonly parameters: RunParameters;
   readonly input: WorkloadInput | MetricsInput | undefined;
   readonly notes: readonly string[];
@@ -146,37 +144,31 @@ async function readAdviceRequest(
   const overrides = readTableAndWorkload(io, { workload: source, ...flags });
   const run = source === undefined ? undefined : readStoredRunFile(io, source);
   if (run === undefined) {
-    const [scenario, argument] =
-      source !== undefined && isScenarioFile(io, source) ? [source] : ["my-table", source];
+    const [name, argument] = source && isScenario(io, source) ? [source] : [undefined, source];
     if (argument !== undefined && flags.workload !== undefined)
       throw new UsageError(`expected one workload, but got "${argument}" and --workload`);
     const workload = argument ?? flags.workload;
     const changes = parseChanges([...sdkSetting(flags), ...(flags.set ?? [])]);
-    const fileSeed = await readFileSeed(io, scenario, changes);
-    const { seed, seedFrom } = chooseSeed(io, flags.seed, fileSeed);
+    const scenario = name === undefined ? undefined : await findScenario(io, name, { changes });
+    const { seed, seedFrom } = chooseSeed(io, flags.seed, scenario?.file?.seed);
     const scale = parseScale({ ...flags, ...(workload !== undefined && { workload }) });
     const input = workload === undefined ? undefined : readInput(io, workload, scale, overrides);
     const parameters: RunParameters = {
-      scenario,
+      scenario: name ?? "my-table",
       seed: seedFrom === "drawn" ? 1 : seed,
       mode: "fast",
       changes,
       ...overrides,
       ...(input && { workload: input.source }),
     };
-    return { parameters, input, notes: [] };
+    return { scenario, parameters, input, notes: [] };
   }
   const parameters = parseRunFile(run.text, displayPath(io, run.file)).run;
-  const { name, about: rebuildForTable } = await loadStoredScenario(io, parameters, {
+  const scenario = await loadStoredScenario(io, parameters, {
     file: run.file,
     flags: {},
     followsPaths: !run.isReport,
   });
-  if (rebuildForTable === undefined) {
-    throw new UsageError(
-      `cannot advise on ${name}, because it defines its own tables: expected a run of my-table`,
-    );
-  }
   const { workload, table } = parameters;
   const hasOverridingFlags =
     Object.keys(overrides).length > 0 ||
@@ -184,6 +176,7 @@ async function readAdviceRequest(
   const ignoredFlagsNote =
     "The stored run defines the table, workload, settings and seed, so flags for them were ignored.";
   return {
+    scenario,
     parameters: { ...parameters, ...(table && { table: restoreWarnings(table) }) },
     input: workload && readInput(io, workload.from, workload.scale, parameters),
     notes: hasOverridingFlags ? [ignoredFlagsNote] : [],
@@ -191,8 +184,8 @@ async function readAdviceRequest(
 }
 
 /** CloudWatch metrics and request logs can be JSON or YAML too, but have no key `systems`. */
-function isScenarioFile(io: Io, path: string): boolean {
-  if (!isDataFile(path)) return false;
+function isScenario(io: Io, path: string): boolean {
+  if (!isDataFile(path)) return listScenarioFiles(io.scenarios).has(resolveScenarioAlias(path));
   try {
     const text = readScenarioText(resolve(io.directory, path), path, []);
     return /^systems\s*:/m.test(text) || Object.hasOwn(tryParseJson(text) ?? {}, "systems");

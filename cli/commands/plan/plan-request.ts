@@ -1,13 +1,17 @@
 /** Reads the flags of `quorate plan`, and formats the commands that its output suggests. */
 
-import type {
-  CapacityTargets,
-  TestedOpposite,
+import {
+  type CapacityTargets,
+  formatPlanAnswer,
+  isNo,
+  type TestedOpposite,
 } from "../../../properties/capacity/capacity-answer.ts";
 import type { CapacityPlan } from "../../../properties/capacity/capacity-plan.ts";
+import { missesTargets } from "../../../properties/capacity/capacity-verdict.ts";
+import { shareText } from "../../../properties/outcome/number-text.ts";
 import { listInputWarnings } from "../../../scenarios/capacity/input-warnings.ts";
 import { testOppositeAssumptions } from "../../../scenarios/capacity/opposite-assumptions.ts";
-import { type PlanOptions, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
+import type { PlanOptions } from "../../../scenarios/capacity/plan/plan.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
 import type { OutputFlags } from "../../command.ts";
@@ -17,7 +21,7 @@ import { parseScale } from "../../options/scale-flag.ts";
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { parseChanges } from "../../options/settings.ts";
-import { type FilePlan, planScenarioFile } from "../../options/workload/file-plan.ts";
+import { type CasePlan, planCases } from "../../options/workload/file-plan.ts";
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
 import { readWorkloadFile } from "../../options/workload-input.ts";
 import {
@@ -27,7 +31,6 @@ import {
   shellQuote,
 } from "../../run-store/replay-command.ts";
 import { describeSkippedLines, workloadLines } from "../../terminal/workload-lines.ts";
-import { withRangeErrorsAsUsage, withUsageErrors } from "../../usage-error.ts";
 import { readPrices } from "../run/price-file.ts";
 
 export interface PlanFlags extends LoadFlags, SdkFlag, TargetFlags, OutputFlags {
@@ -40,12 +43,10 @@ export interface PlanFlags extends LoadFlags, SdkFlag, TargetFlags, OutputFlags 
   readonly report: boolean;
 }
 
-export interface PlanRequest {
-  readonly options: PlanOptions;
-  /** The same input as the parameters of `run my-table`. */
+/** Has the options and the plan of the case that decides the answer. */
+export interface PlanRequest extends CasePlan {
+  /** The same input as the parameters of `run`. */
   readonly parameters: RunParameters;
-  /** Set if a scenario file gives the table and workload. `parameters` then has only the flags. */
-  readonly file?: FilePlan;
   readonly targets: CapacityTargets;
   /** Sentences about how the workload file was read. */
   readonly inputNotes: readonly string[];
@@ -76,10 +77,8 @@ export function readPlanRequest(io: Io, flags: PlanFlags, scenario?: Scenario): 
     ...(input && (hasMetrics ? { metrics: input.metrics, scale } : { workload: input.workload })),
     ...(flags.prices !== undefined && { prices: readPrices(io, flags.prices) }),
   };
-  const file = scenario && planScenarioFile(options, scenario, targets);
   return {
-    options: file?.options ?? options,
-    ...(file && { file }),
+    ...chooseCase(planCases(options, scenario), targets),
     parameters: {
       scenario: scenario?.name ?? "my-table",
       seed,
@@ -97,6 +96,23 @@ export function readPlanRequest(io: Io, flags: PlanFlags, scenario?: Scenario): 
   };
 }
 
+/** A missed target comes before a No, an unknown answer and a Yes, and then the most throttling. */
+function chooseCase(cases: readonly CasePlan[], targets: CapacityTargets): CasePlan {
+  const rank = ({ plan }: CasePlan): number => {
+    const answer = formatPlanAnswer(plan, targets);
+    if (missesTargets(targets, plan.throttledShare, plan)) return 0;
+    return isNo(answer) ? 1 : answer.isUnknown ? 2 : 3;
+  };
+  if (cases.length === 1) return cases[0]!;
+  const ranked = cases.toSorted(
+    (one, other) => rank(one) - rank(other) || other.plan.throttledShare - one.plan.throttledShare,
+  );
+  const [chosen] = ranked as [CasePlan];
+  const shares = ranked.map(({ name, plan }) => `${name} ${shareText(plan.throttledShare)}`);
+  const warning = `This answer is for the case ${chosen.name}. Throttled requests by case: ${shares.join(", ")}.`;
+  return { ...chosen, warnings: [warning, ...chosen.warnings] };
+}
+
 export interface PlanResult {
   readonly plan: CapacityPlan;
   readonly opposites: readonly TestedOpposite[];
@@ -104,21 +120,24 @@ export interface PlanResult {
   readonly warnings: readonly string[];
 }
 
-/** @throws UsageError if the options do not fit together */
-export function runPlan(request: PlanRequest): PlanResult {
-  const { options, targets } = request;
-  return withRangeErrorsAsUsage(() => {
-    const plan = withUsageErrors(() => planCapacity(options));
-    const opposites = testOppositeAssumptions(options, plan, targets);
-    const warnings = listInputWarnings(options, plan, request.skippedLines);
-    return { plan, opposites, warnings: [...(request.file?.warnings ?? []), ...warnings] };
-  });
+export function runPlan({
+  options,
+  plan,
+  targets,
+  warnings,
+  skippedLines,
+}: PlanRequest): PlanResult {
+  return {
+    plan,
+    opposites: testOppositeAssumptions(options, plan, targets),
+    warnings: [...warnings, ...listInputWarnings(options, plan, skippedLines)],
+  };
 }
 
-export const formatPlanCommand = ({ parameters, file, flags }: PlanRequest): string =>
+export const formatPlanCommand = ({ parameters, table, flags }: PlanRequest): string =>
   [
     "npx quorate plan",
-    file === undefined ? "" : shellQuote(parameters.scenario),
+    table === undefined ? "" : shellQuote(parameters.scenario),
     formatRunOptions(parameters),
     flags.seed === undefined ? "" : `--seed ${parameters.seed}`,
     flags.prices === undefined ? "" : `--prices ${shellQuote(flags.prices)}`,
@@ -130,11 +149,11 @@ export const formatPlanCommand = ({ parameters, file, flags }: PlanRequest): str
 
 /** Returns the `run` command that simulates the plan's worst moment message by message. */
 export function formatWorstMomentCommand(
-  { parameters, file }: PlanRequest,
+  { parameters, table }: PlanRequest,
   { worstMoment }: CapacityPlan,
 ): string | undefined {
   // The command needs table flags, which `run` does not accept with a scenario file.
-  if (file !== undefined) return undefined;
+  if (table !== undefined) return undefined;
   const { workload: _, ...withoutFile } = parameters;
   const changes = {
     ...resolveAliases("dynamodb", parameters.changes),

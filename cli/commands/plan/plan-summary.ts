@@ -55,17 +55,16 @@ export function renderAnswerLine(
   warnings: readonly string[] = [],
   name = "answer",
 ): string {
-  const { isYes } = answer;
-  const color = paint.verdict[isYes ? "holds" : "broken"];
+  const color = paint.verdict[answer.isYes ? "holds" : answer.isUnknown ? "unknown" : "broken"];
   return [
-    `${printable(name)}: ${color(paint.bold(getAnswerWord(isYes)))} ${printable(getExplanation(answer))}\n`,
+    `${printable(name)}: ${color(paint.bold(`${getAnswerWord(answer)}.`))} ${printable(getExplanation(answer))}\n`,
     ...warnings.map((warning) => `${paint.bold("warning:")} ${printable(warning)}\n`),
   ].join("");
 }
 
 /** Quiet output keeps the notes and caveats, because they qualify the answer. */
 export function renderPlanSummary(
-  { parameters, file, inputNotes }: PlanRequest,
+  { parameters, table: described = parameters.table, inputNotes }: PlanRequest,
   { plan, opposites }: PlanResult,
   { paint, width, quiet, report, worstMomentCommand }: PlanDisplay,
 ): string {
@@ -74,17 +73,14 @@ export function renderPlanSummary(
   const [warned] = listTableWarnings(userTable);
   const isNew = (note: string): boolean => note !== warned;
   if (quiet) {
-    const tableNotes = labelFirst(
-      "table",
-      (file ?? parameters).table?.described.notes?.filter(isNew) ?? [],
-    );
+    const tableNotes = labelFirst("table", described?.described.notes?.filter(isNew) ?? []);
     const lines = [...tableNotes, ...labelFirst("workload", inputNotes), ...caveats];
     return lines.length === 0 ? "" : renderFields(lines, width);
   }
   const { month } = plan.bill;
   const tableLines = describeUserTable({
     ...parameters,
-    ...(file && { table: file.table }),
+    ...(described && { table: described }),
   }).filter(isNew);
   const lines: readonly Field[] = [
     ...labelFirst("limit", plan.limits.slice(0, 5).map(describeLimit)),

@@ -3,11 +3,13 @@ import { dirname, join, resolve } from "node:path";
 import { Option } from "commander";
 import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
 import { formatPlanAnswer } from "../../../properties/capacity/capacity-answer.ts";
+import { missesTargets } from "../../../properties/capacity/capacity-verdict.ts";
+import { findScenario } from "../../catalog/catalog.ts";
 import { isDataFile } from "../../catalog/user-scenario/path.ts";
 import { type CommandFactory, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { missesTargets } from "../../options/capacity-targets.ts";
+import { hasTargets } from "../../options/capacity-targets.ts";
 import { parseChanges } from "../../options/settings.ts";
 import { checkFolder, displayPath, withFolderWriteError } from "../../run-store/store.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
@@ -33,7 +35,7 @@ export const planCommand: CommandFactory = (io, done) =>
     new Option("--quiet", "print only the answer and any warnings"),
     new Option("--no-color", "disable colors, like the NO_COLOR environment variable"),
   ])
-    .argument("[scenario]", "a scenario file in YAML or JSON, whose table and workload to plan")
+    .argument("[scenario]", "a scenario's name or file, whose table and workload to plan")
     .addHelpText(
       "after",
       formatExamples({
@@ -50,7 +52,7 @@ async function planAndPrint(io: Io, file: string | undefined, flags: PlanFlags):
   const request = readPlanRequest(
     io,
     flags,
-    file === undefined ? undefined : await loadFile(io, file, flags),
+    file === undefined ? undefined : await loadScenario(io, file, flags),
   );
   const result = runPlan(request);
   const { plan, opposites, warnings } = result;
@@ -81,19 +83,17 @@ async function planAndPrint(io: Io, file: string | undefined, flags: PlanFlags):
     io.out.write(renderAnswerLine(answer, paint, warnings));
     io.out.write(renderPlanSummary(request, result, { ...display, report, worstMomentCommand }));
   }
-  return missesTargets(request.targets, plan.throttledShare, plan)
-    ? exitCode.broken
-    : exitCode.holds;
+  if (missesTargets(request.targets, plan.throttledShare, plan)) return exitCode.broken;
+  return hasTargets(request.targets) && plan.unmodeled ? exitCode.unknown : exitCode.holds;
 }
 
-async function loadFile(io: Io, file: string, { set }: PlanFlags) {
-  if (!isDataFile(file)) {
+function loadScenario({ scenarios, directory }: Io, name: string, { set }: PlanFlags) {
+  if (name.includes(".") && !isDataFile(name)) {
     throw new UsageError(
-      `"${file}" is not a scenario file: expected a name that ends in .yaml or .json; other files need --table or --workload`,
+      `"${name}" is not a scenario file: expected a name that ends in .yaml or .json; other files need --table or --workload`,
     );
   }
-  const { loadDataFile } = await import("../../catalog/user-scenario/load-data-file.ts");
-  return loadDataFile(io.directory, file, undefined, {}, { changes: parseChanges(set) });
+  return findScenario({ scenarios, directory }, name, { changes: parseChanges(set) });
 }
 
 /** The folder is checked first, so that a plan is not computed in vain. */

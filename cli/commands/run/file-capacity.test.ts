@@ -1,6 +1,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
+import { study } from "../../../scenarios/engine/study/study.ts";
+import { simulate } from "../../../scenarios/engine/testing/simulate.ts";
+import { parseScenario } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 function withFile(t: ExecutionContext, text: string) {
@@ -123,4 +126,39 @@ cases: [{ name: today }, { name: sale, workload: { rate: 300/s } }]`,
   const { throttledShare, warnings } = await json("plan a.yaml");
   t.true(Math.abs(throttledShare - (1 - 50 / 300)) < 0.01, `${throttledShare}`);
   t.regex(warnings[0], /for the case sale\. .*: sale 83.*, today 0/);
+});
+
+const overloaded = `systems: dynamodb
+table: { wcu: 2, start: in-service }
+workload: { rate: 10/s, writes: 100% }
+duration: 2s
+`;
+
+for (const split of ["tenants: { web: {} }", "phases: { one: { until: 1s }, two: {} }"]) {
+  test(`burst capacity hides no overload with ${split}`, async (t) => {
+    const { run, json } = withFile(t, overloaded + split);
+    const { outcome, capacity } = await json("run a.yaml");
+    t.like(outcome, { tone: "bad", label: "The table cannot sustain this load" });
+    t.deepEqual(simulate(parseScenario(overloaded + split)).capacity, capacity);
+    t.like((await study(parseScenario(overloaded + split), { seeds: 2 })).outcome, { tone: "bad" });
+    t.regex((await run("run a.yaml --seeds 1..2 --no-report")).out, /✖.*cannot sustain/);
+  });
+}
+
+test("a closed loop on burst capacity has an unknown outcome", async (t) => {
+  const text = overloaded.replace("rate: 10/s", "workers: 1, thinkTime: 500ms");
+  const { run, json } = withFile(t, text);
+  t.like(await json("run a.yaml"), { outcome: { tone: "unknown" }, capacity: { isUnknown: true } });
+  t.regex((await run("run a.yaml --max-throttled 1%")).err, /a plan needs a request rate/);
+});
+
+test("a file takes the targets, the bill and the advice of my-table", async (t) => {
+  const { run, json } = withFile(t, overloaded);
+  const same = "my-table --wcu 2 --start in-service --rate 10/s --writes 1 --length 2s";
+  const [file, flags] = [await json("run a.yaml --bill"), await json(`run ${same} --bill`)];
+  t.deepEqual(file.bill.cases[0].month, flags.bill.cases[0].month);
+  t.regex(file.descriptionHash, /^[0-9a-f]+$/);
+  t.is((await run("run a.yaml --max-throttled 1% --no-report")).code, 1);
+  t.is((await run("run a.yaml --max-throttled 90% --no-report")).code, 0);
+  t.regex((await run("run a.yaml --advise --no-report")).out, /npx quorate plan a\.yaml .*--/);
 });

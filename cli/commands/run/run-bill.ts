@@ -1,58 +1,51 @@
-/** Computes the bill of a run. For `my-table`, a capacity plan adds what the run is too short to show. */
+/** Computes the bill of a run. For a user's table, a capacity plan adds what the run is too short to show. */
 
-import type { Bills, RegionalPrices, Usage } from "../../../properties/capacity/bills.ts";
+import type { Bills, RegionalPrices } from "../../../properties/capacity/bills.ts";
 import { bytesText } from "../../../properties/outcome/number-text.ts";
 import type { CaseRecording } from "../../../properties/result.ts";
 import {
   computeBills,
   defaultPrices,
 } from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
-import { type PlanOptions, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
+import { tryPlan } from "../../../scenarios/capacity/case-plan.ts";
+import { findObstacle, mergeGroups } from "../../../scenarios/capacity/plan/demand.ts";
+import type { PlanOptions } from "../../../scenarios/capacity/plan/plan.ts";
 import {
   completeRunUsage,
   hasUnscannedBytes,
   withTableCharges,
 } from "../../../scenarios/capacity/run-usage.ts";
-import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
-import { InputError } from "../../../scenarios/inputs/parsing.ts";
-import { applyTableOverrides } from "../../../scenarios/inputs/workload/table-overrides.ts";
-import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { getCapacityModel } from "../../../scenarios/engine/case-demand.ts";
+import type { Case } from "../../../scenarios/engine/scenario.ts";
 import type { Workload } from "../../../sim/client/workload/workload.ts";
+import { hasCapacityAnswer, listCaseOptions } from "../../options/workload/file-plan.ts";
 import type { MetricsInput, WorkloadInput } from "../../options/workload-input.ts";
 import type { RunParameters } from "../../run-store/replay-command.ts";
 import type { RunRequest } from "./run-request.ts";
 
 export function billRun(request: RunRequest, cases: readonly CaseRecording[]): Bills {
   const { scenario, parameters, input, prices = defaultPrices } = request;
-  if (scenario.about === undefined) {
-    const described = cases.map(({ result, usage }, position) => {
-      const table = scenario.cases[position]?.table;
-      return { result, ...(usage && { usage: table ? withTableCharges(usage, table) : usage }) };
-    });
-    return computeBills(described, prices);
-  }
-  const options = toPlanOptions(request);
-  const completed = cases.map((recording) => {
+  const planned = hasCapacityAnswer(scenario)
+    ? listCaseOptions(toPlanOptions(request), scenario)
+    : [];
+  const completed = cases.map((recording, position) => {
     const { usage, operations } = recording;
-    if (usage === undefined) return recording;
+    const scenarioCase = scenario.cases[position];
+    const table = scenarioCase?.table;
+    if (usage === undefined || table === undefined) return recording;
+    const options = getCapacityModel(table) && planned[position];
+    if (options === undefined) return { ...recording, usage: withTableCharges(usage, table) };
     // A workload file has its own length, and --for can end a workload before its phases do.
     const length = (input ?? parameters.for) === undefined ? { length: `${usage.length}us` } : {};
-    const load = { ...length, ...options.load };
-    const planned = planUsage({ ...options, load });
-    const run = { table: resolveTable(parameters), workloads: listWorkloads(request), operations };
-    return { ...recording, usage: completeRunUsage({ ...run, usage, planned }) };
+    const plan = tryPlan({ ...options, load: { ...length, ...options.load } });
+    const isPlanned = !(plan instanceof Error || plan.unmodeled);
+    const run = { table, workloads: listWorkloads(request, scenarioCase!), operations, usage };
+    return {
+      ...recording,
+      usage: completeRunUsage({ ...run, planned: isPlanned ? plan.usage : undefined }),
+    };
   });
   return computeBills(completed, prices);
-}
-
-/** Returns undefined for a run that a plan cannot model, such as one with older admission control. */
-function planUsage(options: PlanOptions): Usage | undefined {
-  try {
-    return planCapacity(options).usage;
-  } catch (error) {
-    if (error instanceof RangeError || error instanceof InputError) return undefined;
-    throw error;
-  }
 }
 
 interface PlannedRun {
@@ -82,9 +75,10 @@ export function toPlanOptions({ parameters, input, prices }: PlannedRun): PlanOp
 export function describeUnscannedBytes(
   request: RunRequest,
 ): readonly (readonly [string, string])[] {
-  if (request.scenario.about === undefined) return [];
-  const table = resolveTable(request.parameters);
-  if (!hasUnscannedBytes(table, listWorkloads(request))) return [];
+  const table = request.scenario.cases.find(
+    (each) => each.table && hasUnscannedBytes(each.table, listWorkloads(request, each)),
+  )?.table;
+  if (table === undefined) return [];
   return [
     [
       "not scanned",
@@ -93,13 +87,13 @@ export function describeUnscannedBytes(
   ];
 }
 
-const resolveTable = ({ table, load = {} }: RunParameters): Partial<DescribedTable> =>
-  applyTableOverrides(table?.described ?? {}, parseWorkloadFlags(load).table);
-
-function listWorkloads({
-  scenario: { workload, tenants = [] },
-  input,
-}: RunRequest): readonly Workload[] {
+/** A tenant's rate is 0 outside of its time. */
+function listWorkloads({ scenario, input }: RunRequest, own: Case): readonly Workload[] {
   if (input !== undefined) return [input.workload];
-  return workload === undefined ? tenants.map((tenant) => tenant.workload) : [workload];
+  const { tenants = [], workload, duration: length } = { ...scenario, ...own };
+  if (tenants.length === 0) return [workload!];
+  const groups = tenants.map((each) => ({ from: 0, until: length, ...each, clients: [] }));
+  return groups.some(findObstacle)
+    ? groups.map((each) => each.workload)
+    : mergeGroups({ groups, length }).workloads;
 }

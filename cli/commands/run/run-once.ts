@@ -23,6 +23,8 @@ import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
+import { hasTargets } from "../../options/capacity-targets.ts";
+import { hasCapacityAnswer, isAboutTable, planCases } from "../../options/workload/file-plan.ts";
 import { getLogParseStats } from "../../options/workload-input.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";
 import { chooseFolder, displayPath } from "../../run-store/store.ts";
@@ -43,10 +45,7 @@ import {
 } from "../../terminal/terminal.ts";
 import { describeSkippedLines, renderLogSummary } from "../../terminal/workload-lines.ts";
 import { limitGrowthOfLargeHeap } from "../../v8-flags.ts";
-import { computeAdvice } from "../advise/advice.ts";
-import { renderAdvice } from "../advise/advice-summary.ts";
 import { renderAnswerLine } from "../plan/plan-summary.ts";
-import { withCapacityAnswer } from "./capacity-verdict.ts";
 import { renderCaseDetails } from "./case-details.ts";
 import { renderRunHeader, renderShortHeader } from "./header.ts";
 import { renderOutcomeLine, verdictLine } from "./outcome-lines.ts";
@@ -68,6 +67,9 @@ const isBilled = ({ flags }: RunRequest): boolean =>
 
 export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
   const { scenario, flags } = request;
+  const checksTargets = hasTargets(request.targets);
+  // Targets need a plan, so a workload that has none is rejected before the run.
+  if (checksTargets) planCases(toPlanOptions(request), scenario);
   const folder = flags.report ? chooseFolder(io, scenario.name, flags.out) : undefined;
   const paint = createPaint(io.out, io, flags.color);
   const printsDetails = !flags.json && !flags.quiet;
@@ -90,16 +92,8 @@ export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
       io.err.write(`quorate: warning: ${printable(text)}\n`);
   }
   const bills = isBilled(request) ? billRun(request, output.recording.cases) : undefined;
-  const answered = withCapacityAnswer(request, output.recording);
-  const result = { ...answered.result, ...(bills && { bill: bills }) };
-  const adviceOptions = { maxThrottled: request.targets?.maxThrottled, skipsLatency: !flags.json };
-  const advice =
-    flags.advise &&
-    computeAdvice(
-      { ...toPlanOptions(request), ...adviceOptions },
-      request.parameters,
-      flags.prices,
-    );
+  const result = { ...output.recording.result, ...(bills && { bill: bills }) };
+  const advised = flags.advise && (await adviseAfterRun(request, paint, width));
   const withNames = (text: string) => applyDisplayNames(text, output.recording.cases);
   // The command does not show a bug that a file turns on.
   if (!flags.json && isFile(request.parameters.scenario) && !request.parameters.changes.bug)
@@ -109,10 +103,10 @@ export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
       );
   if (printsDetails) io.out.write(withNames(renderDetails(request, result, header, paint, width)));
   if (bills !== undefined && !flags.json) io.out.write(renderBills(bills, paint, width));
-  if (advice !== undefined && !flags.json) io.out.write(renderAdvice(advice, paint, width));
+  if (advised && !flags.json) io.out.write(advised.text);
   if (folder !== undefined) {
     const minimalRun = shrinkForReport(io, request, result);
-    const recording = { ...answered, result, ...(minimalRun && { leastRun: minimalRun }) };
+    const recording = { ...output.recording, result, ...(minimalRun && { leastRun: minimalRun }) };
     const bytes = storeRun(io, folder, request, { ...output, recording });
     if (bytes > largeFolderBytes && !flags.reportOnly) {
       const note = `This run wrote ${bytesText(bytes)}. --report-only skips the history and trace files.\n`;
@@ -122,10 +116,24 @@ export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
   const summary = { result, replay, folder, milliseconds, isDeterministic };
   io.out.write(
     flags.json
-      ? formatJson(io, request, { ...result, ...(advice && { advice }) }, folder)
+      ? formatJson(io, request, { ...result, ...(advised && { advice: advised.advice }) }, folder)
       : withNames(renderSummary(io, request, summary, paint)),
   );
-  return result.capacity?.missesTargets ? exitCode.broken : exitCode[result.verdict];
+  if (result.capacity?.missesTargets) return exitCode.broken;
+  const isUnchecked = checksTargets && (result.capacity?.isUnknown ?? !result.capacity);
+  return exitCode[isUnchecked && result.verdict === "holds" ? "unknown" : result.verdict];
+}
+
+async function adviseAfterRun(request: RunRequest, paint: Paint, width: number) {
+  const { computeAdvice } = await import("../advise/advice.ts");
+  const { renderAdvice } = await import("../advise/advice-summary.ts");
+  const { scenario, parameters, targets, flags } = request;
+  const options = { maxThrottled: targets?.maxThrottled, skipsLatency: !flags.json };
+  const { advice } = computeAdvice({ ...toPlanOptions(request), ...options }, parameters, {
+    priceFile: flags.prices,
+    scenario,
+  });
+  return { advice, text: renderAdvice(advice, paint, width) };
 }
 
 function renderDetails(
@@ -140,7 +148,7 @@ function renderDetails(
     ? Number.POSITIVE_INFINITY
     : maxLines - maxSummaryLines - countLines(header);
   // The on-demand price is a key metric of the user's table only if that table is on-demand.
-  const showsPrice = request.isAboutTable
+  const showsPrice = isAboutTable(request.scenario)
     ? result.figures?.includes("onDemandCostPerMillion") === true
     : (request.parameters.load ?? request.input) !== undefined;
   const cases = verbose ? `${renderCaseDetails(result, paint, width)}\n` : "";
@@ -157,7 +165,7 @@ async function runWithProgress(io: Io, request: RunRequest): Promise<SeedRunResu
       record:
         flags.report ||
         flags.checkDeterminism === true ||
-        (request.isAboutTable === true && isBilled(request)),
+        (isBilled(request) && hasCapacityAnswer(request.scenario)),
       scratch: scratchFile(),
       onProgress(text) {
         limitGrowthOfLargeHeap();
@@ -216,8 +224,9 @@ function renderSummary(
     const metricLines = metrics.length === 0 ? "" : renderFields(metrics, getOutputWidth(io.out));
     const replayLine = result.verdict === "holds" ? "" : `replay: ${printable(replay)}\n`;
     // A user's answer without outcome clauses would otherwise not be printed at all.
-    const { answer: ownAnswer, topic } = request.scenario;
-    const text = ownAnswer && !topic && !result.subject && result.explanation;
+    const { scenario } = request;
+    const isStated = result.subject !== undefined || isAboutTable(scenario);
+    const text = scenario.answer && !isStated && result.explanation;
     const explanation = text ? renderParagraph(text, getOutputWidth(io.out)) : "";
     return `${explanation}${outcome}${metricLines}${replayLine}${verdict}`;
   }

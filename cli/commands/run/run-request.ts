@@ -6,7 +6,7 @@ import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { OutputFlags } from "../../command.ts";
 import type { Io } from "../../io.ts";
-import { readTargets, type TargetFlags } from "../../options/capacity-targets.ts";
+import { hasTargets, readTargets, type TargetFlags } from "../../options/capacity-targets.ts";
 import {
   type FaultFlags,
   readFaultFlags,
@@ -20,6 +20,7 @@ import { type ChosenSeed, chooseSeed, parseSeedRange, type SeedRange } from "../
 import { checkChanges, parseChanges } from "../../options/settings.ts";
 import type { SystemFlag } from "../../options/system-flag.ts";
 import type { VaryFlags } from "../../options/vary.ts";
+import { hasCapacityAnswer } from "../../options/workload/file-plan.ts";
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
 import { chooseWorkload, type WorkloadInput } from "../../options/workload-input.ts";
 import { type RunParameters, replayCommand } from "../../run-store/replay-command.ts";
@@ -72,8 +73,6 @@ export interface RunRequest {
   readonly input: WorkloadInput | undefined;
   /** The prices for the bill. Absent if no bill was requested. */
   readonly prices?: RegionalPrices;
-  /** True if the scenario is built around the user's table, like `my-table`. */
-  readonly isAboutTable?: boolean;
   readonly targets?: CapacityTargets;
   readonly flags: RunFlags;
 }
@@ -98,16 +97,10 @@ export function readRequest(io: Io, scenario: Scenario, flags: RunFlags): RunReq
   if (flags.out === "") throw new UsageError("--out is empty: expected the path of a folder");
   const prices = flags.prices === undefined ? defaultPrices : readPrices(io, flags.prices);
   const isBilled = flags.bill === true || flags.prices !== undefined;
-  // Only a scenario that can be built around the user's table has an `about` function.
-  if (flags.advise && scenario.about === undefined) {
-    throw new UsageError(
-      `--advise works only with my-table: ${scenario.name} defines its own tables`,
-    );
-  }
   const targets = readTargets(flags);
-  if ((flags.maxThrottled ?? flags.maxCost) !== undefined && scenario.about === undefined) {
+  if ((flags.advise || hasTargets(targets)) && !hasCapacityAnswer(scenario)) {
     throw new UsageError(
-      `--max-throttled and --max-cost work only with my-table: ${scenario.name} defines its own tables`,
+      `${flags.advise ? "--advise needs" : "--max-throttled and --max-cost need"} my-table or a DynamoDB table under the key table, which ${scenario.name} does not have`,
     );
   }
   const overrides = readTableAndWorkload(io, flags);
@@ -141,7 +134,6 @@ export function readRequest(io: Io, scenario: Scenario, flags: RunFlags): RunReq
     seeds,
     input,
     ...(isBilled && { prices }),
-    isAboutTable: scenario.about !== undefined,
     targets,
     flags,
   };
@@ -166,7 +158,12 @@ export function warnAboutUnusedJobs(io: Io, { flags }: RunRequest): void {
 
 /** Returns the options for the runner and the command that reproduces the run. */
 export function createRunOptions(
-  { parameters, input, prices }: Pick<RunRequest, "parameters" | "input" | "prices">,
+  {
+    parameters,
+    input,
+    prices,
+    targets,
+  }: Pick<RunRequest, "parameters" | "input" | "prices" | "targets">,
   seed: number,
   record: boolean,
 ): { readonly options: RunOptions; readonly replay: string } {
@@ -179,7 +176,8 @@ export function createRunOptions(
     skipsWindows: true,
     ...(input === undefined ? {} : { workload: input.workload }),
     ...(maxEvents === undefined ? {} : { maxEvents }),
-    ...(prices === undefined ? {} : { usage: true }),
+    ...(prices === undefined ? {} : { usage: true, prices }),
+    targets,
   };
   return { options, replay: replayCommand({ ...parameters, seed }) };
 }

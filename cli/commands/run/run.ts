@@ -96,7 +96,7 @@ const withCapacityOptions = (command: Command): Command =>
     .addOption(
       new Option(
         "--advise",
-        "also recommend a configuration of my-table, as quorate advise does",
+        "also recommend a configuration of the table, as quorate advise does",
       ).conflicts(["seeds", "claims"]),
     )
     .addOption(

@@ -5,16 +5,13 @@ import { withKeyNames } from "../../../scenarios/inputs/scenario-file/key-names.
 import { countTablePartitions } from "../../../scenarios/inputs/tables/dynamodb-table.ts";
 import { formatTableLines } from "../../../scenarios/inputs/tables/table-text.ts";
 import { type CaseSettings, listEffectiveSettings } from "../../options/settings.ts";
+import { isAboutTable } from "../../options/workload/file-plan.ts";
 import { describeUserTable } from "../../options/workload/user-table.ts";
 import { type Field, labelFirst } from "../../terminal/terminal.ts";
 import type { RunRequest } from "./run-request.ts";
 
-export function listTableLines({
-  scenario,
-  parameters,
-  isAboutTable,
-}: RunRequest): readonly Field[] {
-  if (isAboutTable) return labelFirst("table", describeUserTable(parameters));
+export function listTableLines({ scenario, parameters }: RunRequest): readonly Field[] {
+  if (isAboutTable(scenario)) return labelFirst("table", describeUserTable(parameters));
   const resolved = resolveScenario(scenario, parameters);
   return listScenarioTableLines(resolved, () =>
     listEffectiveSettings(resolved, parameters.changes),

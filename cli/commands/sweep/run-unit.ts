@@ -16,7 +16,6 @@ import { runAndAwaitTimers } from "../../real-timers.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";
 import type { StoredInputs } from "../../run-store/stored-inputs.ts";
 import { UsageError } from "../../usage-error.ts";
-import { withCapacityAnswer } from "../run/capacity-verdict.ts";
 import { formatUnitReplay } from "./failure-groups.ts";
 import type { SweepPlan, SweepUnit } from "./plan.ts";
 import { createCrashLine, createSeedLine, type SeedLine } from "./seed-line.ts";
@@ -80,14 +79,7 @@ export async function runUnit(task: WorkerTask): Promise<SeedLine> {
         ...(coverage ? { coverage } : {}),
       }),
     );
-    // Burst capacity can hide an overload for a whole run, so the outcome needs the plan too.
-    const request = {
-      scenario,
-      parameters: { ...options, seed },
-      input: workload && { workload },
-      isAboutTable: scenario.about !== undefined,
-    };
-    const { result } = withCapacityAnswer(request, run.recording);
+    const { result } = run.recording;
     return {
       ...createSeedLine(result, coverage ? run.reached : undefined),
       ...(faults && { faults }),

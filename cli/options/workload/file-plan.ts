@@ -1,148 +1,127 @@
-/** Turns the DynamoDB table and the workload of a scenario file into the options of a plan. */
+/** Plans each case of a scenario that has a DynamoDB table, and lists what the plans leave out. */
 
-import type { CapacityTargets } from "../../../properties/capacity/capacity-answer.ts";
-import { shareText } from "../../../properties/outcome/number-text.ts";
-import { type PlanOptions, withSharedCapacity } from "../../../scenarios/capacity/plan/options.ts";
-import { planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
-import { hasOwnLength } from "../../../scenarios/engine/overrides/rate-schedule.ts";
-import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { getFileVariation, omitEdits } from "../../../scenarios/engine/study/variants.ts";
-import { regionName } from "../../../scenarios/inputs/tables/table-topology.ts";
-import {
-  parseWorkloadFlags,
-  type WorkloadFlagValues,
-} from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
-import { resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
-import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
+import type { CapacityPlan } from "../../../properties/capacity/capacity-plan.ts";
+import { toCaseOptions, tryPlan } from "../../../scenarios/capacity/case-plan.ts";
+import type { CaseOptions } from "../../../scenarios/capacity/plan/options.ts";
+import type { Planner } from "../../../scenarios/capacity/plan/plan.ts";
+import { getCapacityModel } from "../../../scenarios/engine/case-demand.ts";
+import { describeDemand } from "../../../scenarios/engine/runner/evaluate/run-capacity.ts";
+import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
+import type { Case, Scenario } from "../../../scenarios/engine/scenario.ts";
+import { getFileVariation } from "../../../scenarios/engine/study/variants.ts";
+import { listTimeline } from "../../../scenarios/engine/timeline.ts";
 import type { UserTable } from "../../run-store/stored-table.ts";
-import { UsageError, withRangeErrorsAsUsage, withUsageErrors } from "../../usage-error.ts";
-import { missesTargets } from "../capacity-targets.ts";
-import { previewCases } from "../settings.ts";
+import { UsageError } from "../../usage-error.ts";
+import { checkChanges } from "../settings.ts";
 
-/** Returns the positions of the cases that run a table that a scenario file describes. */
-export const listFileTables = ({ cases }: Scenario): readonly number[] =>
-  cases.flatMap(({ table }, position) =>
-    table?.workloadOptions && !table.isImplicit ? [position] : [],
-  );
-
-/** Returns a constant load without its length, and undefined for any other load. */
-export function toEndlessLoad({
-  length: _,
-  ...load
-}: WorkloadFlagValues): WorkloadFlagValues | undefined {
-  const [phase, ...laterPhases] = parseWorkloadFlags(load).load.rate ?? [];
-  if (laterPhases.length > 0 || phase?.from !== phase?.to) return undefined;
-  return { ...load, ...(phase && { rate: load.rate!.split(":")[0]! }) };
-}
-
-/** A plan divides the reads evenly among Regions, which would understate those of a busier one. */
-function getPlannedTable(scenario: Scenario, position: number) {
-  const { table, topology = scenario.topology } = scenario.cases[position]!;
-  const countClients = (region: string): number =>
-    topology.zones
-      .filter(({ name }) => name.startsWith(`${regionName(region)}-`))
-      .reduce((sum, { clients = 0 }) => sum + clients, 0);
-  const replicas = table!.regions?.filter((name) => name !== table!.strong?.witness);
-  return new Set(replicas?.map(countClients)).size > 1 ? withSharedCapacity(table!) : table!;
-}
-
-/** @param options those of the command line, which override the file */
-export function addFileOptions(
-  options: PlanOptions,
-  scenario: Scenario,
-  position: number,
-): PlanOptions {
-  const { workloadOptions = {}, isImplicit: _, ...table } = getPlannedTable(scenario, position);
-  const { load = {}, changes, workload, metrics } = options;
-  const { length, writes, ...own } = workloadOptions;
-  const { rate } = withUsageErrors(() => parseWorkloadFlags(load)).load;
-  const merged = { ...own, ...(writes && !load.requests && { writes }), ...load };
-  const timed = hasOwnLength(rate)
-    ? merged
-    : (toEndlessLoad(merged) ?? { ...merged, length: length! });
-  // The deployment sets these itself, so a plan must not report them as the user's.
-  const timeouts = table.strong ? ["client.timeout", ...Object.keys(crossRegionTimeouts)] : [];
-  const unplanned = ["firstLeader", "bug", "client.maxConnections", ...timeouts];
-  const settings = previewCases(scenario, {})
-    [position]!.settings.filter(({ name, isDefault }) => !isDefault && !unplanned.includes(name))
-    .map(({ name, value }) => [name, value]);
-  return {
-    ...options,
-    ...(scenario.topology.placement === "fixed" && { placement: "fixed" }),
-    table: { ...table, indexes: table.indexes.map(({ addedAt: _, ...index }) => index) },
-    load: (workload ?? metrics) ? load : { ...timed, ...load },
-    changes: {
-      ...Object.fromEntries(settings),
-      ...resolveAliases("dynamodb", omitEdits(changes ?? {}, scenario.file)),
-    },
-  };
-}
-
-export interface FilePlan {
-  readonly options: PlanOptions;
-  readonly table: UserTable;
-  /** Sentences about the parts of the file that the plan leaves out or changes. */
+export interface CasePlan {
+  readonly name: string;
+  readonly options: CaseOptions;
+  readonly plan: CapacityPlan;
+  /** Absent if the options alone describe the table. */
+  readonly table?: UserTable;
+  /** Names the parts of the scenario that the plan leaves out, although they cannot change it. */
   readonly warnings: readonly string[];
 }
 
+/** A part of a scenario that a plan leaves out. One that matters makes a Yes an unknown answer. */
+interface Omission {
+  readonly name: string;
+  readonly matters: boolean;
+}
+
+/** True if the capacity answer is the answer to the scenario's question, as in `my-table`. */
+export const isAboutTable = ({ cases }: Scenario): boolean =>
+  getCapacityModel(cases[0]?.table)?.isHeadline === true;
+
+export const hasCapacityAnswer = ({ cases }: Scenario): boolean =>
+  cases.some(({ table }) => getCapacityModel(table));
+
 /**
- * Plans the case that decides the answer: one that misses a target, or else the most throttled.
- *
- * @throws UsageError if the file has no DynamoDB table, or if the options have another one
+ * Returns the options for each case, which are absent without a table. The flags and files in
+ * `given` are all that describes the table and workload of `my-table`.
  */
-export function planScenarioFile(
-  given: PlanOptions,
-  scenario: Scenario,
-  targets: CapacityTargets = {},
-): FilePlan {
-  const { name, cases, file } = scenario;
-  const positions = cases.flatMap(({ table }, index) => (table?.workloadOptions ? index : []));
-  const unplanned = cases.find(({ table }) => table?.unplanned)?.table?.unplanned;
-  if (positions.length === 0 && unplanned !== undefined)
-    throw new UsageError(`a plan does not model the key ${unplanned} of ${name}: use quorate run`);
-  if (positions.length === 0)
-    throw new UsageError(`a plan models only dynamodb, which ${name} does not list under systems`);
+export function listCaseOptions(given: CaseOptions, scenario?: Scenario) {
+  if (scenario === undefined || isAboutTable(scenario)) return [given];
+  const { changes = {}, seed = 1 } = given;
   if (given.table)
-    throw new UsageError(
-      `--table cannot be combined with a scenario file: use the key table in ${name}`,
-    );
-  const ranked = (positions.length > 1 ? positions : [])
-    .map((position) => {
-      const options = addFileOptions(given, scenario, position);
-      const plan = withRangeErrorsAsUsage(() => withUsageErrors(() => planCapacity(options)));
-      const share = plan.throttledShare;
-      return { position, share, isMiss: missesTargets(targets, share, plan) };
-    })
-    .sort((one, other) => Number(other.isMiss) - Number(one.isMiss) || other.share - one.share);
-  const position = ranked[0]?.position ?? positions[0]!;
-  const options = addFileOptions(given, scenario, position);
-  const { table, expect, faults = scenario.faults } = cases[position]!;
-  const noun = file?.hasCases ? "case" : "system";
-  const shares = ranked.map((it) => `${cases[it.position]!.column?.name} ${shareText(it.share)}`);
-  const omitted = [
-    faults.length > 0 && "faults",
-    Object.keys(getFileVariation(file, given.changes)).length > 0 && "vary",
-    expect.some(({ property }) => property.name !== "serves-requests") && "expectations",
-    ...cases.map(({ column }, other) => !positions.includes(other) && `${noun} ${column?.name}`),
-  ].filter(Boolean);
-  const { load = {}, workload, metrics } = options;
-  const isExtended =
-    !(workload ?? metrics ?? load.length) && !hasOwnLength(parseWorkloadFlags(load).load.rate);
-  const warnings = [
-    shares.length > 0 &&
-      `This answer is for the ${noun} ${cases[position]!.column?.name}. Throttled requests by ${noun}: ${shares.join(", ")}.`,
-    omitted.length > 0 && `A plan does not model these parts of ${name}: ${omitted.join(", ")}.`,
-    ...table!.indexes.map(
-      (index) =>
-        index.addedAt !== undefined &&
-        `The plan has GSI ${index.name} from the start, without its backfill.`,
-    ),
-    isExtended &&
-      "The plan continues the file's constant load for a day; --length sets another duration.",
+    throw new UsageError(`--table cannot be combined with ${scenario.name}: use its key table`);
+  if (Object.keys(changes).length > 0) checkChanges(scenario, changes);
+  return prepare(scenario, { seed, changes, roles: "initial" }).map((prepared) => {
+    const { table } = prepared.chosen;
+    const options = table && toCaseOptions(describeDemand(scenario, prepared), given);
+    return options?.demand ? { ...options, stated: table!.workloadOptions } : options;
+  });
+}
+
+/** @throws UsageError if no case can be planned */
+export function planCases(
+  given: CaseOptions,
+  scenario?: Scenario,
+  planner?: Planner,
+): readonly CasePlan[] {
+  const all = listCaseOptions(given, scenario);
+  const plans = all.map((options) => options && tryPlan(options, planner));
+  const planned = plans.flatMap((plan, position): CasePlan[] => {
+    if (plan === undefined || plan instanceof Error) return [];
+    if (all[0] === given) return [{ name: "", options: given, plan, warnings: [] }];
+    const own = scenario!.cases[position]!;
+    const omissions = listOmissions(scenario!, own, plans, given);
+    const select = (matters: boolean) => [
+      ...new Set(omissions.flatMap((each) => (each.matters === matters ? each.name : []))),
+    ];
+    const [unmodeled, harmless] = [select(true), select(false).join(", ")];
+    const options = { ...all[position]!, unmodeled };
+    const warning = `A plan does not model these parts of ${scenario!.name}: ${harmless}.`;
+    return [
+      {
+        name: getCaseName(own),
+        options,
+        plan:
+          unmodeled.length > 0
+            ? { ...plan, unmodeled: [...unmodeled, ...(plan.unmodeled ?? [])] }
+            : plan,
+        table: { from: scenario!.name, described: own.table! },
+        warnings: harmless ? [warning] : [],
+      },
+    ];
+  });
+  if (planned.length > 0) return planned;
+  throw new UsageError(
+    plans.find((plan) => plan instanceof Error)?.message ??
+      `a plan models only dynamodb, and ${scenario!.name} describes no table for it`,
+  );
+}
+
+const getCaseName = ({ name, column, system }: Case): string => column?.name ?? name ?? system.name;
+
+function listOmissions(
+  scenario: Scenario,
+  own: Case,
+  plans: readonly (CapacityPlan | Error | undefined)[],
+  { changes }: CaseOptions,
+): readonly Omission[] {
+  const { topology = scenario.topology, table, expect } = own;
+  // A fault changes no capacity, but clients that fail over take their reads to another Region.
+  const canFailOver = topology.regionRouting?.afterFailures !== undefined;
+  const timeline = listTimeline(scenario, own).flatMap(({ kind, label, isDisabled }) => {
+    if (isDisabled || kind === "update-table" || kind === "switch-region") return [];
+    if (kind === "add-index") return { name: `the backfill after the ${label}`, matters: true };
+    return { name: kind === "fault" ? "faults" : label, matters: canFailOver };
+  });
+  const otherCases = scenario.cases.flatMap((other, position) => {
+    const plan = plans[position];
+    const name = `${scenario.file?.hasCases === undefined ? "system" : "case"} ${getCaseName(other)}`;
+    if (plan instanceof Error) return { name: `the ${name} (${plan.message})`, matters: true };
+    return plan ? [] : { name, matters: other.system.name.startsWith("dynamodb") };
+  });
+  const varied = Object.keys(getFileVariation(scenario.file, changes));
+  const hasExpectations = expect.some(({ property }) => property.name !== "serves-requests");
+  return [
+    ...timeline,
+    ...varied.map((name) => ({ name: `the other values of ${name}`, matters: true })),
+    ...(table!.unplanned ? [{ name: `the key ${table!.unplanned}`, matters: true }] : []),
+    ...(hasExpectations ? [{ name: "expectations", matters: false }] : []),
+    ...otherCases,
   ];
-  return {
-    options,
-    table: { from: name, described: table! },
-    warnings: warnings.filter((each) => each !== false),
-  };
 }

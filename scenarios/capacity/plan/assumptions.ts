@@ -39,11 +39,11 @@ export function listAssumptions(
 }
 
 function listWorkloadDefaults({ input, traffic }: PlanState): readonly Candidate[] {
-  const { overrides, workload, metrics, isPreset, table } = input;
+  const { overrides, workload, metrics, hasDefaults, table } = input;
   const counts = countRequests(workload);
-  const isFromFlags = metrics === undefined && !isPreset;
+  const isFromFlags = metrics === undefined && hasDefaults;
   const isUnset = (name: keyof typeof overrides): boolean =>
-    !isPreset && overrides[name] === undefined;
+    hasDefaults && overrides[name] === undefined;
   const rate = countText(traffic.timeline.read[0]! + traffic.timeline.write[0]!);
   const sizeSource = averageItemBytes(table) === traffic.itemBytes ? ", the table's mean" : "";
   const { sort } = workload;
@@ -269,7 +269,7 @@ function listIndexDefaults({ input, resources, traffic }: PlanState): readonly C
 
 /** Clients matter only when they retry. */
 function listClientDefaults({ input, context }: PlanState): readonly Candidate[] {
-  const { client, changes, clients, overrides, log, isPreset } = input;
+  const { client, changes, clients, overrides, log, hasDefaults } = input;
   const isThrottled = context.limits.length > 0;
   return [
     [
@@ -281,7 +281,11 @@ function listClientDefaults({ input, context }: PlanState): readonly Candidate[]
       `the JavaScript SDK's ${client.attempts} attempts`,
     ],
     [
-      isThrottled && overrides.clients === undefined && context.quota.cost > 0 && !log && !isPreset,
+      isThrottled &&
+        overrides.clients === undefined &&
+        context.quota.cost > 0 &&
+        !log &&
+        hasDefaults,
       "--clients",
       `There are ${clients} clients, each with its own retry quota.`,
       `${clients} clients`,

@@ -35,6 +35,8 @@ export interface Flow {
   conflicts: number;
   /** The billed units of canceled transactions. */
   canceledUnits: number;
+  /** The billed units of the reads of a GSI, in all Regions. */
+  gsiUnits: number;
   /** The consumption of this step by served and by canceled requests, in requests of mean cost. */
   readonly consumed: { served: number; canceled: number };
 }
@@ -54,6 +56,7 @@ export const createFlow = (
   served: 0,
   conflicts: 0,
   canceledUnits: 0,
+  gsiUnits: 0,
   consumed: { served: 0, canceled: 0 },
   failed: 0,
   throttled: 0,

@@ -34,7 +34,8 @@ import type { Costs, PopularKey, Traffic } from "./traffic.ts";
 import { listWorkloadCaveats } from "./workload-caveats.ts";
 import { countSortKeys, describeWorkloadItems, type KeySpaces } from "./workload-items.ts";
 
-export function buildGeneratedTraffic(input: PlanInput): Traffic {
+/** @param itemCounts the requests of all tenants that use the same items, if there are others */
+export function buildGeneratedTraffic(input: PlanInput, itemCounts?: RequestCounts): Traffic {
   const { table, workload, overrides } = input;
   const counts = countRequests(workload);
   const itemBytes = computeMaxItemSize(input.isPreset ? { ...workload, attributes: [] } : workload);
@@ -43,7 +44,12 @@ export function buildGeneratedTraffic(input: PlanInput): Traffic {
   if (counts.write > 0) validateItemSize(indexes, itemBytes);
   const queried = indexes.find(({ index }) => index.name === overrides.index);
   const isGsiQueried = queried?.index.kind === "global";
-  const items = describeWorkloadItems(input, counts, { spaces, transactionKeys }, itemBytes);
+  const items = describeWorkloadItems(
+    input,
+    itemCounts ?? counts,
+    { spaces, transactionKeys },
+    itemBytes,
+  );
   const { isGenerated } = items;
   const hasNewSortKeys = isGeneratedSortKey(workload.sort);
   const sortKeyCount = countSortKeys(workload.sort);

@@ -2,6 +2,7 @@
 
 import type { RegionalPrices } from "../../../properties/capacity/bills.ts";
 import type { ClientSettings } from "../../../sim/client/settings.ts";
+import type { OpenArrivals } from "../../../sim/client/workload/arrivals.ts";
 import {
   type DrawnWorkload,
   isRecorded,
@@ -15,7 +16,7 @@ import type { OptionKeys } from "../../../sim/parts/settings/options.ts";
 import { resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
 import { type Config, configure } from "../../../sim/systems/dynamodb/config.ts";
 import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts";
-import myTable from "../../catalog/general/my-table.ts";
+import type { Demand } from "../../engine/case-demand.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import { averageItemBytes, describedTableKeys } from "../../engine/described-table.ts";
 import { hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
@@ -25,15 +26,18 @@ import {
   type WorkloadOverrides,
 } from "../../engine/overrides/workload-overrides.ts";
 import { resolveClientSettings } from "../../engine/runner/prepare/client-settings.ts";
+import { scenario } from "../../engine/scenario.ts";
 import { defaultMetricsKeys, inferItemSize } from "../../inputs/metrics/metrics-as-log.ts";
 import type { Metrics } from "../../inputs/metrics/metrics-file.ts";
 import { InputError } from "../../inputs/parsing.ts";
-import { defaultTable } from "../../inputs/tables/table-workload.ts";
+import { createTableWorkload, defaultTable } from "../../inputs/tables/table-workload.ts";
 import {
   parseWorkloadFlags,
   toFlagName,
   type WorkloadFlagValues,
 } from "../../inputs/workload/workload-flag-parser.ts";
+import { deployTable } from "../../systems/dynamodb/table-deployment.ts";
+import { inferOverrides, mergeGroups } from "./demand.ts";
 
 /** The workload of a plan. Without `metrics` and `workload`, it is generated from the flags. */
 export interface PlanDemand {
@@ -62,7 +66,17 @@ export interface PlanOptions extends PlanDemand {
   readonly prices?: RegionalPrices | undefined;
 }
 
+/** The options for a case of a scenario. The flags in `load` change each of its workloads. */
+export interface CaseOptions extends PlanOptions {
+  readonly demand?: Demand | undefined;
+  /** The same workload as flags, if they can express it. They show which values are defaults. */
+  readonly stated?: WorkloadFlagValues | undefined;
+  /** The parts of the scenario that the plan leaves out, and that could change its answer. */
+  readonly unmodeled?: readonly string[] | undefined;
+}
+
 export const planKeys: OptionKeys<PlanOptions> = {
+  ...{ demand: false, stated: false, unmodeled: false },
   load: true,
   metrics: true,
   scale: true,
@@ -85,6 +99,13 @@ export interface PlanInput {
   readonly overrides: WorkloadOverrides;
   /** For a request log, this supplies only the index keys. */
   readonly workload: DrawnWorkload;
+  /** The workloads that run side by side, of which `workload` is the first. */
+  readonly tenants: readonly DrawnWorkload[];
+  /** The fraction of the reads that go to the planned Region, as rate steps. */
+  readonly regionShare: OpenArrivals;
+  readonly unmodeled: readonly string[];
+  /** False if `overrides` does not show which values of the workload the user chose. */
+  readonly hasDefaults: boolean;
   readonly log: RecordedWorkload | undefined;
   readonly metrics: Metrics | undefined;
   readonly isPreset: boolean;
@@ -134,19 +155,33 @@ const metricsFlags = "keys itemBytes shards sortKeys attributes reads clients".s
  * @param described the table after the flags are applied
  * @throws InputError for an invalid flag, or RangeError for options that do not fit together
  */
-export function resolveInput(described: Partial<DescribedTable>, options: PlanOptions): PlanInput {
-  const { load = {}, metrics, workload: given, scale = 1 } = options;
+export function resolveInput(described: Partial<DescribedTable>, options: CaseOptions): PlanInput {
+  const { load = {}, metrics, workload: given, scale = 1, demand } = options;
   const changes = resolveAliases("dynamodb", options.settings ?? options.changes);
   const table = { ...defaultTable, ...described };
-  const overrides = parseWorkloadFlags(load).load;
-  validateSources(overrides, { metrics, workload: given, scale });
-  const scenario = applyWorkloadOverrides(myTable.about!(withSharedCapacity(table), changes), {
-    ...(!hasOwnLength(overrides.rate) && { length: day }),
-    ...(metrics && { itemBytes: inferMetricsItemBytes(metrics, table), keys: defaultMetricsKeys }),
-    ...overrides,
-  });
-  const { tenants = [], topology } = scenario;
-  const generated = (scenario.workload ?? tenants[0]!.workload) as DrawnWorkload;
+  const flags = parseWorkloadFlags(load).load;
+  validateSources(flags, { metrics, workload: given, scale });
+  if (table.everywhere && table.regions === undefined) throw new RangeError(allRegionsRequirement);
+  const deployment = deployTable(withSharedCapacity(table), { changes });
+  const { topology } = deployment;
+  const merged = demand && mergeGroups(demand, table.regions);
+  const workloads = merged?.workloads ?? [createTableWorkload(table)];
+  const stated = options.stated && parseWorkloadFlags(options.stated).load;
+  const timing = chooseTiming(flags, stated, workloads, demand);
+  const applied = workloads.map((workload) =>
+    applyWorkloadOverrides(scenario({ name: "", topology, workload, duration: day, cases: [] }), {
+      ...(metrics && {
+        itemBytes: inferMetricsItemBytes(metrics, table),
+        keys: defaultMetricsKeys,
+      }),
+      ...(!hasOwnLength(timing.rate) && { length: day }),
+      ...flags,
+      ...timing,
+    }),
+  );
+  const tenants = applied.map(({ workload }) => workload as DrawnWorkload);
+  const generated = tenants[0]!;
+  const inferred = (merged?.workloads ?? []).map((each) => inferOverrides(each, table)).reverse();
   const isPreset = given !== undefined && !isRecorded(given);
   const [systemChanges, clientChanges] = splitChanges(changes);
   const config = configure(parseDynamoDbSettings(configure(), systemChanges));
@@ -158,29 +193,55 @@ export function resolveInput(described: Partial<DescribedTable>, options: PlanOp
   const zero = positiveSettings.find((name) => config[name] === 0);
   if (zero !== undefined) throw new RangeError(`a plan needs the setting ${zero} to be above 0`);
   // `with` checks the table against the quotas in the settings.
-  const system = scenario.cases[0]!.system.with(systemChanges);
+  const system = deployment.system.with(systemChanges);
   const { attributes } = generated;
   return {
     table,
     definition: options.table ?? {},
     isResized: options.table?.capacity === undefined && described.capacity !== undefined,
-    overrides,
-    workload: isPreset
-      ? { ...given, ...(attributes && { attributes }) }
-      : mergeTenants(generated, tenants.length),
+    overrides: Object.assign({}, ...(stated ? [stated] : inferred), flags, timing),
+    workload: isPreset ? { ...given, ...(attributes && { attributes }) } : generated,
+    tenants,
+    regionShare: merged?.regionShare ?? { kind: "open", perSecond: 1 / countClientRegions(table) },
+    unmodeled: merged?.unmodeled ?? [],
+    hasDefaults: !isPreset && (demand === undefined || stated !== undefined),
     log: given !== undefined && isRecorded(given) ? given : undefined,
     metrics,
     isPreset,
     scale,
-    length: scenario.duration,
-    clients: [
-      ...topology.zones.map(({ clients = 0 }) => clients),
-      ...tenants.flatMap(({ zones = {} }) => Object.values(zones)),
-    ].reduce((sum, clients) => sum + clients, 0),
+    length: applied[0]!.duration,
+    clients:
+      flags.clients ??
+      (demand?.groups.flatMap(({ clients }) => clients).length ||
+        topology.zones.reduce((sum, { clients = 0 }) => sum + clients, 0)),
     config,
-    client: resolveClientSettings(system, scenario, clientChanges),
+    client: resolveClientSettings(system, deployment, clientChanges),
     changes,
   };
+}
+
+export const allRegionsRequirement =
+  "--all-regions requires an eventually consistent global table: use a --table with at least two Regions";
+
+/**
+ * A constant rate continues for a day, because burst capacity and queues hide an overload in a short
+ * run. Any other rate keeps the length of its scenario.
+ */
+function chooseTiming(
+  flags: WorkloadOverrides,
+  stated: WorkloadOverrides | undefined,
+  workloads: readonly DrawnWorkload[],
+  demand: Demand | undefined,
+): Pick<WorkloadOverrides, "rate" | "length"> {
+  if (flags.rate && workloads.length > 1)
+    throw new RangeError("--rate cannot change tenants with different workloads: use --set");
+  const { rate = stated?.rate } = flags;
+  if (demand === undefined || flags.length || hasOwnLength(rate)) return { ...(rate && { rate }) };
+  const isConstant = rate
+    ? rate.length === 1 && rate[0]!.from === rate[0]!.to
+    : workloads.every(({ arrivals }) => !("rates" in arrivals));
+  const isExtended = isConstant && demand.length < day;
+  return { ...(rate && { rate }), ...(!isExtended && { length: demand.length as Duration }) };
 }
 
 /** Infers the item size from the write request counts, or else from the table's size. */
@@ -220,13 +281,4 @@ function splitChanges(changes: Readonly<Record<string, string>>) {
     else system[name] = text;
   }
   return [system, client] as const;
-}
-
-/** With `--all-regions`, each Region's clients have the same workload. This returns their sum. */
-function mergeTenants(workload: DrawnWorkload, tenants: number): DrawnWorkload {
-  const { arrivals } = workload;
-  if (tenants === 0 || arrivals.kind === "closed") return workload;
-  const rates = arrivals.rates?.map((step) => ({ ...step, perSecond: step.perSecond * tenants }));
-  const perSecond = arrivals.perSecond * tenants;
-  return { ...workload, arrivals: { ...arrivals, perSecond, ...(rates && { rates }) } };
 }

@@ -23,7 +23,7 @@ import { listAssumptions } from "./assumptions.ts";
 import { billPlan, listPriceAssumptions } from "./bill.ts";
 import { listCaveats } from "./caveats.ts";
 import { listReachedLimits, roundRate } from "./limits.ts";
-import { type PlanOptions, planKeys, resolveInput } from "./options.ts";
+import { type CaseOptions, type PlanOptions, planKeys, resolveInput } from "./options.ts";
 import { summarizeRecordedThrottling } from "./recorded-limits.ts";
 import type { Resource } from "./resource.ts";
 import { chooseWindow, toCapacitySeries } from "./series.ts";
@@ -36,7 +36,7 @@ import { describeWorstMoment } from "./worst-moment.ts";
 
 export type { PlanOptions };
 
-export type Planner = (options: PlanOptions) => CapacityPlan;
+export type Planner = (options: CaseOptions) => CapacityPlan;
 
 /**
  * Computes how much of a workload a table throttles, at which limit, and what it costs per month.
@@ -50,7 +50,7 @@ export function planCapacity(options: PlanOptions = {}): CapacityPlan {
 
 /** Plans the workload with other request rates, such as 20% higher ones. */
 export function planVariation(
-  options: PlanOptions,
+  options: CaseOptions,
   vary: (timeline: Timeline) => Timeline,
 ): CapacityPlan {
   const { table: described = {}, load = {}, seed = 1, prices = defaultPrices } = options;
@@ -87,6 +87,8 @@ export function planVariation(
   // Recorded metrics already reflect the placement of the real table.
   const placementRisk = traffic.recorded ? undefined : estimatePlacementRisk(resources);
   const fullCollection = findFullCollection(state, length);
+  const unmodeled = [options, input, traffic].flatMap((source) => source.unmodeled ?? []);
+  const flags = { ...options.stated, ...load };
   return {
     table: table.name,
     mode,
@@ -117,14 +119,20 @@ export function planVariation(
     ...(fullCollection && { fullCollection }),
     storedBytes: { start, end },
     ...costs,
-    worstMoment: describeWorstMoment(state, load),
+    worstMoment: describeWorstMoment(state, flags),
     assumptions: [
       ...listAssumptions(state, described, load),
       ...listPriceAssumptions(costs, options),
     ],
     caveats: listCaveats(state, length),
+    ...(unmodeled.length > 0 && { unmodeled }),
+    ...(resources.some(canBeHot) && { dependsOnSeed: true }),
   };
 }
+
+/** The seed only places keys and times splits, which a load that fits in one partition cannot notice. */
+const canBeHot = ({ read, write, lastSplit }: Resource): boolean =>
+  lastSplit !== undefined || [read, write].some((it) => 2 * it.peakRate > it.partitionLimit);
 
 const maxHotKeys = 10;
 

@@ -3,14 +3,16 @@
  * constant and nothing waits. After a change of rate, steps start short and grow, to follow retries.
  */
 
+import { rateAt } from "../../../sim/client/workload/arrivals.ts";
+import type { LocalTime } from "../../../sim/kernel/time.ts";
 import { advanceControl } from "./capacity-changes.ts";
 import { advanceFlow } from "./flows.ts";
-import { countClientRegions } from "./options.ts";
 import { splitEvenly } from "./partitions.ts";
 import { chooseWindow, closeMinute, closeWindow } from "./series.ts";
 import { type PlanState, resizeIndexQueues } from "./setup.ts";
 import { advanceStream } from "./stream-backlog.ts";
 import { getNextGrowthTime } from "./throughput.ts";
+import { listTenantRates, toMicroseconds } from "./timeline.ts";
 import { captureMoment } from "./worst-moment.ts";
 
 const minute = 60;
@@ -29,9 +31,12 @@ const refreshGrowth = 1.02;
 
 /** The values that the loop carries from one step to the next. */
 interface Progress {
-  /** The units per request on the table, in one Region. */
-  readCost: number;
+  /** The units per write on the table. */
   writeCost: number;
+  /** The fraction of the reads that go to the planned Region. */
+  regionShare: number;
+  /** The timeline segment for which the costs were computed. */
+  segment: number;
   /** The served requests when the costs were last added to the totals. */
   reads: number;
   writes: number;
@@ -55,7 +60,8 @@ export function simulate(state: PlanState): void {
   const hasWaves = state.input.client.throttlingJitter === "none" && length <= maxWaveLength;
   const maxStepFraction = hasWaves ? waveStepGrowth : stepGrowth;
   const progress: Progress = {
-    readCost: 0,
+    regionShare: 0,
+    segment: 0,
     writeCost: 0,
     reads: 0,
     measuredSegment: undefined,
@@ -66,7 +72,11 @@ export function simulate(state: PlanState): void {
   };
   let [now, segment, changedAt, windowStart, minuteStart] = [0, 0, 0, 0, 0];
   while (segment < ends.length) {
-    const boundary = Math.min(ends[segment]!, windowStart + window, minuteStart + minute);
+    const region = rateAt(state.input.regionShare, toMicroseconds(now) as LocalTime);
+    if (region.perSecond !== progress.regionShare) changedAt = now;
+    progress.regionShare = region.perSecond;
+    const nextChange = Math.min(ends[segment]!, region.until / 1e6);
+    const boundary = Math.min(nextChange, windowStart + window, minuteStart + minute);
     const maxStep = Math.max(minStep, (now - changedAt) * maxStepFraction);
     const end = Math.min(
       advanceControls(state, now),
@@ -132,7 +142,10 @@ function advanceStep(state: PlanState, progress: Progress, segment: number): voi
   const servedBefore = writes.served;
   // The costs in the middle of the step stand for all of it.
   const expectedWrites = servedBefore + (Math.min(writeRate, writes.throughput.rate) * step) / 2;
-  if (expectedWrites >= progress.refreshAtWrites) refreshCosts(state, progress, expectedWrites);
+  const hasNewMix = timeline.tenantRates !== undefined && segment !== progress.segment;
+  progress.segment = segment;
+  if (expectedWrites >= progress.refreshAtWrites || hasNewMix)
+    refreshCosts(state, progress, expectedWrites);
   if (timeline.indexWrites && segment !== progress.measuredSegment) {
     applyMeasuredIndexWrites(state, progress, segment);
   }
@@ -142,9 +155,10 @@ function advanceStep(state: PlanState, progress: Progress, segment: number): voi
   }
   context.excess = 0;
   context.utilization = 0;
-  const gsiReadRate = readRate * traffic.gsiReadShare;
-  advanceFlow(reads, (readRate - gsiReadRate) * step, progress.readCost * readSize, 1, context);
-  advanceGsiReads(state, segment, gsiReadRate);
+  const gsiReadRate = readRate * (context.costs.gsiReadShare ?? traffic.gsiReadShare);
+  const readCost = context.costs.read * progress.regionShare * readSize;
+  advanceFlow(reads, (readRate - gsiReadRate) * step, readCost, 1, context);
+  advanceGsiReads(state, progress, gsiReadRate);
   advanceFlow(writes, writeRate * step, progress.writeCost * writeSize, writeSize, context);
   if (stream !== undefined) {
     const records = (writes.served - servedBefore) * context.costs.changes;
@@ -158,7 +172,8 @@ function advanceStep(state: PlanState, progress: Progress, segment: number): voi
 }
 
 /** @param queried the requests per second to the GSI of `--index` */
-function advanceGsiReads(state: PlanState, segment: number, queried: number): void {
+function advanceGsiReads(state: PlanState, progress: Progress, queried: number): void {
+  const { segment, regionShare } = progress;
   const { context, gsiReads, writes, traffic } = state;
   let flowIndex = 0;
   for (let position = 0; position < writes.gsis.length; position += 1) {
@@ -168,8 +183,9 @@ function advanceGsiReads(state: PlanState, segment: number, queried: number): vo
       continue;
     }
     const rate = traffic.timeline.gsiReads?.[position]?.[segment] ?? queried;
-    const cost = context.costs.gsiRead / countClientRegions(state.input.table);
-    advanceFlow(gsiReads[flowIndex]!, rate * context.step, cost, 1, context);
+    const flow = gsiReads[flowIndex]!;
+    advanceFlow(flow, rate * context.step, context.costs.gsiRead * regionShare, 1, context);
+    flow.gsiUnits += flow.consumed.served * context.costs.gsiRead;
     flowIndex += 1;
   }
 }
@@ -190,11 +206,11 @@ function applyMeasuredIndexWrites(state: PlanState, progress: Progress, segment:
 function refreshCosts(state: PlanState, progress: Progress, writes: number): void {
   const { context, traffic, input } = state;
   addToTotals(state, progress);
-  const costs = traffic.costsAfterWrites(writes, context.now);
+  const rates = listTenantRates(traffic.timeline, progress.segment);
+  const costs = traffic.costsAfterWrites(writes, context.now, rates);
   context.costs = costs;
   progress.measuredSegment = undefined;
   progress.refreshAtWrites = writes * refreshGrowth + 1;
-  progress.readCost = costs.read / countClientRegions(state.input.table);
   progress.writeCost = input.table.indexes.reduce(
     (sum, { kind }, position) => sum + (kind === "local" ? costs.indexUnits[position]! : 0),
     costs.write,

@@ -6,15 +6,17 @@ import { computeSustainedCapacity } from "./alarms.ts";
 import { buildGeneratedTraffic } from "./generated-traffic.ts";
 import { buildLogTraffic } from "./log-traffic.ts";
 import { buildMetricsTraffic } from "./metrics-traffic.ts";
-import { countClientRegions, type PlanDemand, type PlanInput, resolveInput } from "./options.ts";
+import { type CaseOptions, type PlanInput, resolveInput } from "./options.ts";
 import type { ThrottleSource } from "./recorded-demand.ts";
+import { buildTenantTraffic } from "./tenant-traffic.ts";
 import { nearLimit } from "./throttle-causes.ts";
-import { type ByDirection, sumBy } from "./timeline.ts";
+import { type ByDirection, listTenantRates, sumBy } from "./timeline.ts";
 import { sumLsiUnits, type Traffic } from "./traffic.ts";
 
 export function buildTraffic(input: PlanInput): Traffic {
   const { log, metrics } = input;
   if (log !== undefined) return buildLogTraffic(input, log);
+  if (input.tenants.length > 1) return buildTenantTraffic(input);
   const generated = buildGeneratedTraffic(input);
   return metrics === undefined ? generated : buildMetricsTraffic(input, metrics, generated);
 }
@@ -30,7 +32,7 @@ export const hasAutoScaling = ({ capacity, indexes = [] }: Partial<DescribedTabl
  */
 export function withStartingCapacity<Table extends Partial<DescribedTable>>(
   table: Table,
-  demand: PlanDemand,
+  demand: CaseOptions,
   changes: Readonly<Record<string, string>> = {},
 ): Table {
   if (table.start === "new" || !hasAutoScaling(table)) return table;
@@ -56,16 +58,17 @@ export function scaleToFirstRate(input: PlanInput, traffic: Traffic): DescribedT
     startSegments += 1;
   const segments = Array.from({ length: startSegments }, (_, segment) => segment);
   const mean = (rates: ArrayLike<number>) => sumBy(segments, (at) => rates[at]!) / startSegments;
-  const regions = countClientRegions(table);
-  const [reads, writes] = [mean(traffic.timeline.read) / regions, mean(traffic.timeline.write)];
-  const costs = traffic.costsAfterWrites(0);
+  const regionShare = input.regionShare.rates?.[0]?.perSecond ?? input.regionShare.perSecond;
+  const [reads, writes] = [mean(traffic.timeline.read) * regionShare, mean(traffic.timeline.write)];
+  const costs = traffic.costsAfterWrites(0, 0, listTenantRates(traffic.timeline, 0));
+  const { gsiReadShare = traffic.gsiReadShare } = costs;
   const gsis = table.indexes.filter(({ kind }) => kind === "global");
   return {
     ...table,
     capacity: scaleCapacity(
       table.capacity,
       {
-        read: reads * (1 - traffic.gsiReadShare) * costs.read,
+        read: reads * (1 - gsiReadShare) * costs.read,
         write: writes * (costs.write + sumLsiUnits(table, costs)),
       },
       traffic.recorded?.resources[0],
@@ -74,7 +77,7 @@ export function scaleToFirstRate(input: PlanInput, traffic: Traffic): DescribedT
     indexes: table.indexes.map((index, position) => {
       if (index.capacity === undefined) return index;
       const gsiPosition = gsis.indexOf(index);
-      const queries = index.name === overrides.index ? reads * traffic.gsiReadShare : 0;
+      const queries = index.name === overrides.index ? reads * gsiReadShare : 0;
       const demand = {
         read: (gsiReads?.[gsiPosition]?.[0] ?? queries) * costs.gsiRead,
         write: writes * (indexWrites?.[position]?.units[0] ?? costs.indexUnits[position]!),

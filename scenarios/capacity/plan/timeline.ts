@@ -17,7 +17,12 @@ export interface Timeline {
   readonly gsiReads?: readonly (ArrayLike<number> | undefined)[];
   /** The measured writes of each index, which replace those that follow from the workload. */
   readonly indexWrites?: readonly (MeasuredIndexWrites | undefined)[];
+  /** The part of `read` and `write` that each tenant sends. Only their proportions count. */
+  readonly tenantRates?: readonly Pick<Timeline, "read" | "write">[];
 }
+
+export const listTenantRates = ({ tenantRates }: Timeline, segment: number) =>
+  tenantRates?.map(({ read, write }) => ({ read: read[segment] ?? 0, write: write[segment] ?? 0 }));
 
 interface MeasuredIndexWrites {
   /** The units per write to the table, in each segment. */

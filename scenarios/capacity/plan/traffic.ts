@@ -9,9 +9,13 @@ export interface Traffic {
   readonly timeline: Timeline;
   /**
    * The mean costs after this many write requests have been served. `seconds` is the time that they
-   * took, which TTL needs. Default: 0.
+   * took, which TTL needs. Default: 0. `rates` are those of the tenants, and default to their means.
    */
-  readonly costsAfterWrites: (writes: number, seconds?: number) => Costs;
+  readonly costsAfterWrites: (
+    writes: number,
+    seconds?: number,
+    rates?: readonly ByDirection[],
+  ) => Costs;
   /** The billed bytes of the items and their index entries in one Region, without `--stored`. */
   readonly bytesAfter: (writes: number, seconds?: number) => number;
   /** The same for the busiest partition key, without GSIs. Absent if the table has no LSI. */
@@ -30,6 +34,8 @@ export interface Traffic {
   readonly previousPeak?: ByDirection;
   /** Set if the workload is CloudWatch metrics. */
   readonly recorded?: RecordedMetrics;
+  /** The features of the workload that this traffic understates. */
+  readonly unmodeled?: readonly string[];
   readonly listCaveats: (outcome: TrafficOutcome) => readonly string[];
 }
 
@@ -59,6 +65,8 @@ export interface Costs {
   transactRead: number;
   lsiRead: number;
   gsiRead: number;
+  /** Replaces the traffic's `gsiReadShare` if that varies over time. */
+  gsiReadShare?: number;
   /** A write to the table, without its indexes. */
   write: number;
   /** The part of `write` that is due to transactions. */

@@ -17,7 +17,6 @@ import {
   type IndexModel,
 } from "./index-entries.ts";
 import { roundRate } from "./limits.ts";
-import { countClientRegions } from "./options.ts";
 import { computeItemLifetime } from "./population.ts";
 import type { PlanState } from "./setup.ts";
 import { sumBy, toMicroseconds } from "./timeline.ts";
@@ -100,8 +99,7 @@ function listUsedUnits(
     { what: "reads", ...readLine(getPlainReadUnits(totals), getPlainReadUnits) },
     { what: "reads", of: queriedIndex, ...readLine(totals.lsiRead, ({ lsiRead }) => lsiRead) },
     ...gsiReads.map((flow): UsedUnits => {
-      const units = flow.throughput.consumed * countClientRegions(state.input.table);
-      const line = readLine(units, ({ gsiRead }) => gsiRead, flow);
+      const line = readLine(flow.gsiUnits, ({ gsiRead }) => gsiRead, flow);
       return { what: "reads", of: flow.resource.name, ...line };
     }),
     { what: "transactions, writes", ...addCanceledUnits(writeLine(totals.transactWrite), writes) },

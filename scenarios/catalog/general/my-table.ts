@@ -1,6 +1,8 @@
 import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
 import { replicasConverge } from "../../../properties/systems/dynamodb/finals/replicas-converge.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
+import { allRegionsRequirement } from "../../capacity/plan/options.ts";
+import { withCapacityModel } from "../../capacity/run-answer.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import { about, type WithCallableAnswer } from "../../engine/runner/evaluate/answer.ts";
 import { holds, reached, type Scenario, scenario } from "../../engine/scenario.ts";
@@ -17,11 +19,8 @@ function createScenario(
   changes: Readonly<Record<string, string>> = {},
 ): Scenario & WithCallableAnswer {
   const table = { ...defaultTable, ...overrides };
-  if (table.everywhere && (table.regions === undefined || table.strong !== undefined)) {
-    throw new RangeError(
-      "--all-regions requires an eventually consistent global table: use a --table with at least two Regions",
-    );
-  }
+  if (table.everywhere && (table.regions === undefined || table.strong !== undefined))
+    throw new RangeError(allRegionsRequirement);
   const { system, table: _, ...deployment } = deployTable(table, { changes });
   const { topology, ...clients } = assignClients(
     table,
@@ -68,7 +67,7 @@ function createScenario(
     cases: [
       {
         system,
-        table,
+        table: withCapacityModel(table, true),
         expect: [
           holds(acknowledgedWritesSurvive),
           holds(replicasConverge),

@@ -16,7 +16,6 @@ import {
   simulationKeys,
 } from "../testing/simulate.ts";
 import { editScenario } from "./edit-scenario.ts";
-import { noteUncheckedCapacity } from "./unchecked-capacity.ts";
 import { validatePoint } from "./validate-point.ts";
 import { formatValues, getFileVariation, listVariants, validateValues } from "./variants.ts";
 
@@ -92,11 +91,7 @@ export async function runStudy(
       await options.onProgress?.(done, points.length * search.seeds.length);
     }
   }
-  const scenarios = points.map(({ changed }) => changed);
-  return {
-    ...noteUncheckedCapacity(collector.finish(), scenarios),
-    verdict: search.totals.decide().verdict,
-  };
+  return { ...collector.finish(), verdict: search.totals.decide().verdict };
 }
 
 function toVariation(vary: NonNullable<StudyOptions["vary"]>): Variation {

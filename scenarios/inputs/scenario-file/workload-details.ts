@@ -19,12 +19,11 @@ export type WorkloadFields = Partial<Record<keyof typeof workloadSchema.properti
 
 /**
  * Applies the forms of `requests` and `attributes` that their flags lack, and returns the fields
- * that remain for the flags' parsers. `unplanned` is a key that a plan does not model.
+ * that remain for the flags' parsers.
  */
 export function applyFileOnlyForms(base: DrawnWorkload, given: WorkloadFields) {
   const fields = { ...given };
   let workload = base;
-  let unplanned = Object.values(given).find(({ key }) => Object.hasOwn(fileOnlySchemas, key));
   const text = given.requests ? readOptionText(given.requests, "requests")! : "";
   const kinds = text.split(",").map((part) => part.split("=")[0]!.trim());
   if (kinds.some((kind) => Object.hasOwn(fileOnlyKinds, kind))) {
@@ -33,7 +32,6 @@ export function applyFileOnlyForms(base: DrawnWorkload, given: WorkloadFields) {
     const locking = kinds.some((kind) => /^(put|add-one)-if-unchanged$/.test(kind));
     workload = { ...workload, mix: createMix(mix), ...(transactions && { transactions }) };
     if (locking) workload = { ...workload, optimisticLocking: true };
-    unplanned ??= given.requests;
     delete fields.requests;
   }
   const entries = isObject(given.attributes?.value) ? given.attributes.entries("") : [];
@@ -41,7 +39,6 @@ export function applyFileOnlyForms(base: DrawnWorkload, given: WorkloadFields) {
   if (described.length > 0) {
     const others = base.attributes?.filter(({ name }) => !described.some((it) => it.name === name));
     workload = { ...workload, attributes: [...(others ?? []), ...described] };
-    unplanned ??= given.attributes;
     fields.attributes = given.attributes!.without(({ value }) => isObject(value));
     if (described.length === entries.length) delete fields.attributes;
   }
@@ -49,7 +46,9 @@ export function applyFileOnlyForms(base: DrawnWorkload, given: WorkloadFields) {
     if (given.limit === undefined) given.newestFirst.fail("newestFirst needs a limit", "key");
     workload = { ...workload, queries: { wants: { kind: "newest", count: 1 } } };
   }
-  return { workload, fields, unplanned };
+  const hasFileOnlyKeys =
+    workload !== base || Object.keys(given).some((key) => key in fileOnlySchemas);
+  return { workload, fields, hasFileOnlyKeys };
 }
 
 function readAttribute(entry: Entry): AttributeChoice {

@@ -24,8 +24,8 @@ export interface FileWorkload {
   /** The expected number of requests, or 0 for a closed loop. */
   readonly requests: number;
   readonly fields: WorkloadFields;
-  /** A key that a plan does not model. */
-  readonly unplanned: Entry | undefined;
+  /** True if `options` leaves out a key or value that no flag has. */
+  readonly hasFileOnlyKeys: boolean;
   /** The workload as flags. */
   readonly options: WorkloadFlagValues;
 }
@@ -37,12 +37,9 @@ const plainWorkload = openLoop({
   keys: uniformKeys({ keys: 100 }),
 });
 
-/** Returns the flags that give `plan` this workload. A plan has the defaults of `my-table`. */
-export function toPlanFlags(
-  { options, duration }: FileWorkload,
-  table: DeployedTable,
-): WorkloadFlagValues {
-  const { clients, ...others } = options;
+/** Returns the flags that give `my-table` this workload, without its length. */
+export function toPlanFlags({ options }: FileWorkload, table: DeployedTable): WorkloadFlagValues {
+  const { clients, length: _, ...others } = options;
   const plainFlags = {
     rate: "50/s",
     keys: "100",
@@ -54,9 +51,8 @@ export function toPlanFlags(
   return {
     ...(table.isImplicit && plainFlags),
     ...others,
-    // A plan has a fixed number of clients in each Region.
+    // `my-table` has a fixed number of clients in each Region.
     ...(clients && !table.everywhere && { clients }),
-    length: `${duration}us`,
   };
 }
 
@@ -86,7 +82,7 @@ export function readWorkload(
   const {
     workload: base,
     fields,
-    unplanned,
+    hasFileOnlyKeys,
   } = applyFileOnlyForms(createBaseWorkload(table), given);
   const options = readOptions(fields);
   // A number is a count of distinct values, even for the TTL attribute.
@@ -104,7 +100,7 @@ export function readWorkload(
     }),
   );
   const workload = applyFileOnlyKeys(applied.workload as DrawnWorkload, given);
-  const read = { duration, fields: given, options, unplanned };
+  const read = { duration, fields: given, options, hasFileOnlyKeys };
   const { arrivals } = workload;
   if (arrivals.kind === "closed") return { ...read, workload, requests: 0 };
   const rates = arrivals.rates?.map((step) => ({ ...step, from: (step.from + start) as Duration }));

@@ -77,8 +77,12 @@ export function applyTableOverrides<Table extends Partial<DescribedTable>>(
   const indexes = table.indexes?.map((index) =>
     applyIndexOverrides(scaleIndexSize(index, sizeFactor), capacity, table.capacity, overrides),
   );
+  const isFirstWarming =
+    (warmWcu ?? warmRcu ?? overrides.indexWarmWcu ?? overrides.indexWarmRcu) !== undefined &&
+    (table.capacity?.warmWrite ?? table.capacity?.warmRead) === undefined;
   return {
     ...(rest as Table),
+    ...(isFirstWarming && { requestsPrewarming: true }),
     ...(tableClass === "standard-ia" ? { tableClass } : {}),
     ...(pitrRegions ? { pitrRegions } : {}),
     ...(start === undefined ? {} : { start }),

@@ -31,7 +31,8 @@ const databaseTitles = {
 export function listFileControls(file: LabFile, nodes: number): Controls {
   const { setup } = file;
   // A control sets one shared key, which a case, a tenant or another key could override.
-  if (file.scenario.file!.hasCases || setup.tenants.length > 0 || setup.load.unplanned) return {};
+  if (file.scenario.file!.hasCases || setup.tenants.length > 0 || setup.load.hasFileOnlyKeys)
+    return {};
   const [first] = [setup.fields.systems!.value].flat();
   const [name = ""] = String(isObject(first) ? first.system : first)
     .toLowerCase()

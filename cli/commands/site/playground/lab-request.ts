@@ -27,7 +27,6 @@ import { InputError } from "../../../../scenarios/inputs/parsing.ts";
 import { EntryError } from "../../../../scenarios/inputs/scenario-file/entry.ts";
 import { parseSeed } from "../../../options/seed.ts";
 import { createRunFile } from "../../../run-store/run-record.ts";
-import { withCapacityAnswer } from "../../run/capacity-verdict.ts";
 import { describeRunChanges } from "../../run/run-changes.ts";
 import { listScenarioTableLines } from "../../run/table-lines.ts";
 import { type Catalog, loadCatalogScenario } from "./lab-catalog.ts";
@@ -61,11 +60,7 @@ async function simulate(request: LabRequest, catalog: Catalog) {
     observed.push({ assembled, fleet });
     return fleet.observers;
   });
-  const recording = withCapacityAnswer(
-    { scenario, parameters: options, input: undefined },
-    output.recording,
-  );
-  return { ...loaded, ...output, recording, seed, changes, observed };
+  return { ...loaded, ...output, seed, changes, observed };
 }
 
 /** Runs the scenario again, and returns a report that `quorate replay` accepts. */

@@ -10,8 +10,10 @@ import { expandGlobalTables } from "../../../../sim/systems/dynamodb/global-tabl
 import { parseDynamoDbSettings } from "../../../../sim/systems/dynamodb/settings.ts";
 import type { ConsumerSpec } from "../../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import { withIndexTables } from "../../../../sim/systems/dynamodb/tables.ts";
+import { findObstacle } from "../../../capacity/plan/demand.ts";
 import { withSharedCapacity } from "../../../capacity/plan/options.ts";
 import { hasAutoScaling, withStartingCapacity } from "../../../capacity/plan/starting-capacity.ts";
+import { withCapacityModel } from "../../../capacity/run-answer.ts";
 import type { DeployedTable } from "../../../engine/described-table.ts";
 import type { Case, Topology } from "../../../engine/scenario.ts";
 import {
@@ -61,18 +63,18 @@ export function deployFileTable(
   const deployment = applyOptions({}, fields.table ?? entry, () =>
     deployTable(startTable(setup, changes), { topology, changes, fleetOptions }),
   );
-  const unplanned = findUnplannedKey(setup)?.key;
-  const plan = unplanned ? { unplanned } : { workloadOptions: toPlanFlags(load, setup.table) };
-  const table = { ...deployment.table, ...plan };
+  const table = {
+    ...deployment.table,
+    ...(setup.tenants.length === 0 &&
+      !load.hasFileOnlyKeys && { workloadOptions: toPlanFlags(load, setup.table) }),
+    ...(fleetOptions.consumers && { unplanned: "consumers" }),
+  };
   return {
     system: deployment.system,
     workload: load.workload,
-    deployment: { ...deployment, table },
+    deployment: { ...deployment, table: table.isImplicit ? table : withCapacityModel(table) },
   };
 }
-
-const findUnplannedKey = ({ fields, load }: FileSetup): Entry | undefined =>
-  fields.tenants ?? fields.phases ?? load.unplanned ?? readTableFields(fields.table).consumers;
 
 function readFleetOptions(setup: FileSetup, { zones }: Topology): Partial<FleetOptions> {
   const { count, areCold } = setup.layout.routers;
@@ -191,15 +193,21 @@ export function validateUpdates(
 }
 
 function startTable(setup: FileSetup, changes: Readonly<Record<string, string>>): DeployedTable {
-  const { table, load } = setup;
-  if (!hasAutoScaling(table)) return table;
-  const unplanned = findUnplannedKey(setup);
-  if (table.start !== "new")
-    unplanned?.fail(
-      `with ${unplanned.key}, the capacity that auto scaling has reached is unknown: add start: new to table`,
+  const { table, load, tenants, fields } = setup;
+  const groups = (tenants.length > 0 ? tenants : [{ load, from: 0, until: undefined }]).map(
+    ({ load: { workload }, from, until = load.duration }) => ({
+      workload,
+      from,
+      until,
+      clients: [],
+    }),
+  );
+  const { updates: _, ...initial } = withSharedCapacity(table);
+  if (table.start !== "new" && hasAutoScaling(table) && groups.some(findObstacle))
+    fields.table!.fail(
+      "a plan does not model this workload, so the capacity that auto scaling has reached is unknown: add start: new to table",
       "key",
     );
-  const { updates: _, ...initial } = withSharedCapacity(table);
-  const demand = { load: toPlanFlags(load, table) };
-  return { ...table, ...withStartingCapacity(initial, demand, changes) };
+  const demand = { groups, length: load.duration };
+  return { ...table, ...withStartingCapacity(initial, { demand }, changes) };
 }

@@ -38,7 +38,7 @@ export const attributeSchema = {
   required: ["values"],
 };
 
-/** The keys that have no flag. A plan does not model them. */
+/** The keys that have no flag. */
 export const fileOnlySchemas = {
   workers: integer("Closed loop: each client has this many requests in flight.", 1, 1_000),
   thinkTime: text("A worker's pause after a response.", "5ms", "exponential:50ms"),

@@ -1,0 +1,147 @@
+/** Decides whether a user's table serves the workload of a run, both now and long-term. */
+
+import {
+  formatPlanAnswer,
+  formatRunAnswer,
+  type RunOutcome,
+} from "../../properties/capacity/capacity-answer.ts";
+import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
+import { isNo, missesTargets, qualifyAnswer } from "../../properties/capacity/capacity-verdict.ts";
+import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
+import { describeReasons, groupFailures, sumFailures } from "../../properties/outcome/fact-text.ts";
+import type { CaseResult, RunCapacity } from "../../properties/result.ts";
+import {
+  type CapacityModel,
+  type CapacityOptions,
+  type CaseDemand,
+  capacityModel,
+} from "../engine/case-demand.ts";
+import type { DeployedTable } from "../engine/described-table.ts";
+import { finishesWithinEventLimit } from "../engine/runner/evaluate/early-stop.ts";
+import { toCaseOptions, tryPlan } from "./case-plan.ts";
+
+/** Returns a table whose runs have a capacity answer. */
+export function withCapacityModel(table: DeployedTable, isHeadline = false): DeployedTable {
+  const model: CapacityModel = { isHeadline, evaluate };
+  return { ...table, ...{ [capacityModel]: model } };
+}
+
+function evaluate(demand: CaseDemand, result: CaseResult, options: CapacityOptions) {
+  // A scenario that replays its own requests, such as a shrunk run, has no rate to continue.
+  if (!options.workload && !demand.groups.some(({ workload }) => "mix" in workload))
+    return { result };
+  const answer = answerCapacity(demand, result, options);
+  if (answer && isNo(answer)) return { answer, result: markCapacityFailure(result) };
+  // Provisioned capacity saves up units, which can hide an overload for a whole run.
+  if (answer?.isYes || demand.table.capacity.mode !== "provisioned") return { answer, result };
+  const facts = { ...getCaseFacts(result), hasUnknownCapacity: true as const };
+  return { answer, result: { ...result, facts } };
+}
+
+function markCapacityFailure(result: CaseResult): CaseResult {
+  const facts = getCaseFacts(result);
+  const isVisible = facts.requests?.failures.some(
+    ({ cause }) => (cause === "throttled" && isAtLimit(result)) || result.faults.length === 0,
+  );
+  return { ...result, facts: { ...facts, failsCapacity: isVisible ? "now" : "later" } };
+}
+
+function answerCapacity(
+  demand: CaseDemand,
+  mainCase: CaseResult,
+  options: CapacityOptions,
+): RunCapacity | undefined {
+  const { length, table } = demand;
+  const { targets = {} } = options;
+  const run = summarizeOutcome(mainCase, length);
+  const planOrError = planOnce(demand, options);
+  const plan = planOrError instanceof Error ? undefined : planOrError;
+  // A stopped run counts its pending requests as timeouts, and omits the rest of the workload.
+  const isStopped = mainCase.properties.some(({ name }) => name === finishesWithinEventLimit.name);
+  const isDisturbed = failedForOtherReasons(table, mainCase, run);
+  const isOverstated = run.mainLimit?.isSharedByRegions === true;
+  const usesPlanOnly = isStopped || isOverstated || isDisturbed || run.requests === 0;
+  if (usesPlanOnly && plan === undefined) return undefined;
+  const longTermThrottledShare =
+    plan !== undefined && (isStopped || isOverstated || plan.length > length)
+      ? plan.throttledShare
+      : 0;
+  const throttledShare = run.requests === 0 ? 0 : run.throttled / run.requests;
+  const answer = usesPlanOnly
+    ? formatPlanAnswer(plan!, targets, [], "planned request")
+    : formatRunAnswer(run, plan, targets);
+  const planNote = isStopped
+    ? " The run stopped early, so this answer comes from a plan alone."
+    : isOverstated
+      ? " This answer comes from a plan without faults, because the run's Regions share one read capacity, while DynamoDB gives each its own."
+      : isDisturbed
+        ? " This answer comes from a plan, which uses average request rates and leaves out the timeline's faults and backfills."
+        : usesPlanOnly
+          ? " The run sent no requests, so this answer comes from a plan alone."
+          : "";
+  const caveats = usesPlanOnly ? plan!.caveats.map((text) => ` Caveat: ${text}`).join("") : "";
+  return {
+    ...(planOrError instanceof Error
+      ? qualifyAnswer(
+          answer,
+          `The cost, and whether this load can last, were not checked: ${planOrError.message}.`,
+        )
+      : { ...answer, sentence: `${answer.sentence}${planNote}${caveats}` }),
+    throttledShare,
+    ...(plan && { monthlyCost: plan.monthlyCost }),
+    missesTargets: missesTargets(
+      targets,
+      Math.max(isOverstated ? 0 : throttledShare, longTermThrottledShare),
+      plan,
+    ),
+  };
+}
+
+/** True if a fault or a new GSI explains the failed requests, which then say nothing about capacity. */
+function failedForOtherReasons(table: DeployedTable, result: CaseResult, run: RunOutcome): boolean {
+  const hasTimeline = result.faults.length > 0 || table.indexes.some(({ addedAt }) => addedAt);
+  return hasTimeline && (run.throttled > 0 ? !isAtLimit(result) : run.failed > 0);
+}
+
+const isAtLimit = (result: CaseResult): boolean => listCapacityLimits(result).length > 0;
+
+function listCapacityLimits(result: CaseResult) {
+  const { throttling = [] } = getCaseFacts(result);
+  return throttling.filter(
+    ({ limit, affects }) =>
+      affects !== "index-updates" && limit !== "fallback" && limit !== "backlog",
+  );
+}
+
+function summarizeOutcome(result: CaseResult, length: number): RunOutcome {
+  const { total = 0, failures = [] } = getCaseFacts(result).requests ?? {};
+  const throttled = failures.filter(({ cause }) => cause === "throttled");
+  const failed = failures.filter(({ cause }) => cause !== "throttled");
+  const starts = listCapacityLimits(result).map(({ from }) => from);
+  return {
+    length,
+    requests: total,
+    throttled: sumFailures(throttled),
+    failed: sumFailures(failed),
+    firstThrottledAfter: starts.length > 0 ? Math.min(...starts) : undefined,
+    throttlingReason: groupFailures(throttled, "reason")[0]?.name,
+    isThrottledBothWays: new Set(throttled.map(({ access }) => access)).size > 1,
+    mainLimit: listCapacityLimits(result)[0],
+    failureReason: describeReasons(failed),
+  };
+}
+
+/** The last plan of each table, which serves the other seeds of a study unless it depends on them. */
+const lastPlans = new WeakMap<object, { readonly key: string; readonly plan: CapacityPlan }>();
+
+function planOnce(demand: CaseDemand, options: CapacityOptions): CapacityPlan | Error {
+  const planOptions = toCaseOptions(demand, options);
+  // A request log is too large to compare.
+  if (options.workload !== undefined) return tryPlan(planOptions);
+  const key = JSON.stringify({ ...planOptions, seed: undefined });
+  const last = lastPlans.get(demand.table);
+  if (last?.key === key) return last.plan;
+  const plan = tryPlan(planOptions);
+  if (!(plan instanceof Error || plan.dependsOnSeed)) lastPlans.set(demand.table, { key, plan });
+  return plan;
+}

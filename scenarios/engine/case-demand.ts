@@ -1,0 +1,59 @@
+/** The load that a case puts on its table, and the model that says whether the table can sustain it. */
+
+import type { RegionalPrices } from "../../properties/capacity/bills.ts";
+import type { CapacityTargets } from "../../properties/capacity/capacity-answer.ts";
+import type { CaseResult, RunCapacity } from "../../properties/result.ts";
+import type { Workload } from "../../sim/client/workload/workload.ts";
+import type { DeployedTable } from "./described-table.ts";
+import type { Topology } from "./topology.ts";
+
+/** Clients that share a workload: a tenant, a phase, or those of one Region. */
+export interface ClientDemand {
+  readonly tenant?: string | undefined;
+  readonly workload: Workload;
+  readonly from: number;
+  readonly until: number;
+  readonly clients: readonly { readonly zone: string }[];
+}
+
+export interface Demand {
+  readonly groups: readonly ClientDemand[];
+  readonly length: number;
+  /** The changes of every client's Region. Without `region`, each returns to its own. */
+  readonly switches?: readonly { readonly at: number; readonly region?: string }[];
+}
+
+export interface CaseDemand extends Demand {
+  readonly table: DeployedTable;
+  /** The settings that differ from their defaults, as text. */
+  readonly settings: Readonly<Record<string, string>>;
+  readonly placement: NonNullable<Topology["placement"]>;
+}
+
+export interface CapacityOptions {
+  readonly seed: number;
+  /** A request log or preset that replaced the case's workload. */
+  readonly workload?: Workload | undefined;
+  readonly targets?: CapacityTargets | undefined;
+  readonly prices?: RegionalPrices | undefined;
+}
+
+export interface CapacityModel {
+  /** The scenario asks only whether the table serves the workload, so the answer is its headline. */
+  readonly isHeadline: boolean;
+  /** Returns the answer, and the result with the facts that follow from it. */
+  evaluate(
+    demand: CaseDemand,
+    result: CaseResult,
+    options: CapacityOptions,
+  ): { readonly answer?: RunCapacity | undefined; readonly result: CaseResult };
+}
+
+/**
+ * A table carries its model, so that the runner knows no system and loads no planner. As a symbol,
+ * the key survives a spread of the table, but is never stored or sent to another thread.
+ */
+export const capacityModel = Symbol("capacityModel");
+
+export const getCapacityModel = (table: DeployedTable | undefined) =>
+  (table as { readonly [capacityModel]?: CapacityModel } | undefined)?.[capacityModel];

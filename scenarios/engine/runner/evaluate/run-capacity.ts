@@ -1,0 +1,53 @@
+/** Asks the model of each case's table whether the table can sustain the case's workload. */
+
+import type { CaseResult, RunCapacity } from "../../../../properties/result.ts";
+import {
+  type CapacityModel,
+  type CapacityOptions,
+  type CaseDemand,
+  getCapacityModel,
+} from "../../case-demand.ts";
+import { type Scenario, withCaseSetup } from "../../scenario.ts";
+import { listTimeline } from "../../timeline.ts";
+import { listAllSettings } from "../prepare/client-settings.ts";
+import type { PreparedCase } from "../prepare/prepare.ts";
+
+/** The case must have a table. */
+export function describeDemand(scenario: Scenario, prepared: PreparedCase): CaseDemand {
+  const { chosen, assembled } = prepared;
+  const settings = listAllSettings(assembled.system, assembled.clientSettings);
+  return {
+    table: chosen.table!,
+    groups: assembled.clientGroups.filter(({ clients }) => clients.length > 0),
+    length: assembled.phases.loadEnds,
+    switches: listTimeline(scenario, chosen).flatMap((entry) =>
+      entry.kind === "switch-region" && !entry.isDisabled ? entry.spec : [],
+    ),
+    settings: Object.fromEntries(
+      settings.flatMap(({ name, value, isDefault }) => (isDefault ? [] : [[name, value]])),
+    ),
+    placement: withCaseSetup(scenario, chosen).topology.placement ?? "fixed",
+  };
+}
+
+/** Returns the result unchanged and no answer, unless the user described the case's table. */
+export function evaluateCapacity(
+  scenario: Scenario,
+  prepared: PreparedCase,
+  result: CaseResult,
+  options: CapacityOptions,
+): ReturnType<CapacityModel["evaluate"]> {
+  const model = getCapacityModel(prepared.chosen.table);
+  if (model === undefined) return { result };
+  const evaluated = model.evaluate(describeDemand(scenario, prepared), result, options);
+  const { answer } = evaluated;
+  if (answer === undefined || model.isHeadline) return evaluated;
+  return { ...evaluated, answer: { ...answer, caseName: result.name } };
+}
+
+/** A missed target comes before a No, an unknown answer and a Yes, and a tie goes to the first. */
+export function chooseAnswer(answers: readonly (RunCapacity | undefined)[]) {
+  const rank = ({ missesTargets, isYes, isUnknown }: RunCapacity): number =>
+    missesTargets ? 0 : isYes ? 3 : isUnknown ? 2 : 1;
+  return answers.filter((each) => each !== undefined).sort((a, b) => rank(a) - rank(b))[0];
+}

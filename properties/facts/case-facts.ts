@@ -51,8 +51,17 @@ export interface CaseFacts extends SystemFacts {
   readonly queries?: readonly QueryFacts[];
   /** The number of the scenario's faults that would have started after the workload ended. */
   readonly missedFaults?: number;
-  /** The number of a scenario file's faults that affected no message. */
+  /** The number of the scenario's own faults that affected nothing. */
   readonly ineffectiveFaults?: number;
+  /** One for each of the scenario's own faults. Random faults are not listed. */
+  readonly faultEffects?: readonly {
+    /** The fault with its times, and with its targets as the scenario names them. */
+    readonly fault: string;
+    /** The number of messages, machines, disk operations, writes or leaders that it affected. */
+    readonly affected: number;
+    /** Present if it affected nothing. */
+    readonly reason?: string;
+  }[];
   /** The voters in each site. Absent without data centers or a voter-only site. */
   readonly voters?: Readonly<Record<string, number>>;
   /** The joins and removals that were due during the workload, in order of time. */

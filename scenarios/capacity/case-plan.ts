@@ -3,6 +3,7 @@
 import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
 import { crossRegionTimeouts } from "../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import type { CaseDemand } from "../engine/case-demand.ts";
+import { omitDisabledChanges } from "../engine/timeline.ts";
 import { InputError } from "../inputs/parsing.ts";
 import type { CaseOptions } from "./plan/options.ts";
 import { type Planner, type PlanOptions, planCapacity } from "./plan/plan.ts";
@@ -12,7 +13,14 @@ export function toCaseOptions(
   { table: deployed, settings, placement, ...demand }: CaseDemand,
   { load, metrics, workload, scale, seed, prices }: PlanOptions,
 ): CaseOptions {
-  const { workloadOptions: _, unplanned, isImplicit: __, stream, indexes, ...table } = deployed;
+  const {
+    workloadOptions: _,
+    unplanned,
+    isImplicit: __,
+    stream,
+    indexes,
+    ...table
+  } = omitDisabledChanges(deployed);
   // The deployment sets these itself, so a plan must not report them as the user's.
   const timeouts = table.strong ? ["client.timeout", ...Object.keys(crossRegionTimeouts)] : [];
   const implied = ["firstLeader", "bug", "client.maxConnections", ...timeouts];

@@ -28,22 +28,17 @@ export function withCapacityModel(table: DeployedTable, isHeadline = false): Dep
 
 function evaluate(demand: CaseDemand, result: CaseResult, options: CapacityOptions) {
   // A scenario that replays its own requests, such as a shrunk run, has no rate to continue.
-  if (!options.workload && !demand.groups.some(({ workload }) => "mix" in workload))
-    return { result };
+  if (!options.workload && !demand.groups.some(({ workload }) => "mix" in workload)) return {};
   const answer = answerCapacity(demand, result, options);
-  if (answer && isNo(answer)) return { answer, result: markCapacityFailure(result) };
+  if (answer && isNo(answer)) {
+    const isVisible = getCaseFacts(result).requests?.failures.some(
+      ({ cause }) => (cause === "throttled" && isAtLimit(result)) || result.faults.length === 0,
+    );
+    return { answer, facts: { failsCapacity: isVisible ? "now" : "later" } as const };
+  }
   // Provisioned capacity saves up units, which can hide an overload for a whole run.
-  if (answer?.isYes || demand.table.capacity.mode !== "provisioned") return { answer, result };
-  const facts = { ...getCaseFacts(result), hasUnknownCapacity: true as const };
-  return { answer, result: { ...result, facts } };
-}
-
-function markCapacityFailure(result: CaseResult): CaseResult {
-  const facts = getCaseFacts(result);
-  const isVisible = facts.requests?.failures.some(
-    ({ cause }) => (cause === "throttled" && isAtLimit(result)) || result.faults.length === 0,
-  );
-  return { ...result, facts: { ...facts, failsCapacity: isVisible ? "now" : "later" } };
+  const isUnknown = !answer?.isYes && demand.table.capacity.mode === "provisioned";
+  return { answer, ...(isUnknown && { facts: { hasUnknownCapacity: true } as const }) };
 }
 
 function answerCapacity(

@@ -2,6 +2,7 @@
 
 import type { RegionalPrices } from "../../properties/capacity/bills.ts";
 import type { CapacityTargets } from "../../properties/capacity/capacity-answer.ts";
+import type { CaseFacts } from "../../properties/facts/case-facts.ts";
 import type { CaseResult, RunCapacity } from "../../properties/result.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { DeployedTable } from "./described-table.ts";
@@ -41,12 +42,12 @@ export interface CapacityOptions {
 export interface CapacityModel {
   /** The scenario asks only whether the table serves the workload, so the answer is its headline. */
   readonly isHeadline: boolean;
-  /** Returns the answer, and the result with the facts that follow from it. */
+  /** Returns the answer, and the facts about the case that follow from it. */
   evaluate(
     demand: CaseDemand,
     result: CaseResult,
     options: CapacityOptions,
-  ): { readonly answer?: RunCapacity | undefined; readonly result: CaseResult };
+  ): { readonly answer?: RunCapacity | undefined; readonly facts?: Partial<CaseFacts> };
 }
 
 /**

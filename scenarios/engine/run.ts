@@ -208,12 +208,14 @@ export function planRun(
       });
     },
     combine(runs) {
-      const evaluated = runs.map(({ recording: { result } }, index) =>
-        skipsMetrics ? { result } : evaluateCapacity(scenario, cases[index]!, result, options),
+      const answers = (skipsMetrics ? [] : runs).map(({ recording }, index) =>
+        evaluateCapacity(scenario, cases[index]!, recording.result, options),
       );
+      const capacity = chooseAnswer(answers);
+      const result = buildResult(scenario, input, hashResolved(runs), runs);
       const recording = {
-        result: buildResult(scenario, input, hashResolved(runs), evaluated),
-        cases: runs.map((run, index) => ({ ...run.recording, result: evaluated[index]!.result })),
+        result: { ...result, ...(capacity && { capacity }) },
+        cases: runs.map((run) => run.recording),
       };
       return {
         recording: addInputs(recording),
@@ -229,10 +231,9 @@ function buildResult(
   scenario: Scenario,
   { seed, changes, workload }: PrepareOptions,
   configHash: string,
-  evaluated: readonly ReturnType<typeof evaluateCapacity>[],
+  runs: readonly CaseRun[],
 ): RunRecording["result"] {
-  const results = evaluated.map(({ result }) => result);
-  const capacity = chooseAnswer(evaluated.map((each) => each.answer));
+  const results = runs.map(({ recording }) => recording.result);
   const lead = chooseLead(scenario, results);
   const verdict = worstVerdict(results.map((result) => result.verdict));
   const answer = answerRun(
@@ -259,7 +260,6 @@ function buildResult(
     ...listClaimMetrics(scenario, results),
     ...(lead && { lead }),
     cases: results,
-    ...(capacity && { capacity }),
   };
 }
 

@@ -38,10 +38,8 @@ test("advice is available at the end of a run and for a stored run", async (t) =
 test("a run that advise does not support is rejected with the reason", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const other = await type("run", "leader-crash", "--seed", "1", "--advise");
-  t.deepEqual(
-    [other.code, other.err],
-    [254, "quorate: --advise works only with my-table: leader-crash defines its own tables\n"],
-  );
+  t.is(other.code, 254);
+  t.regex(other.err, /--advise needs my-table or a DynamoDB table .* leader-crash does not have/);
   const none = await type("advise", "nowhere.csv");
   t.is(none.code, 254);
   t.regex(none.err, /nowhere\.csv: no such file or directory/);

@@ -267,7 +267,7 @@ test("the bill of a throttled run is for the requested traffic in steady state",
   isNear(t, bill.month.provisioned, 100 * provisionedWrite);
 });
 
-test("the bill of a scenario file names the charges that it leaves out", async (t) => {
+test("the bill of a scenario file has the charges of its table", async (t) => {
   const files = {
     "t.json": inSaoPaulo,
     "s.json": {
@@ -280,7 +280,8 @@ test("the bill of a scenario file names the charges that it leaves out", async (
   const { bill } = (await run(t, "run ./s.json --seed 1 --bill --json", files)).json();
   t.like(bill.cases[0], {
     tableClass: "standard-ia",
-    untold: ["the cost of point-in-time recovery"],
+    recoveryShare: 1,
+    untold: [],
   });
   t.deepEqual(bill.unpricedRegions, ["sa-east-1"]);
 });

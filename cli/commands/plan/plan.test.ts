@@ -57,7 +57,7 @@ for (const [line, message] of [
   ["plan --out folder", /ends in .html/],
   ["plan --set burstSecond=1", /burstSeconds/],
   ["plan --scale 2", /--scale requires --workload/],
-  ["run leader-crash --max-cost 5", /work only with my-table/],
+  ["run leader-crash --max-cost 5", /need my-table or a DynamoDB table/],
 ] as const) {
   test(`${line} is a usage error`, async (t) => {
     const { code, err } = await createCli(t).run(line);

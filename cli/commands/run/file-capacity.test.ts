@@ -139,8 +139,9 @@ for (const split of ["tenants: { web: {} }", "phases: { one: { until: 1s }, two:
     const { run, json } = withFile(t, overloaded + split);
     const { outcome, capacity } = await json("run a.yaml");
     t.like(outcome, { tone: "bad", label: "The table cannot sustain this load" });
-    t.deepEqual(simulate(parseScenario(overloaded + split)).capacity, capacity);
-    t.like((await study(parseScenario(overloaded + split), { seeds: 2 })).outcome, { tone: "bad" });
+    const scenario = await parseScenario(overloaded + split);
+    t.deepEqual(simulate(scenario).capacity, capacity);
+    t.like((await study(scenario, { seeds: 2 })).outcome, { tone: "bad" });
     t.regex((await run("run a.yaml --seeds 1..2 --no-report")).out, /✖.*cannot sustain/);
   });
 }

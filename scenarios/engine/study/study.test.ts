@@ -60,13 +60,14 @@ test("invalid options are rejected before the first run", async (t) => {
   await reject({ baseline: true }, /has none/);
 });
 
-test("the outcome says that the capacity of a user's table was not checked", async (t) => {
-  const getLabel = async (file: string) =>
-    (await study(await parseScenario(file), { seeds: 1 })).outcome.label;
-  const burst =
-    "systems: [dynamodb]\ntable: { wcu: 10 }\nworkload: { rate: 30/s, writes: 100% }\nduration: 1s";
-  t.regex(await getLabel(burst), /sustain the load was not checked/);
-  const ample = burst.replace("wcu: 10", "wcu: 500");
-  t.is((await study(await parseScenario(ample), { seeds: 1 })).outcome.tone, "unknown");
-  t.notRegex(await getLabel(head), /not checked/);
+test("the outcome says whether a user's table can sustain the load", async (t) => {
+  const getOutcome = async (wcu: number) => {
+    const file = `systems: [dynamodb]
+table: { wcu: ${wcu}, start: in-service }
+workload: { rate: 30/s, writes: 100% }
+duration: 1s`;
+    return (await study(await parseScenario(file), { seeds: 1 })).outcome;
+  };
+  t.regex((await getOutcome(10)).label, /cannot sustain the load/);
+  t.is((await getOutcome(500)).tone, "good");
 });

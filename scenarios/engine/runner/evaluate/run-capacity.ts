@@ -1,12 +1,7 @@
 /** Asks the model of each case's table whether the table can sustain the case's workload. */
 
 import type { CaseResult, RunCapacity } from "../../../../properties/result.ts";
-import {
-  type CapacityModel,
-  type CapacityOptions,
-  type CaseDemand,
-  getCapacityModel,
-} from "../../case-demand.ts";
+import { type CapacityOptions, type CaseDemand, getCapacityModel } from "../../case-demand.ts";
 import { type Scenario, withCaseSetup } from "../../scenario.ts";
 import { listTimeline } from "../../timeline.ts";
 import { listAllSettings } from "../prepare/client-settings.ts";
@@ -30,19 +25,19 @@ export function describeDemand(scenario: Scenario, prepared: PreparedCase): Case
   };
 }
 
-/** Returns the result unchanged and no answer, unless the user described the case's table. */
+/** Adds the facts about capacity to `result`. Only a table that the user described has an answer. */
 export function evaluateCapacity(
   scenario: Scenario,
   prepared: PreparedCase,
   result: CaseResult,
   options: CapacityOptions,
-): ReturnType<CapacityModel["evaluate"]> {
+): RunCapacity | undefined {
   const model = getCapacityModel(prepared.chosen.table);
-  if (model === undefined) return { result };
-  const evaluated = model.evaluate(describeDemand(scenario, prepared), result, options);
-  const { answer } = evaluated;
-  if (answer === undefined || model.isHeadline) return evaluated;
-  return { ...evaluated, answer: { ...answer, caseName: result.name } };
+  if (model === undefined) return undefined;
+  const { answer, facts } = model.evaluate(describeDemand(scenario, prepared), result, options);
+  // A copy would lose the properties that are not enumerable.
+  Object.assign(result, { facts: { ...result.facts, ...facts } });
+  return answer && (model.isHeadline ? answer : { ...answer, caseName: result.name });
 }
 
 /** A missed target comes before a No, an unknown answer and a Yes, and a tie goes to the first. */

@@ -16,10 +16,12 @@ import { hasAutoScaling, withStartingCapacity } from "../../../capacity/plan/sta
 import { withCapacityModel } from "../../../capacity/run-answer.ts";
 import type { DeployedTable } from "../../../engine/described-table.ts";
 import type { Case, Topology } from "../../../engine/scenario.ts";
+import { omitDisabledChanges } from "../../../engine/timeline.ts";
 import {
   deployTable,
   pickQuotas,
   type TableDeployment,
+  withReplaceableSteps,
 } from "../../../systems/dynamodb/table-deployment.ts";
 import { dynamodb, type FleetOptions, fleet } from "../../../systems/dynamodb.ts";
 import { buildTableSpec, listTableChanges } from "../../tables/dynamodb-table.ts";
@@ -99,11 +101,10 @@ const readDrains = ({ actions }: FileSetup, nodes: readonly string[]) =>
 export function createPartition(setup: FileSetup): SystemUnderTest {
   const zones = setup.layout.zones.filter(({ machines }) => machines > 0);
   const nodes = zones.map(({ name }) => `storage-${name}`);
-  const drains = readDrains(setup, nodes).map(({ at, node }) => ({
-    at,
-    zone: zones[nodes.indexOf(node)]!.name,
-  }));
-  return dynamodb(drains.length > 0 ? { drains } : {});
+  const getZone = (node: string) => zones[nodes.indexOf(node)]!.name;
+  return withReplaceableSteps(({ drains = readDrains(setup, nodes) }) =>
+    dynamodb({ drains: drains.map(({ at, node }) => ({ at, zone: getZone(node) })) }),
+  );
 }
 
 function readConsumers(list: Entry, { table, fields }: FileSetup, zones: Topology["zones"]) {
@@ -171,7 +172,11 @@ export function validateUpdates(
     .map(({ name, value }) => [name, value]);
   const config = configure(parseDynamoDbSettings(configure(), Object.fromEntries(settingEntries)));
   const tables = indexTablesByName(withIndexTables(expandGlobalTables([buildTableSpec(table)])));
-  for (const change of evaluateTableChanges(listTableChanges(table), tables, config)) {
+  for (const change of evaluateTableChanges(
+    listTableChanges(omitDisabledChanges(table)),
+    tables,
+    config,
+  )) {
     const entry =
       actions.find(({ at, kind }) => at === change.at && kind === "update-table")?.value ??
       fields.table!;

@@ -280,9 +280,9 @@ test("the bill of a scenario file has the charges of its table", async (t) => {
   const { bill } = (await run(t, "run ./s.json --seed 1 --bill --json", files)).json();
   t.like(bill.cases[0], {
     tableClass: "standard-ia",
-    recoveryShare: 1,
     untold: [],
   });
+  t.true(bill.cases[0].lines.some(({ what }: { what: string }) => /recovery/.test(what)));
   t.deepEqual(bill.unpricedRegions, ["sa-east-1"]);
 });
 

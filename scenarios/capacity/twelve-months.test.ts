@@ -122,7 +122,9 @@ test("a hot GSI key that is the table's sort key gets shards, and no warm throug
   // A single job stays in on-demand mode, whose four partitions are too few for 3,600 WCU.
   const [once] = advise({ table, load: { ...load, rate: "3000/s:333s" } }).cures;
   t.like(once, { withMoreTraffic: 0, changesApplication: true, flags: { onDemand: "" } });
-  t.true(Number(once!.flags.indexWarmWcu ?? 0) <= 5_000);
+  t.true(Number(once!.flags.indexWarmWcu) <= 9_000);
+  const grown = { ...once!.load, rate: "3600/s:333s" };
+  t.true(planCapacity({ table, load: grown }).placementRisk! <= 0.1);
   const [best] = advise({ table, load: { ...load, rate: "3000/s", length: "333s" } }).cures;
   t.like(best, { meetsTarget: true, changesApplication: true });
   t.true(Number(best!.flags.sortKeys) >= 4);

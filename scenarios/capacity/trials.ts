@@ -8,7 +8,8 @@ import {
   parseWorkloadFlags,
   type WorkloadFlagValues,
 } from "../inputs/workload/workload-flag-parser.ts";
-import { type PlanInput, resolveInput } from "./plan/options.ts";
+import type { PlanInput } from "./plan/input.ts";
+import { resolveInput } from "./plan/options.ts";
 import { type Planner, type PlanOptions, planCapacity } from "./plan/plan.ts";
 import { canHidePeak } from "./traffic-variations.ts";
 

@@ -11,7 +11,7 @@ import { hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
 import { listKeyAttributes } from "../../inputs/tables/index-keys.ts";
 import type { WorkloadFlagValues } from "../../inputs/workload/workload-flag-parser.ts";
 import { describeValues } from "./index-entries.ts";
-import type { PlanInput } from "./options.ts";
+import type { PlanInput } from "./input.ts";
 import { countRequests } from "./request-costs.ts";
 import type { PlanState } from "./setup.ts";
 import { hasAutoScaling } from "./starting-capacity.ts";

@@ -14,6 +14,7 @@ import {
   type PopularItem,
   validateItemSize,
 } from "./index-entries.ts";
+import type { PlanInput } from "./input.ts";
 import {
   computeCollisionChance,
   computeKeyShares,
@@ -21,7 +22,6 @@ import {
   scaleShares,
   unboundedCount,
 } from "./key-shares.ts";
-import type { PlanInput } from "./options.ts";
 import {
   type CostModel,
   computeCosts,

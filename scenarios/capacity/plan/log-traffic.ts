@@ -13,8 +13,8 @@ import {
   computeGsiKeys,
   type IndexModel,
 } from "./index-entries.ts";
+import type { PlanInput } from "./input.ts";
 import { maxPopularKeys } from "./key-shares.ts";
-import type { PlanInput } from "./options.ts";
 import { computeItemLifetime } from "./population.ts";
 import { getStrongShare } from "./request-costs.ts";
 import { createCosts, type PopularKey, type Traffic } from "./traffic.ts";

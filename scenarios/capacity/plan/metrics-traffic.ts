@@ -4,8 +4,8 @@ import type { ThrottleCause, Unobserved } from "../../../properties/capacity/cap
 import type { Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
 import type { DescribedIndex } from "../../engine/described-table.ts";
 import type { Metrics } from "../../inputs/metrics/metrics-file.ts";
+import type { PlanInput } from "./input.ts";
 import { getMetricRates, type MetricRates } from "./metric-rates.ts";
-import type { PlanInput } from "./options.ts";
 import { estimateDemand, type ThrottleSource } from "./recorded-demand.ts";
 import { computeReadLimit } from "./resource.ts";
 import { inferThrottleCauses } from "./throttle-causes.ts";

@@ -1,12 +1,9 @@
 /** Resolves the options of a plan to the table, workload and settings that `run my-table` would use. */
 
 import type { RegionalPrices } from "../../../properties/capacity/bills.ts";
-import type { ClientSettings } from "../../../sim/client/settings.ts";
-import type { OpenArrivals } from "../../../sim/client/workload/arrivals.ts";
 import {
   type DrawnWorkload,
   isRecorded,
-  type RecordedWorkload,
   type Workload,
   workloadKeys,
 } from "../../../sim/client/workload/workload.ts";
@@ -14,7 +11,7 @@ import type { Duration } from "../../../sim/kernel/time.ts";
 import { itemSizeLimit } from "../../../sim/parts/items/item-size.ts";
 import type { OptionKeys } from "../../../sim/parts/settings/options.ts";
 import { resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
-import { type Config, configure } from "../../../sim/systems/dynamodb/config.ts";
+import { configure } from "../../../sim/systems/dynamodb/config.ts";
 import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts";
 import type { Demand } from "../../engine/case-demand.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
@@ -38,6 +35,7 @@ import {
 } from "../../inputs/workload/workload-flag-parser.ts";
 import { deployTable } from "../../systems/dynamodb/table-deployment.ts";
 import { inferOverrides, mergeGroups } from "./demand.ts";
+import type { PlanInput } from "./input.ts";
 
 /** The workload of a plan. Without `metrics` and `workload`, it is generated from the flags. */
 export interface PlanDemand {
@@ -88,35 +86,6 @@ export const planKeys: OptionKeys<PlanOptions> = {
   workload: workloadKeys,
   changes: "settings",
 };
-
-export interface PlanInput {
-  /** The table after the flags are applied. */
-  readonly table: DescribedTable;
-  /** The table before the flags are applied, which is the one that recorded any metrics. */
-  readonly definition: Partial<DescribedTable>;
-  /** True if only flags give the table's capacity. */
-  readonly isResized: boolean;
-  readonly overrides: WorkloadOverrides;
-  /** For a request log, this supplies only the index keys. */
-  readonly workload: DrawnWorkload;
-  /** The workloads that run side by side, of which `workload` is the first. */
-  readonly tenants: readonly DrawnWorkload[];
-  /** The fraction of the reads that go to the planned Region, as rate steps. */
-  readonly regionShare: OpenArrivals;
-  readonly unmodeled: readonly string[];
-  /** False if `overrides` does not show which values of the workload the user chose. */
-  readonly hasDefaults: boolean;
-  readonly log: RecordedWorkload | undefined;
-  readonly metrics: Metrics | undefined;
-  readonly isPreset: boolean;
-  readonly scale: number;
-  /** The duration of a generated workload. */
-  readonly length: Duration;
-  readonly clients: number;
-  readonly config: Config;
-  readonly client: ClientSettings;
-  readonly changes: Readonly<Record<string, string>>;
-}
 
 /** With `--all-regions`, each Region but a witness serves its part of the reads, and all of the writes. */
 export const countClientRegions = ({

@@ -6,8 +6,8 @@
 import { maxRemembered } from "../../../sim/client/workload/created-items.ts";
 import { exp, ln } from "../../../sim/kernel/random/exact-math.ts";
 import { clientsPerRegion } from "../../inputs/tables/table-topology.ts";
+import type { PlanInput } from "./input.ts";
 import type { KeyClass } from "./key-shares.ts";
-import type { PlanInput } from "./options.ts";
 import { sumBy } from "./timeline.ts";
 
 export interface Population {

@@ -8,7 +8,7 @@ import type {
   RecordedThrottling,
   ThrottleCause,
 } from "../../../properties/capacity/capacity-plan.ts";
-import type { PlanInput } from "./options.ts";
+import type { PlanInput } from "./input.ts";
 import { createRetryQuota, type RetryQuota } from "./retries.ts";
 import { nearLimit, type RecordedResource, type ThrottleCauses } from "./throttle-causes.ts";
 import { sumBy, toMicroseconds } from "./timeline.ts";

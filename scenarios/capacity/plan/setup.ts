@@ -14,7 +14,7 @@ import {
 } from "../../inputs/tables/dynamodb-table.ts";
 import { type CapacityControl, createCapacityControl } from "./capacity-changes.ts";
 import { createFlow, type Flow } from "./flows.ts";
-import type { PlanInput } from "./options.ts";
+import type { PlanInput } from "./input.ts";
 import { splitEvenly } from "./partitions.ts";
 import { createResource, type Resource } from "./resource.ts";
 import { createRetryQueue, createRetryQuota } from "./retries.ts";

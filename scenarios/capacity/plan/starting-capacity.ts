@@ -4,9 +4,10 @@ import type { DescribedCapacity, DescribedTable } from "../../engine/described-t
 import { pickQuotas } from "../../systems/dynamodb/table-deployment.ts";
 import { computeSustainedCapacity } from "./alarms.ts";
 import { buildGeneratedTraffic } from "./generated-traffic.ts";
+import type { PlanInput } from "./input.ts";
 import { buildLogTraffic } from "./log-traffic.ts";
 import { buildMetricsTraffic } from "./metrics-traffic.ts";
-import { type CaseOptions, type PlanInput, resolveInput } from "./options.ts";
+import { type CaseOptions, resolveInput } from "./options.ts";
 import type { ThrottleSource } from "./recorded-demand.ts";
 import { buildTenantTraffic } from "./tenant-traffic.ts";
 import { nearLimit } from "./throttle-causes.ts";

@@ -4,7 +4,7 @@ import { countArrivals, type OpenArrivals, rateAt } from "../../../sim/client/wo
 import type { LocalTime } from "../../../sim/kernel/time.ts";
 import { inferOverrides } from "./demand.ts";
 import { buildGeneratedTraffic } from "./generated-traffic.ts";
-import type { PlanInput } from "./options.ts";
+import type { PlanInput } from "./input.ts";
 import { countRequests, type RequestCounts } from "./request-costs.ts";
 import { type ByDirection, findMax, sumBy, type Timeline } from "./timeline.ts";
 import { type Costs, createCosts, type PopularKey, type Traffic } from "./traffic.ts";

@@ -5,8 +5,8 @@ import { defaultItemCount } from "../../../sim/client/request-log/initial-table-
 import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
 import { readUnits } from "../../../sim/parts/items/capacity-units.ts";
 import { isAscending } from "./index-entries.ts";
+import type { PlanInput } from "./input.ts";
 import { minLargeUnits } from "./large-requests.ts";
-import type { PlanInput } from "./options.ts";
 import type { CostModel } from "./request-costs.ts";
 import { findMax, sumBy, type Timeline } from "./timeline.ts";
 import type { Costs, TrafficOutcome } from "./traffic.ts";

@@ -2,8 +2,8 @@
 
 import { countInitialItems } from "../../../sim/client/request-log/initial-table-state.ts";
 import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
+import type { PlanInput } from "./input.ts";
 import { computeKeyShares, divideClasses, type KeyShares } from "./key-shares.ts";
-import type { PlanInput } from "./options.ts";
 import {
   computeItemLifetime,
   computePopulation,

@@ -115,7 +115,7 @@ test("metrics that can hide a peak do not justify less capacity", (t) => {
   t.is(advise({ metrics: createMetrics(300, 24) }).cures[0]!.what, "auto scaling");
 });
 
-test("a hot GSI key that is the table's sort key gets shards, and no warm throughput", (t) => {
+test("a hot GSI key that is the table's sort key gets shards that fit most placements", (t) => {
   const index = { name: "by-sk", partitionKey: "sk", sortKey: "pk", projection: "all" } as const;
   const table = { sortKey: "sk", indexes: [{ ...index, kind: "global" as const }] };
   const load = { writes: "1", keys: "sequential:1M", sortKeys: "1" };
@@ -128,7 +128,9 @@ test("a hot GSI key that is the table's sort key gets shards, and no warm throug
   const [best] = advise({ table, load: { ...load, rate: "3000/s", length: "333s" } }).cures;
   t.like(best, { meetsTarget: true, changesApplication: true });
   t.true(Number(best!.flags.sortKeys) >= 4);
-  t.notRegex(best!.what, /warm/);
+  t.true(
+    (planCapacity({ table, load: { ...best!.load, rate: "3600/s" } }).placementRisk ?? 0) <= 0.1,
+  );
 });
 
 test("warm throughput is not proposed unless it meets the target", (t) => {

@@ -80,7 +80,7 @@ export interface PropertyResult extends CheckDescription {
   readonly reason: string;
   /** The verdict is unknown because the check gave up, not because there was nothing to check. */
   readonly isIncomplete?: true;
-  /** Set on a failed numeric expectation, which needs the whole workload and cannot be shrunk. */
+  /** Set on a failed numeric expectation, which only `quorate shrink` tries to shrink. */
   readonly isNumeric?: true;
   /** The number of violations, if the check counts them. */
   readonly count?: number;

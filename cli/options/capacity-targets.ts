@@ -39,6 +39,3 @@ export function readTargets({ maxThrottled, maxCost }: TargetFlags): CapacityTar
   }
   return { maxThrottled: share, maxCost: dollars };
 }
-
-export const hasTargets = ({ maxThrottled, maxCost }: CapacityTargets = {}): boolean =>
-  (maxThrottled ?? maxCost) !== undefined;

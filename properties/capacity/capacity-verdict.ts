@@ -37,6 +37,9 @@ export interface CapacityTargets {
   readonly maxCost?: number | undefined;
 }
 
+export const hasTargets = ({ maxThrottled, maxCost }: CapacityTargets = {}): boolean =>
+  (maxThrottled ?? maxCost) !== undefined;
+
 export const missesTargets = (
   targets: CapacityTargets,
   throttledShare: number,

@@ -43,7 +43,6 @@ test("an unmet expectation fails with every flag", async (t) => {
   }
   for (const command of ["run", "sweep"])
     t.is((await type(`${command} a.yaml --seeds 1..2 --rate 10/s --jobs 1`)).code, 1, command);
-  t.regex((await type("shrink a.yaml --seed 1 --rate 10/s")).out, /cannot shrink outage/);
 });
 
 test("an expectation that a run cannot evaluate makes it unknown", async (t) => {

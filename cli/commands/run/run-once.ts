@@ -5,6 +5,7 @@ import {
   describeBillPrices,
 } from "../../../properties/capacity/bill-text.ts";
 import type { Bills, CaseBill } from "../../../properties/capacity/bills.ts";
+import { hasTargets } from "../../../properties/capacity/capacity-verdict.ts";
 import { getMetrics, toReleasedMetric } from "../../../properties/metrics/metric-aliases.ts";
 import { applyDisplayNames } from "../../../properties/outcome/display-names.ts";
 import {
@@ -23,7 +24,6 @@ import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { hasTargets } from "../../options/capacity-targets.ts";
 import { hasCapacityAnswer, isAboutTable, planCases } from "../../options/workload/file-plan.ts";
 import { getLogParseStats } from "../../options/workload-input.ts";
 import { scratchFile } from "../../run-store/scratch-file.ts";
@@ -224,9 +224,8 @@ function renderSummary(
     const metricLines = metrics.length === 0 ? "" : renderFields(metrics, getOutputWidth(io.out));
     const replayLine = result.verdict === "holds" ? "" : `replay: ${printable(replay)}\n`;
     // A user's answer without outcome clauses would otherwise not be printed at all.
-    const { scenario } = request;
-    const isStated = result.subject !== undefined || isAboutTable(scenario);
-    const text = scenario.answer && !isStated && result.explanation;
+    const { answer: ownAnswer, isDemonstration } = request.scenario;
+    const text = ownAnswer && !isDemonstration && !result.subject && result.explanation;
     const explanation = text ? renderParagraph(text, getOutputWidth(io.out)) : "";
     return `${explanation}${outcome}${metricLines}${replayLine}${verdict}`;
   }

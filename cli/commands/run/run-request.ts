@@ -1,12 +1,13 @@
 import type { RegionalPrices } from "../../../properties/capacity/bills.ts";
 import type { CapacityTargets } from "../../../properties/capacity/capacity-answer.ts";
+import { hasTargets } from "../../../properties/capacity/capacity-verdict.ts";
 import { defaultPrices } from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
 import type { RunOptions } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { OutputFlags } from "../../command.ts";
 import type { Io } from "../../io.ts";
-import { hasTargets, readTargets, type TargetFlags } from "../../options/capacity-targets.ts";
+import { readTargets, type TargetFlags } from "../../options/capacity-targets.ts";
 import {
   type FaultFlags,
   readFaultFlags,

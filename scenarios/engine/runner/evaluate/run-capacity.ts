@@ -1,5 +1,6 @@
 /** Asks the model of each case's table whether the table can sustain the case's workload. */
 
+import { hasTargets } from "../../../../properties/capacity/capacity-verdict.ts";
 import type { CaseResult, RunCapacity } from "../../../../properties/result.ts";
 import { type CapacityOptions, type CaseDemand, getCapacityModel } from "../../case-demand.ts";
 import { type Scenario, withCaseSetup } from "../../scenario.ts";
@@ -34,6 +35,9 @@ export function evaluateCapacity(
 ): RunCapacity | undefined {
   const model = getCapacityModel(prepared.chosen.table);
   if (model === undefined) return undefined;
+  // A demonstration overloads its table on purpose, and its own answer says what happened.
+  const hasOwnAnswer = scenario.isDemonstration && scenario.answer && !model.isHeadline;
+  if (hasOwnAnswer && !hasTargets(options.targets)) return undefined;
   const { answer, facts } = model.evaluate(describeDemand(scenario, prepared), result, options);
   // A copy would lose the properties that are not enumerable.
   Object.assign(result, { facts: { ...result.facts, ...facts } });

@@ -1110,7 +1110,7 @@ scenarios/a-second-transaction-fails-at-once:
 scenarios/a-snapshot-that-is-taken-back:
   scenarios/catalog/generated/mongodb-snapshot-rollback.generated.ts: default
 scenarios/a-standby-too-far-behind:
-  scenarios/catalog/failover/lagging-standby-failover.ts: default
+  scenarios/catalog/generated/lagging-standby-failover.generated.ts: default
 scenarios/a-time-out-undoes-nothing:
   scenarios/catalog/generated/mongodb-write-timeout.generated.ts: default
 scenarios/a-vector-clock-cut-short:
@@ -1122,7 +1122,7 @@ scenarios/all-at-once:
 scenarios/an-arbiter-in-place-of-a-copy:
   scenarios/catalog/generated/mongodb-arbiter.generated.ts: default
 scenarios/an-index-at-each-level:
-  scenarios/catalog/indexes/cassandra-index-consistency.ts: default
+  scenarios/catalog/generated/cassandra-index-consistency.generated.ts: default
 scenarios/any-machine-may-die:
   scenarios/catalog/generated/storage-node-failures.generated.ts: default
 scenarios/any-weather:
@@ -1200,7 +1200,7 @@ scenarios/comparison/without-writes:
 scenarios/conditional-writes:
   scenarios/catalog/generated/conditional-writes.generated.ts: default
 scenarios/counts-that-are-too-high:
-  scenarios/catalog/indexes/mongodb-orphaned-documents.ts: default
+  scenarios/catalog/generated/mongodb-orphaned-documents.generated.ts: default
 scenarios/described/dynamodb-table:
   scenarios/inputs/tables/index-keys.ts: buildItemAttributes as attributesOf
   scenarios/inputs/tables/dynamodb-table.ts: listTableChanges as changesOf, createStreamConsumers as readersOf, buildTableSpec as tableSpecOf
@@ -1225,7 +1225,7 @@ scenarios/exploring/step-in-words:
 scenarios/four-write-concerns-and-one-split:
   scenarios/catalog/generated/mongodb-write-concerns.generated.ts: default
 scenarios/github-cut-of-2018:
-  scenarios/catalog/operations/github-outage-of-2018.ts: default
+  scenarios/catalog/generated/github-outage-of-2018.generated.ts: default
 scenarios/global-table:
   scenarios/catalog/global-tables/global-table.ts: default
 scenarios/global-table-sessions:
@@ -1296,11 +1296,11 @@ scenarios/index-does-not-slow-writes:
 scenarios/index-lag:
   scenarios/catalog/generated/index-lag.generated.ts: default
 scenarios/index-over-all-shards:
-  scenarios/catalog/indexes/index-over-all-shards.ts: default
+  scenarios/catalog/generated/index-over-all-shards.generated.ts: default
 scenarios/index-over-the-whole-ring:
-  scenarios/catalog/indexes/index-over-the-whole-ring.ts: default
+  scenarios/catalog/generated/index-over-the-whole-ring.generated.ts: default
 scenarios/index-that-points-at-its-row:
-  scenarios/catalog/indexes/relational-secondary-index.ts: default
+  scenarios/catalog/generated/relational-secondary-index.generated.ts: default
 scenarios/index-under-weather:
   scenarios/catalog/generated/index-under-random-faults.generated.ts: default
 scenarios/index-units:

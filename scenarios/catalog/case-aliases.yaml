@@ -286,6 +286,7 @@ read-consistency-options:
   zone outage, write quorum of one: the leader's zone lost, if W were 1
   zone outage, write quorum of three: the leader's zone lost, if W were 3
 relational-secondary-index:
+  relational secondary index: ""
   DynamoDB GSI: global index
 replica-lag:
   normal conditions: an ordinary day

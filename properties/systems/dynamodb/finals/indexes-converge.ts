@@ -30,6 +30,8 @@ export const indexesConverge = defineFinalCheck({
     for (const table of listActiveTables(world)) {
       for (const index of (table.indexes ?? []).filter(isGlobal)) {
         if (deleted.has(indexTable(table.name, index.name))) continue;
+        // A GSI whose creation is disabled or cut off is planned for after the end of the run.
+        if (index.from !== undefined && index.from > world.now) continue;
         const ownedItems = items.get(table.name) ?? [];
         const entries = parseIndexEntries(items.get(indexTable(table.name, index.name)) ?? []);
         const reason = findIndexMismatch(index, ownedItems, entries);

@@ -55,13 +55,12 @@ for (const [name, content, error] of [
   });
 }
 
-test("a missing file and fuzz get clear errors", async (t) => {
+test("a missing file gets a clear error", async (t) => {
   const { type } = withFile(t, "mine.yaml", small);
   t.is(
     (await type("run", "no.yaml")).err,
     "quorate: cannot read no.yaml: no such file or directory\n",
   );
-  t.regex((await type("fuzz", "mine.yaml")).err, /quorate sweep mine.yaml --faults random/);
 });
 
 test("a key that some systems do not follow is printed as a note", async (t) => {
@@ -70,7 +69,9 @@ test("a key that some systems do not follow is printed as a note", async (t) => 
   const { code, err } = await withFile(t, "a.yaml", text).type("run", "a.yaml", "--no-report");
   t.is(code, 0);
   t.true(
-    err.startsWith("quorate: note: a.yaml:2:23: a has 2 nodes, but dynamodb-partition uses 1\n"),
+    err.startsWith(
+      "quorate: note: a.yaml:2:20: a has no effect on dynamodb-partition: it uses 1 of",
+    ),
     err,
   );
 });

@@ -1563,15 +1563,16 @@ scenarios/shrinking/scripted-scenario:
 scenarios/shrinking/shrink:
   scenarios/engine/shrinking/shrink.ts: shrink, type ShrinkResult as Shrunk, type RunSize as Size, measureRunSize as sizeOf
 scenarios/shrinking/shrink-faults:
-  scenarios/engine/shrinking/shrink-faults.ts: shrinkFaults
+  api/compat/shrinking.ts: shrinkFaults
 scenarios/shrinking/shrink-operations:
-  scenarios/engine/shrinking/shrink.ts: shrinkOperations
+  api/compat/shrinking.ts: shrinkOperations
 scenarios/shrinking/shrink-places:
-  scenarios/engine/shrinking/shrink-topology.ts: shrinkTopology as shrinkPlaces
+  api/compat/shrinking.ts: shrinkPlaces
 scenarios/shrinking/shrink-time:
-  scenarios/engine/shrinking/shrink-time.ts: shrinkTime
+  api/compat/shrinking.ts: shrinkTime
 scenarios/shrinking/trial:
-  scenarios/engine/shrinking/trial.ts: type FailingScript as Breach, isTargetFailure as isBreach, scriptOptions, type ShrinkTarget as Target, type Trials, createTrials as trialsOf
+  scenarios/engine/shrinking/trial.ts: type FailingScript as Breach, isTargetFailure as isBreach, scriptOptions, type ShrinkTarget as Target
+  api/compat/shrinking.ts: type Trials, trialsOf
 scenarios/shrinking/write-down:
   scenarios/engine/shrinking/script-recorder.ts: recordScript as writeDown
 scenarios/siblings-without-a-failure:

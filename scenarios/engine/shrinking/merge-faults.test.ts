@@ -26,7 +26,9 @@ function applyPass(
   faults: readonly FaultSpec[],
   fails: (faults: readonly FaultSpec[]) => boolean = () => true,
 ) {
-  const trials = { breach: (script: Script) => (fails(script.faults) ? { script } : undefined) };
+  const trials = {
+    findFailure: (script: Script) => (fails(script.faults) ? { script } : undefined),
+  };
   return pass({ script: { faults } } as never, undefined as never, trials as never).script.faults;
 }
 

@@ -20,7 +20,7 @@ const replacePairs =
     const replace = (first: ScriptFault, second: ScriptFault): boolean =>
       listReplacements(first, second).some((merged) => {
         const others = reduction.script.faults.filter((each) => each !== second);
-        return reduction.attempt({ faults: others.with(others.indexOf(first), merged) });
+        return reduction.keepIfFailing({ faults: others.with(others.indexOf(first), merged) });
       });
     for (let index = sortFaults().length - 2; index >= 0; index -= 1) {
       let faults: ScriptFault[];

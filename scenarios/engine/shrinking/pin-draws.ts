@@ -27,7 +27,7 @@ export function pinDraws(
   const pinned: Draw[] = [];
   const clients = new Set<ClientState>();
   const faults = unpinned.faults.map((fault, index) => ({ ...fault, id: index + 1 }));
-  const failure = trials.breach(
+  const failure = trials.findFailure(
     { ...unpinned, faults, draws: { seed, pinned: [] } },
     {
       recorder: {
@@ -47,8 +47,8 @@ export function pinDraws(
   // Rerun the pinned script, even if the budget is spent, because the result must come from the
   // script as it is stored. If it no longer fails, try the unpinned script.
   return (
-    trials.breach(script, { ignoresBudget: true }) ??
-    trials.breach(unpinned, { ignoresBudget: true })
+    trials.findFailure(script, { ignoresBudget: true }) ??
+    trials.findFailure(unpinned, { ignoresBudget: true })
   );
 }
 

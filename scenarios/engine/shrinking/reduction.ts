@@ -22,9 +22,9 @@ export class Reduction {
     return this.best.script;
   }
 
-  /** Keeps the change and returns true if the check still fails with it. */
-  attempt(change: Partial<Script>): boolean {
-    const smaller = this.trials.breach({ ...this.script, ...change });
+  /** Returns true if the check still fails with the change. */
+  keepIfFailing(change: Partial<Script>): boolean {
+    const smaller = this.trials.findFailure({ ...this.script, ...change });
     this.best = smaller ?? this.best;
     return smaller !== undefined;
   }

@@ -7,7 +7,7 @@ import { itemName } from "../../../sim/client/item-key.ts";
 import { formatCall } from "./operation-text.ts";
 import type { Script } from "./script.ts";
 
-export interface TimelineEntry {
+export interface TimedLine {
   /** Simulated time in microseconds. */
   readonly at: number;
   readonly text: string;
@@ -28,7 +28,7 @@ export function listRequestEntries(
   history: readonly Operation[],
   cited: readonly Operation[],
   until: number,
-): TimelineEntry[] {
+): TimedLine[] {
   const operations = history.filter((each) => each.invoked <= until || cited.includes(each));
   const lastAttempts = new Map(operations.map((each) => [each.retryOf ?? each.request, each]));
   const isShort = operations.filter(({ phase }) => phase === "load").length <= maxAttempts;

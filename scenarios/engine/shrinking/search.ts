@@ -1,8 +1,8 @@
 /**
  * Applies shrinking passes to a failing script, which is a run written as a list of requests and
- * faults. A trial (`trials.breach`) runs a candidate script and returns the failure, if the check
- * still fails. To save time, trials stop soon after the time of the failure. Their outcome counts
- * only after a complete run has confirmed it, and a run without the injected bug has passed.
+ * faults. A trial runs a candidate script to see whether the check still fails. To save time, it
+ * stops soon after the time of the failure. Its outcome counts only after a complete run has
+ * confirmed it, and a run without the failure's cause has passed.
  */
 
 import { ms, seconds } from "../../../sim/kernel/time.ts";
@@ -37,44 +37,47 @@ export class ShrinkSearch {
     this.trials = trials;
     this.needsBug = needsBug;
     this.getStopTime =
-      stopRules.find((rule) => trials.breach(base.script, { stopAt: rule(base) })) ??
+      stopRules.find((rule) => trials.findFailure(base.script, { stopAt: rule(base) })) ??
       (() => Number.POSITIVE_INFINITY);
   }
 
   apply(passes: readonly ShrinkPass[]): void {
     let latest = this.best;
-    const trials = this.wrapTrials((script, options) => {
-      const failure = this.runTrial(script, { stopAt: this.getStopTime(latest), ...options });
+    const findFailure: Trials["findFailure"] = (script, options) => {
+      const failure = this.runShortened(script, { stopAt: this.getStopTime(latest), ...options });
       latest = failure ?? latest;
       return failure;
-    });
+    };
+    // The counters are inherited, so that they stay current.
+    const trials: Trials = Object.assign(Object.create(this.trials), { findFailure });
     const { script } = passes.reduce(
       (failure, pass) => pass(failure, this.target, trials),
       this.best,
     );
-    if (script === this.best.script || this.attempt(script) || this.confirmsEachTrial) return;
+    if (script === this.best.script || this.keepIfConfirmed(script) || this.confirmsEachTrial)
+      return;
     // The result of the shortened trials was not confirmed, so the passes start over.
     this.confirmsEachTrial = true;
     this.apply(passes);
   }
 
-  /** Keeps the script and returns true if its failure is confirmed. */
-  attempt(script: Script): boolean {
-    const failure = this.confirm(script);
+  /** Returns true if a complete run confirms the script's failure. */
+  keepIfConfirmed(script: Script): boolean {
+    const failure = this.runComplete(script);
     this.best = failure ?? this.best;
     return failure !== undefined;
   }
 
-  private confirm(script: Script): FailingScript | undefined {
-    const failure = this.trials.breach(script, { ignoresBudget: true });
+  private runComplete(script: Script): FailingScript | undefined {
+    const failure = this.trials.findFailure(script, { ignoresBudget: true });
     return failure === undefined || (this.needsBug && failsWithoutBug(script, this.trials))
       ? undefined
       : failure;
   }
 
-  private runTrial(script: Script, options: TrialOptions): FailingScript | undefined {
+  private runShortened(script: Script, options: TrialOptions): FailingScript | undefined {
     if (this.trials.spent || options.recorder !== undefined)
-      return this.trials.breach(script, options);
+      return this.trials.findFailure(script, options);
     // Skip scripts that are known not to fail, because later rounds repeat many trials of earlier
     // ones.
     const pins = script.draws?.pinned.length ? script.draws.pinned : noPins;
@@ -84,30 +87,13 @@ export class ShrinkSearch {
         ? undefined
         : JSON.stringify({ ...script, draws: script.draws?.seed });
     if (key !== undefined && rejected.has(key)) return undefined;
-    const shortTrialFailure = this.trials.breach(script, options);
+    const shortTrialFailure = this.trials.findFailure(script, options);
     const failure =
       shortTrialFailure !== undefined && this.confirmsEachTrial
-        ? this.confirm(script)
+        ? this.runComplete(script)
         : shortTrialFailure;
     if (failure === undefined && key !== undefined) this.rejected.set(pins, rejected.add(key));
     return failure;
-  }
-
-  /** Replaces the function that runs a trial, and keeps the counters live. */
-  private wrapTrials(runTrial: Trials["breach"]): Trials {
-    const { trials } = this;
-    return {
-      breach: runTrial,
-      get runs() {
-        return trials.runs;
-      },
-      get events() {
-        return trials.events;
-      },
-      get spent() {
-        return trials.spent;
-      },
-    };
   }
 }
 
@@ -138,4 +124,4 @@ const stopRules: readonly ((failure: FailingScript) => number)[] = [
 ];
 
 export const failsWithoutBug = (script: Script, trials: Trials): boolean =>
-  trials.breach(script, { withoutBug: true, ignoresBudget: true }) !== undefined;
+  trials.findFailure(script, { withoutBug: true, ignoresBudget: true }) !== undefined;

@@ -22,7 +22,7 @@ export const unpinGroups: ShrinkPass = (failure, _target, trials) => {
   for (const isInGroup of groups) {
     const { draws } = reduction.script;
     if (!draws?.pinned.some(isInGroup)) continue;
-    reduction.attempt({
+    reduction.keepIfFailing({
       draws: { ...draws, pinned: draws.pinned.filter((pin) => !isInGroup(pin)) },
     });
   }
@@ -37,7 +37,7 @@ export const unpinUnused: ShrinkPass = (failure, _target, trials) => {
   const onDraw = (draw: Draw, isDefault: boolean): void => {
     if (!isDefault) pinned.push(draw);
   };
-  const rerun = trials.breach(script, {
+  const rerun = trials.findFailure(script, {
     recorder: { usesStreams: false, onDraw },
     ignoresBudget: true,
   });
@@ -51,7 +51,7 @@ export const unpinEach: ShrinkPass = (failure, _target, trials) => {
   const reduction = new Reduction(failure, trials);
   removeChunks(
     draws.pinned,
-    (pinned) => reduction.attempt({ draws: { ...draws, pinned } }),
+    (pinned) => reduction.keepIfFailing({ draws: { ...draws, pinned } }),
     maxChunks,
   );
   return reduction.best;
@@ -67,7 +67,7 @@ const maxChunks = 64;
 export const reseed: ShrinkPass = (failure, _target, trials) => {
   const reduction = new Reduction(failure, trials);
   for (let seed = 1; seed <= seedsToTry && reduction.script.draws?.pinned.length; seed += 1) {
-    reduction.attempt({ draws: { seed, pinned: [] } });
+    reduction.keepIfFailing({ draws: { seed, pinned: [] } });
   }
   return reduction.best;
 };
@@ -85,7 +85,7 @@ export const removeFaultsByReseeding: ShrinkPass = (failure, _target, trials) =>
     const faults = reduction.script.faults.filter((each) => each !== fault);
     if (draws === undefined || faults.length < 3) break;
     for (let seed = 1; seed <= seedsToTry; seed += 1)
-      if (reduction.attempt({ faults, draws: { ...draws, seed } })) break;
+      if (reduction.keepIfFailing({ faults, draws: { ...draws, seed } })) break;
   }
   return reduction.best;
 };

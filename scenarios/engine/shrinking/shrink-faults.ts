@@ -5,14 +5,14 @@ import { Reduction, type ShrinkPass } from "./reduction.ts";
 
 export const removeFaults: ShrinkPass = (failure, _target, trials) => {
   const reduction = new Reduction(failure, trials);
-  removeChunks(failure.script.faults, (faults) => reduction.attempt({ faults }));
+  removeChunks(failure.script.faults, (faults) => reduction.keepIfFailing({ faults }));
   return reduction.best;
 };
 
 export const shrinkFaults: ShrinkPass = (failure, _target, trials) => {
   const reduction = new Reduction(failure, trials);
   const search = searchSmallerFaults(failure.script.faults, halveTimedFault);
-  runSearch(search, (faults) => reduction.attempt({ faults }));
+  runSearch(search, (faults) => reduction.keepIfFailing({ faults }));
   return reduction.best;
 };
 

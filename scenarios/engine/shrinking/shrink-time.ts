@@ -31,7 +31,7 @@ export const endEarlier: ShrinkPass = (failure, _target, trials) => {
   for (const length of lengths) {
     const operations = script.operations.filter(({ at }) => at < length);
     const faults = truncateFaults(script.faults, length, length);
-    if (reduction.attempt({ operations, faults, ...changeLength(failure, length) })) break;
+    if (reduction.keepIfFailing({ operations, faults, ...changeLength(failure, length) })) break;
   }
   return reduction.best;
 };
@@ -72,7 +72,7 @@ function startEarlier(failure: FailingScript, trials: Trials): FailingScript {
     const offset = Math.floor((firstStart - idleTime) / windowLength) * windowLength;
     if (offset <= 0) continue;
     const lengths = changeLength(failure, script.length - offset);
-    if (reduction.attempt({ ...shiftScript(script, offset), ...lengths })) break;
+    if (reduction.keepIfFailing({ ...shiftScript(script, offset), ...lengths })) break;
   }
   return reduction.best;
 }

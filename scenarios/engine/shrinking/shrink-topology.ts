@@ -17,7 +17,7 @@ export const shrinkTopology: ShrinkPass = (failure, _target, trials) => {
       : [];
   for (const change of [...clientReductions, ...machineReductions]) {
     const script = change(reduction.script);
-    if (countNodes(script) < countNodes(reduction.script)) reduction.attempt(script);
+    if (countNodes(script) < countNodes(reduction.script)) reduction.keepIfFailing(script);
   }
   return reduction.best;
 };

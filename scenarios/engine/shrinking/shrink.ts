@@ -159,7 +159,8 @@ function removeOneFault(search: ShrinkSearch, trials: Trials): boolean {
   const { script } = search.best;
   return script.faults.some(
     (_, index) =>
-      !trials.spent && search.attempt({ ...script, faults: script.faults.toSpliced(index, 1) }),
+      !trials.spent &&
+      search.keepIfConfirmed({ ...script, faults: script.faults.toSpliced(index, 1) }),
   );
 }
 
@@ -222,7 +223,7 @@ export function shrinkOperations(
   const reduction = new Reduction(failure, trials);
   removeChunks(
     failure.script.operations,
-    (operations) => reduction.attempt({ operations }),
+    (operations) => reduction.keepIfFailing({ operations }),
     maxChunks,
   );
   return reduction.best;
@@ -233,7 +234,7 @@ const keepMentioned: ShrinkPass = (failure, _target, trials) => {
   const reduction = new Reduction(failure, trials);
   guessRelevant(failure)
     .filter(({ length }) => length < failure.script.operations.length)
-    .some((operations) => reduction.attempt({ operations }));
+    .some((operations) => reduction.keepIfFailing({ operations }));
   return reduction.best;
 };
 

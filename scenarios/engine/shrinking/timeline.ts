@@ -17,7 +17,7 @@ import type { Duration } from "../../../sim/kernel/time.ts";
 import { runWithObservers } from "../run.ts";
 import { findFailureMoment } from "./failure-moment.ts";
 import { describeFaultMoment } from "./fault-moment.ts";
-import { formatInstant, listRequestEntries, type TimelineEntry } from "./request-entries.ts";
+import { formatInstant, listRequestEntries, type TimedLine } from "./request-entries.ts";
 import type { Script } from "./script.ts";
 import { scriptedScenario } from "./scripted-scenario.ts";
 import { isTargetFailure, type ShrinkTarget, scriptOptions } from "./trial.ts";
@@ -36,7 +36,7 @@ export function describeTimeline(
     : at;
   const ending = failure?.needsFinalState ? " on the nodes' final state" : " at the end of the run";
   const failureText = `the check fails${failedAt === failure?.at ? "" : ending}`;
-  const entries: TimelineEntry[] = [
+  const entries: TimedLine[] = [
     ...script.faults.map((fault, index) => ({
       at: fault.from,
       text: [
@@ -143,7 +143,7 @@ function selectChanges(
   return isUneventful && hasManyGroups ? [] : changes;
 }
 
-function listStatusEntries(changes: readonly StatusChange[]): TimelineEntry[] {
+function listStatusEntries(changes: readonly StatusChange[]): TimedLine[] {
   const isShort = changes.length <= maxStatusChanges;
   const visibleChanges = changes
     .filter(({ status, wasServing }) => isShort || wasServing || status.look === "serving")

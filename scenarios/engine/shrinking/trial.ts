@@ -46,7 +46,7 @@ export interface Trials {
    * Runs the script and returns its failure. Returns undefined if the check does not fail, or if
    * the budget is spent.
    */
-  breach(script: Script, options?: TrialOptions): FailingScript | undefined;
+  findFailure(script: Script, options?: TrialOptions): FailingScript | undefined;
   readonly runs: number;
   /** The cost of the trials so far. Unlike time, it is the same on every machine. */
   readonly events: number;
@@ -70,9 +70,9 @@ export function createTrials(
     runs: 0,
     events: 0,
     spent: budget <= 0,
-    breach(script: Script, options: TrialOptions = {}): FailingScript | undefined {
+    findFailure(script: Script, options: TrialOptions = {}): FailingScript | undefined {
       if (trials.spent && !options.ignoresBudget) return undefined;
-      const result = runTrial(
+      const result = runScript(
         options.withoutBug ? removeBug(target) : target,
         script,
         options,
@@ -109,7 +109,7 @@ function removeBug(target: ShrinkTarget): ShrinkTarget {
 }
 
 /** Returns undefined if the script is not a valid run. */
-function runTrial(
+function runScript(
   target: ShrinkTarget,
   script: Script,
   options: TrialOptions,

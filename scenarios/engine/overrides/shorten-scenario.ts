@@ -9,9 +9,16 @@ import { scansAreComplete } from "../../../properties/checks/histories/scans-are
 import { unitsAgree } from "../../../properties/checks/histories/units-agree.ts";
 import type { Property } from "../../../properties/property.ts";
 import { endOfWorkload } from "../../../sim/faults/fault-interval.ts";
-import { type FaultSpec, getFaultEnd } from "../../../sim/faults/schedule.ts";
+import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
-import type { Case, Scenario, Tenant } from "../scenario.ts";
+import type { Case, Scenario } from "../scenario.ts";
+import {
+  disableEntries,
+  isStep,
+  listTimeline,
+  type TimelineEntry,
+  type TimelineSource,
+} from "../timeline.ts";
 import { modifyCase } from "./modified-case.ts";
 
 /** Checks that do not depend on a specific time or amount. */
@@ -27,48 +34,45 @@ const lengthIndependentChecks: ReadonlySet<Property> = new Set<Property>([
 
 /**
  * Cuts the scenario's workload to `length`. A workload that is already shorter keeps its length.
- * Faults end no later than the workload.
+ * The timeline ends no later than the workload.
  */
 export function shortenScenario(scenario: Scenario, length: Duration): Scenario {
-  const { tenants, faults, duration, cases, ...rest } = scenario;
+  const shorten = <Part extends Scenario | Case>(part: Part): Part => ({
+    ...part,
+    ...(part.tenants && { tenants: part.tenants.filter(({ from = 0 }) => from < length) }),
+    ...(part.duration !== undefined && { duration: Math.min(part.duration, length) }),
+  });
   return {
-    ...rest,
-    ...(tenants === undefined ? {} : { tenants: keepTenantsStartingBefore(tenants, length) }),
-    faults: truncateFaults(faults, length),
-    duration: minDuration(duration, length),
-    cases: cases.map((scenarioCase) => shortenCase(scenarioCase, faults, length)),
+    ...shorten(truncateTimeline(scenario, scenario, length)),
+    cases: scenario.cases.map((each) =>
+      shorten(truncateCase(modifyCase(each, "workload"), scenario, length)),
+    ),
   };
 }
 
-function shortenCase(
-  scenarioCase: Case,
-  sharedFaults: readonly FaultSpec[],
+/** Ends the entries that a scenario or a case itself holds by `length`. */
+export function truncateTimeline<Source extends TimelineSource>(
+  source: Source,
+  scenario: Scenario,
   length: Duration,
-): Case {
-  const { tenants, duration, ...rest } = modifyCase(scenarioCase, "workload");
-  return {
-    ...truncateCaseFaults(rest, sharedFaults, length),
-    ...(tenants === undefined ? {} : { tenants: keepTenantsStartingBefore(tenants, length) }),
-    ...(duration === undefined ? {} : { duration: minDuration(duration, length) }),
-  };
+): Source {
+  // A step is disabled and not removed, because a node that does not join must stay outside the ring.
+  const steps = selectCutOff(listTimeline(source), scenario, length).filter(isStep);
+  const faults = source.faults && { faults: truncateFaults(source.faults, length) };
+  return { ...disableEntries(source, steps), ...faults };
 }
 
-/** Ends the case's own faults by `length`, and records what the case loses of its timeline. */
-export function truncateCaseFaults(
-  scenarioCase: Case,
-  sharedFaults: readonly FaultSpec[],
-  length: Duration,
-): Case {
-  const { faults, modified } = scenarioCase;
-  const planned = faults ?? sharedFaults;
+/** Also records what the case loses of its timeline. */
+export function truncateCase(scenarioCase: Case, scenario: Scenario, length: Duration): Case {
+  const { modified } = scenarioCase;
+  const timeline = listTimeline(scenario, scenarioCase);
   const missedFaults =
-    (modified?.missedFaults ?? 0) + planned.filter(({ from }) => from >= length).length;
-  const hasShortenedFault = planned
-    .map(getFaultEnd)
-    .some((end) => end > length && end !== endOfWorkload);
+    (modified?.missedFaults ?? 0) + selectCutOff(timeline, scenario, length).length;
+  const hasShortenedFault = timeline.some(
+    ({ at, until, isDisabled }) => !isDisabled && at < length && until > length,
+  );
   return {
-    ...scenarioCase,
-    ...(faults && { faults: truncateFaults(faults, length) }),
+    ...truncateTimeline(scenarioCase, scenario, length),
     ...(modified && {
       modified: {
         ...modified,
@@ -77,6 +81,15 @@ export function truncateCaseFaults(
       },
     }),
   };
+}
+
+/** A step that was planned for after the workload stays, as a plan may look that far ahead. */
+function selectCutOff(timeline: readonly TimelineEntry[], scenario: Scenario, length: Duration) {
+  const durations = [scenario, ...scenario.cases].map(({ duration = 0 }) => duration);
+  const stepsEnd = scenario.keepsLateSteps ? 0 : Math.max(...durations);
+  return timeline.filter(
+    (each) => !each.isDisabled && each.at >= length && (!isStep(each) || each.at < stepsEnd),
+  );
 }
 
 /**
@@ -101,8 +114,3 @@ export const truncateFaults = (
         ? spec
         : { ...spec, until },
     );
-
-const keepTenantsStartingBefore = (tenants: readonly Tenant[], length: Duration): Tenant[] =>
-  tenants.filter(({ from = 0 }) => from < length);
-
-const minDuration = (one: Duration, other: Duration): Duration => (one < other ? one : other);

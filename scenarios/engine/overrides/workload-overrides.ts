@@ -33,7 +33,7 @@ import {
   type PageOverrides,
 } from "./page-overrides.ts";
 import { buildArrivals, hasOwnLength, type RateSegment, resolveLength } from "./rate-schedule.ts";
-import { truncateCaseFaults, truncateFaults } from "./shorten-scenario.ts";
+import { truncateCase, truncateTimeline } from "./shorten-scenario.ts";
 import { prepareForOtherWorkload } from "./workload-replacement.ts";
 
 /** Workload parameters to override. Omitted fields keep the scenario's values. */
@@ -101,11 +101,13 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
       return { ...region, workload: { ...overridden, arrivals } };
     });
   };
-  const { tenants = [], topology, faults } = scenario;
+  const { tenants = [] } = scenario;
   const hasUserTable = scenario.about !== undefined;
   const regionTenants = hasUserTable ? tenants : [];
   const independentTenants = regionTenants.length > 0 ? [] : tenants;
-  const overrideCase = (scenarioCase: Case, effective = overrides): Case => {
+  const overrideCase = (original: Case, effective = overrides): Case => {
+    const duration = length ?? original.duration ?? scenario.duration;
+    const scenarioCase = truncateCase(original, scenario, duration);
     const { table, tenants: caseTenants, topology: ownTopology } = scenarioCase;
     const regions = independentTenants.length > 0 ? undefined : table?.regions && caseTenants;
     if (regions === undefined && (caseTenants ?? independentTenants).length > 0) {
@@ -113,10 +115,9 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
         `${scenario.name} has tenants with their own workloads, which flags cannot change: use a scenario such as my-table`,
       );
     }
-    const duration = length ?? scenarioCase.duration ?? scenario.duration;
     const caseWorkload = scenarioCase.workload ?? (regions ? undefined : workload);
     return {
-      ...truncateCaseFaults(scenarioCase, faults, duration),
+      ...scenarioCase,
       ...(caseWorkload === undefined
         ? {}
         : { workload: override(caseWorkload, duration, effective) }),
@@ -128,11 +129,12 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
     };
   };
   const duration = length ?? scenario.duration;
+  const { faults, topology } = truncateTimeline(scenario, scenario, duration);
   return {
     ...rest,
     ...(workload === undefined ? {} : { workload: override(workload, duration) }),
     ...(regionTenants.length > 0 && { tenants: overrideRegions(regionTenants, duration) }),
-    faults: truncateFaults(faults, duration),
+    faults,
     // `compared` is the case that `quorate compare` runs on every database.
     ...(compared === undefined
       ? {}

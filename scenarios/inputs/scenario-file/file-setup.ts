@@ -1,11 +1,13 @@
 /** Reads what all systems of a scenario file share. Nothing is simulated yet. */
 
+import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { omitUndefined } from "../../../sim/parts/settings/omit-undefined.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import type { WorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
 import { fitPlacementToFaults } from "../../engine/placement.ts";
+import { listTimeline, type TimelineEntry } from "../../engine/timeline.ts";
 import { describeImplicitTable } from "../tables/implicit-table.ts";
 import { parseWorkloadFlags } from "../workload/workload-flag-parser.ts";
 import { workloadOptions } from "../workload/workload-options.ts";
@@ -20,15 +22,9 @@ import {
 } from "./deployment/table-actions.ts";
 import type { FileTopology } from "./deployment/topology.ts";
 import type { Entry } from "./entry.ts";
-import {
-  computeDefaultDuration,
-  type FileFault,
-  readFaultTimeline,
-  rejectLateFaults,
-} from "./faults.ts";
+import { type FileFault, readFaultTimeline } from "./faults.ts";
 import { limits } from "./limits.ts";
 import { applyOperations } from "./operations.ts";
-import { operationSchemas } from "./schema/fault-schema.ts";
 import { scenarioFileSchema } from "./schema/schema.ts";
 import { workloadSchema } from "./schema/workload-schema.ts";
 import { type FileTenant, findTenantTimes, readTenants } from "./tenants.ts";
@@ -58,12 +54,17 @@ export function readFileSetup(file: Entry, readTableFile?: TableReader): FileSet
   const regional = readRegions(own, readTableFields(fields.table), fields.topology);
   const table = applyTableActions(regional.table, actions);
   const planned = applyOperations(regional.layout, table, steps);
-  const load = readSharedWorkload(file, fields, table, chooseDefaultDuration(table, faults, steps));
-  rejectLateFaults(faults, load.duration);
-  rejectLateUpdates(table, steps, load.duration, fields.table ?? file);
+  const specs = faults.map(({ spec }) => spec);
+  const timeline = listTimeline({ faults: specs, topology: planned.topology, table });
+  const load = readSharedWorkload(file, fields, table, chooseDefaultDuration(table, timeline));
+  const findSource = ({ kind, spec, at }: TimelineEntry): Entry =>
+    (kind === "fault"
+      ? faults.find((each) => each.spec === spec)?.entry
+      : steps.find((each) => each.at === at)?.value) ?? fields.table!;
+  for (const each of timeline) rejectLateEntry(each, load.duration, findSource(each));
   const { clients }: WorkloadOverrides = parseWorkloadFlags(load.options).load;
   if (clients !== undefined) validateClientCount(load.fields.clients!, clients, regional.layout);
-  const placed = withDefaultPlacement(planned, faults);
+  const placed = withDefaultPlacement(planned, specs);
   const layout = clients === undefined ? placed : withClientCount(placed, clients);
   const tenants = readTenants({ fields, table, layout }, load.duration);
   const loads = tenants.length > 0 ? tenants.map((each) => each.load) : [load];
@@ -114,10 +115,9 @@ function readSharedWorkload(
   return readWorkload(section, keys, table, { length, defaultLength: defaultLength as Duration });
 }
 
-function withDefaultPlacement(layout: FileTopology, faults: readonly FileFault[]): FileTopology {
+function withDefaultPlacement(layout: FileTopology, specs: readonly FaultSpec[]): FileTopology {
   if (layout.topology.placement !== undefined) return layout;
   const placement = layout.leader === undefined ? "random" : "random-keys";
-  const specs = faults.map(({ spec }) => spec);
   return { ...layout, topology: fitPlacementToFaults({ ...layout.topology, placement }, specs) };
 }
 
@@ -143,31 +143,30 @@ function describeDefaults(
   ];
 }
 
-/** A table without a timeline runs for as long as in `my-table`. */
+/**
+ * One minute is enough for every system's failover at its defaults, and a capacity change takes two
+ * more. A table without a timeline runs for as long as in `my-table`.
+ */
 function chooseDefaultDuration(
-  { isImplicit, updates = [] }: DeployedTable,
-  faults: readonly FileFault[],
-  actions: readonly TableAction[],
+  { isImplicit }: DeployedTable,
+  timeline: readonly TimelineEntry[],
 ): Duration {
-  // Leave time for each change to take effect. A capacity change takes two minutes by default.
-  const ends = [
-    ...updates.map(({ at }) => at + seconds(180)),
-    ...actions.map(({ at }) => at + seconds(60)),
-  ];
-  if (faults.length === 0 && ends.length === 0 && !isImplicit) return seconds(10);
-  return Math.max(computeDefaultDuration(faults), ...ends) as Duration;
+  const ends = timeline.map(
+    ({ kind, until }) => until + seconds(kind === "update-table" ? 180 : 60),
+  );
+  return Math.max(seconds(isImplicit ? 30 : 10), ...ends) as Duration;
 }
 
-function rejectLateUpdates(
-  { updates = [] }: DeployedTable,
-  actions: readonly TableAction[],
+/** Every fault ends with the workload, so a later time would silently mean something else. */
+function rejectLateEntry(
+  { kind, at, until }: TimelineEntry,
   duration: Duration,
-  fallback: Entry,
+  source: Entry,
 ): void {
-  const changes = [...actions, ...updates.map(({ at }) => ({ at, value: fallback }))];
-  const late = changes.find(({ at }) => at >= duration);
-  late?.value.fail(
-    `${late.value.key in operationSchemas ? "the step starts" : "the table changes"} at ${formatDuration(late.at)}, but the workload ends at ${formatDuration(duration)}: expected an earlier time or a longer duration`,
+  if (at < duration && until <= duration) return;
+  const [event, time] = at < duration ? ["ends", until] : ["starts", at];
+  source.fail(
+    `the ${kind === "fault" ? kind : "step"} ${event} at ${formatDuration(time)}, but the workload ends at ${formatDuration(duration)}: expected an earlier time or a longer duration`,
   );
 }
 

@@ -1,4 +1,4 @@
-/** Reads an operator's steps in the timeline (`join`, `remove`, `switch-region`) and `clientFailover`. */
+/** Reads an operator's steps in the timeline that change the topology, and `clientFailover`. */
 
 import type { RegionRouting } from "../../../sim/client/client-state.ts";
 import type { MembershipChange } from "../../../sim/kernel/system.ts";
@@ -17,9 +17,13 @@ export function applyOperations(
   const membership = readMembership(layout, actions);
   const switches = actions.filter(({ kind }) => kind === "switch-region");
   const regionRouting = readRouting(layout, table, switches);
+  const drains = actions
+    .filter(({ kind }) => kind === "drain-node")
+    .map(({ step, value }) => ({ ...step, node: value.string("the name of a storage node") }));
   const topology = {
     ...layout.topology,
     ...(membership.length > 0 && { membership }),
+    ...(drains.length > 0 && { drains }),
     ...(regionRouting && { regionRouting }),
   };
   return { ...layout, topology };
@@ -30,7 +34,7 @@ function readMembership({ zones }: FileTopology, actions: readonly TableAction[]
     Array.from({ length: machines }, (_, index) => `storage-${name}-${index + 1}`),
   );
   const changes: MembershipChange[] = [];
-  for (const { kind, at, value, streaming } of actions) {
+  for (const { kind, at, step, value, streaming } of actions) {
     if (kind !== "join" && kind !== "remove") continue;
     const name = value.string("a node such as storage-a-2");
     const machine =
@@ -43,7 +47,7 @@ function readMembership({ zones }: FileTopology, actions: readonly TableAction[]
       value.fail(
         `${machine} already has a ${earlier.kind} entry: a node can join once, and be removed once after that`,
       );
-    changes.push({ kind, machine, at, ...(streaming && { streaming: streaming.boolean() }) });
+    changes.push({ kind, machine, ...step, ...(streaming && { streaming: streaming.boolean() }) });
   }
   return changes;
 }
@@ -61,11 +65,11 @@ function readRouting(
   const { afterFailures, failBackAfter } = clientFailover?.fields(clientFailoverSchema) ?? {};
   if (afterFailures === undefined) clientFailover?.expected("a mapping such as {afterFailures: 3}");
   if (failBackAfter?.duration() === 0) failBackAfter.expected("a time above 0s");
-  const switches = actions.map(({ at, value }, index) => {
+  const switches = actions.map(({ step, value }, index) => {
     const region = value.oneOf([...regions, "home"], "a Region with a replica, or home");
     if (region === (actions[index - 1]?.value.value ?? "home"))
       value.fail(`the switch has no effect, because the clients already prefer ${region}`);
-    return { at, ...(regions.includes(region) && { region }) };
+    return { ...step, ...(regions.includes(region) && { region }) };
   });
   return {
     regions,

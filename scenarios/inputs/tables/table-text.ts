@@ -72,12 +72,17 @@ function describeCoverage({ partitionKey, sortKey, indexes }: DescribedTable): r
   return [`Assumed that every item is in ${names.join(", ")} (--index-coverage).`];
 }
 
-function formatUpdate({ at, index, ...update }: NonNullable<DeployedTable["updates"]>[number]) {
+function formatUpdate({
+  at,
+  index,
+  disabled,
+  ...update
+}: NonNullable<DeployedTable["updates"]>[number]) {
   const capacity =
     "onDemand" in update
       ? { mode: "on-demand" as const }
       : { mode: "provisioned" as const, ...update };
-  return `Requested at ${formatDuration(at)} for ${index === undefined ? "the table" : `GSI ${index}`}: ${formatCapacity(capacity)}.`;
+  return `Requested at ${formatDuration(at)} for ${index === undefined ? "the table" : `GSI ${index}`}: ${formatCapacity(capacity)}${disabled ? " (disabled)" : ""}.`;
 }
 
 function formatIndex(index: DeployedIndex): string {
@@ -90,7 +95,10 @@ function formatIndex(index: DeployedIndex): string {
   const projected =
     typeof projection === "string" ? projection.replace("-", " ") : projection.join(", ");
   const units = capacity === undefined ? "" : `; ${formatCapacity(capacity)}`;
-  const added = index.addedAt === undefined ? "" : `, added at ${formatDuration(index.addedAt)}`;
+  const added =
+    index.addedAt === undefined
+      ? ""
+      : `, added at ${formatDuration(index.addedAt)}${index.disabled ? " (disabled)" : ""}`;
   return `${kind === "global" ? "GSI" : "LSI"} ${name}${added}: key ${formatKeys(index)}; projection ${projected || "keys only"}${units}${size}${sparse}`;
 }
 

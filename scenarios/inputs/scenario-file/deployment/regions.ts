@@ -126,7 +126,7 @@ export function toTableTopology({ topology, zones, hasDataCenters }: FileTopolog
       })),
     };
   }
-  const { regionRouting } = topology;
+  const { regionRouting, drains } = topology;
   const regional = createRegionTopology(
     zones.map(({ name, machines, clients = 0, hasClientCount }) => ({
       name,
@@ -135,5 +135,5 @@ export function toTableTopology({ topology, zones, hasDataCenters }: FileTopolog
     })),
     (one, other) => topology.pairs?.[`${one}>${other}`] ?? topology.acrossZones,
   );
-  return { ...regional, ...(regionRouting && { regionRouting }) };
+  return { ...regional, ...(regionRouting && { regionRouting }), ...(drains && { drains }) };
 }

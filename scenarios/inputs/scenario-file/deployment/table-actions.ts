@@ -3,6 +3,7 @@
 import type { Duration } from "../../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
 import type { DeployedTable, DescribedCapacity } from "../../../engine/described-table.ts";
+import { omitDisabledChanges } from "../../../engine/timeline.ts";
 import { isObject } from "../../parsing.ts";
 import { readUnits } from "../../workload/option-values.ts";
 import { type Entry, suggest } from "../entry.ts";
@@ -18,6 +19,8 @@ export interface TableAction {
   readonly kind: keyof typeof actionSchemas;
   readonly value: Entry;
   readonly streaming?: Entry | undefined;
+  /** The fields that the action's entry in the timeline has, whatever its kind. */
+  readonly step: { readonly at: Duration; readonly disabled?: true };
 }
 
 const kinds = Object.keys(actionSchemas) as readonly TableAction["kind"][];
@@ -42,12 +45,11 @@ export const readTableActions = (entries: readonly Entry[]): readonly TableActio
         : [value!];
       if (values.length === 1) every?.fail("every needs a list of several nodes", "key");
       const interval = every?.value === 0 ? 0 : (every?.duration() ?? 0);
-      return values.map((value, index) => ({
-        at: (at + index * interval) as Duration,
-        kind,
-        value,
-        streaming,
-      }));
+      const disabled = fields.disabled?.boolean() === true;
+      return values.map((value, index) => {
+        const step = { at: (at + index * interval) as Duration, ...(disabled && { disabled }) };
+        return { at: step.at, kind, value, streaming, step };
+      });
     })
     .sort((one, other) => one.at - other.at);
 
@@ -61,35 +63,38 @@ export const applyTableActions = (table: DeployedTable, actions: readonly TableA
       table,
     );
 
-function addIndex(table: DeployedTable, { at, value }: TableAction): DeployedTable {
+function addIndex(table: DeployedTable, { step, value }: TableAction): DeployedTable {
+  const { at: addedAt, ...flags } = step;
   const index = readIndex(value, table);
   if (index.kind === "local")
     value.fail("an LSI can only be created with its table: add partitionKey for a GSI");
   return {
     ...table,
-    indexes: [...table.indexes, { ...withOwnCapacity(index, value), addedAt: at }],
+    indexes: [...table.indexes, { ...withOwnCapacity(index, value), addedAt, ...flags }],
   };
 }
 
-function updateTable(table: DeployedTable, { at, value }: TableAction): DeployedTable {
+function updateTable(table: DeployedTable, { at, step, value }: TableAction): DeployedTable {
   const what = "on-demand, or a capacity such as {wcu: 500}";
   if (value.value !== "on-demand" && !isObject(value.value)) value.expected(what);
   const fields = isObject(value.value) ? value.fields(capacityChangeSchema) : {};
   const index = fields.index && findGlobalIndex(table, fields.index, at);
-  const current = findCapacity(table, at, index?.name);
+  // A disabled change passes on no capacity, but the timeline must also be valid with it.
+  const current = findCapacity(omitDisabledChanges(table), at, index?.name);
+  const { mode } = findCapacity(table, at);
   const units = fields.wcu ?? fields.rcu;
   const isOnDemand = value.value === "on-demand" || fields.onDemand?.boolean() === true;
   if (isOnDemand === (units !== undefined)) value.expected(what);
-  if (index !== undefined && (isOnDemand || findCapacity(table, at).mode === "on-demand"))
+  if (index !== undefined && (isOnDemand || mode === "on-demand"))
     fields.index!.fail("a GSI has its table's capacity mode: change the table's mode instead");
-  if (isOnDemand && current.mode === "on-demand")
+  if (isOnDemand && mode === "on-demand")
     value.fail(`the table is already in on-demand mode at ${formatDuration(at)}`);
   const [write, read] = [fields.wcu, fields.rcu].map(
     (entry) => entry && (readUnits(entry.text(what)) ?? entry.expected("a number, at least 1")),
   );
   const update = isOnDemand
-    ? { at, onDemand: true as const }
-    : { at, write: write ?? current.write ?? read!, read: read ?? current.read ?? write! };
+    ? { ...step, onDemand: true as const }
+    : { ...step, write: write ?? current.write ?? read!, read: read ?? current.read ?? write! };
   const updates = [...(table.updates ?? []), { ...update, ...(index && { index: index.name }) }];
   return { ...table, updates: updates.sort((one, other) => one.at - other.at) };
 }

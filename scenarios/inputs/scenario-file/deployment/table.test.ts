@@ -187,10 +187,7 @@ for (const [text, error] of [
     "2:53: DynamoDB would reject the capacity change at 9s",
   ],
   ["faults: [{at: 1s, update-table: {index: x, wcu: 5}}]", '2:41: the table has no GSI "x"'],
-  [
-    "faults: [{at: 9s, add-index: {partitionKey: a}}]\nduration: 5s",
-    "2:19: the table changes at 9s",
-  ],
+  ["faults: [{at: 9s, add-index: {partitionKey: a}}]\nduration: 5s", "2:19: the step starts at 9s"],
   ["faults: [{at: 9s, add-index: {partitionKey: a}, for: 1s}]", '2:49: unknown key "for"'],
 ] as const) {
   test(`rejects ${JSON.stringify(text)}`, async (t) => {

@@ -32,6 +32,8 @@ export type TimelineEntry = {
     readonly until: Duration;
     /** A phrase with the time, such as "join of storage-a-2 at 5 s". */
     readonly label: string;
+    /** The label of a step without its time, such as "join of storage-a-2". */
+    readonly subject: string;
     /** The entry keeps its place in the list and in the deployment, but does not happen. */
     readonly isDisabled: boolean;
   };
@@ -83,7 +85,15 @@ function createEntry<Kind extends keyof EntrySpecs>(
   subject: string,
 ) {
   const label = `${subject} at ${formatExactDuration(at as Duration)}`;
-  return { kind, spec, at, until: at, label, isDisabled: isDisabled(spec) } as TimelineEntry;
+  return {
+    kind,
+    spec,
+    at,
+    until: at,
+    label,
+    subject,
+    isDisabled: isDisabled(spec),
+  } as TimelineEntry;
 }
 
 const isDisabled = (spec: object): boolean => "disabled" in spec && spec.disabled === true;

@@ -39,6 +39,7 @@ const scenarioFileSchema = looseObjectSchema({
   shrunkFrom: looseObjectSchema({
     operations: count,
     faults: count,
+    steps: v.exactOptional(count),
     clients: count,
     length: count,
   }),
@@ -53,6 +54,7 @@ const scenarioFileSchema = looseObjectSchema({
       looseObjectSchema({ id: v.optional(count) }),
     ),
   ),
+  steps: v.exactOptional(listOf(looseObjectSchema({ position: count, at: count, says: text }))),
   drawSeed: v.exactOptional(count),
   pinnedDraws: v.exactOptional(listOf(pinnedDraw)),
 });

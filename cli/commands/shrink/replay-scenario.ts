@@ -99,7 +99,7 @@ export const describeFileTimeline = (baseScenario: Scenario, file: ScenarioFile)
   describeTimeline(
     findTarget(baseScenario, file),
     toScript(file),
-    (index) => file.faults[index]!.necessary,
+    (index) => [...file.faults, ...(file.steps ?? [])][index]!.necessary,
   );
 
 export function toScriptedScenario(baseScenario: Scenario, file: ScenarioFile): Scenario {

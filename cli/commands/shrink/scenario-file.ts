@@ -7,7 +7,11 @@ import { mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Draw } from "../../../scenarios/engine/shrinking/draw.ts";
 import { formatScriptOperation } from "../../../scenarios/engine/shrinking/operation-text.ts";
-import type { Script, ScriptOperation } from "../../../scenarios/engine/shrinking/script.ts";
+import type {
+  Script,
+  ScriptOperation,
+  ScriptStep,
+} from "../../../scenarios/engine/shrinking/script.ts";
 import { describeDraw } from "../../../scenarios/engine/shrinking/script-text.ts";
 import type { RunSize, ShrinkResult } from "../../../scenarios/engine/shrinking/shrink.ts";
 import type { WorkloadFlagValues } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
@@ -54,6 +58,8 @@ export interface ScenarioFile {
   /** The client requests. `says` is a human-readable description. */
   readonly operations: readonly (ScriptOperation & { readonly says: string })[];
   readonly faults: readonly FaultLine[];
+  /** The joins, Region switches and other steps of the scenario that happen. If omitted, all do. */
+  readonly steps?: readonly (ScriptStep & Pick<FaultLine, "necessary">)[];
   readonly zones: Script["zones"];
   readonly tenants: Script["tenants"];
   /** The duration of the workload. */
@@ -93,7 +99,7 @@ export function createScenarioFile(
   shrunk: ShrinkResult,
 ): ScenarioFile {
   const { script, found: failedCheck, result, before: originalSize, isMinimal } = shrunk;
-  const { zones, tenants, length, settle, draws } = script;
+  const { zones, tenants, length, settle, draws, steps } = script;
   return {
     tool: "quorate",
     is: "scenario",
@@ -123,6 +129,7 @@ export function createScenarioFile(
       ...(id !== undefined && { id }),
       fault,
     })),
+    ...(steps && { steps: steps.map((step) => ({ ...step, necessary: isMinimal })) }),
     zones,
     tenants,
     length,
@@ -186,6 +193,7 @@ export const toScript = ({
   tenants,
   operations,
   faults,
+  steps,
   length,
   settle,
   drawSeed,
@@ -195,6 +203,7 @@ export const toScript = ({
   tenants,
   operations: operations.map(({ says: _, ...operation }) => operation),
   faults: faults.map(({ id, fault }) => (id === undefined ? fault : { ...fault, id })),
+  ...(steps && { steps }),
   length: length as Duration,
   settle: settle as Duration,
   ...(drawSeed !== undefined && { draws: { seed: drawSeed, pinned: pinnedDraws } }),

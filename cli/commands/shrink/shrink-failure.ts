@@ -20,6 +20,8 @@ export interface CheckFailure {
   readonly at: number;
   /** The faults that guided search chose. */
   readonly faults?: readonly FaultSpec[];
+  /** Set by `quorate shrink`. Other commands do not shrink a limit that the timeline violates. */
+  readonly includesLimits?: true;
 }
 
 /** The total number of events that the trials for one failure may run. */
@@ -32,7 +34,7 @@ export const defaultShrinkBudget = 20_000_000;
 export function shrinkFailure(
   scenario: Scenario,
   options: SharedOptions,
-  { seed, at, property, case: name, faults }: CheckFailure,
+  { seed, at, property, case: name, faults, includesLimits }: CheckFailure,
   budget: number,
   isInterrupted?: () => boolean,
 ): ScenarioFile | undefined {
@@ -40,7 +42,15 @@ export function shrinkFailure(
   const resolved = applyScenarioOptions(resolveScenario(scenario, { seed, changes }), options);
   const withFaults = faults === undefined ? resolved : withExtraFaults(resolved, faults);
   const chosen = findCaseByName(withFaults, { case: name, seed, changes });
-  const target = { scenario: withFaults, chosen, property, seed, changes, isInterrupted };
+  const target = {
+    scenario: withFaults,
+    chosen,
+    property,
+    seed,
+    changes,
+    isInterrupted,
+    includesLimits,
+  };
   const shrunk = shrink(target, at, budget);
   if (shrunk === undefined) return undefined;
   const inputs = getFileInputs(scenario);

@@ -50,7 +50,7 @@ test("a failure that cannot be shrunk is skipped for one that can, and is report
   t.regex(out, /\nverdict: broken — always-broken fails: as always\.\n$/);
   const alone = await type("shrink", "two-breaks", "--seed", "1", "--property", "alone");
   t.is(alone.code, 2);
-  t.regex(alone.out, /^verdict: unknown — cannot shrink alone: a numeric expectation needs/);
+  t.regex(alone.out, /^verdict: unknown — cannot shrink alone: the check must still fail/);
 });
 
 test("a seed without failures has nothing to shrink", async (t) => {

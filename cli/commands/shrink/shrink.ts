@@ -156,7 +156,7 @@ async function shrinkRun(io: Io, unit: Task, flags: Flags): Promise<ExitCode> {
   const file = await shrinkFirstPossible(io, unit, failures, signal);
   if (file === undefined) {
     const names = [...new Set(failures.map(({ property }) => getCheckName(property)))];
-    const reason = `cannot shrink ${names.join(", ")}: a numeric expectation needs the whole workload, and any other check must still fail with a fixed list of requests.`;
+    const reason = `cannot shrink ${names.join(", ")}: the check must still fail with a fixed list of requests, and a numeric expectation must not also fail without the faults.`;
     io.out.write(
       renderVerdict(
         "unknown",
@@ -210,7 +210,7 @@ async function shrinkFirstPossible(
   const pool = io.receivesSignals ? await openPool(1) : undefined;
   try {
     for (const each of failures) {
-      const failure = { ...each, seed: unit.seed };
+      const failure = { ...each, seed: unit.seed, includesLimits: true as const };
       const file = await (pool?.shrink ?? shrinkUnit)({ ...task, failure });
       if (file !== undefined || signal.aborted) return file;
     }

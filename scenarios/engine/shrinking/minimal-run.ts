@@ -11,14 +11,13 @@ import type {
   PropertyResult,
   RunResult,
 } from "../../../properties/result.ts";
-import { describeFault } from "../../../sim/faults/schedule.ts";
 import type { Trace, TraceRecord } from "../../../sim/kernel/trace/trace.ts";
 import { describeTraceEvent } from "../../../sim/kernel/trace/trace-text.ts";
 import { type RunOutput, runScenario } from "../run.ts";
 import { resolveScenario, type Scenario } from "../scenario.ts";
 import { omitEdits } from "../study/variants.ts";
 import { formatScriptOperation } from "./operation-text.ts";
-import type { Script } from "./script.ts";
+import { listRemovals, type Script } from "./script.ts";
 import { scriptedScenario } from "./scripted-scenario.ts";
 import { shrink } from "./shrink.ts";
 import { isTargetFailure, type ShrinkTarget, scriptOptions } from "./trial.ts";
@@ -62,12 +61,12 @@ export function findMinimalRun(
       ),
       shows: [...offendingRequestIds],
       requests: script.operations.map(formatScriptOperation),
-      faults: script.faults.map(describeFault),
+      faults: listRemovals(script).map(({ label }) => label),
       settings: variations
         .filter(({ kind }) => kind === "setting")
         .map(({ without, pass }) => ({ text: without, isNecessary: pass !== undefined })),
       isLeast: isMinimal,
-      before: { operations: before.operations, faults: before.faults },
+      before: { operations: before.operations, faults: before.faults + (before.steps ?? 0) },
       runs,
       ...(nearestPass === undefined ? {} : { nearestPass }),
     };
@@ -139,14 +138,11 @@ function runVariations(
       run: [reducedTarget, script] as TrialInput,
     };
   });
-  const faults = script.faults.map((fault, index) => {
-    const reduced = { ...script, faults: script.faults.toSpliced(index, 1) };
-    return {
-      without: describeFault(fault),
-      kind: "fault" as const,
-      run: [target, reduced] as TrialInput,
-    };
-  });
+  const faults = listRemovals(script).map(({ label, script: reduced }) => ({
+    without: label,
+    kind: "fault" as const,
+    run: [target, reduced] as TrialInput,
+  }));
   return [...settings, ...faults].slice(0, maxVariations).map(({ without, kind, run }) => {
     const { recording, traces } = runRecorded(...run);
     const isPassed = recording.result.cases[0]!.properties.some(

@@ -15,7 +15,7 @@ import { at, type Duration } from "../../../sim/kernel/time.ts";
 import { truncateFaults } from "../overrides/shorten-scenario.ts";
 import type { Assembled } from "../runner/prepare/assemble.ts";
 import { toSimulationOptions } from "../runner/prepare/simulation-options.ts";
-import type { Script, ScriptClient, ScriptOperation } from "./script.ts";
+import type { Script, ScriptClient, ScriptFault, ScriptOperation } from "./script.ts";
 
 /**
  * Records the requests sent in the first `length` of the workload.
@@ -55,6 +55,24 @@ export function recordScript(
     length: end,
     settle,
   };
+}
+
+/**
+ * Adds the case's steps to a recorded script. It also fills the place of each disabled fault, so
+ * that the other faults keep their random streams until their draws are pinned.
+ */
+export function addTimeline(script: Script, { steps = [], faults, phases }: Assembled): Script {
+  const isWhole = script.length === phases.loadEnds;
+  const enabled = steps.flatMap(({ at, subject, isDisabled }, position) =>
+    !isDisabled && (isWhole || at < script.length) ? { position, at, says: subject } : [],
+  );
+  const filled: ScriptFault[] = [];
+  for (const [index, fault] of script.faults.entries()) {
+    while (filled.length < (faults[index]!.position ?? 0))
+      filled.push({ ...fault, disabled: true });
+    filled.push(fault);
+  }
+  return { ...script, faults: filled, ...(steps.length > 0 && { steps: enabled }) };
 }
 
 function countClientsByZone(clients: readonly { readonly zone: string }[]): Record<string, number> {

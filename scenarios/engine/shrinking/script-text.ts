@@ -4,6 +4,7 @@
  */
 
 import { countOf, lengthText } from "../../../properties/outcome/number-text.ts";
+import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { isInShare } from "../../../sim/faults/link.ts";
 import type { Draw } from "./draw.ts";
 import type { Script, ScriptFault } from "./script.ts";
@@ -18,9 +19,13 @@ export function describeScript(
   before: RunSize,
   timeline: readonly string[],
 ): string[] {
-  const { operations, faults, length } = script;
+  const { operations, faults, steps, length } = script;
   const pinned = script.draws?.pinned ?? [];
-  const size = describeSize({ operations: operations.length, faults: faults.length });
+  const size = describeSize({
+    operations: operations.length,
+    faults: faults.length,
+    ...(steps && { steps: steps.length }),
+  });
   const lines = [
     ...timeline,
     ...(pinned.length > maxDrawsListed
@@ -33,8 +38,12 @@ export function describeScript(
   ];
 }
 
-const describeSize = ({ operations, faults }: Pick<RunSize, "operations" | "faults">): string =>
-  `${countOf(operations, "request")} and ${countOf(faults, "fault")}`;
+const describeSize = ({ operations, faults, steps }: Omit<RunSize, "clients" | "length">): string =>
+  joinWithAnd([
+    countOf(operations, "request"),
+    countOf(faults, "fault"),
+    ...(steps === undefined ? [] : [countOf(steps, "operator step")]),
+  ]);
 
 /** For example, "r649: packet-loss affects message store from node-a to node-b". */
 export function describeDraw(draw: Draw, faults: readonly ScriptFault[]): string {

@@ -1,7 +1,8 @@
 /** A run as an explicit list of requests, faults and random draws. */
 
 import type { AnyCall } from "../../../sim/client/call.ts";
-import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import { formatExactDuration } from "../../../sim/faults/fault-formatting.ts";
+import { describeFault, type FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Zone } from "../../../sim/kernel/system.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import type { ScriptDraws } from "./draw.ts";
@@ -14,6 +15,8 @@ export interface Script {
   /** Sorted by time. */
   readonly operations: readonly ScriptOperation[];
   readonly faults: readonly ScriptFault[];
+  /** The steps of the case's timeline that happen, if it has any. If omitted, all of them do. */
+  readonly steps?: readonly ScriptStep[];
   /** Length of the workload. All faults end at this time. */
   readonly length: Duration;
   /** Time to settle before the final reads. */
@@ -24,6 +27,14 @@ export interface Script {
 
 /** The ID identifies the fault's random draws while other faults are removed. */
 export type ScriptFault = FaultSpec & { readonly id?: number };
+
+export interface ScriptStep {
+  /** The position among the steps of the case's timeline. */
+  readonly position: number;
+  readonly at: Duration;
+  /** For readers, such as "join of storage-a-2". */
+  readonly says: string;
+}
 
 export interface ScriptTenant {
   readonly name: string;
@@ -46,6 +57,23 @@ export interface ScriptClient {
   readonly zone: string;
   /** The client's 1-based number within its zone. */
   readonly seat: number;
+}
+
+/** Lists the script's faults and steps, each with the script that lacks it. */
+export function listRemovals(
+  script: Script,
+): { readonly label: string; readonly script: Script }[] {
+  const { faults, steps = [] } = script;
+  return [
+    ...faults.map((fault, index) => ({
+      label: describeFault(fault),
+      script: { ...script, faults: faults.toSpliced(index, 1) },
+    })),
+    ...steps.map(({ at, says }, index) => ({
+      label: `${says} at ${formatExactDuration(at)}`,
+      script: { ...script, steps: steps.toSpliced(index, 1) },
+    })),
+  ];
 }
 
 /** Returns the client's role address, such as "client-b-3", or "client-reader-b-3" for a tenant. */

@@ -3,6 +3,7 @@ import { writtenLog } from "../../../sim/client/request-log/written-log.ts";
 import type { ReservedIds } from "../../../sim/client/scripted-ids.ts";
 import type { RecordedWorkload, Workload } from "../../../sim/client/workload/workload.ts";
 import { type Case, type Scenario, type Tenant, withCaseSetup } from "../scenario.ts";
+import { disableEntries, isStep, listTimeline, type TimelineEntry } from "../timeline.ts";
 import { clientName, indexClients, type Script, type ScriptOperation } from "./script.ts";
 import { producesResult } from "./single-check.ts";
 import { type DrawRecorder, StableDraws } from "./stable-draws.ts";
@@ -13,12 +14,14 @@ import { type DrawRecorder, StableDraws } from "./stable-draws.ts";
  */
 export function scriptedScenario(
   shared: Scenario,
-  scenarioCase: Case,
+  original: Case,
   script: Script,
   checkName: string,
   recorder?: DrawRecorder,
 ): Scenario {
-  const scenario = withCaseSetup(shared, scenarioCase);
+  const omitted = listOmittedSteps(listTimeline(shared, original).filter(isStep), script);
+  const scenarioCase = disableEntries(original, omitted);
+  const scenario = withCaseSetup(disableEntries(shared, omitted), scenarioCase);
   const { draws, faults } = script;
   const {
     workload,
@@ -58,6 +61,17 @@ export function scriptedScenario(
       },
     ],
   };
+}
+
+function listOmittedSteps(planned: readonly TimelineEntry[], { steps }: Script) {
+  if (steps === undefined) return [];
+  for (const { position, at } of steps) {
+    if (planned[position]?.at !== at || planned[position].isDisabled)
+      throw new RangeError(
+        `the scenario has no step at ${at} µs in position ${position}: a step can be removed, but not added or moved`,
+      );
+  }
+  return planned.filter((_, position) => !steps.some((each) => each.position === position));
 }
 
 function toScriptedTenant(script: Script, { rates: _, from: __, ...tenant }: Tenant): Tenant {

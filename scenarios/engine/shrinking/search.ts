@@ -11,16 +11,15 @@ import type { ShrinkPass } from "./reduction.ts";
 import type { Script } from "./script.ts";
 import type { FailingScript, ShrinkTarget, TrialOptions, Trials } from "./trial.ts";
 
+/** The original failure disappears without its cause, so every smaller failure must do so too. */
+export type Cause = "bug" | "timeline";
+
 export class ShrinkSearch {
   /** The smallest confirmed failure. */
   best: FailingScript;
   private readonly target: ShrinkTarget;
   private readonly trials: Trials;
-  /**
-   * True if the original failure disappears without the injected bug. Every smaller failure must
-   * then do so too.
-   */
-  private readonly needsBug: boolean;
+  private readonly cause: Cause | undefined;
   /** Returns the time at which a trial can stop, given the latest failure. */
   private readonly getStopTime: (failure: FailingScript) => number;
   /**
@@ -31,11 +30,11 @@ export class ShrinkSearch {
   /** The scripts that are known not to fail, as JSON, grouped by their list of pinned draws. */
   private readonly rejected = new WeakMap<readonly Draw[], Set<string>>();
 
-  constructor(base: FailingScript, target: ShrinkTarget, trials: Trials, needsBug: boolean) {
+  constructor(base: FailingScript, target: ShrinkTarget, trials: Trials, cause: Cause | undefined) {
     this.best = base;
     this.target = target;
     this.trials = trials;
-    this.needsBug = needsBug;
+    this.cause = cause;
     this.getStopTime =
       stopRules.find((rule) => trials.findFailure(base.script, { stopAt: rule(base) })) ??
       (() => Number.POSITIVE_INFINITY);
@@ -70,7 +69,7 @@ export class ShrinkSearch {
 
   private runComplete(script: Script): FailingScript | undefined {
     const failure = this.trials.findFailure(script, { ignoresBudget: true });
-    return failure === undefined || (this.needsBug && failsWithoutBug(script, this.trials))
+    return failure === undefined || (this.cause && failsWithout(this.cause, script, this.trials))
       ? undefined
       : failure;
   }
@@ -123,5 +122,8 @@ const stopRules: readonly ((failure: FailingScript) => number)[] = [
   ({ script }) => script.length + script.settle + ms(200),
 ];
 
-export const failsWithoutBug = (script: Script, trials: Trials): boolean =>
-  trials.findFailure(script, { withoutBug: true, ignoresBudget: true }) !== undefined;
+export function failsWithout(cause: Cause, script: Script, trials: Trials): boolean {
+  const control = cause === "bug" ? script : { ...script, faults: [], steps: [] };
+  const options = { withoutBug: cause === "bug", ignoresBudget: true };
+  return trials.findFailure(control, options) !== undefined;
+}

@@ -3,9 +3,11 @@ import type { Duration } from "../../../sim/kernel/time.ts";
 import { type ListSearch, removeChunks, runSearch, searchByChunks } from "./ddmin.ts";
 import { Reduction, type ShrinkPass } from "./reduction.ts";
 
+/** Removes faults, and then steps. */
 export const removeFaults: ShrinkPass = (failure, _target, trials) => {
   const reduction = new Reduction(failure, trials);
   removeChunks(failure.script.faults, (faults) => reduction.keepIfFailing({ faults }));
+  removeChunks(failure.script.steps ?? [], (steps) => reduction.keepIfFailing({ steps }));
   return reduction.best;
 };
 

@@ -31,7 +31,9 @@ export const endEarlier: ShrinkPass = (failure, _target, trials) => {
   for (const length of lengths) {
     const operations = script.operations.filter(({ at }) => at < length);
     const faults = truncateFaults(script.faults, length, length);
-    if (reduction.keepIfFailing({ operations, faults, ...changeLength(failure, length) })) break;
+    const steps = script.steps && { steps: script.steps.filter(({ at }) => at < length) };
+    if (reduction.keepIfFailing({ operations, faults, ...steps, ...changeLength(failure, length) }))
+      break;
   }
   return reduction.best;
 };
@@ -53,13 +55,15 @@ function changeLength(
   };
 }
 
-const listStarts = ({ operations, faults }: Script): number[] => [
-  ...operations.map(({ at }) => at),
+const listStarts = ({ operations, faults, steps = [] }: Script): number[] => [
+  ...[...operations, ...steps].map(({ at }) => at),
   ...faults.map(({ from }) => from),
 ];
 
 function startEarlier(failure: FailingScript, trials: Trials): FailingScript {
   const { script } = failure;
+  // A step belongs to the deployment, so a script cannot move it.
+  if (script.steps?.length) return failure;
   const reduction = new Reduction(failure, trials);
   const firstStart = listStarts(script).reduce(
     (min, start) => Math.min(min, start),

@@ -12,7 +12,9 @@ export const shrinkTopology: ShrinkPass = (failure, _target, trials) => {
   // Remove machines only for an invariant violation without faults. A smaller cluster tolerates
   // fewer faults, and may have no spare machine to recover with.
   const machineReductions =
-    failure.script.faults.length === 0 && failure.found.kind === "invariant"
+    failure.script.faults.length === 0 &&
+    !failure.script.steps &&
+    failure.found.kind === "invariant"
       ? [useOneMachinePerZone, halveMachines]
       : [];
   for (const change of [...clientReductions, ...machineReductions]) {

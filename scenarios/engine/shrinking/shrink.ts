@@ -11,9 +11,9 @@ import { removeChunks } from "./ddmin.ts";
 import { mergeFaults, replaceChains } from "./merge-faults.ts";
 import { pinDraws } from "./pin-draws.ts";
 import { Reduction, type ShrinkPass } from "./reduction.ts";
-import type { ScriptOperation } from "./script.ts";
-import { recordScript } from "./script-recorder.ts";
-import { failsWithoutBug, ShrinkSearch } from "./search.ts";
+import { listRemovals, type ScriptOperation } from "./script.ts";
+import { addTimeline, recordScript } from "./script-recorder.ts";
+import { type Cause, failsWithout, ShrinkSearch } from "./search.ts";
 import {
   removeFaultsByReseeding,
   reseed,
@@ -37,8 +37,8 @@ export interface ShrinkResult extends FailingScript {
   readonly before: RunSize;
   readonly runs: number;
   /**
-   * True if the search ended within its budget, so that removing any one fault makes the check
-   * pass.
+   * True if the search ended within its budget, so that removing any one fault or step makes
+   * the check pass.
    */
   readonly isMinimal: boolean;
   /** A bug was injected, but it is not the cause of this failure. */
@@ -48,6 +48,8 @@ export interface ShrinkResult extends FailingScript {
 export interface RunSize {
   readonly operations: number;
   readonly faults: number;
+  /** Omitted if the case's timeline has only faults. */
+  readonly steps?: number;
   readonly clients: number;
   readonly length: Duration;
 }
@@ -62,7 +64,7 @@ export interface RunSize {
  * @param onTrial receives the number of runs so far
  *
  * @returns undefined if the check does not fail with a fixed list of requests, or if it is a
- * numeric expectation, which a smaller workload would miss for another reason
+ * numeric expectation without a cause, which a smaller workload could miss for another reason
  */
 export function shrink(
   target: ShrinkTarget,
@@ -73,28 +75,28 @@ export function shrink(
   const trials = createTrials(target, budget, onTrial);
   const { scenario, chosen, seed, changes } = target;
   const { assembled } = prepare({ ...scenario, cases: [chosen] }, { seed, changes })[0]!;
-  if (isNumeric(target) && !hasInjectedBug(target)) return undefined;
-  const recorded = recordFailure(target, assembled, at, trials);
-  if (recorded === undefined || (isNumeric(target) && !recorded.needsBug)) return undefined;
-  const search = new ShrinkSearch(recorded.failure, target, trials, recorded.needsBug);
+  const causes = listPossibleCauses(target);
+  if (isNumeric(target) && causes.length === 0) return undefined;
+  const recorded = recordFailure(target, assembled, at, trials, causes);
+  if (recorded === undefined || (isNumeric(target) && !recorded.cause)) return undefined;
+  const search = new ShrinkSearch(recorded.failure, target, trials, recorded.cause);
   minimize(search, trials);
   const isMinimal = !trials.spent;
   search.apply([unpinUnused]);
   const { script, result } = recorded.failure;
   const { loadEnds } = assembled.phases;
+  const { zones, settle } = script;
   const original =
     script.length === loadEnds
       ? script
-      : recordScript(
+      : addTimeline(
+          recordScript(assembled, seed, zones, loadEnds, settle, result.events + budget),
           assembled,
-          seed,
-          script.zones,
-          loadEnds,
-          script.settle,
-          result.events + budget,
         );
   const isUnrelatedToBug =
-    hasInjectedBug(target) && !recorded.needsBug && failsWithoutBug(search.best.script, trials);
+    hasInjectedBug(target) &&
+    recorded.cause !== "bug" &&
+    failsWithout("bug", search.best.script, trials);
   return {
     ...search.best,
     before: measureRunSize({ script: original }),
@@ -130,7 +132,7 @@ function minimize(search: ShrinkSearch, trials: Trials): void {
         shrinkOperations,
       ]),
     ]);
-  } while (removeOneFault(search, trials));
+  } while (removeOneEntry(search, trials));
 }
 
 /**
@@ -152,17 +154,18 @@ const repeat =
   };
 
 /**
- * Tries to remove each fault in turn, and returns true if one was removed. It uses complete runs,
- * because a fault is reported as necessary only if the check never fails without it.
+ * Tries to remove each fault and step in turn, and returns true if one was removed. It uses complete
+ * runs, because an entry is reported as necessary only if the check never fails without it.
  */
-function removeOneFault(search: ShrinkSearch, trials: Trials): boolean {
-  const { script } = search.best;
-  return script.faults.some(
-    (_, index) =>
-      !trials.spent &&
-      search.keepIfConfirmed({ ...script, faults: script.faults.toSpliced(index, 1) }),
+const removeOneEntry = (search: ShrinkSearch, trials: Trials): boolean =>
+  listRemovals(search.best.script).some(
+    ({ script }) => !trials.spent && search.keepIfConfirmed(script),
   );
-}
+
+const listPossibleCauses = (target: ShrinkTarget): readonly Cause[] => [
+  ...(hasInjectedBug(target) ? (["bug"] as const) : []),
+  ...(target.includesLimits && isNumeric(target) ? (["timeline"] as const) : []),
+];
 
 /** Turns the run into a script. If possible, the workload ends right after the failure. */
 function recordFailure(
@@ -170,7 +173,8 @@ function recordFailure(
   assembled: Assembled,
   at: number,
   trials: Trials,
-): { readonly failure: FailingScript; readonly needsBug: boolean } | undefined {
+  causes: readonly Cause[],
+): { readonly failure: FailingScript; readonly cause: Cause | undefined } | undefined {
   const { scenario, chosen, seed } = target;
   const { zones } = chosen.topology ?? scenario.topology;
   const { loadEnds, auditAt } = assembled.phases;
@@ -180,13 +184,14 @@ function recordFailure(
   );
   for (const length of [...lengths.filter((each) => each < loadEnds), loadEnds]) {
     if (trials.spent) return undefined;
-    const failure = pinDraws(recordScript(assembled, seed, zones, length, settle), seed, trials);
+    const script = addTimeline(recordScript(assembled, seed, zones, length, settle), assembled);
+    const failure = pinDraws(script, seed, trials);
     if (failure === undefined) continue;
-    const needsBug = hasInjectedBug(target) && !failsWithoutBug(failure.script, trials);
+    const cause = causes.find((each) => !failsWithout(each, failure.script, trials));
     // The shorter run could itself cause a failure. Accept it only if the failure depends on the
-    // injected bug or, without one, is not a check of the final state.
-    const isSameFailure = hasInjectedBug(target) ? needsBug : failure.found.kind !== "final";
-    if (isSameFailure || length === loadEnds) return { failure, needsBug };
+    // first possible cause or, without one, is not a check of the final state.
+    const isSameFailure = causes.length > 0 ? cause === causes[0] : failure.found.kind !== "final";
+    if (isSameFailure || length === loadEnds) return { failure, cause };
   }
   return undefined;
 }
@@ -203,7 +208,8 @@ export function measureRunSize({ script }: Pick<FailingScript, "script">): RunSi
   const zoneClients = script.zones.map(({ clients = 0 }) => clients);
   return {
     operations: script.operations.length,
-    faults: script.faults.length,
+    faults: script.faults.filter(({ disabled }) => !disabled).length,
+    ...(script.steps && { steps: script.steps.length }),
     clients: [...tenantClients, ...zoneClients].reduce((sum, clients) => sum + clients, 0),
     length: script.length,
   };

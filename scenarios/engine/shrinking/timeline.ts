@@ -1,5 +1,5 @@
 /**
- * Describes what happens in a shrunk run: its requests, faults and status changes, in order of
+ * Describes what happens in a shrunk run: its requests, faults, steps and status changes, in order of
  * time. In a status, `as` is the system's name for it, such as "primary", and `look` is its general
  * kind.
  */
@@ -22,27 +22,36 @@ import type { Script } from "./script.ts";
 import { scriptedScenario } from "./scripted-scenario.ts";
 import { isTargetFailure, type ShrinkTarget, scriptOptions } from "./trial.ts";
 
-/** Runs the script, and returns one line for each event that a reader needs. */
+/**
+ * Runs the script, and returns one line for each event that a reader needs.
+ *
+ * @param isNecessary receives the index of a fault, or of a step, which are counted after the faults
+ */
 export function describeTimeline(
   target: ShrinkTarget,
   script: Script,
-  isNecessary: (faultIndex: number) => boolean,
+  isNecessary: (index: number) => boolean,
 ): string[] {
   const { operations, statuses, failure, end, cases } = observeScript(target, script);
   // A check may report any time, but it cannot have failed before a fault that it needs.
   const { at = end, cited = [] } = failure ?? {};
-  const failedAt = script.faults.some(({ from }, index) => from > at && isNecessary(index))
-    ? end
-    : at;
+  const { faults, steps = [] } = script;
+  const starts = [...faults.map(({ from }) => from), ...steps.map((step) => step.at)];
+  const failedAt = starts.some((start, index) => start > at && isNecessary(index)) ? end : at;
+  const mark = (index: number) => (isNecessary(index) ? " (necessary)" : "");
   const ending = failure?.needsFinalState ? " on the nodes' final state" : " at the end of the run";
   const failureText = `the check fails${failedAt === failure?.at ? "" : ending}`;
   const entries: TimedLine[] = [
-    ...script.faults.map((fault, index) => ({
+    ...faults.map((fault, index) => ({
       at: fault.from,
       text: [
-        `fault${isNecessary(index) ? " (necessary)" : ""}: ${describeFaultBriefly(fault)}`,
+        `fault${mark(index)}: ${describeFaultBriefly(fault)}`,
         ...describeFaultMoment(target, script, index),
       ].join(", "),
+    })),
+    ...steps.map(({ at, says }, index) => ({
+      at,
+      text: `step${mark(faults.length + index)}: ${says}`,
     })),
     ...listStatusEntries(selectChanges(target, script, statuses, failedAt)),
     ...listRequestEntries(script, operations, cited, failedAt),

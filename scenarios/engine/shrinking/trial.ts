@@ -22,6 +22,8 @@ export interface ShrinkTarget {
   readonly changes: Readonly<Record<string, string>>;
   /** The system without the injected bug. Needed only if the bug is not among `changes`. */
   readonly correctSystem?: Case["system"];
+  /** Also shrinks a numeric expectation that the timeline violates. A study misses many of them. */
+  readonly includesLimits?: boolean | undefined;
   /** Asked after each trial. True ends the search as if its budget were spent. */
   readonly isInterrupted?: (() => boolean) | undefined;
 }

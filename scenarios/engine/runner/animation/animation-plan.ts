@@ -29,6 +29,7 @@ import type { Assembled } from "../prepare/assemble.ts";
 import type { FirstPass } from "../record/first-pass.ts";
 import { mergeHosts, selectAnimatedRoles } from "./animated-roles.ts";
 import { planFailoverStoryline } from "./failover-storyline.ts";
+import { addOperatorSteps } from "./fault-step.ts";
 import { type AnimationSubject, planIncidentStoryline } from "./incident-storyline.ts";
 import { applyTime, buildPropagationSteps } from "./propagation-steps.ts";
 import { planRoutineStoryline } from "./routine-storyline.ts";
@@ -53,7 +54,7 @@ const leadTime = 100_000;
 
 /** Returns undefined if the subject, or without one the whole run, has nothing to animate. */
 export function planAnimation(
-  observed: Omit<ObservedRun, "faults" | "getMachine">,
+  observed: Omit<ObservedRun, "faults" | "operatorSteps" | "getMachine">,
   properties: readonly PropertyResult[],
   assembled: Assembled,
   subject?: AnimationSubject,
@@ -62,14 +63,16 @@ export function planAnimation(
     assembled.placements.map(({ address, machine }) => [address, machine]),
   );
   const getMachine = (role: string): string => machines.get(role) ?? role;
-  const run = { ...observed, faults: listDescribedFaults(assembled), getMachine };
+  const operatorSteps = (assembled.steps ?? []).filter(({ isDisabled }) => !isDisabled);
+  const run = { ...observed, faults: listDescribedFaults(assembled), operatorSteps, getMachine };
   const violationAt = properties.find(({ verdict, at }) => verdict === "broken" && at)?.at;
-  const storyline = subject
+  const chosen = subject
     ? planIncidentStoryline(run, properties, subject)
     : (planViolationStoryline(run, properties) ??
       planFailoverStoryline(run, violationAt) ??
       planRoutineStoryline(run));
-  if (storyline === undefined || storyline.steps.length === 0) return undefined;
+  if (chosen === undefined || chosen.steps.length === 0) return undefined;
+  const storyline = addOperatorSteps(chosen, run);
   const { steps, item, propagation } = storyline;
   const from = Math.min(...steps.map((step) => step.from)) - leadTime;
   const ends = steps.flatMap((step) => [step.until, ...step.messages.map(({ time }) => time)]);

@@ -1,4 +1,6 @@
-import type { DescribedFault, ObservedRun, PlannedStep } from "./storyline.ts";
+import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
+import type { TimelineEntry } from "../../timeline.ts";
+import type { DescribedFault, ObservedRun, PlannedStep, Storyline } from "./storyline.ts";
 
 export const createFaultStep = (fault: DescribedFault, run: ObservedRun): PlannedStep => ({
   ...describeFaultStart(fault, findTargetRole(fault, run)),
@@ -7,6 +9,33 @@ export const createFaultStep = (fault: DescribedFault, run: ObservedRun): Planne
   messages: [],
   requests: [],
 });
+
+const stepNames: Partial<Record<TimelineEntry["kind"], string>> = {
+  membership: "ring change",
+  "switch-region": "Region switch",
+  "drain-node": "node drain",
+  "add-index": "GSI creation",
+  "update-table": "capacity change",
+};
+
+/** Adds the last three times at which an operator acted before the storyline ends. */
+export function addOperatorSteps(storyline: Storyline, { operatorSteps }: ObservedRun): Storyline {
+  const end = Math.max(...storyline.steps.map(({ until }) => until));
+  const times = new Set(operatorSteps.map(({ at }) => at).filter((at) => at < end));
+  const added = [...times].slice(-3).map((from): PlannedStep => {
+    const entries = operatorSteps.filter(({ at }) => at === from);
+    const text = `An operator starts ${joinWithAnd(entries.map(({ subject }) => `the ${subject}`))}.`;
+    return {
+      name: stepNames[entries[0]!.kind]!,
+      text,
+      from,
+      until: from + 1,
+      messages: [],
+      requests: [],
+    };
+  });
+  return { ...storyline, steps: [...added, ...storyline.steps] };
+}
 
 /** Returns the last two faults that are active at this time. */
 export const listActiveFaults = ({ faults }: ObservedRun, at: number): readonly DescribedFault[] =>

@@ -93,19 +93,27 @@ function findMissedPut(read: Operation, writes: readonly Operation[]): Operation
 /** A long run animates early requests, because its start is recorded in detail (`first-pass.ts`). */
 const earlyRecords = 45_000;
 
-/** Finds a write and the next read of the same item, preferably during the first fault. */
-function chooseRoutineRequests({ load, faults, trace }: ObservedRun): StorySelection | undefined {
-  const [fault] = faults;
-  const isDuringFault = ({ invoked }: Operation, index: number): boolean =>
-    index < maxRequestsBetween &&
-    fault !== undefined &&
-    invoked >= fault.from &&
-    invoked < fault.until;
+/**
+ * Finds a write and the next read of the same item, preferably during the first fault, or else
+ * after an operator's first step.
+ */
+function chooseRoutineRequests({
+  load,
+  faults: [fault],
+  operatorSteps: [step],
+  trace,
+}: ObservedRun): StorySelection | undefined {
+  const { from, until } = fault ?? {
+    from: step?.at ?? Number.POSITIVE_INFINITY,
+    until: Number.POSITIVE_INFINITY,
+  };
+  const isAffected = ({ invoked }: Operation, index: number): boolean =>
+    index < maxRequestsBetween && invoked >= from && invoked < until;
   const [earlyEnd] =
     trace.length > earlyRecords ? trace.row(earlyRecords) : [Number.POSITIVE_INFINITY];
   const isEarly = ({ completed }: Operation): boolean => completed! < earlyEnd;
   const done = load.filter(({ outcome, attempt }) => outcome === "ok" && attempt === 0);
-  const firstAffected = done.findIndex(isDuringFault);
+  const firstAffected = done.findIndex(isAffected);
   const later = done.slice(
     firstAffected >= 0 ? firstAffected : Math.floor(done.filter(isEarly).length / 2),
   );
@@ -121,9 +129,10 @@ function chooseRoutineRequests({ load, faults, trace }: ObservedRun): StorySelec
       targetsItem(getOperationItem(write))(each),
   );
   const operations = [write, ...(read === undefined ? [] : [read])];
+  const context = fault ? " during a fault" : ` after the ${step?.subject}`;
   return {
     about: "requests",
-    title: `The path of ${operations.map(describeOperationKind).join(" and ")}${firstAffected >= 0 ? " during a fault" : ""}`,
+    title: `The path of ${operations.map(describeOperationKind).join(" and ")}${firstAffected >= 0 ? context : ""}`,
     operations,
     subject: write,
   };

@@ -10,11 +10,14 @@ import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import { type ItemKey, itemName } from "../../../../sim/client/item-key.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import type { Trace, TraceRecord } from "../../../../sim/kernel/trace/trace.ts";
+import type { TimelineEntry } from "../../timeline.ts";
 
 /** The data of a finished run from which an animation is chosen. */
 export interface ObservedRun {
   readonly trace: Trace;
   readonly faults: readonly DescribedFault[];
+  /** The joins, Region switches and other steps of an operator that happened, in order of time. */
+  readonly operatorSteps: readonly TimelineEntry[];
   /** Sorted by start time. */
   readonly statuses: readonly StatusInterval[];
   /** The workload's operations, in order of invocation. */

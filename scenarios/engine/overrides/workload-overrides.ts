@@ -86,7 +86,7 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
       ? changed
       : applyReadLevelToIndexes(changed);
   };
-  // The tenants of a user's table are its Regions, which share one workload.
+  // Tenants that stand for the Regions of a table share one workload.
   const overrideRegions = (regions: readonly Tenant[], duration: Duration): readonly Tenant[] => {
     if (regions.length > 0 && overrides.clients !== undefined) {
       throw new RangeError(
@@ -102,20 +102,18 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
     });
   };
   const { tenants = [] } = scenario;
-  const hasUserTable = scenario.about !== undefined;
-  const regionTenants = hasUserTable ? tenants : [];
-  const independentTenants = regionTenants.length > 0 ? [] : tenants;
+  const isRegion = (tenant: Tenant): boolean =>
+    cases.some(({ table }) => table && tenant.workload.table === `${tenant.name}:${table.name}`);
   const overrideCase = (original: Case, effective = overrides): Case => {
     const duration = length ?? original.duration ?? scenario.duration;
     const scenarioCase = truncateCase(original, scenario, duration);
-    const { table, tenants: caseTenants, topology: ownTopology } = scenarioCase;
-    const regions = independentTenants.length > 0 ? undefined : table?.regions && caseTenants;
-    if (regions === undefined && (caseTenants ?? independentTenants).length > 0) {
+    const { tenants: regions, topology: ownTopology } = scenarioCase;
+    if (!(regions ?? tenants).every(isRegion)) {
       throw new RangeError(
         `${scenario.name} has tenants with their own workloads, which flags cannot change: use a scenario such as my-table`,
       );
     }
-    const caseWorkload = scenarioCase.workload ?? (regions ? undefined : workload);
+    const caseWorkload = scenarioCase.workload ?? (regions?.length ? undefined : workload);
     return {
       ...scenarioCase,
       ...(caseWorkload === undefined
@@ -133,7 +131,7 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
   return {
     ...rest,
     ...(workload === undefined ? {} : { workload: override(workload, duration) }),
-    ...(regionTenants.length > 0 && { tenants: overrideRegions(regionTenants, duration) }),
+    ...(tenants.some(isRegion) && { tenants: overrideRegions(tenants, duration) }),
     faults,
     // `compared` is the case that `quorate compare` runs on every database.
     ...(compared === undefined

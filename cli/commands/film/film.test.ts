@@ -81,3 +81,41 @@ test("a failed invariant is animated at its own time, not at a later failover", 
   const { out } = await type("film", "a.yaml", "--seed", "5", "--set", "bug=ack-before-quorum");
   t.regex(out, /^Writes acknowledged before.*\n1 {2}violation: .* before a majority .*\nfilm:/);
 });
+
+for (const [name, text, expected] of [
+  [
+    "the joins before a stale read",
+    `systems: [cassandra:QUORUM]
+topology: { zones: { a: 3, b: 3, c: 3 } }
+settings: { clockError: 0s }
+workload: { rate: 20/s, keys: 100, items: 100, writes: 5% }
+faults: [{ at: 5s, join: [storage-a-2, storage-a-3, storage-b-2, storage-b-3], streaming: false }]
+duration: 12s`,
+    /\n2 {2}ring change: An operator starts the join of storage-a-2, .*\n3 {2}stale read/,
+  ],
+  [
+    "a Region switch, but not a disabled one",
+    `systems: [dynamodb]
+table: { regions: [us-east-1, us-west-2] }
+workload: { rate: 10/s, keys: 5, writes: 0% }
+faults: [{ at: 1s, switch-region: us-west-2 }, { at: 1001ms, switch-region: home, disabled: true }]
+duration: 3s`,
+    /\n1 {2}Region switch: .* to us-west-2\..*\n2 {2}first read: client-us-west-2/,
+  ],
+  [
+    "a capacity change before throttling",
+    `systems: [dynamodb]
+table: { wcu: 20, rcu: 20 }
+settings: { capacityUpdateDelay: 100ms }
+workload: { rate: 10/s, keys: 5, writes: 100% }
+faults: [{ at: 1s, update-table: { wcu: 1 } }]
+duration: 8s`,
+    /\n1 {2}capacity change: .* 1 WCU\..*\n(.*\n)*\d {2}write throttled/,
+  ],
+] as const) {
+  test(`an animation shows ${name}`, async (t) => {
+    const { type, directory } = createTestCli(t);
+    writeFileSync(join(directory, "a.yaml"), text);
+    t.regex((await type("film", "a.yaml", "--seed", "1")).out, expected);
+  });
+}

@@ -18,7 +18,7 @@ export interface FailureMoment {
 
 /** @param check the check that failed, if it examines the history */
 export function findFailureMoment(
-  { kind, aspect, at, reason, operations: ids }: PropertyResult,
+  { kind, aspect, at, reason, operations: ids, isNumeric }: PropertyResult,
   check: HistoryProperty | undefined,
   history: History,
 ): FailureMoment {
@@ -28,7 +28,8 @@ export function findFailureMoment(
   if (kind === "invariant") return { at, cited };
   if (kind === "final") return { at: undefined, cited, needsFinalState: true };
   if (check?.needsAudit) return findInFinalReads(check, history, cited);
-  if (at === undefined) return { at, cited };
+  // An outage is dated by its start, when it had not yet exceeded any limit.
+  if (at === undefined || (isNumeric && cited.length === 0)) return { at: undefined, cited };
   // A timeout proves nothing about safety.
   const evidence = cited.filter(({ outcome }) => outcome !== "info" || aspect === "availability");
   return { at: findLastEnd(evidence, at), cited };

@@ -11,7 +11,7 @@ import { describeFirstLeader } from "../../../sim/systems/dynamodb/system.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import { onePartitionPeaks } from "../../engine/runner/prepare/previous-peak.ts";
 import type { Case, CaseSetup, Topology } from "../../engine/scenario.ts";
-import type { StepPlan } from "../../engine/timeline.ts";
+import { omitDisabledChanges, type StepPlan } from "../../engine/timeline.ts";
 import {
   buildTableSpec,
   createStreamConsumers,
@@ -44,7 +44,7 @@ export function deployTable(
   const system = withReplaceableSteps(({ table: planned = table, drains }) =>
     fleet({
       tables: [buildTableSpec(planned)],
-      changes: listTableChanges(planned),
+      changes: listTableChanges(omitDisabledChanges(planned)),
       consumers: createStreamConsumers(table, topology.zones[0]!.name),
       ...(table.transactions && { transactions: true }),
       // A write with multi-Region strong consistency waits for another Region.

@@ -67,20 +67,26 @@ export function drawTimeline(draw: Draw, file: FileData, shape?: TimelineShape):
     entries.push({ at: `${draw.integer(1, 3)}s`, "switch-region": listRegions(file)[0] });
     if (draw.chance(0.5)) entries.push({ at: `${length - 1}s`, "switch-region": "home" });
   }
-  return entries;
+  // A `heal` must have a fault to end.
+  return entries.some(({ heal }) => heal)
+    ? entries
+    : entries.map((each) => disableSome(draw, each));
 }
+
+const disableSome = (draw: Draw, entry: FileData): FileData =>
+  draw.chance(0.08) ? { ...entry, disabled: true } : entry;
 
 /** The ring has two nodes in each of the zones a, b and c, and a ring delay of 3 s. */
 export function drawRingChanges(draw: Draw, file: FileData): FileData[] {
   const nodes = draw.pickSome(["storage-a-2", "storage-b", "storage-c-2"], 1, 2);
-  if (hasSystem(file, "dynamo")) return [{ at: "2s", join: nodes }];
+  if (hasSystem(file, "dynamo")) return [disableSome(draw, { at: "2s", join: nodes })];
   const drawOptions = () => ({
     ...(draw.chance(0.4) && { streaming: false }),
     ...(nodes.length > 1 && { every: "6s" }),
   });
   const join = { at: "2s", join: nodes, ...drawOptions() };
   const remove = { at: "14s", remove: nodes, ...drawOptions() };
-  return draw.pick([[join], [remove], [join, remove]]);
+  return draw.pick([[disableSome(draw, join)], [remove], [join, disableSome(draw, remove)]]);
 }
 
 function drawFault(

@@ -68,7 +68,7 @@ test("invalid names and values are rejected with their cause", async (t) => {
     ["client.timeout=1s", /also set to one value/, { changes: { "client.timeout": "2s" } }],
     ["workload.keys=1 workload={}", /workload also sets it/],
     ["electionTimeoutMillis=5000 electionTimeout=6s", /under different names/, {}, "b.yaml"],
-    ["faults.0.for=1s", /only in a run of a YAML/, {}, "leader-crash"],
+    ["faults.0.for=1s", /this one is written in code/, {}, "billing"],
     ["table.wcu=5", /only with my-table/, {}, "leader-crash"],
     ["table.wcu=5", /both provisioned and on-demand/, { load: { onDemand: "" } }, "my-table"],
   ];

@@ -21,6 +21,7 @@ import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { hasName, toStandardSettings } from "../../sim/parts/settings/setting.ts";
 import type { Progress } from "../engine/run.ts";
 import { describeFaultBands } from "../engine/runner/evaluate/fault-bands.ts";
+import { evaluateCapacity } from "../engine/runner/evaluate/run-capacity.ts";
 import type { Assembled } from "../engine/runner/prepare/assemble.ts";
 import {
   describeClientSettings,
@@ -101,6 +102,7 @@ export function runColumn(
     onProgress: (virtualTime, until, events) =>
       onProgress({ caseName, virtualTime, until, events }),
   }).recording;
+  const capacity = evaluateCapacity(setup.scenario, prepared, result, { seed });
   const { regions, strong } = column.setup.table ?? {};
   const hasAsyncRegions = regions !== undefined && strong === undefined;
   const isListed = column.ownCase?.column !== undefined;
@@ -121,6 +123,7 @@ export function runColumn(
   ];
   const notes = [
     ...column.notes,
+    ...(capacity && !capacity.isYes ? [`capacity answer: ${capacity.sentence.slice(0, -1)}`] : []),
     ...describeShortFault(assembled, summary.leadership),
     ...lagSubjects.flatMap(([kind, subject]) => {
       const settings = findAssumedDelay(result.facts, kind);

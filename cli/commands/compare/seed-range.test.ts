@@ -103,5 +103,4 @@ test("a killed comparison resumes with the same results", async (t) => {
   t.regex(err, /resumed after \d+ seed/);
   t.is(out, (await compare(`${flags} --no-report`)).out);
   t.deepEqual(readJournals(), []);
-  t.regex(JSON.parse(out).outcome.label, /sustain the load was not checked/);
 });

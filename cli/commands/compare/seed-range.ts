@@ -6,7 +6,6 @@ import { describeSeedResults, describeSetup } from "../../../reports/comparison/
 import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { renderStudyPage } from "../../../reports/study/study-page.ts";
 import { createComparisonStudy } from "../../../scenarios/comparison/seed-statistics.ts";
-import { noteUncheckedCapacity } from "../../../scenarios/engine/study/unchecked-capacity.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import type { SeedRange } from "../../options/seed.ts";
@@ -34,8 +33,7 @@ export async function compareSeeds(
   const collector = createComparisonStudy();
   const { lines, discard } = await sweepComparison(io, request, { first, last });
   for (const { comparison } of lines) collector.add(comparison!);
-  const { results, study: measured, verdict, emptyReason } = collector.finish();
-  const study = noteUncheckedCapacity(measured, [scenario]);
+  const { results, study, verdict, emptyReason } = collector.finish();
   const command = formatCompareReplay(request, "--seeds", `${first}..${last}`);
   const formatReplay: FormatReplay = (_, seed) => formatCompareReplay(request, "--seed", `${seed}`);
   const { outcome, points } = study;

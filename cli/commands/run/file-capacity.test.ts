@@ -146,6 +146,14 @@ for (const split of ["tenants: { web: {} }", "phases: { one: { until: 1s }, two:
   });
 }
 
+test("a comparison has the capacity answer of a run", async (t) => {
+  const { run } = withFile(t, overloaded.replace("dynamodb", "[dynamodb, postgres]"));
+  const compare = async (flags: string) =>
+    (await run(`compare a.yaml ${flags} --jobs 1 --no-report`)).out;
+  t.regex(await compare("--seed 1"), /capacity\s+answer:\s+No\./);
+  t.regex(await compare("--seeds 1..2"), /✖.*cannot sustain/);
+});
+
 test("a closed loop on burst capacity has an unknown outcome", async (t) => {
   const text = overloaded.replace("rate: 10/s", "workers: 1, thinkTime: 500ms");
   const { run, json } = withFile(t, text);

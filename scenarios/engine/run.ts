@@ -3,8 +3,6 @@
  * verdict. It is pure: it uses no files or clock, and the same arguments give the same result.
  */
 
-import type { RegionalPrices } from "../../properties/capacity/bills.ts";
-import type { CapacityTargets } from "../../properties/capacity/capacity-answer.ts";
 import { sortFeatures } from "../../properties/coverage/features.ts";
 import type { Measures } from "../../properties/property.ts";
 import type { CaseResult, RunRecording } from "../../properties/result.ts";
@@ -64,9 +62,6 @@ export interface RunOptions {
   readonly skipsWindows?: boolean;
   /** Leaves metrics and facts out of an unrecorded run, unless one of its checks reads a metric. */
   readonly skipsMetrics?: boolean;
-  /** The limits and prices for the capacity answer of a user's table. */
-  readonly targets?: CapacityTargets | undefined;
-  readonly prices?: RegionalPrices | undefined;
 }
 
 const optionKeys: OptionKeys<RunOptions> = {
@@ -81,14 +76,14 @@ const optionKeys: OptionKeys<RunOptions> = {
   maxEvents: true,
   coverage: true,
   usage: true,
-  targets: true,
-  prices: true,
   hashStates: true,
   endsAsPlanned: false,
   plansFaultsAsReleased: false,
   skipsWindows: false,
   skipsMetrics: false,
   changes: "settings",
+  // The command line adds these for the capacity answer.
+  ...{ targets: false, prices: false },
 };
 
 export interface Progress {

@@ -2,6 +2,7 @@ import type { RegionalPrices } from "../../../properties/capacity/bills.ts";
 import type { CapacityTargets } from "../../../properties/capacity/capacity-answer.ts";
 import { hasTargets } from "../../../properties/capacity/capacity-verdict.ts";
 import { defaultPrices } from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
+import type { CapacityOptions } from "../../../scenarios/engine/case-demand.ts";
 import type { RunOptions } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
@@ -169,7 +170,7 @@ export function createRunOptions(
   record: boolean,
 ): { readonly options: RunOptions; readonly replay: string } {
   const { changes, mode, maxEvents } = parameters;
-  const options: RunOptions = {
+  const options: RunOptions & CapacityOptions = {
     seed,
     changes,
     mode,

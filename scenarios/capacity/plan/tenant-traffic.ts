@@ -98,7 +98,7 @@ function listParts(input: PlanInput): readonly Part[] {
 
 function addTimelines({ tenants }: PlanInput, parts: readonly Part[]): Timeline {
   const allEnds = parts.flatMap(({ traffic }) => Array.from(traffic.timeline.ends));
-  const ends = Float64Array.from(new Set(allEnds)).sort();
+  const ends = Float64Array.from(new Set(allEnds)).sort((one, other) => one - other);
   const tenantRates = tenants.map((workload) => {
     const counts = countRequests(workload);
     const rates = ends.map((_, at) => {

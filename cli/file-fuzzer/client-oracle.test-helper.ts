@@ -101,6 +101,9 @@ export async function* checkClients(run: FileRun): AsyncGenerator<string, void, 
   const changed: RunResult = JSON.parse(out);
   if (changed.fingerprint === result.fingerprint && changed.verdict === "holds")
     yield `no effect: ${keys}`;
+  const isSplit = changes.tenants ?? changes.phases;
+  if (isSplit && result.capacity?.monthlyCost && !changed.capacity?.monthlyCost)
+    yield `no plan in the capacity answer: ${keys}`;
   for (const each of changed.cases) {
     const broken = each.properties.find(
       (it) => it.verdict === "broken" && !isBrokenByAssumption(it, file),

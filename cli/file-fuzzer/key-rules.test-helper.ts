@@ -43,7 +43,7 @@ const hasLsi = ({ table }: FileData) => table.indexes?.some((it: FileData) => !i
 const hasRanges = (file: FileData) => hasSystem(file, "dynamodb", "mongodb", ...relationalNames);
 const hasAttribute = (file: FileData) => hasDynamoDb(file) && file.workload.attributes;
 const hasPartialStream = ({ table }: FileData) => /^(keys-only|new-image|old)/.test(table?.stream);
-const isScaled = ({ table }: FileData) => /\.\./.test(JSON.stringify(table ?? {}));
+
 const isOneRegion = (file: FileData) => listRegions(file).length === 0;
 const hasNoSites = (file: FileData) => isOneRegion(file) && !file.topology.zones;
 
@@ -82,7 +82,7 @@ const tableRules: Record<string, KeyRule> = {
   "table.updateTable": { when: isProvisioned },
   "table.function": { when: (_, table) => !table.regions && !table.consumers },
   "table.consumers": {
-    when: (file, table) => hasDynamoDb(file) && table.stream && !table.regions && !isScaled(file),
+    when: (file, table) => hasDynamoDb(file) && table.stream && !table.regions,
     chance: 0.4,
     value: oneOf([], [{ name: "mail", kind: "archive", zone: "b", function: { batch: 5 } }]),
   },
@@ -195,8 +195,6 @@ function drawRequests(draw: Draw, file: FileData): FileData {
   return Object.fromEntries([...kinds].map((kind) => [kind, draw.integer(1, 3)]));
 }
 
-/** The capacity that auto scaling starts from is known only for keys that a plan models. */
-const isUnscaled = (file: FileData) => !isScaled(file);
 const hasPlainGets = (file: FileData) =>
   listRequests(file).join() === "get,put" && listSystems(file).every((it) => !it.includes(":"));
 
@@ -261,9 +259,9 @@ const workloadRules: Record<string, KeyRule> = {
   },
   "workload.clients": { when: (file) => listRegions(file).length === 0 && !file.topology?.zones },
   "workload.length": { value: drawDuration },
-  "workload.retries": { when: isUnscaled, chance: 0.06, value: () => false },
+  "workload.retries": { chance: 0.06, value: () => false },
   "workload.strongReads": {
-    when: (file, { reads, index }) => isUnscaled(file) && !reads && !index && hasPlainGets(file),
+    when: (file, { reads, index }) => !reads && !index && hasPlainGets(file),
     chance: 0.06,
     value: oneOf("50%"),
   },
@@ -272,16 +270,16 @@ const workloadRules: Record<string, KeyRule> = {
     value: oneOf("w:1", "majority"),
   },
   "workload.valueBytes": {
-    when: (file, { itemBytes }) => isUnscaled(file) && !itemBytes && hasRequest(file, /^put$/),
+    when: (file, { itemBytes }) => !itemBytes && hasRequest(file, /^put$/),
     chance: 0.06,
     value: oneOf(100, 3_000),
   },
   "workload.hotKey": {
-    when: (file, { keys }) => isUnscaled(file) && /^hot/.test(keys),
+    when: (_, { keys }) => /^hot/.test(keys),
     value: oneOf("today"),
   },
   "workload.newestFirst": {
-    when: (file, { limit }) => isUnscaled(file) && limit && file.table?.sortKey,
+    when: (file, { limit }) => limit && file.table?.sortKey,
     chance: 0.5,
   },
   // The oracle `clients` adds these.
@@ -312,6 +310,7 @@ export const keyRules: KeyRules = {
   metrics: { when: () => false },
   headline: { when: () => false },
   labels: { when: () => false },
+  demonstration: { when: () => false },
   // The oracle `clients` adds these.
   tenants: { when: () => false },
   phases: { when: () => false },

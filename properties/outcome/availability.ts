@@ -10,7 +10,7 @@ import {
   describeUnsent,
   groupFailures,
 } from "./fact-text.ts";
-import { degraded, type Harm, type MeasuredCase, readMetric } from "./findings.ts";
+import { degraded, type MeasuredCase, type Problem, readMetric } from "./findings.ts";
 import { countOf, lengthText, shareText } from "./number-text.ts";
 import type { Availability } from "./outcome-types.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
@@ -27,7 +27,7 @@ const degradingWait = 5_000_000;
 export interface AvailabilityFindings {
   readonly entry: Availability;
   /** The most important comes first. */
-  readonly harms: readonly Harm[];
+  readonly problems: readonly Problem[];
   /** The main problem is conflicts between requests, so the system itself was available. */
   readonly isContention: boolean;
 }
@@ -44,18 +44,18 @@ export function describeAvailability(
   const throttled = countFailures(requests, "throttled");
   const symptoms = findSymptoms(result, facts, violations);
   const details = listDetails(requests, symptoms);
-  const harms = rankHarms(result, facts, symptoms);
+  const problems = rankProblems(result, facts, symptoms);
   const { outages, failedChecks, failures } = symptoms;
   return {
     entry: {
-      tone: harms[0]?.tone ?? "good",
+      tone: problems[0]?.tone ?? "good",
       text: `${shareText(served / total)} served`,
       ...(details.length > 0 && { detail: details.join(", ") }),
       servedShare: served / total,
       ...(throttled > 0 && { throttledShare: throttled / total }),
       ...(outage && { writeOutage: outage.until - outage.from }),
     },
-    harms,
+    problems,
     isContention: failures[0]?.name === "aborted" && outages.length + failedChecks.length === 0,
   };
 }
@@ -97,18 +97,18 @@ function listDetails(
 }
 
 /** Lists the symptoms that deserve the outcome's label, with the most important first. */
-function rankHarms(
+function rankProblems(
   result: MeasuredCase,
   facts: CaseFacts,
   { failedChecks, outages, retriedThrottling, clientIssues }: Symptoms,
-): readonly Harm[] {
+): readonly Problem[] {
   const major = [
     ...failedChecks.slice(0, 1),
     ...outages.map((text) => degraded(text, "outage")),
     ...findSlowdownBesideOutages(result, facts),
-    ...listFailureHarms(facts, outages.length > 0),
+    ...listFailureProblems(facts, outages.length > 0),
   ];
-  const ranked = major.length > 0 ? major : findMinorHarm(facts, retriedThrottling);
+  const ranked = major.length > 0 ? major : findMinorProblem(facts, retriedThrottling);
   // Throttling comes first if it is the reason that the table fails its workload.
   if (facts.failsCapacity === "now")
     ranked.sort(
@@ -120,10 +120,10 @@ function rankHarms(
 const describeWait = (wait: number): string => `requests waited up to ${lengthText(wait)}`;
 
 /** The most frequent failure is mentioned however rare it is, unless there was an outage. */
-function listFailureHarms(
+function listFailureProblems(
   { requests, throttling, failsCapacity }: CaseFacts,
   hasOutage: boolean,
-): Harm[] {
+): Problem[] {
   const { failures, total } = requests!;
   return groupFailures(failures, "cause")
     .filter(
@@ -177,7 +177,7 @@ export function describeSlowdown(result: MeasuredCase, min = 0): string | undefi
 const latencyTolerance = 0.9;
 
 /** An outage that is no longer than a slow request may be a small part of a long slowdown. */
-function findSlowdownBesideOutages(result: MeasuredCase, facts: CaseFacts): Harm[] {
+function findSlowdownBesideOutages(result: MeasuredCase, facts: CaseFacts): Problem[] {
   const { outage, minorityOutage, localOutage, readOutage, leadership } = facts;
   const [longest] = [outage, minorityOutage, localOutage, readOutage]
     .filter((each) => each !== undefined)
@@ -191,7 +191,10 @@ function findSlowdownBesideOutages(result: MeasuredCase, facts: CaseFacts): Harm
 }
 
 /** For a case that served every request, returns its retried throttling or its long wait, if any. */
-function findMinorHarm({ requests, throttling }: CaseFacts, [retried]: readonly string[]): Harm[] {
+function findMinorProblem(
+  { requests, throttling }: CaseFacts,
+  [retried]: readonly string[],
+): Problem[] {
   if (retried !== undefined)
     return [degraded(retried, "availability", describeThrottlingCauses(throttling))];
   const { longestWait, isDelayedByFault } = requests!;

@@ -1,7 +1,6 @@
 /**
  * Describes the outcome of one case (a variant of a scenario): its availability, consistency and loss.
- * A harm is one thing that went wrong, and its tone is its severity. The label is the headline, which
- * states the most serious harm.
+ * A problem's tone is its severity. The label is the headline, which states the most serious problem.
  */
 
 import type { CaseFacts } from "../facts/case-facts.ts";
@@ -22,12 +21,12 @@ import {
 import { describeMissedFaults, describeSurvivors } from "./fact-text.ts";
 import {
   capitalize,
-  formatHarm,
-  type Harm,
+  formatProblem,
   type MeasuredCase,
-  summarizeHarms,
+  type Problem,
+  summarizeProblems,
 } from "./findings.ts";
-import { findAssumedLag, listLagHarms } from "./lag-text.ts";
+import { findAssumedLag, listLagProblems } from "./lag-text.ts";
 import { describeSurvival, listLosses, summarizeLosses } from "./loss.ts";
 import { countOf } from "./number-text.ts";
 import type { CaseOutcome, OutcomeTone } from "./outcome-types.ts";
@@ -39,23 +38,23 @@ interface Label {
   readonly tone: OutcomeTone;
   readonly text: string;
   readonly cause?: string;
-  readonly statedHarms?: readonly Harm[];
+  readonly statedProblems?: readonly Problem[];
 }
 
 export interface CaseFindings {
   readonly outcome: CaseOutcome;
   /** Everything that went wrong, the most serious first. */
-  readonly harms: readonly Harm[];
-  /** The harms that the label states, in its order. */
-  readonly stated: readonly Harm[];
+  readonly problems: readonly Problem[];
+  /** The problems that the label states, in its order. */
+  readonly stated: readonly Problem[];
 }
 
 interface Aspects {
   readonly facts: CaseFacts;
   readonly availability: AvailabilityFindings | undefined;
   readonly consistency: ConsistencyFindings;
-  readonly losses: readonly Harm[];
-  readonly lags: readonly Harm[];
+  readonly losses: readonly Problem[];
+  readonly lags: readonly Problem[];
   readonly otherChecks: readonly Violation[];
 }
 
@@ -75,7 +74,7 @@ export function examineCase(result: MeasuredCase): CaseFindings {
   const consistency = describeConsistency(result, facts, violations);
   const losses = listLosses(result, facts.writes, violations);
   const otherChecks = violations.filter(({ aspect }) => aspect === "other");
-  const lags = earlyStop ? [] : listLagHarms(facts);
+  const lags = earlyStop ? [] : listLagProblems(facts);
   const aspects = { facts, availability, consistency, losses, lags, otherChecks };
 
   const label = chooseLabel(result, aspects, earlyStop);
@@ -83,7 +82,7 @@ export function examineCase(result: MeasuredCase): CaseFindings {
   const loss =
     summarizeLosses(losses, facts.writes) ??
     (earlyStop ? undefined : describeSurvival(facts.writes));
-  const otherViolations = summarizeHarms(otherChecks);
+  const otherViolations = summarizeProblems(otherChecks);
   const isConsistencyShown = earlyStop === undefined || consistency.entry?.tone !== "good";
   const outcome = {
     label: capitalize(label.text),
@@ -95,7 +94,7 @@ export function examineCase(result: MeasuredCase): CaseFindings {
     ...(loss && { loss }),
     ...(otherViolations && { otherViolations }),
   };
-  return { outcome, harms: listHarms(aspects), stated: label.statedHarms ?? [] };
+  return { outcome, problems: listProblems(aspects), stated: label.statedProblems ?? [] };
 }
 
 /** Returns the first label that applies, from the most serious to the least. */
@@ -108,10 +107,10 @@ function chooseLabel(result: MeasuredCase, aspects: Aspects, earlyStop: Label | 
     toLabel(otherChecks.find(({ check }) => check.expected === "holds")) ??
     (missedFaults === undefined ? undefined : { tone: "unknown", text: missedFaults }) ??
     labelCapacityFailure(aspects) ??
-    findLesserHarm(aspects) ??
+    findLesserProblem(aspects) ??
     (aspects.facts.hasUnknownCapacity
       ? { tone: "unknown", text: "whether the table can sustain this load is unknown" }
-      : labelHarmlessCase(result, aspects))
+      : labelHealthyCase(result, aspects))
   );
 }
 
@@ -119,20 +118,20 @@ function chooseLabel(result: MeasuredCase, aspects: Aspects, earlyStop: Label | 
 function labelCapacityFailure(aspects: Aspects): Label | undefined {
   const { failsCapacity } = aspects.facts;
   if (!failsCapacity) return undefined;
-  const label = failsCapacity === "now" ? findLesserHarm(aspects) : undefined;
+  const label = failsCapacity === "now" ? findLesserProblem(aspects) : undefined;
   return { text: "the table cannot sustain this load", ...label, tone: "bad" };
 }
 
-const toLabel = (harm: Harm | undefined): Label | undefined =>
-  harm && { ...harm, statedHarms: [harm] };
+const toLabel = (problem: Problem | undefined): Label | undefined =>
+  problem && { ...problem, statedProblems: [problem] };
 
-function listHarms({
+function listProblems({
   availability,
   consistency,
   losses,
   lags,
   otherChecks,
-}: Aspects): readonly Harm[] {
+}: Aspects): readonly Problem[] {
   const { weakReads } = consistency;
   // The count of lost updates already states that anomaly.
   const anomalies = consistency.anomalies.filter(
@@ -142,7 +141,7 @@ function listHarms({
   const all = [
     ...losses,
     ...anomalies,
-    ...(availability?.harms ?? []),
+    ...(availability?.problems ?? []),
     ...lags,
     ...weakReads,
     ...otherChecks,
@@ -157,22 +156,22 @@ function listHarms({
  * Describes the aspects that the label omits. Guarantees that held are not mentioned after data
  * loss or a wrong result.
  */
-function describeOtherAspects({ tone, statedHarms = [] }: Label, aspects: Aspects): string {
+function describeOtherAspects({ tone, statedProblems = [] }: Label, aspects: Aspects): string {
   const { facts, availability, consistency, losses, lags } = aspects;
   const { anomalies, weakReads, guarantee, isComplete } = consistency;
   const unread = facts.writes.losses.some(({ kind }) => kind === "unread")
     ? losses.slice(1).find((each) => each.tone === "degraded")
     : undefined;
-  const harms = [
-    ...(availability?.harms ?? []),
+  const problems = [
+    ...(availability?.problems ?? []),
     ...lags,
     anomalies[0] ?? weakReads[0],
     losses[0],
     unread,
   ]
     .filter((each) => each !== undefined)
-    .filter(({ text }) => !statedHarms.some((stated) => stated.text === text));
-  const isReassuring = tone === "degraded" && harms.every((each) => each.tone !== "bad");
+    .filter(({ text }) => !statedProblems.some((stated) => stated.text === text));
+  const isReassuring = tone === "degraded" && problems.every((each) => each.tone !== "bad");
   const isGuaranteeStated = guarantee === "serializable" && availability?.isContention === true;
   const guarantees = [
     isComplete && !isGuaranteeStated && guarantee && guaranteeNames[guarantee],
@@ -180,7 +179,7 @@ function describeOtherAspects({ tone, statedHarms = [] }: Label, aspects: Aspect
   ];
   const total = facts.requests?.total ?? 0;
   return [
-    ...harms.map(formatHarm),
+    ...problems.map(formatProblem),
     ...(isReassuring ? guarantees : []),
     tone !== "unknown" && describeMissedFaults(facts),
     tone === "good" && total < minSample && `only ${countOf(total, "request")}`,
@@ -200,13 +199,13 @@ export function findEarlyStop({ properties }: MeasuredCase): Label | undefined {
 }
 
 /** Chooses the label of a case that lost nothing and returned no wrong result. */
-function findLesserHarm(aspects: Aspects): Label | undefined {
+function findLesserProblem(aspects: Aspects): Label | undefined {
   const { facts, availability, consistency, losses, lags, otherChecks } = aspects;
   const { anomalies, weakReads, hasFailedCheck, guarantee } = consistency;
   const weakRead = toLabel(weakReads[0] ?? anomalies[0]);
   if (weakRead && hasFailedCheck) return weakRead;
-  const harms = availability?.harms ?? [];
-  if (harms[0] === undefined) {
+  const problems = availability?.problems ?? [];
+  if (problems[0] === undefined) {
     const state = areRegionsWritable(facts) ? "every Region stayed writable" : "available";
     const prefix = availability === undefined ? "" : `${state}, but `;
     const loss = facts.writes.losses.length > 0 ? losses[0] : undefined;
@@ -222,15 +221,15 @@ function findLesserHarm(aspects: Aspects): Label | undefined {
     return toLabel(otherChecks[0]);
   const prefix = availability?.isContention && guarantee === "serializable" ? "serializable, " : "";
   return {
-    tone: harms[0].tone,
-    text: prefix + [...harms.slice(0, -1).map(formatHarm), harms.at(-1)!.text].join(", "),
+    tone: problems[0].tone,
+    text: prefix + [...problems.slice(0, -1).map(formatProblem), problems.at(-1)!.text].join(", "),
     // A cause is printed after the label, so it must explain the label's last part.
-    ...(harms.at(-1)!.cause !== undefined && { cause: harms.at(-1)!.cause! }),
-    statedHarms: harms,
+    ...(problems.at(-1)!.cause !== undefined && { cause: problems.at(-1)!.cause! }),
+    statedProblems: problems,
   };
 }
 
-function labelHarmlessCase(
+function labelHealthyCase(
   result: MeasuredCase,
   { facts, availability, consistency }: Aspects,
 ): Label {

@@ -9,11 +9,11 @@ import {
   bad,
   capitalize,
   degraded,
-  type Harm,
   hasPassed,
   type MeasuredCase,
+  type Problem,
   readMetric,
-  summarizeHarms,
+  summarizeProblems,
 } from "./findings.ts";
 import { findAssumedDelay } from "./lag-text.ts";
 import { countOf, lengthText } from "./number-text.ts";
@@ -26,9 +26,9 @@ export interface ConsistencyFindings {
   /** Absent if nothing was checked. */
   readonly entry?: OutcomeEntry;
   /** Wrong results, the most informative first. */
-  readonly anomalies: readonly Harm[];
+  readonly anomalies: readonly Problem[];
   /** Stale or conflicting reads, which weak consistency permits. */
-  readonly weakReads: readonly Harm[];
+  readonly weakReads: readonly Problem[];
   /** A check of the reads' freshness failed. */
   readonly hasFailedCheck: boolean;
   /** The strongest guarantee that the run confirmed. Absent after any anomaly or stale read. */
@@ -64,14 +64,17 @@ export function describeConsistency(
   const weakReads = listWeakReads(result, facts, violations);
   const hasFailedCheck = violations.some(({ aspect }) => aspect === "staleness");
   const findings = { anomalies, weakReads, hasFailedCheck, isComplete: false };
-  const harms = summarizeHarms([...anomalies, ...weakReads]);
-  if (harms !== undefined) {
+  const problems = summarizeProblems([...anomalies, ...weakReads]);
+  if (problems !== undefined) {
     const isStrongIntact =
       anomalies.length === 0 && !facts.staleness?.includesStrong && hasLinearizableReads(result);
-    const details = [harms.detail ?? [], isStrongIntact ? "strong reads linearizable" : []].flat();
+    const details = [
+      problems.detail ?? [],
+      isStrongIntact ? "strong reads linearizable" : [],
+    ].flat();
     return {
       ...findings,
-      entry: { ...harms, ...(details.length > 0 && { detail: details.join("; ") }) },
+      entry: { ...problems, ...(details.length > 0 && { detail: details.join("; ") }) },
     };
   }
   const guarantee = findGuarantee(result, facts);
@@ -116,16 +119,16 @@ function listWeakReads(
   result: MeasuredCase,
   { staleness, queries = [] }: CaseFacts,
   violations: readonly Violation[],
-): readonly Harm[] {
+): readonly Problem[] {
   const failedChecks = violations.filter(({ aspect }) => aspect === "staleness");
-  const createHarm = failedChecks.some(({ tone }) => tone === "bad") ? bad : degraded;
+  const createProblem = failedChecks.some(({ tone }) => tone === "bad") ? bad : degraded;
   const qualify = (cause: string, kind: "index" | "region") =>
     findAssumedDelay(result.facts, kind) ? `${cause}, after an assumed delay` : cause;
   const cause =
     staleness?.cause === staleCauses.region ? qualify(staleness.cause, "region") : staleness?.cause;
   const measured = staleness?.share
     ? [
-        createHarm(
+        createProblem(
           describeStaleness(staleness),
           "staleness",
           hasInjectedBug(result) ? undefined : cause,
@@ -136,7 +139,7 @@ function listWeakReads(
   const staleQueries = queries
     .filter(({ stale }) => stale > 0)
     .map((each) =>
-      createHarm(
+      createProblem(
         describeStaleQueries(each),
         "staleness",
         each.source === "index" && isIndexLagging ? qualify(staleCauses.index, "index") : undefined,
@@ -149,7 +152,7 @@ function listWeakReads(
     .filter(({ items, behind: [current = items] }) => current < items)
     .filter(({ reads }) => measured.length === 0 || reads === "index" || reads === "region")
     .map(({ reads }) =>
-      createHarm(`stale ${curveSubjects[reads]}`, "staleness", curveCauses[reads]),
+      createProblem(`stale ${curveSubjects[reads]}`, "staleness", curveCauses[reads]),
     );
   const otherChecks = failedChecks.filter(
     ({ check }) =>
@@ -163,7 +166,7 @@ function listWeakReads(
     ...otherChecks,
     ...staleQueries,
     ...(otherChecks.length === 0 ? fromCurves : []),
-    ...siblings.map((text) => createHarm(text, "staleness")),
+    ...siblings.map((text) => createProblem(text, "staleness")),
   ];
 }
 

@@ -37,7 +37,7 @@ function explainBadOutcome(result: RunResult, main: CaseResult): string {
   if (hasInjectedBug(main)) return `${subject} has a deliberate bug.`;
   if (isControlRun(result, main))
     return `The database allows this as configured in the control case "${label}".`;
-  return examineCase(main).harms.some(({ tone }) => tone === "bad")
+  return examineCase(main).problems.some(({ tone }) => tone === "bad")
     ? "The database allows this outcome under these conditions."
     : "The database allows this: its guarantees do not cover capacity or cost.";
 }

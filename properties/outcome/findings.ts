@@ -13,7 +13,7 @@ export type MeasuredCase = Pick<
   Partial<Pick<CaseResult, "settings">>;
 
 /** Something that went wrong. The text starts in lower case. */
-export interface Harm {
+export interface Problem {
   readonly tone: Extract<OutcomeTone, "bad" | "degraded">;
   readonly text: string;
   readonly aspect: Topic;
@@ -23,18 +23,18 @@ export interface Harm {
   readonly failure?: FailureCause;
 }
 
-const createHarm =
-  (tone: Harm["tone"]) =>
-  (text: string, aspect: Topic = "other", cause?: string): Harm => ({
+const createProblem =
+  (tone: Problem["tone"]) =>
+  (text: string, aspect: Topic = "other", cause?: string): Problem => ({
     tone,
     text,
     aspect,
     ...(cause !== undefined && { cause }),
   });
 
-export const [bad, degraded] = [createHarm("bad"), createHarm("degraded")];
+export const [bad, degraded] = [createProblem("bad"), createProblem("degraded")];
 
-export const formatHarm = ({ text, cause }: Pick<Harm, "text" | "cause">): string =>
+export const formatProblem = ({ text, cause }: Pick<Problem, "text" | "cause">): string =>
   cause === undefined ? text : `${text} (${cause})`;
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
@@ -43,26 +43,26 @@ export const capitalize = (text: string): string => text.charAt(0).toUpperCase()
 export const lowerFirst = (text: string): string =>
   text.replace(/^[A-Z](?![A-Z\d])/, (letter) => letter.toLowerCase());
 
-/** Returns 0 for an absent metric, so it can show harm but not the absence of harm. */
+/** Returns 0 for an absent metric, so it can show a problem but not the absence of one. */
 export const readMetric = (result: Pick<MeasuredCase, "measures">, name: string): number =>
   getMetrics(result)[name]?.value ?? 0;
 
 export const hasPassed = ({ properties }: MeasuredCase, check: string): boolean =>
   properties.some(({ name, verdict }) => name === check && verdict === "holds");
 
-/** Builds an entry whose text is the first harm. Returns undefined if there is none. */
-export function summarizeHarms(
-  harms: readonly Harm[],
-  othersPrefix = harms[0]?.cause === undefined ? "" : "also ",
+/** Builds an entry whose text is the first problem. Returns undefined if there is none. */
+export function summarizeProblems(
+  problems: readonly Problem[],
+  othersPrefix = problems[0]?.cause === undefined ? "" : "also ",
 ): OutcomeEntry | undefined {
-  const [text, ...others] = new Set(harms.map((harm) => harm.text));
+  const [text, ...others] = new Set(problems.map((problem) => problem.text));
   if (text === undefined) return undefined;
   const details = [
-    harms[0]!.cause ?? [],
+    problems[0]!.cause ?? [],
     others.length > 0 ? `${othersPrefix}${others.join(", ")}` : [],
   ].flat();
   return {
-    tone: harms.some(({ tone }) => tone === "bad") ? "bad" : "degraded",
+    tone: problems.some(({ tone }) => tone === "bad") ? "bad" : "degraded",
     text: capitalize(text),
     ...(details.length > 0 && { detail: details.join("; ") }),
   };

@@ -15,16 +15,19 @@ import {
   formatOutageLength,
   lossWordings,
 } from "./fact-text.ts";
-import { capitalize, type Harm } from "./findings.ts";
+import { capitalize, type Problem } from "./findings.ts";
 import { getLossTone } from "./loss.ts";
 import { countOf, countText, lengthText } from "./number-text.ts";
-import { findHeadlineAnswer, listTableHarms } from "./outcome.ts";
+import { findHeadlineAnswer, listTableProblems } from "./outcome.ts";
 import { nameLimit, summarizeThrottling } from "./throttling-text.ts";
 import { listViolations, type Violation } from "./violations.ts";
 
 /** Lists the incidents that a finding states, in the order of its wording and then by size. */
-function selectIncidents(harm: Harm, { incidents = [], writes }: CaseFacts): readonly Incident[] {
-  const { aspect, failure, tone, check } = harm as Harm & Partial<Pick<Violation, "check">>;
+function selectIncidents(
+  problem: Problem,
+  { incidents = [], writes }: CaseFacts,
+): readonly Incident[] {
+  const { aspect, failure, tone, check } = problem as Problem & Partial<Pick<Violation, "check">>;
   const select = (test: (each: Incident) => unknown) => incidents.filter(test).sort(bySize);
   const ofKind = (kind: IncidentKind) => select((each) => each.kind === kind);
   if (check !== undefined) return select(({ scope }) => scope.check === check.name);
@@ -65,8 +68,8 @@ const bySize = (one: Incident, other: Incident): number => getSize(other) - getS
 export function rankIncidents(result: CaseResult): Incident[] {
   const { facts } = result;
   if (facts?.incidents === undefined) return [];
-  const { stated, harms } = examineCase(result);
-  const ranked = [...stated, ...harms].flatMap((harm) => selectIncidents(harm, facts));
+  const { stated, problems } = examineCase(result);
+  const ranked = [...stated, ...problems].flatMap((problem) => selectIncidents(problem, facts));
   return [...new Set([...ranked, ...facts.incidents])];
 }
 
@@ -84,12 +87,12 @@ export function findHeadlineIncident(
   const result = run.cases[caseIndex];
   if (result?.facts?.incidents === undefined) return undefined;
   const findings = examineCase(result);
-  const select = (harms: readonly Harm[]) =>
-    harms.flatMap((harm) => selectIncidents(harm, result.facts!));
-  let [incident] = select(isAboutTable ? listTableHarms(findings) : findings.stated);
+  const select = (problems: readonly Problem[]) =>
+    problems.flatMap((problem) => selectIncidents(problem, result.facts!));
+  let [incident] = select(isAboutTable ? listTableProblems(findings) : findings.stated);
   if (!isAboutTable && run.subject !== undefined) {
     const { covers } = run.subject;
-    const covered = select(findings.harms.filter(({ aspect }) => covers.includes(aspect)));
+    const covered = select(findings.problems.filter(({ aspect }) => covers.includes(aspect)));
     const kinds = run.lead?.picture && kindsByPicture[run.lead.picture];
     incident = kinds
       ? [...covered, ...rankIncidents(result)].find(({ kind }) => kinds.includes(kind))
@@ -182,7 +185,7 @@ function labelOutage({ scope, outage }: Incident): string {
 
 const [maxSubjects, maxTimes] = [2, 3];
 
-/** Says when the harms with several incidents occurred. Other rows have their totals and causes. */
+/** Says when the problems with several incidents occurred. Other rows have their totals and causes. */
 export function describeRecurrences(result: CaseResult): readonly string[] {
   const groups = groupBy(rankIncidents(result), ({ kind, scope }) => {
     const { access, side, loss, source = "get", failure, places } = scope;

@@ -2,7 +2,7 @@
 
 import type { CaseFacts } from "../facts/case-facts.ts";
 import type { LagFacts } from "../facts/table-facts.ts";
-import { degraded, type Harm } from "./findings.ts";
+import { degraded, type Problem } from "./findings.ts";
 import { countOf, lengthText } from "./number-text.ts";
 
 /** In µs. A shorter lag is never a finding, and a longer one always is. */
@@ -80,7 +80,7 @@ export const listNotableLags = (facts: CaseFacts): readonly LagFacts[] =>
     .sort((one, other) => other.max - one.max);
 
 /** Returns the longest notable lag of each kind. */
-export function listLagHarms(facts: CaseFacts): readonly Harm[] {
+export function listLagProblems(facts: CaseFacts): readonly Problem[] {
   const lags = listNotableLags(facts);
   return lags
     .filter((lag) => lag === lags.find(({ kind }) => kind === lag.kind))

@@ -8,20 +8,20 @@ import { describeLoss } from "./fact-text.ts";
 import {
   bad,
   degraded,
-  type Harm,
   type MeasuredCase,
+  type Problem,
   readMetric,
-  summarizeHarms,
+  summarizeProblems,
 } from "./findings.ts";
 import { countOf, countText } from "./number-text.ts";
 import type { OutcomeEntry } from "./outcome-types.ts";
 import type { Violation } from "./violations.ts";
 
 /**
- * A put replaces the whole item in any case, so a conflict harms only some applications.
+ * A put replaces the whole item in any case, so a conflict affects only some applications.
  * A repair can restore a write that a replica still has.
  */
-export const getLossTone = (kind: LossKind): Harm["tone"] =>
+export const getLossTone = (kind: LossKind): Problem["tone"] =>
   kind === "conflicts" || kind === "unread" ? "degraded" : "bad";
 
 /** True if the check counts the same writes as the facts do. */
@@ -47,7 +47,7 @@ export function listLosses(
   result: MeasuredCase,
   { losses }: WriteFacts,
   violations: readonly Violation[],
-): readonly Harm[] {
+): readonly Problem[] {
   const counted = losses.map((loss) =>
     (getLossTone(loss.kind) === "bad" ? bad : degraded)(
       describeLoss(loss),
@@ -71,12 +71,12 @@ export function listLosses(
 }
 
 /** The further counts are never a breakdown of the first, and some include the same writes. */
-export function summarizeLosses(harms: readonly Harm[], { losses }: WriteFacts) {
+export function summarizeLosses(problems: readonly Problem[], { losses }: WriteFacts) {
   const mayOverlap =
     losses.length > 1 &&
     losses.some(({ kind }) => ["lost-updates", "lost-additions", "conflicts"].includes(kind));
-  return summarizeHarms(
-    harms,
+  return summarizeProblems(
+    problems,
     mayOverlap ? "other counts, which can overlap with this one: " : "also ",
   );
 }

@@ -1,6 +1,6 @@
 /**
  * Describes the outcome of a run: the answer to the scenario's question, and what went wrong (its
- * harms). It reads only the result, so it also works on stored runs. The headline is the capacity
+ * problems). It reads only the result, so it also works on stored runs. The headline is the capacity
  * answer for a user's table, or else the scenario's own answer (its subject), or else the label of
  * the main case.
  */
@@ -10,7 +10,7 @@ import type { Verdict } from "../property.ts";
 import type { RunCapacity, RunResult, RunSubject } from "../result.ts";
 import { getCaseLabel, selectLeadCases } from "../results/lead.ts";
 import { type CaseFindings, examineCase } from "./case-outcome.ts";
-import { capitalize, formatHarm } from "./findings.ts";
+import { capitalize, formatProblem } from "./findings.ts";
 import type { Outcome, OutcomeTone } from "./outcome-types.ts";
 
 export { allowsCheckMark, describeCaseOutcome, findEarlyStop } from "./case-outcome.ts";
@@ -52,14 +52,14 @@ export function describeOutcome(result: RunResult): Outcome {
   const { label, tone, cause, detail } = chosen;
   const headline = { label, tone, ...(cause && { cause }), ...(detail && { detail }) };
   if (cases.length === 1) return { ...headline, cases };
-  // If the main case only missed a prediction, also report the harm to another case's clients.
-  const harmedIndex =
-    verdict === "broken" && !isAboutSubject && main.harms.length === 0
-      ? findHarmedCase(findings)
+  // If the main case only missed a prediction, also report the problem of another case's clients.
+  const affectedIndex =
+    verdict === "broken" && !isAboutSubject && main.problems.length === 0
+      ? findAffectedCase(findings)
       : -1;
-  if (harmedIndex >= 0) {
-    const other = `in the case "${getCaseLabel(result, result.cases[harmedIndex]!)}", ${findings[harmedIndex]!.harms[0]!.text}`;
-    const own = `${formatHarm({ text: label, ...(cause && { cause }) })} in the case "${mainLabel}"`;
+  if (affectedIndex >= 0) {
+    const other = `in the case "${getCaseLabel(result, result.cases[affectedIndex]!)}", ${findings[affectedIndex]!.problems[0]!.text}`;
+    const own = `${formatProblem({ text: label, ...(cause && { cause }) })} in the case "${mainLabel}"`;
     return { label: own, tone, detail: other, caseName: mainCase.name, cases };
   }
   // The scenario's own answer already names the cases.
@@ -68,17 +68,17 @@ export function describeOutcome(result: RunResult): Outcome {
 }
 
 /** Prefers an outage or failed requests, because the scenario expects its losses and anomalies. */
-function findHarmedCase(findings: readonly CaseFindings[]): number {
+function findAffectedCase(findings: readonly CaseFindings[]): number {
   const unavailable = findings.findIndex(
-    ({ harms: [first] }) => first?.aspect === "outage" || first?.aspect === "availability",
+    ({ problems: [first] }) => first?.aspect === "outage" || first?.aspect === "availability",
   );
-  return unavailable >= 0 ? unavailable : findings.findIndex(({ harms }) => harms.length > 0);
+  return unavailable >= 0 ? unavailable : findings.findIndex(({ problems }) => problems.length > 0);
 }
 
-/** Uses the scenario's answer as the label, and a serious harm that it omits as the detail. */
+/** Uses the scenario's answer as the label, and a serious problem that it omits as the detail. */
 function labelSubject(
   { clauses, covers }: RunSubject,
-  { outcome, harms }: CaseFindings,
+  { outcome, problems }: CaseFindings,
   verdict: Verdict,
   caseLabel: string | undefined,
   all: readonly CaseFindings[],
@@ -87,14 +87,14 @@ function labelSubject(
   const subject = caseLabel === undefined ? "the run" : `the case "${caseLabel}"`;
   if (verdict === "unknown")
     return { label, tone: "unknown", detail: `${subject} did not fail as predicted` };
-  const others = harms
+  const others = problems
     .filter(({ aspect, tone }) => aspect === "loss" || (tone === "bad" && outcome.tone === "bad"))
     .filter(({ aspect }) => !covers.includes(aspect))
     .slice(0, 1)
     .map(({ text }) => text);
   if (verdict === "broken") others.push("a metric is outside the range that the scenario predicts");
   const isInAllCases = others.every((text) =>
-    all.every((each) => each.harms.some((harm) => harm.text === text)),
+    all.every((each) => each.problems.some((problem) => problem.text === text)),
   );
   const scope = caseLabel === undefined || isInAllCases ? "" : ` (case: ${caseLabel})`;
   return {
@@ -104,19 +104,19 @@ function labelSubject(
   };
 }
 
-/** Lists the harms that affect a capacity answer, which excludes permitted stale reads. */
-export const listTableHarms = ({ harms }: CaseFindings) =>
-  harms.filter(({ tone, aspect }) => tone === "bad" || aspect !== "staleness");
+/** Lists the problems that affect a capacity answer, which excludes permitted stale reads. */
+export const listTableProblems = ({ problems }: CaseFindings) =>
+  problems.filter(({ tone, aspect }) => tone === "bad" || aspect !== "staleness");
 
 /** The answer can be "No" although this run served everything: the load may not last. */
 function labelCapacity(answer: RunCapacity, findings: CaseFindings): Headline {
-  const harms = listTableHarms(findings);
+  const problems = listTableProblems(findings);
   const word = getAnswerWord(answer);
-  const tone = answer.isYes ? (harms[0]?.tone ?? "good") : isNo(answer) ? "bad" : "unknown";
-  if (harms.length === 0) return { label: word, tone };
+  const tone = answer.isYes ? (problems[0]?.tone ?? "good") : isNo(answer) ? "bad" : "unknown";
+  if (problems.length === 0) return { label: word, tone };
   // The capacity answer names the limit.
-  const text = harms
-    .map((harm) => (harm.aspect === "availability" ? harm.text : formatHarm(harm)))
+  const text = problems
+    .map((problem) => (problem.aspect === "availability" ? problem.text : formatProblem(problem)))
     .join(", ");
   return { label: `${word}${answer.isYes ? ", but" : ":"} ${text}`, tone };
 }
@@ -128,7 +128,7 @@ export function formatHeadline({
   detail,
   caseLabel,
 }: Omit<Outcome, "tone" | "cases">): string {
-  const text = [formatHarm({ text: label, ...(cause && { cause }) }), detail ?? []]
+  const text = [formatProblem({ text: label, ...(cause && { cause }) }), detail ?? []]
     .flat()
     .join("; ");
   return caseLabel === undefined ? text : `${text} (case: ${caseLabel})`;

@@ -3,11 +3,11 @@
 import type { CheckAspect } from "../property.ts";
 import type { CaseResult, PropertyResult } from "../result.ts";
 import { getCheckLabel } from "../results/lead.ts";
-import { bad, degraded, type Harm } from "./findings.ts";
+import { bad, degraded, type Problem } from "./findings.ts";
 import { countOf } from "./number-text.ts";
 import { addStoredDescription } from "./stored-checks.ts";
 
-export interface Violation extends Harm {
+export interface Violation extends Problem {
   readonly aspect: CheckAspect;
   readonly check: PropertyResult;
 }

@@ -36,7 +36,7 @@ const lagKinds = {
   stream: { name: "the stream consumer lagged", metric: "streamLagMax" },
 } as const;
 
-/** Names the harms that have no fact of their own. The most serious topic comes first. */
+/** Names the problems that have no fact of their own. The most serious topic comes first. */
 export const topicNames: Readonly<Record<Topic, string>> = {
   loss: "data lost",
   consistency: "wrong results",
@@ -54,15 +54,15 @@ const measure = (value: number | undefined, unit: string, isLowerBound?: boolean
 export function listFindings(
   result: CaseResult,
   facts: CaseFacts,
-  { outcome: { tone }, harms }: CaseFindings,
+  { outcome: { tone }, problems }: CaseFindings,
 ): readonly SampleFinding[] {
   const findings = findEarlyStop(result) ? [] : listMeasuredFindings(getMetrics(result), facts);
   const add = (finding: SampleFinding) =>
     findings.some(({ name }) => name === finding.name) || findings.push(finding);
-  for (const harm of harms) {
-    const { aspect: topic, tone } = harm;
-    if ("check" in harm) {
-      const { count: _, ...check } = (harm as Violation).check;
+  for (const problem of problems) {
+    const { aspect: topic, tone } = problem;
+    if ("check" in problem) {
+      const { count: _, ...check } = (problem as Violation).check;
       // The measured finding states a missed limit, with its value.
       const index = findings.findIndex(
         ({ metric }) => metric && metric === toStandardMetric(check.metric ?? ""),

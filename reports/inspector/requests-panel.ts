@@ -53,8 +53,8 @@ function renderWitnesses(
   const order = check.order.filter((id) => ids.has(id));
   const describe = (attempt: (typeof rows)[number]) => {
     const flags = requests.flags[requests.id.indexOf(attempt.retryOf ?? attempt.request)] ?? 0;
-    const harm = listProblems(flags).find((name) => name === "lost" || name === "stale");
-    return harm && attempt.outcome === "ok" ? `served, but ${harm}` : describeResult(attempt);
+    const problem = listProblems(flags).find((name) => name === "lost" || name === "stale");
+    return problem && attempt.outcome === "ok" ? `served, but ${problem}` : describeResult(attempt);
   };
   const table = renderHtmlTable({
     rows: rows.sort((one, other) => one.invoked - other.invoked),

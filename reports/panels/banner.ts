@@ -40,12 +40,12 @@ export function renderOutcomeHeadline(
   note: Markup | string = describeVerdict(result),
 ): Markup {
   const { verdict } = result;
-  const { label, tone, cause: harmCause, detail, caseLabel } = describeOutcome(result);
+  const { label, tone, cause: problemCause, detail, caseLabel } = describeOutcome(result);
   const capacity = verdict === "holds" ? findHeadlineAnswer(result) : undefined;
   const explanation = capacity ? getExplanation(capacity) : result.explanation;
   const finding = [
     renderOutcomeBadge(tone, label),
-    harmCause !== undefined && markup` <span class="soft">(${harmCause})</span>`,
+    problemCause !== undefined && markup` <span class="soft">(${problemCause})</span>`,
     detail !== undefined && markup` <b class="also">${detail}</b>`,
     caseLabel !== undefined && markup` <span class="soft">in the case “${caseLabel}”</span>`,
   ];

@@ -19,7 +19,7 @@ import {
   describeUnsent,
   sumFailures,
 } from "../../../properties/outcome/fact-text.ts";
-import { formatHarm } from "../../../properties/outcome/findings.ts";
+import { formatProblem } from "../../../properties/outcome/findings.ts";
 import {
   describeAssumedSettings,
   findAssumedDelay,
@@ -151,11 +151,11 @@ function describeFailures({ requests }: CaseFacts): string | undefined {
     : undefined;
 }
 
-/** Notes are printed in this order. A harm is a loss, a wrong result or a stale read. */
+/** Notes are printed in this order. A problem is a loss, a wrong result or a stale read. */
 const noteRanks = {
-  severeHarm: 0,
+  severeProblem: 0,
   explainedOutage: 1,
-  mildHarm: 2,
+  mildProblem: 2,
   outage: 3,
   failures: 4,
   failovers: 5,
@@ -186,7 +186,7 @@ export function listCaseNotes(result: RunResult): readonly string[] {
       if (!notes.has(text)) notes.set(text, { tone, rank, labels: [] });
       notes.get(text)!.labels.push(getCaseLabel(result, each));
     };
-    const { harms, outcome } = examineCase(each);
+    const { problems, outcome } = examineCase(each);
     const facts = getCaseFacts(each);
     // Without retries, the column of throttled attempts already gives the share of requests.
     const isThrottlingShown =
@@ -198,15 +198,15 @@ export function listCaseNotes(result: RunResult): readonly string[] {
     if (isThrottlingShown && limits) add(`throttled (${limits})`, "degraded", noteRanks.limit);
     // An outcome that answers the scenario's question leaves out failed requests.
     const addsFailures = each === leadCase && result.subject && !hasServedColumn;
-    const shown = harms
+    const shown = problems
       .filter(({ failure }) => !isThrottlingShown || failure !== "throttled")
       .filter(({ tone, cause, failure }) => tone === "bad" || cause || (addsFailures && failure))
       .slice(0, 2);
     if (shown.length > 0)
       add(
-        shown.map(formatHarm).join(", "),
+        shown.map(formatProblem).join(", "),
         outcome.tone,
-        outcome.tone === "bad" ? noteRanks.severeHarm : noteRanks.mildHarm,
+        outcome.tone === "bad" ? noteRanks.severeProblem : noteRanks.mildProblem,
       );
     for (const [kind, subject] of lagSubjects) {
       const settings = findAssumedDelay(facts, kind);

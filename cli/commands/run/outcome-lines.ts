@@ -6,7 +6,7 @@ import {
   describeOutcome,
   findHeadlineAnswer,
   formatHeadline,
-  listTableHarms,
+  listTableProblems,
   type OutcomeTone,
   toneColors,
   toneSymbols,
@@ -25,7 +25,7 @@ export const paintOutcome = (tone: OutcomeTone, text: string, paint: Paint): str
 export function renderOutcomeLine(result: RunResult, paint: Paint): string {
   const outcome = describeOutcome(result);
   const isCapacityOnly = findHeadlineAnswer(result) !== undefined && result.verdict === "holds";
-  if (isCapacityOnly && listTableHarms(examineCase(result.cases[0]!)).length === 0) return "";
+  if (isCapacityOnly && listTableProblems(examineCase(result.cases[0]!)).length === 0) return "";
   return `outcome: ${paint.bold(paintOutcome(outcome.tone, formatHeadline(outcome), paint))}\n`;
 }
 

@@ -98,8 +98,10 @@ export function buildOutcomeRows(view: CaseView, height: number, side?: NetworkS
     const served = partitioned?.sent
       ? `${shareText(partitioned.served / partitioned.sent)} served while partitioned`
       : `${shareText(1 - count(failed | throttled) / own.length)} of ${countText(own.length)} served`;
-    const harms = (["slow", "lost", "stale"] as const).flatMap((harm) =>
-      count(requestFlags[harm]) > 0 ? `${countText(count(requestFlags[harm]))} ${harm}` : [],
+    const problems = (["slow", "lost", "stale"] as const).flatMap((problem) =>
+      count(requestFlags[problem]) > 0
+        ? `${countText(count(requestFlags[problem]))} ${problem}`
+        : [],
     );
     const name = access === "write" ? "Writes" : "Reads";
     return {
@@ -107,7 +109,7 @@ export function buildOutcomeRows(view: CaseView, height: number, side?: NetworkS
       access,
       height,
       label: side ? `${describeSide(side, view.recording)}: ${access}s` : name,
-      note: harms.length > 0 ? `${served}, ${harms.join(", ")} in the run` : served,
+      note: problems.length > 0 ? `${served}, ${problems.join(", ")} in the run` : served,
       brackets: buildOutageBrackets(view, access, side),
       ...(side && { clients: side.clients }),
     };

@@ -33,6 +33,8 @@ export interface ScheduleOptions {
    * Multiplies the fault rate, from 0.01 to 100. The default of 1 gives a fault every 2.5 to 10 s.
    */
   readonly intensity?: number;
+  /** Keeps an empty schedule, so that the mean number of faults is proportional to `intensity`. */
+  readonly isRate?: boolean;
   /** The fault kinds to draw. Defaults to all. */
   readonly kinds?: readonly RandomFaultKind[];
   /**
@@ -55,7 +57,7 @@ export interface ScheduleOptions {
   readonly traffic?: MessageFaultOptions;
 }
 
-/** A schedule without an effective fault is drawn again, each time at a higher intensity. */
+/** A bug search draws a schedule without an effective fault again, each time at a higher intensity. */
 const redraw = { maxAttempts: 30, growth: 1.5, maxIntensity: 10 };
 
 /**
@@ -102,14 +104,14 @@ export function drawSchedule(options: ScheduleOptions): FaultSpec[] {
       ? drawMessageFaults(context, traffic)
       : dense
         ? drawDenseFaults(context)
-        : drawCandidates(context, scale);
+        : drawCandidates(context, scale, options.isRate);
     const schedule = selectSafeFaults(
       destructive ? drawnFaults : drawnFaults.map(withHonestFlushes),
       targets,
       rules,
     );
     const effective = filterEffectiveFaults([...planned, ...schedule], machines);
-    if (effective.some((spec) => schedule.includes(spec))) return schedule;
+    if (options.isRate || effective.some((spec) => schedule.includes(spec))) return schedule;
     intensity = Math.max(intensity, Math.min(redraw.growth * intensity, redraw.maxIntensity));
   }
   return [];
@@ -157,8 +159,10 @@ export const withHonestFlushes = (spec: FaultSpec): FaultSpec =>
 function drawCandidates(
   { random, targets, timing, kinds, skewableMachines, intensity, end }: FaultContext,
   scale: TimeScale,
+  isRate = false,
 ): readonly FaultSpec[] {
-  const enabledKinds = kinds.filter(() => oneIn(random, 2));
+  const halfOfKinds = kinds.filter(() => oneIn(random, 2));
+  const enabledKinds = isRate && halfOfKinds.length === 0 ? kinds : halfOfKinds;
   const meanGap = (drawDuration(random, meanFaultGap) * scale.gaps) / intensity;
 
   const drawnFaults: FaultSpec[] = [];

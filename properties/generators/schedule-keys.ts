@@ -7,6 +7,7 @@ export const scheduleKeys: OptionKeys<
   Omit<ScheduleOptions, "random" | "machines" | "zones" | "duration" | "planned" | "traffic">
 > = {
   intensity: true,
+  isRate: false,
   kinds: true,
   tail: true,
   destructive: true,

@@ -13,6 +13,7 @@ import type { Verdict } from "../../properties/property.ts";
 import type { PropertyResult, RunResult } from "../../properties/result.ts";
 import { worstVerdict } from "./runner/evaluate/case-verdict.ts";
 import { staysWithinEventBudget } from "./runner/evaluate/early-stop.ts";
+import { isFaultGuard } from "./runner/evaluate/fault-effects.ts";
 
 export interface CaseCheck {
   readonly case: string;
@@ -25,6 +26,8 @@ type ScenarioCheck = CaseCheck & { readonly scenario: string };
 /** The parts of one seed's result that the verdict depends on. */
 export interface SeedOutcome {
   readonly scenario: string;
+  /** The values of a study that the run had. */
+  readonly variant?: { readonly index: number } | undefined;
   readonly verdict: Verdict;
   /** The checks that must hold and reached no verdict. */
   readonly unknown: readonly CaseCheck[];
@@ -86,6 +89,8 @@ export class SearchTotals {
   private readonly verdicts = { holds: 0, broken: 0, unknown: 0 };
   private readonly byScenario = new Map<string, { runs: number; blocked: number; empty: number }>();
   private readonly skippedAuditChecks = new Set<string>();
+  /** For each scenario and variant, why no run has met its faults yet, or undefined once one has. */
+  private readonly missingFaults = new Map<string, string | undefined>();
   private overBudget = 0;
   /** The expected failures that did not occur on at least one seed, by check. */
   private readonly expectedFailuresMissed = new Map<string, ScenarioCheck>();
@@ -98,6 +103,10 @@ export class SearchTotals {
     if (evidence !== undefined) this.evidence.add(evidence);
     for (const { name, needsAudit } of evidence?.skipped ?? [])
       if (needsAudit) this.skippedAuditChecks.add(name);
+    const point = JSON.stringify([scenario, outcome.variant?.index]);
+    const reason = evidence?.skipped.find(isFaultGuard)?.reason;
+    if (reason === undefined || !this.missingFaults.has(point))
+      this.missingFaults.set(point, reason);
     const counts = this.byScenario.get(scenario) ?? { runs: 0, blocked: 0, empty: 0 };
     counts.runs += 1;
     if (evidence !== undefined && hasOnlyFailedWrites(evidence)) counts.empty += 1;
@@ -123,8 +132,13 @@ export class SearchTotals {
     const details = { evidence, blocked, overBudget, undecided, idle, emptyReason: undefined };
     if (broken > 0) return { ...details, verdict: "broken" };
     if (holds === 0 || undecided > 0 || idle.length > 0) return { ...details, verdict: "unknown" };
+    const [missing] = [...this.missingFaults.values()]
+      .filter((reason) => reason !== undefined)
+      .sort((one, other) => (one < other ? -1 : 1));
     const emptyReason =
-      explainEmptySearch(evidence, [...this.skippedAuditChecks]) ?? this.explainFailedWrites();
+      (missing && `no seed tested the faults: ${missing}.`) ??
+      explainEmptySearch(evidence, [...this.skippedAuditChecks]) ??
+      this.explainFailedWrites();
     return { ...details, emptyReason, verdict: emptyReason === undefined ? "holds" : "unknown" };
   }
 

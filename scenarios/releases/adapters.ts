@@ -79,6 +79,9 @@ const release040: ReleaseAdapter = {
   ...current,
   adaptScenario: (scenario) => ({
     ...withEarlierSettings(scenario, { preVoteAsksSuccessor: "off", leavesLongSyncCycles: "off" }),
+    // Each case drew its own random faults, and drew again until it had one.
+    faultPeers: [],
+    ...(scenario.swarm && { swarm: { ...scenario.swarm, isRate: false } }),
     keepsIndexReadLevels: true,
     keepsLateSteps: true,
   }),

@@ -17,7 +17,8 @@ const activeCrashFaults = trackActiveFaults<CrashDiskFault>();
  */
 export const createCrashDiskHandlers = (
   spec: CrashDiskFault,
-): Required<Pick<Fault, "begin" | "end">> => ({
+): Required<Pick<Fault, "affects" | "begin" | "end">> => ({
+  affects: "unflushed-writes",
   begin: (world) => applyCrashBehavior(world, spec.machine, activeCrashFaults.begin(world, spec)),
   end: (world) => applyCrashBehavior(world, spec.machine, activeCrashFaults.end(world, spec)),
 });

@@ -21,6 +21,7 @@ export const crash = (options: Omit<Crash, "kind">): Crash => parseFaultSpec(cra
 
 export const crashFault = (spec: Crash): Fault => ({
   ...targetMachine(spec),
+  affects: "power",
   begin: (world) => world.crash(spec.machine),
   end: (world) => world.restart(spec.machine),
 });

@@ -21,6 +21,7 @@ export const kill = (options: Omit<Kill, "kind">): Kill => parseFaultSpec(killKi
 
 export const killFault = (spec: Kill): Fault => ({
   ...targetMachine(spec),
+  affects: "processes",
   begin: (world) => world.kill(spec.machine),
   end: (world) => world.endKill(spec.machine),
 });

@@ -21,6 +21,7 @@ export const pause = (options: Omit<Pause, "kind">): Pause => parseFaultSpec(pau
 
 export const pauseFault = (spec: Pause): Fault => ({
   ...targetMachine(spec),
+  affects: "pause",
   begin: (world) => world.pause(spec.machine),
   end: (world) => world.resume(spec.machine),
 });

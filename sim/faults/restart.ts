@@ -23,6 +23,7 @@ export const restart = (
 
 export const restartFault = (spec: Restart): Fault => ({
   ...targetMachine(spec),
+  affects: "processes",
   begin: (world) => world.shutDown(spec.machine),
   end: (world) => world.startUp(spec.machine),
 });

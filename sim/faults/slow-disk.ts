@@ -27,6 +27,7 @@ const slowDisks = trackActiveFaults<SlowDisk>();
 
 export const slowDiskFault = (spec: SlowDisk): Fault => ({
   ...targetMachine(spec),
+  affects: "disk-operations",
   begin: (world) => world.slowDisk(spec.machine, multiplyFactors(slowDisks.begin(world, spec))),
   end: (world) => world.slowDisk(spec.machine, multiplyFactors(slowDisks.end(world, spec))),
 });

@@ -21,6 +21,7 @@ export const stepDown = (options: Omit<StepDown, "kind">): StepDown =>
 
 const stepDownFault = (spec: StepDown): Fault => ({
   ...targetMachine({ ...spec, until: spec.from }),
+  affects: "leaders",
   begin: (world) => world.stepDown(spec.machine),
 });
 

@@ -27,6 +27,7 @@ export const zoneOutageFault = (spec: ZoneOutage): Fault => ({
   ...toSimTimes(spec),
   machines: [],
   zones: [spec.zone],
+  affects: "power",
   begin(world) {
     for (const machine of world.machinesIn(spec.zone)) world.crash(machine);
   },

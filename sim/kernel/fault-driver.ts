@@ -1,4 +1,6 @@
 import type { Fault } from "./fault.ts";
+import { createEffectMeter, type EffectMeter } from "./fault-effects.ts";
+import type { Machine } from "./hardware/machine.ts";
 import type { MachineFaults } from "./hardware/machine-faults.ts";
 import type { Network } from "./hardware/network.ts";
 import { eventKinds } from "./pending-events.ts";
@@ -18,6 +20,9 @@ interface ScheduledFault {
   begins: number | undefined;
   ends: number | undefined;
   inForce: boolean;
+  /** The number of messages, machines, disk operations, writes or leaders that it has affected. */
+  affected: number;
+  meters?: readonly EffectMeter[];
   /** The event count when the fault last yielded. */
   yieldedAt?: number;
 }
@@ -27,21 +32,26 @@ export class FaultDriver {
   private readonly network: Network;
   private readonly machineFaults: MachineFaults;
   private readonly faults: ScheduledFault[] = [];
-  private readonly replace: SimulationOptions["replaceFault"];
-  private readonly labelsEachFault: boolean;
+  private readonly machines: readonly Machine[];
+  private readonly options: Pick<
+    SimulationOptions,
+    "replaceFault" | "labelsEachFault" | "isLeader"
+  >;
+  private meteredAt = 0;
 
   constructor(
     run: Run,
     network: Network,
     machineFaults: MachineFaults,
-    options: Pick<SimulationOptions, "faults" | "replaceFault" | "labelsEachFault">,
+    machines: readonly Machine[],
+    { faults, replaceFault, labelsEachFault, isLeader }: SimulationOptions,
   ) {
     this.run = run;
     this.network = network;
     this.machineFaults = machineFaults;
-    this.replace = options.replaceFault;
-    this.labelsEachFault = options.labelsEachFault === true;
-    for (const fault of options.faults) this.add(fault);
+    this.machines = machines;
+    this.options = { ...(replaceFault && { replaceFault }), labelsEachFault, isLeader };
+    for (const fault of faults) this.add(fault);
   }
 
   /** Schedules a fault. It starts immediately if its start time has passed. */
@@ -53,13 +63,14 @@ export class FaultDriver {
     const text = `${fault.name} ${fault.about}`;
     this.faults.push({
       fault,
-      label: this.labelsEachFault ? recorder.labels.add(text) : recorder.labels.of(text),
+      label: this.options.labelsEachFault ? recorder.labels.add(text) : recorder.labels.of(text),
       random: draws?.faultStream(position, stream) ?? stream,
       begins: pending.add(Math.max(now, fault.from), eventKinds.faultBegins, index, noCause),
       ends: Number.isFinite(fault.until)
         ? pending.add(Math.max(now, fault.until), eventKinds.faultEnds, index, noCause)
         : undefined,
       inForce: false,
+      affected: 0,
     });
   }
 
@@ -85,8 +96,9 @@ export class FaultDriver {
   }
 
   begin(index: number): void {
+    if (this.run.now > this.meteredAt) this.readMeters();
     const scheduled = this.faults[index]!;
-    const replacement = this.replace?.(index);
+    const replacement = this.options.replaceFault?.(index);
     if (replacement !== undefined) {
       scheduled.fault = replacement;
       this.run.recorder.labels.names[scheduled.label] = this.describe(index);
@@ -97,10 +109,19 @@ export class FaultDriver {
     this.run.begin(traceCodes["fault begins"], noIndex, noIndex, label, noCause);
     this.run.observers.fault(fault, "begin", this.run.now);
     this.chooseFilters();
+    const { affects, machines, zones } = fault;
+    if (affects !== undefined) {
+      scheduled.meters = this.machines
+        .filter(({ name, zone }) => machines.includes(name) || zones.includes(zone))
+        .map((machine) => createEffectMeter(affects, machine, this.options.isLeader));
+    } else if (fault.begin && !fault.filter && !fault.judge) scheduled.affected = 1;
     fault.begin?.(this.machineFaults);
+    this.readMeters();
   }
 
   end(index: number): void {
+    // A fault that outlasts another by no time has not kept their machine down.
+    if (this.run.now > this.meteredAt) this.readMeters();
     const scheduled = this.faults[index]!;
     const { fault, label } = scheduled;
     scheduled.ends = undefined;
@@ -127,6 +148,21 @@ export class FaultDriver {
     this.machineFaults.heal();
     const { connections, links } = this.network;
     if (connections !== undefined) for (const link of links) connections.retransmitNow(link);
+  }
+
+  /** Returns the number of things that each fault has affected so far. */
+  countEffects(): readonly number[] {
+    if (this.run.now > this.meteredAt) this.readMeters();
+    return this.faults.map(({ affected }) => affected);
+  }
+
+  private readMeters(): void {
+    this.meteredAt = this.run.now;
+    for (const scheduled of this.faults) {
+      if (!scheduled.inForce || scheduled.meters === undefined) continue;
+      const reading = scheduled.meters.reduce((sum, read) => sum + read(), 0);
+      scheduled.affected = Math.max(scheduled.affected, reading);
+    }
   }
 
   /** Returns the name and target of the fault at `index`. */

@@ -68,6 +68,15 @@ export interface FaultActions {
   driftClock(machine: string, partsPerMillion: number): void;
 }
 
+/** What a fault affects on each of its machines, including those of its zones. */
+export type MachineEffect =
+  | "power"
+  | "processes"
+  | "pause"
+  | "disk-operations"
+  | "unflushed-writes"
+  | "leaders";
+
 export interface Fault {
   /** The fault type, which matches its file name, such as "zone-outage". */
   readonly name: string;
@@ -83,6 +92,8 @@ export interface Fault {
   readonly zones: readonly string[];
   /** The number of the fault's random stream. Defaults to its index in the simulation's faults. */
   readonly position?: number;
+  /** What the run counts. By default, the messages that `filter` changes, or else 1 for `begin`. */
+  readonly affects?: MachineEffect;
   begin?(world: FaultActions): void;
   end?(world: FaultActions): void;
   /**

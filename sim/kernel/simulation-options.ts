@@ -24,6 +24,8 @@ export interface SimulationOptions {
   readonly replaceFault?: (index: number) => Fault | undefined;
   /** Equal faults do not share a trace label, so the fingerprint is the same with `replaceFault`. */
   readonly labelsEachFault?: boolean | undefined;
+  /** Tells which roles a step-down affects. By default, all do. */
+  readonly isLeader?: ((role: AnyRole, state: unknown) => boolean) | undefined;
   /**
    * Called after each handler, before its effects are applied. The faults that it returns are added
    * to the run. One that begins now must not stop or pause a machine, and applies to these effects.

@@ -62,6 +62,8 @@ export interface Simulation {
   addFault(fault: Fault): void;
   /** Ends all active faults, cancels future ones, and restarts or resumes every machine. */
   endFaults(): void;
+  /** Returns the number of things that each fault has affected so far (see `Fault.affects`). */
+  countFaultEffects(): readonly number[];
   /** Frees the state and disk of every role. Call it only when they are no longer needed. */
   forgetStates(): void;
 }
@@ -99,14 +101,14 @@ function assemble(options: SimulationOptions, run: Run, registry: RoleRegistry):
     starter.machine(machine, cause);
     run.current = cause;
   });
-  const faults = new FaultDriver(run, network, machineFaults, options);
+  const machines = [...registry.machines.values()];
+  const faults = new FaultDriver(run, network, machineFaults, machines, options);
   const { triggerFaults } = options;
   dispatcher.beforeEffects =
     triggerFaults &&
     ((role, step) => {
       for (const fault of triggerFaults(role, step)) faults.addDuringStep(fault);
     });
-  const machines = [...registry.machines.values()];
   for (const index of machines.keys()) run.pending.add(0, eventKinds.start, index, noCause);
   const engine = new Engine({
     run,
@@ -121,7 +123,7 @@ function assemble(options: SimulationOptions, run: Run, registry: RoleRegistry):
     maxEvents: options.maxEvents ?? Number.POSITIVE_INFINITY,
     eventBudget: options.eventBudget ?? Number.POSITIVE_INFINITY,
   });
-  return createFacade(engine, run, world, registry, { checker, network });
+  return createFacade(engine, run, world, registry, { checker, network, faults });
 }
 
 function createFacade(
@@ -129,7 +131,7 @@ function createFacade(
   run: Run,
   world: World,
   registry: RoleRegistry,
-  { checker, network }: { readonly checker: Checker; readonly network: Network },
+  { checker, network, faults }: { checker: Checker; network: Network; faults: FaultDriver },
 ): Simulation {
   const fingerprints = createRunFingerprints(run, registry);
   return {
@@ -144,6 +146,7 @@ function createFacade(
     step: () => engine.step(),
     addFault: (fault) => engine.addFault(fault),
     endFaults: () => engine.endFaults(),
+    countFaultEffects: () => faults.countEffects(),
     world,
     trace: run.recorder.trace,
     get now() {

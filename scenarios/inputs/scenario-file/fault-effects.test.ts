@@ -68,7 +68,7 @@ test("an entry that affects only some systems or targets gets a note", async (t)
 test("a fault on a kind of message that its links do not carry gets a warning", async (t) => {
   const entry = "at: 1s, clog: [clients-a, routers], message: append, for: 1s";
   const { warnings } = runFirst((await parse([entry], "dynamodb", "duration: 3s")).scenario);
-  t.regex(String(warnings), /had no effect, because no such message was sent: "append" messages/);
+  t.regex(String(warnings), /had no effect on dynamodb, because it changed no "append" message/);
 });
 
 test("a restart ends a crash that has no end", async (t) => {

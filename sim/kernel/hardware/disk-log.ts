@@ -26,6 +26,8 @@ export class DiskLog {
    * The completion time of the latest write. Later writes of this role cannot complete before it.
    */
   lastDone = 0;
+  /** The number of writes that were not durable when a crash happened. */
+  interruptedWrites = 0;
   /** The record that the last crash left partially written, if any. */
   private torn: unknown;
   private readonly writing = new Fifo<PendingWrite>();
@@ -60,6 +62,7 @@ export class DiskLog {
    */
   crash(keep: UnflushedWritePolicy, random: RandomStream): void {
     const interrupted = this.writing.toArray();
+    this.interruptedWrites += interrupted.length + this.falselyAcknowledged.length;
     this.writing.clear();
     this.lastDone = 0;
     if (this.falselyAcknowledged.length > 0) {

@@ -10,6 +10,7 @@ const zeroLatency: Sampler = () => 0 as Duration;
 export class Disk {
   /** The latency multiplier; 1 is normal speed. */
   slowness = 1;
+  slowedOperations = 0;
   /** If true, the disk acknowledges flushes without making the data durable. */
   lying = false;
   /** What a crash does to unflushed records. */
@@ -55,6 +56,8 @@ export class Disk {
   }
 
   private applySlowdown(time: number): number {
-    return this.slowness === 1 ? time : Math.round(time * this.slowness);
+    if (this.slowness === 1 || time === 0) return time;
+    this.slowedOperations++;
+    return Math.round(time * this.slowness);
   }
 }

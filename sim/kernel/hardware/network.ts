@@ -56,6 +56,8 @@ export class LinkDelays {
 export interface FilteringFault {
   readonly fault: Fault;
   readonly random: RandomStream;
+  /** The number of messages that the fault has dropped, delayed or duplicated. */
+  affected: number;
 }
 
 export class Network implements Wire {
@@ -233,9 +235,21 @@ export class Network implements Wire {
     verdict.acrossRestarts = false;
     const sender = from.machine.endpoint;
     const receiver = to.machine.endpoint;
-    for (const { fault, random } of this.filters) {
+    for (const scheduled of this.filters) {
+      const { fault, random } = scheduled;
+      const { delay, copies } = verdict;
+      const wasDropped: boolean = verdict.drop;
+      const wasReset: boolean = verdict.reset === true;
+      // A fault is credited with a message even if an earlier one has dropped it too.
+      verdict.drop = verdict.reset = false;
       if (fault.filter) fault.filter(sender, receiver, verdict, random, this.run.now, message);
       else fault.judge?.(sender, receiver, verdict, random, this.run.now);
+      // A connection discards duplicates.
+      const isCopied = verdict.copies > copies && this.connections === undefined;
+      const isChanged = verdict.drop || verdict.reset || verdict.delay > delay || isCopied;
+      if (isChanged && to.machine.hasPower) scheduled.affected++;
+      verdict.drop ||= wasDropped;
+      verdict.reset ||= wasReset;
     }
     return verdict;
   }

@@ -24,11 +24,11 @@ import type { Case } from "../../scenario.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import { describeClientSettings } from "../prepare/client-settings.ts";
 import { listNetworkWarnings } from "../prepare/network-spec.ts";
-import { describeUnusedPartitions } from "../prepare/unused-partitions.ts";
 import type { CaseObservers } from "../simulate/case-observers.ts";
 import type { GuaranteeWatch } from "../simulate/guarantee-watch.ts";
 import { measureAvailability } from "./availability-metrics.ts";
 import { type CaseVerdict, runFinalChecks } from "./case-verdict.ts";
+import { listFaultEffects, listFaultWarnings } from "./fault-effects.ts";
 import { createOutageScopes, listNetworkSides } from "./outage-scopes.ts";
 import { countMissedEntries } from "./required-expectations.ts";
 import { summarizeCase } from "./result-summary.ts";
@@ -181,14 +181,8 @@ export function buildCaseResult(
   const evidence = collectEvidence(assembled, history, simulation.now, allSkipped);
   const staleReads = summarizeStaleness(staleness.reads, staleCause, history.scopes?.rolledBack);
   const missedFaults = countMissedEntries(scenarioCase, assembled);
-  const unused = describeUnusedPartitions(
-    assembled,
-    Math.min(simulation.now, assembled.phases.loadEnds),
-  );
-  const isUserTimeline =
-    scenarioCase.expect.some((each) => each.isRequired) && assembled.randomFaults === undefined;
-  const discarded = schedule.filter(({ kind }) => kind === "duplication" && network.connections);
-  const ineffectiveFaults = unused.length + (isUserTimeline ? discarded.length : 0);
+  const faultEffects = listFaultEffects(assembled, simulation);
+  const ineffectiveFaults = faultEffects.filter(({ affected }) => affected === 0).length;
   const overwrites = measures.lostUpdates && countOverwrites(history, staleness.reads.stale);
   const { lost } = assessDurability(history);
   const facts: CaseFacts = {
@@ -200,10 +194,15 @@ export function buildCaseResult(
     ...(staleness.queries.length > 0 && { queries: staleness.queries }),
     ...(missedFaults > 0 && { missedFaults }),
     ...(ineffectiveFaults > 0 && { ineffectiveFaults }),
+    ...(faultEffects.length > 0 && { faultEffects }),
     ...observers.topology.facts(),
   };
-  const networkWarnings = listNetworkWarnings(network, schedule);
-  const warnings = [...(system.warnings ?? []), ...faultWarnings, ...networkWarnings, ...unused];
+  const warnings = [
+    ...(system.warnings ?? []),
+    ...faultWarnings,
+    ...listNetworkWarnings(network, schedule),
+    ...listFaultWarnings(assembled, faultEffects),
+  ];
   const result = {
     name,
     system: system.name,

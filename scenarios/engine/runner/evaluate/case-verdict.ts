@@ -153,30 +153,37 @@ function servedWorkload({ history: { operations }, randomFaults = 0 }: CaseEvide
   return operations.some((each) => isRelevant(each) && isServed(each));
 }
 
+export const createGuardResult = (name: string, statement: string, reason: string) =>
+  toPropertyResult(
+    { name, kind: "sometimes", statement, source: "guard against a run that tests nothing" },
+    { verdict: "unknown", checked: 0, reason },
+    "holds",
+    undefined,
+  );
+
 /** Returns "unknown" results for a run that would otherwise pass without testing anything. */
 function listMissingEvidence(
   rows: readonly PropertyResult[],
   { randomFaults }: CaseEvidence,
 ): PropertyResult[] {
-  const missing = (name: string, statement: string, reason: string): PropertyResult =>
-    toPropertyResult(
-      { name, kind: "sometimes", statement, source: "guard against a run that tests nothing" },
-      { verdict: "unknown", checked: 0, reason },
-      "holds",
-      undefined,
-    );
   const results: PropertyResult[] = [];
   if (randomFaults === 0) {
     const reason =
-      "no random fault fits this run; use a longer workload or allow more kinds of fault";
+      "no random fault was drawn; use a longer workload, a higher intensity or more kinds of fault";
     results.push(
-      missing("faults-injected", "A run with random faults injects at least one.", reason),
+      createGuardResult(
+        "faults-injected",
+        "A run with random faults injects at least one.",
+        reason,
+      ),
     );
   }
   if (rows.every(({ name }) => name === messagesConserved.name)) {
     const reason =
       "no check of the system had anything to examine; see the checks left out, or add one to `expect`";
-    results.push(missing("system-checked", "At least one check examines the system.", reason));
+    results.push(
+      createGuardResult("system-checked", "At least one check examines the system.", reason),
+    );
   }
   return results;
 }

@@ -15,6 +15,7 @@ import {
 } from "../../../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import type { Fault } from "../../../../sim/kernel/fault.ts";
+import type { SimulationOptions } from "../../../../sim/kernel/simulation-options.ts";
 import type { Deployment, System } from "../../../../sim/kernel/system.ts";
 import type { NetworkSpec, Placement } from "../../../../sim/kernel/topology.ts";
 import { suggestNearest } from "../../../../sim/parts/text/nearest.ts";
@@ -45,8 +46,8 @@ import { type LateTargets, planLateTargets } from "./late-targets.ts";
 import { buildNetworkSpec } from "./network-spec.ts";
 import { type Phases, planPhases } from "./phases.ts";
 import { addRandomFaults, hasRandomFaults, listRandomFaultWarnings } from "./random-faults.ts";
+import type { FaultPeer } from "./shared-faults.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
-import { watchPartition } from "./unused-partitions.ts";
 import { validateWorkloadSupport } from "./workload-support.ts";
 
 /** @throws RangeError if an expectation has no check, or has a check of an unknown kind */
@@ -97,9 +98,12 @@ export interface Assembled {
   readonly steps?: readonly TimelineEntry[];
   /** How many faults of the schedule were drawn at random. Absent if none were requested. */
   readonly randomFaults?: number;
+  /** How many of the scenario's faults are reported if they affect nothing. */
+  readonly writtenFaults?: number;
   readonly faultWarnings?: readonly string[];
   readonly faults: readonly Fault[];
   readonly labelsEachFault?: boolean;
+  readonly isLeader?: SimulationOptions["isLeader"];
   /** Present if the schedule names roles until the run has resolved them. */
   readonly lateTargets?: LateTargets;
   readonly phases: Phases;
@@ -112,6 +116,8 @@ export interface AssemblyOptions {
   readonly clientSettings: ClientSettings;
   readonly workload: Workload | undefined;
   readonly roles?: RoleResolution | undefined;
+  /** The cases that are compared with this one, including itself. */
+  readonly peers?: readonly FaultPeer[];
 }
 
 /** @throws RangeError with a user-facing message if the workloads are incompatible */
@@ -167,8 +173,8 @@ export function assemble(
   const deployment = { ...servers, machines };
   // Unless the system reports its replicas, as no user's protocol does by default, only the final
   // reads can find a lost write.
-  const readsBackWrites =
-    scenario.readsBackWrites ?? getSystemChecks(system).readFinalState === undefined;
+  const { readFinalState, status } = getSystemChecks(system);
+  const readsBackWrites = scenario.readsBackWrites ?? readFinalState === undefined;
   const placements = [
     ...servers.placements,
     ...placeClients(clientGroups, servers, phases, driver, readsBackWrites, regionRouting, regions),
@@ -202,7 +208,8 @@ export function assemble(
     phases,
     eventBudget,
     labelsEachFault: options.roles !== "as-released",
-    ...planFaults(scenario, scenarioCase, faultContext, servers),
+    isLeader: status && ((role, state) => status(role, state)?.state === "serving"),
+    ...planFaults(scenario, scenarioCase, faultContext, servers, options.peers),
   };
 }
 
@@ -228,26 +235,28 @@ function planFaults(
   { faults: planned = scenario.faults, modified, expect }: Case,
   context: FaultContext,
   servers: Deployment,
+  peers: readonly FaultPeer[] = [],
 ) {
   const isRandom = hasRandomFaults(scenario);
-  // Random partitions often block nothing, so only those of a scenario file are reported.
-  const createFault = (spec: FaultSpec): Fault =>
-    (expect.some(({ isRequired }) => isRequired) || "message" in spec) && !isRandom
-      ? watchPartition(createRunFault(spec), spec)
-      : createRunFault(spec);
-  const late = !isRandom && planLateTargets(planned, context, createFault);
-  if (late) return late;
+  // The user did not write the faults of a shrunk scenario, a demonstration or a fuzzer's run.
+  const isGiven = isRandom || (scenario.isDemonstration && !modified?.faults);
+  const isWritten = !scenario.draws && (!isGiven || expect.some(({ isRequired }) => isRequired));
+  const writtenFaults = isWritten ? planned.length - (scenario.guidedFaults ?? 0) : 0;
+  const late = !isRandom && planLateTargets(planned, context);
+  if (late) return { ...late, writtenFaults };
   // If the user has modified the case, the random faults are drawn with knowledge of the planned
   // ones. A scenario that combines planned and random faults itself gets every fault that is drawn.
-  const options = { machines: servers.machines, avoidsPlanned: modified !== undefined && isRandom };
+  const avoidsPlanned = modified !== undefined && isRandom;
+  const options = { machines: servers.machines, avoidsPlanned, peers };
   const { origins, drawnCount } = addRandomFaults(scenario, planned, context, options);
   const enabled = selectEnabled([...origins].map(([spec, origin]) => ({ spec, origin })));
   return {
     schedule: enabled.map(({ spec }) => spec),
     origins: new Map(enabled.map(({ spec, origin }) => [spec, origin])),
     ...(isRandom && { randomFaults: drawnCount + (scenario.guidedFaults ?? 0) }),
+    writtenFaults,
     faultWarnings: listRandomFaultWarnings(scenario, servers),
-    faults: enabled.map(({ spec, position }) => ({ ...createFault(spec), position })),
+    faults: enabled.map(({ spec, position }) => ({ ...createRunFault(spec), position })),
   };
 }
 

@@ -15,6 +15,7 @@ import type { SimTime } from "../../../../sim/kernel/time.ts";
 import { FaultPlaces } from "./fault-places.ts";
 import {
   createPlaceholder,
+  createRunFault,
   type DerivedFault,
   endWithWorkload,
   type FaultContext,
@@ -40,11 +41,7 @@ export interface LateTargets {
 }
 
 /** Returns undefined if no fault names a role, or if one of them needs a probe. */
-export function planLateTargets(
-  planned: readonly FaultSpec[],
-  context: FaultContext,
-  createFault: (spec: FaultSpec) => Fault,
-) {
+export function planLateTargets(planned: readonly FaultSpec[], context: FaultContext) {
   if (context.roles !== "in-run") return undefined;
   const places = new FaultPlaces(context);
   const all = resolveFixedNames(planned, places, context);
@@ -57,7 +54,7 @@ export function planLateTargets(
   const origins = new Map(schedule.map((spec, index) => [spec, derived[index]!.origin]));
   const faults = schedule.map(
     (spec, index): Fault => ({
-      ...(pending.has(derived[index]!) ? createPlaceholder(spec) : createFault(spec)),
+      ...(pending.has(derived[index]!) ? createPlaceholder(spec) : createRunFault(spec)),
       position: derived[index]!.position,
     }),
   );
@@ -74,7 +71,7 @@ export function planLateTargets(
     for (const [position, each] of schedule.entries()) origins.set(each, entries[position]!);
     if (pending.size === 0) finder = undefined;
     return (faults[index] = {
-      ...createFault(schedule[index]),
+      ...createRunFault(schedule[index]),
       position: derived[index]!.position,
     });
   }

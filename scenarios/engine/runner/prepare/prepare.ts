@@ -8,11 +8,12 @@ import type { Workload } from "../../../../sim/client/workload/workload.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { applyTopologyChanges } from "../../overrides/topology-changes.ts";
-import { type Case, resolveScenario, type Scenario } from "../../scenario.ts";
+import { type Case, resolveScenario, type Scenario, withCaseSetup } from "../../scenario.ts";
 import { type Assembled, assemble } from "./assemble.ts";
 import { resolveClientSettings } from "./client-settings.ts";
 import type { RoleResolution } from "./fault-roles.ts";
 import { derivePeakSettings } from "./previous-peak.ts";
+import { describeFaultPeer } from "./shared-faults.ts";
 
 export interface PrepareOptions {
   readonly seed: number;
@@ -45,17 +46,24 @@ export function prepare(
     if (name.startsWith("client.")) clientChanges[name.slice("client.".length)] = text;
     else systemChanges[name] = text;
   }
-  return scenario.cases.map((chosen) => {
-    const system = applySettings(chosen.system, {
-      ...derivePeakSettings(scenario, chosen, workload),
-      ...selectChanges(chosen.system, scenario, systemChanges),
+  const { cases, faultPeers = cases } = scenario;
+  const configure = (each: Case): System =>
+    applySettings(each.system, {
+      ...derivePeakSettings(scenario, each, workload),
+      ...selectChanges(each.system, [...cases, ...faultPeers], systemChanges),
     });
+  const peers = (scenario.swarm && faultPeers.length > 1 ? faultPeers : []).map((each) => {
+    const planned = each.modified ? (each.faults ?? scenario.faults) : [];
+    return describeFaultPeer(configure(each), withCaseSetup(scenario, each).topology, planned);
+  });
+  return cases.map((chosen) => {
+    const system = configure(chosen);
     const clientSettings = resolveClientSettings(
       system,
       { client: mergeClientChanges(scenario.client, chosen.client) },
       clientChanges,
     );
-    const options = { seed, system, clientSettings, workload, roles };
+    const options = { seed, system, clientSettings, workload, roles, peers };
     const name = formatCaseName({ ...chosen, system });
     return { chosen, name, assembled: assemble(scenario, chosen, options) };
   });
@@ -67,7 +75,7 @@ export const formatCaseName = ({ system, name }: Case): string =>
 /** In a scenario with several databases, a setting applies to those that have it. */
 function selectChanges(
   system: System,
-  { cases }: Scenario,
+  cases: readonly Case[],
   changes: Readonly<Record<string, string>>,
 ): Readonly<Record<string, string>> {
   const has = ({ settings }: System, name: string): boolean =>

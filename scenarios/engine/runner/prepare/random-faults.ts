@@ -24,6 +24,7 @@ import { suggestNearest } from "../../../../sim/parts/text/nearest.ts";
 import type { Scenario } from "../../scenario.ts";
 import { type FaultContext, type FaultOrigin, resolveFaultTargets } from "./fault-roles.ts";
 import { probeMessageKinds } from "./message-kind-probe.ts";
+import { drawSharedFaults, type FaultPeer } from "./shared-faults.ts";
 import { findTriggeredFaults } from "./triggered-fault-probe.ts";
 
 const triggerModes = ["never", "also", "only"];
@@ -42,7 +43,10 @@ export function addRandomFaults(
   scenario: Scenario,
   planned: readonly FaultSpec[],
   context: FaultContext,
-  options: Pick<Deployment, "machines"> & { readonly avoidsPlanned: boolean },
+  options: Pick<Deployment, "machines"> & {
+    readonly avoidsPlanned: boolean;
+    readonly peers: readonly FaultPeer[];
+  },
 ): { readonly origins: ReadonlyMap<FaultSpec, FaultOrigin>; readonly drawnCount: number } {
   const { swarm, ...withoutSwarm } = scenario;
   const { triggered: requested = "never", messageFaults: form } = swarm ?? {};
@@ -51,11 +55,19 @@ export function addRandomFaults(
   const mode = context.roles === "initial" ? "never" : requested;
   if (form !== undefined) validateWord("messageFaults", form, messageFaultForms);
   const resolved = options.avoidsPlanned ? resolveFaultTargets(planned, context) : undefined;
-  const timed = drawRandomFaults(
-    mode === "only" ? withoutSwarm : scenario,
+  const { loadEnds, seed, zones, regions = {} } = context;
+  const deployed = { machines: options.machines, zones: [...zones], regions };
+  const { priorities: _, ...withoutPriorities } = scenario;
+  // Faults on kinds of message and at steps follow one protocol, so they cannot be shared.
+  const peers = swarm && !form && mode !== "only" ? options.peers : [];
+  const shared = drawSharedFaults(peers, deployed, { ...swarm, seed }, (input) =>
+    drawRandomFaults(withoutPriorities, input, loadEnds, seed, input),
+  );
+  const own = drawRandomFaults(
+    shared || mode === "only" ? withoutSwarm : scenario,
     options,
-    context.loadEnds,
-    context.seed,
+    loadEnds,
+    seed,
     {
       timing: getSystemTiming(context.system),
       ...(context.simulation.network.connections && { kinds: connectionFaultKinds }),
@@ -63,6 +75,7 @@ export function addRandomFaults(
       ...(form && mode !== "only" && observeTraffic(context, form)),
     },
   );
+  const timed = [...(shared ?? []), ...own];
   const origins =
     resolved === undefined
       ? resolveFaultTargets([...planned, ...timed], context)
@@ -111,10 +124,12 @@ function observeTraffic(
  */
 export function drawRandomFaults(
   { swarm, priorities, topology }: Pick<Scenario, "swarm" | "priorities" | "topology">,
-  { machines }: Pick<Deployment, "machines">,
+  { machines }: Pick<ScheduleOptions, "machines">,
   duration: Duration,
   seed: number,
-  context: Pick<ScheduleOptions, "timing" | "planned" | "kinds" | "traffic"> = {},
+  context: Partial<
+    Pick<ScheduleOptions, "zones" | "timing" | "planned" | "kinds" | "traffic">
+  > = {},
 ): readonly FaultSpec[] {
   const options = {
     machines,

@@ -3,12 +3,7 @@
 import type { SimulationOptions } from "../../../../sim/kernel/simulation-options.ts";
 import type { Deployment } from "../../../../sim/kernel/system.ts";
 
-type AssembledParts = Pick<
-  SimulationOptions,
-  "network" | "placements" | "faults" | "draws" | "labelsEachFault"
-> & {
-  readonly deployment: Deployment;
-};
+type SharedOption = "network" | "placements" | "faults" | "draws" | "labelsEachFault" | "isLeader";
 
 export const toSimulationOptions = ({
   deployment,
@@ -17,9 +12,10 @@ export const toSimulationOptions = ({
   faults,
   draws,
   labelsEachFault,
-}: AssembledParts): Pick<
+  isLeader,
+}: Pick<SimulationOptions, SharedOption> & { readonly deployment: Deployment }): Pick<
   SimulationOptions,
-  "machines" | "network" | "placements" | "faults" | "hostable" | "draws" | "labelsEachFault"
+  SharedOption | "machines" | "hostable"
 > => ({
   machines: deployment.machines,
   network,
@@ -27,5 +23,6 @@ export const toSimulationOptions = ({
   faults,
   draws,
   labelsEachFault,
+  isLeader,
   hostable: deployment.hostable ?? [],
 });

@@ -1,0 +1,147 @@
+/** Reports the scenario's own faults that affected nothing, so that no expectation passes untested. */
+
+import type { CaseFacts } from "../../../../properties/facts/case-facts.ts";
+import { getMetrics } from "../../../../properties/metrics/metric-aliases.ts";
+import type { CaseResult, RunResult } from "../../../../properties/result.ts";
+import { endOfWorkload } from "../../../../sim/faults/fault-interval.ts";
+import { isOpenCrash } from "../../../../sim/faults/heal.ts";
+import {
+  describeFault,
+  type FaultSpec,
+  getFaultEnd,
+  getFaultKind,
+} from "../../../../sim/faults/schedule.ts";
+import { listFaultTargets } from "../../../../sim/faults/unknown-targets.ts";
+import type { Simulation } from "../../../../sim/kernel/simulation.ts";
+import { groupBy } from "../../../../sim/parts/collections/group-by.ts";
+import type { Assembled } from "../prepare/assemble.ts";
+import type { FaultOrigin } from "../prepare/fault-roles.ts";
+import { createGuardResult, expectationVerdict, worstVerdict } from "./case-verdict.ts";
+import { summarizeCase } from "./result-summary.ts";
+
+type FaultEffects = NonNullable<CaseFacts["faultEffects"]>;
+
+/** Lists what each planned fault affected, unless the run ended before the fault did. */
+export function listFaultEffects(
+  { schedule, origins, writtenFaults = 0, phases: { loadEnds } }: Assembled,
+  simulation: Simulation,
+): FaultEffects {
+  const counts = simulation.countFaultEffects();
+  const finished = schedule.flatMap((spec, position) => {
+    const { index = Number.POSITIVE_INFINITY, written = spec } = origins?.get(spec) ?? {};
+    const hasEnded =
+      spec.from < loadEnds && Math.min(getFaultEnd(spec), loadEnds) <= simulation.now;
+    return index < writtenFaults && hasEnded ? { written, count: counts[position]! } : [];
+  });
+  // An entry with a list of machines or zones gives faults that differ only in their target.
+  const entries = groupBy(finished, ({ written }) =>
+    JSON.stringify({ ...written, machine: undefined, zone: undefined }),
+  );
+  return [...entries.values()].map((faults) => {
+    const { written } = faults[0]!;
+    const spec = getFaultEnd(written) === endOfWorkload ? { ...written, until: loadEnds } : written;
+    const affected = faults.reduce((sum, { count }) => sum + count, 0);
+    return {
+      fault: describeFault(spec),
+      affected,
+      ...(affected === 0 && { reason: explain(spec) }),
+    };
+  });
+}
+
+function explain(spec: FaultSpec): string {
+  if (spec.kind === "step-down") return "the machine was not a leader";
+  if (spec.kind === "slow-disk") return "the machine did not use a disk";
+  const message = "message" in spec ? `"${spec.message}" message` : "message";
+  return {
+    kill: "its target was already down",
+    pause: "its target was already paused or down",
+    cut: `no ${message} was sent across it`,
+    packet: `it changed no ${message}`,
+    disk: "the machine did not crash with an unflushed write",
+    clock: "this database does not use its clients' clocks",
+  }[getFaultKind(spec).family];
+}
+
+export function listFaultWarnings(
+  { system, origins = new Map<FaultSpec, FaultOrigin>() }: Assembled,
+  effects: FaultEffects,
+): readonly string[] {
+  const unused = effects.flatMap(({ fault, reason }) =>
+    reason ? `A fault had no effect on ${system.name}, because ${reason}: ${fault}.` : [],
+  );
+  // After `crash: leader`, the role usually belongs to another machine when `restart: leader` comes.
+  const otherRestarts = [...origins].flatMap(([restart, { written: role }]) => {
+    if (role.kind !== "restart") return [];
+    const [crash] =
+      [...origins].find(
+        ([spec, { written }]) =>
+          isOpenCrash(written) &&
+          written.machine === role.machine &&
+          spec.from < role.from &&
+          role.from < getFaultEnd(spec),
+      ) ?? [];
+    return crash
+      ? `The restart of ${role.machine} hit ${listFaultTargets(restart)}, and ${listFaultTargets(crash)} stayed down. To bring it back, write heal: ${role.machine}.`
+      : [];
+  });
+  return [...unused, ...otherRestarts];
+}
+
+/** Returns the check that stays unknown if one of a case's faults affected none of the cases. */
+export function checkFaultEffects(own: FaultEffects = [], all: FaultEffects = own) {
+  const unused = own.find(
+    ({ fault }) => !all.some((each) => each.fault === fault && each.affected),
+  );
+  const statement = "Every fault affects the run.";
+  return unused && createGuardResult("faults-take-effect", statement, describeUnusedFault(unused));
+}
+
+export const describeUnusedFault = ({ fault, reason }: FaultEffects[number]): string =>
+  `a fault had no effect, because ${reason}: ${fault}`;
+
+/** Makes the verdict of a case unknown if it would meet the user's expectations without a fault. */
+export function guardFaultEffects(cases: readonly CaseResult[]): void {
+  const all = cases.flatMap(({ facts }) => facts?.faultEffects ?? []);
+  for (const result of cases) {
+    const { facts, properties } = result;
+    const guard = checkFaultEffects(facts?.faultEffects, all);
+    if (
+      guard &&
+      properties.some(({ name, expectation }) => expectation && name !== "serves-requests")
+    )
+      replaceChecks(result, [...properties, guard]);
+  }
+}
+
+/** The checks that a run met its faults. */
+export const isFaultGuard = ({ name }: { readonly name: string }): boolean =>
+  name === "faults-injected" || name === "faults-take-effect";
+
+/**
+ * Among many seeds, a run that did not meet its faults is an ordinary sample. Its guards are only
+ * skipped, and `SearchTotals` requires some seed without them.
+ */
+export function skipFaultGuards<Result extends Pick<RunResult, "cases">>(run: Result): Result {
+  for (const result of run.cases) {
+    const { properties, evidence } = result;
+    const guards = properties.filter(isFaultGuard);
+    if (guards.length === 0 || evidence === undefined) continue;
+    const skipped = guards.map(({ name, reason }) => ({ name, cause: "nothing-to-check", reason }));
+    Object.assign(evidence, { skipped: [...evidence.skipped, ...skipped] });
+    replaceChecks(
+      result,
+      properties.filter((each) => !isFaultGuard(each)),
+    );
+    const verdict = worstVerdict(run.cases.map((each) => each.verdict));
+    Object.assign(run, { verdict, ...(verdict === "holds" && { sentence: result.sentence }) });
+  }
+  return run;
+}
+
+/** The result is changed in place, because a copy would lack its `metrics`. */
+function replaceChecks(result: CaseResult, properties: CaseResult["properties"]): void {
+  const checked = { properties, verdict: worstVerdict(properties.map(expectationVerdict)) };
+  const sentence = result.sentence && summarizeCase(checked, getMetrics(result), {}, result.facts);
+  Object.assign(result, checked, { sentence });
+}

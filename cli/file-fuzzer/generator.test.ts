@@ -1,15 +1,13 @@
 import test from "ava";
 import fc from "fast-check";
 import { operationSchemas } from "../../scenarios/inputs/scenario-file/schema/fault-schema.ts";
-import {
-  scenarioFileSchema,
-  topologySchema,
-} from "../../scenarios/inputs/scenario-file/schema/schema.ts";
+import { scenarioFileSchema } from "../../scenarios/inputs/scenario-file/schema/schema.ts";
 import {
   indexSchema,
   inlineTableSchema,
   tableActionSchemas,
 } from "../../scenarios/inputs/scenario-file/schema/table-schema.ts";
+import { topologySchema } from "../../scenarios/inputs/scenario-file/schema/topology-schema.ts";
 import { workloadSchema } from "../../scenarios/inputs/scenario-file/schema/workload-schema.ts";
 import { requestKinds } from "../../scenarios/inputs/workload/request-kinds.ts";
 import { allOptions } from "../../scenarios/inputs/workload/workload-flag-parser.ts";

@@ -6,14 +6,12 @@
 import { within } from "../../properties/checks/figures/figures.ts";
 import { omitUndefined } from "../../sim/parts/settings/omit-undefined.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
-import { fileEditors } from "../engine/study/edit-scenario.ts";
 import {
   type SystemFactories,
   type SystemModules,
   toSystemModules,
 } from "../inputs/scenario-file/deployment/systems.ts";
-import { formatNotes } from "../inputs/scenario-file/notes.ts";
-import { attachNotes, parseScenarioFile } from "../inputs/scenario-file/scenario-file.ts";
+import { makeEditable } from "../inputs/scenario-file/scenario-file.ts";
 import { openSource, readScenarioSource } from "../inputs/scenario-file/scenario-reader.ts";
 import { parseShare } from "../inputs/workload/quantities.ts";
 import { catalogScenario } from "./catalog-scenario.ts";
@@ -39,12 +37,9 @@ export function readCatalogFile(
   const document = { data, locate: (path: readonly unknown[]) => `${name}: ${path.join(".")}` };
   const opened = openSource({ text, document, options: { name }, isValid: true });
   const modules = opened.map(({ setup }) => toSystemModules(setup, factories, dynamodb));
-  const named = addCatalogEntry(readScenarioSource(opened, modules).scenario, catalog);
-  fileEditors.set(named, async (edits) => {
-    const { scenario, notes } = await parseScenarioFile(text, { name }, edits);
-    return addCatalogEntry(attachNotes(scenario, formatNotes(notes)), catalog);
-  });
-  return named;
+  const toNamed = (read: Scenario) => addCatalogEntry(read, catalog);
+  const named = toNamed(readScenarioSource(opened, modules).scenario);
+  return makeEditable(named, text, { name }, toNamed);
 }
 
 function addCatalogEntry(read: Scenario, { topic, claims = {}, metrics = [] }: CatalogEntry) {

@@ -3,7 +3,6 @@
 import type { ScheduleOptions } from "../../properties/generators/fault-schedule.ts";
 import type { MessageFaultForm } from "../../properties/generators/message-faults.ts";
 import type { SkippedCheck } from "../../properties/guarantee.ts";
-import type { Property } from "../../properties/property.ts";
 import type { Lead } from "../../properties/results/lead.ts";
 import type { AliasedClientSettings } from "../../sim/client/settings.ts";
 import type { RateStep } from "../../sim/client/workload/arrivals.ts";
@@ -16,6 +15,7 @@ import { omitUndefined } from "../../sim/parts/settings/omit-undefined.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
 import type { Topic } from "../catalog/topics.ts";
 import type { DeployedTable, DescribedTable } from "./described-table.ts";
+import type { Expectation } from "./expectation.ts";
 import {
   type AnswerSource,
   makeCallable,
@@ -26,20 +26,8 @@ import { removeInternalIds } from "./source-text.ts";
 import type { ScenarioOrigin } from "./study/variants.ts";
 import type { Topology } from "./topology.ts";
 
+export { breaks, type Expectation, holds, reached } from "./expectation.ts";
 export { placementModes, type Topology, type Transport, transports } from "./topology.ts";
-
-/**
- * The expected result of one check in one case. "holds" means that the check passes, and "broken"
- * that it fails.
- */
-export interface Expectation {
-  readonly property: Property;
-  readonly expected: "holds" | "broken";
-  /** For an expected failure, the reason that the check fails. */
-  readonly because: string | undefined;
-  /** Applies with any workload and faults, as every expectation of a scenario file does. */
-  readonly isRequired?: true;
-}
 
 /** The fields that a case may replace if its database is deployed differently from the others. */
 export type CaseSetup = Partial<
@@ -319,29 +307,3 @@ export function readScenario(value: Scenario): Scenario {
   const { randomFaults, ...fields } = given;
   return randomFaults === undefined ? value : { ...fields, swarm: randomFaults };
 }
-
-/** Expects the check to pass on every seed. */
-export const holds = (property: Property): Expectation => ({
-  property,
-  expected: "holds",
-  because: undefined,
-  ...(property?.kind === "figure" && property.isRequired && { isRequired: true }),
-});
-
-/** Expects the check to fail on at least one seed. `because` explains why. */
-export const breaks = (property: Property, because: string): Expectation => ({
-  property,
-  expected: "broken",
-  because,
-});
-
-/** Expects this coverage mark to be reached at least `times` times on every seed. */
-export const reached = (mark: string, times = 1): Expectation =>
-  holds({
-    kind: "sometimes",
-    name: `reached ${mark}`,
-    statement: `The run reaches the coverage mark "${mark}" at least ${times === 1 ? "once" : `${times} times`}.`,
-    source: "guard against a run in which nothing happened",
-    mark,
-    times,
-  });

@@ -6,7 +6,7 @@ import type { DeployedTable } from "../../engine/described-table.ts";
 import type { TableAction } from "./deployment/table-actions.ts";
 import type { FileTopology } from "./deployment/topology.ts";
 import { suggest } from "./entry.ts";
-import { clientFailoverSchema } from "./schema/schema.ts";
+import { clientFailoverSchema } from "./schema/topology-schema.ts";
 
 /** Adds the steps to the topology. */
 export function applyOperations(

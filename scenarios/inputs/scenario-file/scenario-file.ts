@@ -45,16 +45,26 @@ export function finishScenario(
   text: string,
   options: ParseScenarioOptions,
 ): Scenario {
-  const notes = formatNotes(parsed.notes);
-  for (const note of notes) options.onNote?.(note);
-  const built = attachNotes(parsed.scenario, notes);
-  fileEditors.set(built, async (edits) => (await parseScenarioFile(text, options, edits)).scenario);
+  for (const note of formatNotes(parsed.notes)) options.onNote?.(note);
+  return makeEditable(attachNotes(parsed), text, options);
+}
+
+/** @param adapt is applied to each edited scenario */
+export function makeEditable<Built extends Scenario>(
+  built: Built,
+  text: string,
+  options: ParseScenarioOptions,
+  adapt = (edited: Scenario) => edited,
+): Built {
+  fileEditors.set(built, async (edits) =>
+    adapt(attachNotes(await parseScenarioFile(text, options, edits))),
+  );
   return built;
 }
 
-export const attachNotes = (built: Scenario, notes: readonly string[]): Scenario => ({
-  ...built,
-  source: [built.source, ...notes].join("; "),
+const attachNotes = ({ scenario, notes }: ParsedScenario): Scenario => ({
+  ...scenario,
+  source: [scenario.source, ...formatNotes(notes)].join("; "),
 });
 
 /** Like `parseScenario`, for a caller that selects among the notes. */

@@ -19,7 +19,7 @@ import {
   topologySchema,
   zoneNamePattern,
   zoneSchema,
-} from "../schema/schema.ts";
+} from "../schema/topology-schema.ts";
 
 export interface FileTopology {
   readonly topology: Topology;

@@ -5,8 +5,9 @@ import type { FaultKindName, faultKinds } from "../../../../sim/faults/kinds.ts"
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import type { MetricBounds } from "../expect/metric-within.ts";
 import type { expectSchema } from "./expect-schema.ts";
-import type { scenarioFileSchema, zoneSchema } from "./schema.ts";
+import type { scenarioFileSchema } from "./schema.ts";
 import type { capacityChangeSchema, indexSchema } from "./table-schema.ts";
+import type { zoneSchema } from "./topology-schema.ts";
 import type { tenantSchema } from "./workload-schema.ts";
 
 /** An object with the keys of a scenario file, which docs/scenario-files.md describes. */

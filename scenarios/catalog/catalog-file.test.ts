@@ -49,7 +49,7 @@ test("what the file gives all cases stays on the scenario, where a program can r
 
 /** Everything but names and presentation. Functions count by their position. */
 function describeCompiled({ cases, compared, ...scenario }: Scenario) {
-  const { name, topic, claims, figures, lead, answer, source, file, ...shared } = scenario;
+  const { name, topic, claims, figures, lead, answer, source, seeds, file, ...shared } = scenario;
   const describeCase = ({ name, system, expect, ...setup }: Case) => ({
     ...setup,
     system: [system.name, system.settings],

@@ -1,6 +1,6 @@
 /**
  * Turns a scenario file of the catalog into a named scenario. It compiles like any other file. The
- * catalog adds only its topic, its claims, and the names under which its results were released.
+ * catalog adds only its topic, seeds and claims, and the names under which its results were released.
  */
 
 import { within } from "../../properties/checks/figures/figures.ts";
@@ -20,6 +20,8 @@ import type { Topic } from "./topics.ts";
 /** The last key of the file. A copy does not have it. */
 interface CatalogEntry {
   readonly topic: Topic;
+  /** The number of seeds on which the expectations are known to hold. Default 100. */
+  readonly seeds?: number;
   /** The metrics that summarize each claim of `claims.ts`. */
   readonly claims?: Readonly<Record<string, readonly string[]>>;
   /** The key metrics of a scenario without a claim. */
@@ -42,7 +44,10 @@ export function readCatalogFile(
   return makeEditable(named, text, { name }, toNamed);
 }
 
-function addCatalogEntry(read: Scenario, { topic, claims = {}, metrics = [] }: CatalogEntry) {
+function addCatalogEntry(
+  read: Scenario,
+  { topic, claims = {}, metrics = [], seeds }: CatalogEntry,
+) {
   const { figures: _, ...rest } = read;
   const { content: __, ...file } = read.file!;
   const figures = Object.entries({ ...claims, "–": metrics }).filter(([, names]) => names.length);
@@ -52,6 +57,7 @@ function addCatalogEntry(read: Scenario, { topic, claims = {}, metrics = [] }: C
   });
   return catalogScenario({
     ...{ ...rest, topic, file, cases, claims: Object.keys(claims) },
+    ...(seeds && { seeds: { first: 1, count: seeds } }),
     ...(figures.length > 0 && { figures: Object.fromEntries(figures) }),
   });
 }

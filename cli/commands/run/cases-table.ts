@@ -35,7 +35,6 @@ import { describeThrottlingCauses } from "../../../properties/outcome/throttling
 import { listTopologyRows } from "../../../properties/outcome/topology-text.ts";
 import type { CaseResult, RunResult } from "../../../properties/result.ts";
 import { getCaseLabel, getCheckLabel, selectLeadCases } from "../../../properties/results/lead.ts";
-import { isDataFile } from "../../catalog/user-scenario/path.ts";
 import { type Cell, type Paint, renderColumns, widestCell } from "../../terminal/terminal.ts";
 
 const maxLabelWidth = 48;
@@ -230,7 +229,7 @@ export function listCaseNotes(result: RunResult): readonly string[] {
       for (const text of [describeReadOutage(facts), !hasFailureNote && describeFailures(facts)])
         if (text) add(text, "degraded", noteRanks.failures);
     }
-    for (const [name, text] of isDataFile(result.scenario) ? listTopologyRows(facts) : [])
+    for (const [name, text] of listTopologyRows(facts))
       add(`${name}: ${text}`, "unknown", noteRanks.topology);
     const failovers = getMetrics(each).failovers?.value ?? 0;
     if (listsFailovers && failovers > 0)

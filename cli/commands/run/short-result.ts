@@ -4,9 +4,8 @@ import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
 import { countOf, lengthText } from "../../../properties/outcome/number-text.ts";
 import type { CaseResult, FaultBand, RunResult } from "../../../properties/result.ts";
-import { getCaseLabel, selectLeadCases } from "../../../properties/results/lead.ts";
+import { getCaseLabel } from "../../../properties/results/lead.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
-import { isDataFile } from "../../catalog/user-scenario/path.ts";
 import { indented, type Paint, renderFields, renderParagraph } from "../../terminal/terminal.ts";
 import { listCaseRows } from "./case-rows.ts";
 import { listCaseNotes, renderCasesTable } from "./cases-table.ts";
@@ -67,29 +66,18 @@ function describeFaults(result: RunResult): readonly string[] {
   const { cases } = result;
   const [text, ...others] = new Set(cases.map(({ faults }) => describeSchedule(faults)));
   if (others.length === 0) return text ? [text + describeEffectiveFaults(cases)] : [];
-  const counts = cases.map(({ faults }) => faults.length);
-  const [min, max] = [Math.min(...counts), Math.max(...counts)];
+  const max = Math.max(...cases.map(({ faults }) => faults.length));
   const schedules = new Set(
     cases.map(({ faults }) => faults.map((each) => `${each.name} ${describeTimes(each)}`).join()),
   );
-  // Only the names of the machines differ.
-  if (schedules.size === 1) {
-    // A scenario file's faults are written for its first system, so use that system's names.
-    const main = cases[isDataFile(result.scenario) ? 0 : (selectLeadCases(result)[0] ?? 0)]!;
-    return [
-      `${describeSchedule(main.faults)} (Machines are named as in the case "${getCaseLabel(result, main)}".)`,
-    ];
-  }
-  // The systems of a file share a timeline, but a supervisor, for example, can end a kill early.
-  if (isDataFile(result.scenario)) {
-    const main = cases.find(({ faults }) => faults.length === max)!;
-    return [
-      `${describeSchedule(main.faults)} (This is the case "${getCaseLabel(result, main)}". Times or targets differ between the cases.)`,
-    ];
-  }
-  return max > maxListedFaults
-    ? [`${min === max ? "Each case has" : "The cases have up to"} ${countOf(max, "fault")}.`]
-    : [];
+  // Even cases with one timeline can differ, because a supervisor can end a kill early.
+  const main = cases.find(({ faults }) => faults.length === max)!;
+  const label = `the case "${getCaseLabel(result, main)}"`;
+  const scope =
+    schedules.size === 1
+      ? `Machines are named as in ${label}`
+      : `This is ${label}. Times or targets differ between the cases`;
+  return [`${describeSchedule(main.faults)} (${scope}.)`];
 }
 
 /** The count of injected faults omits some, such as a torn write on a machine that never crashes. */

@@ -143,8 +143,8 @@ export async function addVariants(io: Io, plan: SweepPlan, flags: VaryFlags): Pr
 /** A YAML or JSON scenario gives its own seeds. */
 function chooseDefaultSeeds(scenarios: readonly Scenario[]): string {
   const [range = "1..100", other] = new Set(
-    scenarios.map(({ name, seeds: { first, count } }) =>
-      isDataFile(name) ? `${first}..${first + count - 1}` : "1..100",
+    scenarios.map(({ file, seeds: { first, count } }) =>
+      file?.hasSeeds ? `${first}..${first + count - 1}` : "1..100",
     ),
   );
   if (other === undefined) return range;

@@ -78,9 +78,9 @@ headline: ["Cassandra, ONE, hot key", "Cassandra, QUORUM, hot key"]
 picture: metrics
 metrics: [eventualReadLatencyP50|strongReadLatencyP50, writeLatencyP50, staleReads]
 labels: { eventualReadLatencyP50|strongReadLatencyP50: median read latency, writeLatencyP50: median write latency }
-seeds: 200
 demonstration: true
 
 catalog:
   topic: consistency
+  seeds: 200
   claims: { W7: [eventualReadLatencyP50, writeLatencyP50, staleReads] }

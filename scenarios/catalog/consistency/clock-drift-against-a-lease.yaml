@@ -43,9 +43,9 @@ answer:
 headline: [leader's clock 15 % slow, leader's clock 1 % slow]
 picture: partition
 metrics: [linearizable, splitBrainDuration]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: consistency
+  seeds: 200
   claims: { R3: [strongReadAttemptsServed, acknowledged], W3: [leaderTerms, splitBrainDuration] }

@@ -47,9 +47,9 @@ headline: eventual reads
 picture: lag
 metrics: [no-stale-reads, staleEventualReadShare, stalenessP50, stalenessP99, rcuPerEventualRead|rcuPerStrongRead]
 labels: { no-stale-reads: all reads up to date, rcuPerEventualRead|rcuPerStrongRead: RCU per read }
-seeds: 200
 demonstration: true
 
 catalog:
   topic: consistency
+  seeds: 200
   claims: { R1: [staleEventualReadShare, stalenessP50, stalenessP99, rcuPerEventualRead] }

@@ -84,10 +84,10 @@ headline: ["Dynamo, one replica responds (R = W = 1)", "Dynamo, a quorum respond
 picture: metrics
 metrics: [writeLatencyP50, eventualReadLatencyP50|strongReadLatencyP50, staleReads|staleEventualReadShare]
 labels: { writeLatencyP50: median write latency, eventualReadLatencyP50|strongReadLatencyP50: median read latency }
-seeds: 200
 demonstration:
   comparedQuestion: On a healthy network, what are the latency and the consistency of each configuration?
 
 catalog:
   topic: consistency
+  seeds: 200
   claims: { F6: [writeLatencyP50, strongReadLatencyP50, eventualReadLatencyP50, staleEventualReadShare] }

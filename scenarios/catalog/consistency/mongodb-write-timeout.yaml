@@ -45,9 +45,9 @@ metrics: [writeAttemptsIndeterminate, failovers, timed-out-writes-are-absent]
 labels:
   writeAttemptsIndeterminate: writes that timed out
   timed-out-writes-are-absent: timed-out writes rolled back
-seeds: 200
 demonstration: true
 
 catalog:
   topic: consistency
+  seeds: 200
   metrics: [writeAttemptsIndeterminate, acknowledged]

@@ -48,9 +48,9 @@ headline: [with duplicate filtering, "bug: no duplicate filtering"]
 picture: metrics
 metrics: [writesCheckedForOrder, writesOutOfOrder, linearizable]
 labels: { writesOutOfOrder: writes out of order or repeated }
-seeds: 200
 demonstration: true
 
 catalog:
   topic: consistency
+  seeds: 200
   claims: { U1: [writesCheckedForOrder, writesOutOfOrder] }

@@ -41,9 +41,9 @@ labels:
   eventualReadYourWritesViolations: reads missing own write
   eventualReadLatencyP50: median read latency
   eventualReadLatencyP99: p99 read latency
-seeds: 200
 demonstration: true
 
 catalog:
   topic: consistency
+  seeds: 200
   metrics: [staleEventualReadShare, eventualReadLatencyP50]

@@ -80,9 +80,9 @@ answer:
 headline: ["no faults, write quorum of two (DynamoDB)", "zone outage, write quorum of one"]
 picture: metrics
 metrics: [staleEventualReadShare, lost, longestOutage]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: consistency
+  seeds: 200
   claims: { W7: [requestTypes, strongReadLatencyP50, eventualReadLatencyP50, rcuPerStrongRead, rcuPerEventualRead] }

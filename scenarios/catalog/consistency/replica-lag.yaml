@@ -50,9 +50,9 @@ answer:
 headline: [normal conditions, a slow link to one zone]
 picture: lag
 metrics: [replicaLagP50, replicaLagP99, replicaLagMax, writeLatencyP50]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: consistency
+  seeds: 200
   claims: { R2: [replicaLagP50, replicaLagP99, replicaLagMax] }

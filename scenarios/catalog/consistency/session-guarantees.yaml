@@ -57,11 +57,11 @@ labels:
   indexOwnWriteMissRate: GSI reads missing own write
   strongNonMonotonicReadRate: strong reads not monotonic
   eventualNonMonotonicReadRate: eventual reads not monotonic
-seeds: 50
 demonstration: true
 
 catalog:
   topic: consistency
+  seeds: 50
   claims:
     U4:
       - strongOwnWriteMissRate

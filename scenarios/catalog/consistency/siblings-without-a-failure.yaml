@@ -49,9 +49,9 @@ answer:
 headline: [one counter per node, a unique version per write]
 picture: versions
 metrics: [additions, lostSetAdditions, maxSiblingsPerKey]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: consistency
+  seeds: 200
   claims: { D2: [additions, lostSetAdditions, siblingReads, maxSiblingsPerKey] }

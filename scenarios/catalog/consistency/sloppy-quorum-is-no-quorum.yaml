@@ -57,9 +57,9 @@ answer:
 headline: ["Dynamo, sloppy quorum", "Dynamo, strict quorum"]
 picture: partition
 metrics: [staleReads, writesServed, linearizable]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: consistency
+  seeds: 200
   claims: { D1: [writesServed, hintsStored], F4: [requestsServed, staleReads, divergentKeysPeak, siblingReads] }

@@ -45,9 +45,9 @@ answer:
 headline: [with a lease, "bug: reads without a lease"]
 picture: availability
 metrics: [linearizable, strongReadAttemptsServed, failovers]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: consistency
+  seeds: 200
   claims: { R3: [strongReadAttemptsServed, acknowledged, failovers] }

@@ -19,9 +19,9 @@ answer:
   cause: "A write waits for two of three replicas. A read waits for one: the leader if it is strong, and any replica otherwise."
 picture: metrics
 metrics: [strongReadLatencyP50, writeLatencyP50, strongReadLatencyP99, writeLatencyP99, requestsServed]
-seeds: 200
 demonstration:
   comparedQuestion: What is the latency of reads and writes when nothing fails?
 
 catalog:
   topic: cost
+  seeds: 200

@@ -89,9 +89,9 @@ headline: cached routes
 picture: animation
 metrics: [messagesPerRequest, cacheHitShare, secondHopShare]
 labels: { messagesPerRequest: messages per attempt, secondHopShare: attempts that tried a second replica }
-seeds: 20
 demonstration: true
 
 catalog:
   topic: cost
+  seeds: 20
   claims: { W1: [hopsPerRequest, messagesPerRequest, secondHopShare, cacheHitShare] }

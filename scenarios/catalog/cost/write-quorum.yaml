@@ -133,9 +133,9 @@ answer:
 headline: ["quorum of two, zone outage", "quorum of one, zone outage"]
 picture: metrics
 metrics: [writeLatencyP50, lost]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: cost
+  seeds: 200
   claims: { W4: [commitLatencyP50, commitLatencyP99, writeLatencyP50, writeLatencyP99] }

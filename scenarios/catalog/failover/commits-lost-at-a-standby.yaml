@@ -74,9 +74,9 @@ headline: ["crash, asynchronous", "crash, synchronous"]
 picture: animation
 metrics: [acknowledgedRolledBack, longestOutage, staleEventualReadShare]
 labels: { acknowledgedRolledBack: acknowledged writes lost }
-seeds: 50
 demonstration: true
 
 catalog:
   topic: failover
+  seeds: 50
   metrics: [acknowledgedRolledBack, failovers, longestOutage, staleEventualReadShare]

@@ -68,9 +68,9 @@ answer:
 headline: [repeated crashes, "bug: the new leader skips the catch-up"]
 picture: availability
 metrics: [failovers, acknowledged, lost, longestOutage]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: failover
+  seeds: 200
   claims: { F1: [failovers, acknowledged, lost, longestOutage] }

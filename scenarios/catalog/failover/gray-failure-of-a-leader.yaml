@@ -39,9 +39,9 @@ headline: [with pre-vote, without pre-vote]
 picture: availability
 metrics: [electionsStarted, electionsAbandoned, longestOutage, requestsServed]
 labels: { electionsStarted: "elections, including the first", electionsAbandoned: elections prevented }
-seeds: 200
 demonstration: true
 
 catalog:
   topic: failover
+  seeds: 200
   claims: { F3: [electionsStarted, electionsAbandoned, longestOutage] }

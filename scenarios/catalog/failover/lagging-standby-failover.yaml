@@ -53,9 +53,9 @@ headline: [promoting the standby, waiting for the primary]
 picture: availability
 metrics: [acknowledgedRolledBack, longestOutage, requestsServed]
 labels: { acknowledgedRolledBack: acknowledged writes lost }
-seeds: 50
 demonstration: true
 
 catalog:
   topic: failover
+  seeds: 50
   metrics: [acknowledgedRolledBack, longestOutage]

@@ -19,10 +19,10 @@ answer:
   cause: A write is acknowledged only after a second replica has it.
 picture: animation
 metrics: []
-seeds: 200
 demonstration:
   comparedQuestion: How long do writes stop when a node crashes (the leader, if there is one), and are any lost?
 
 catalog:
   topic: failover
+  seeds: 200
   claims: { F1: [failovers, acknowledged, lost], F2: [longestOutage] }

@@ -51,9 +51,9 @@ answer:
 headline: ["arbiter, w:majority, secondary fails", "no arbiter, w:majority, secondary fails"]
 picture: availability
 metrics: [longestOutage, writesServed, failovers]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: failover
+  seeds: 200
   metrics: [longestOutage, writesServed, failovers]

@@ -69,9 +69,9 @@ answer:
 headline: [power loss, planned stepdown]
 picture: animation
 metrics: [longestOutage, writesServed, failovers]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: failover
+  seeds: 200
   metrics: [longestOutage, writesServed, failovers]

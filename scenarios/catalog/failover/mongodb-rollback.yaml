@@ -51,9 +51,9 @@ answer:
 headline: [write concern w:1, write concern w:majority]
 picture: animation
 metrics: [acknowledgedRolledBack, longestOutage, failovers]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: failover
+  seeds: 200
   metrics: [acknowledgedRolledBack, failovers, longestOutage]

@@ -45,9 +45,9 @@ answer:
 headline: [waiting for the old lease, "bug: the new leader skips the lease wait"]
 picture: animation
 metrics: [failovers, splitBrainDuration, longestOutage]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: failover
+  seeds: 200
   claims: { W3: [failovers, splitBrainDuration] }

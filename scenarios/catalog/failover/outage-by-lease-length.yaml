@@ -86,9 +86,9 @@ answer:
 headline: [lease of 2 s, lease of 10 s]
 picture: animation
 metrics: [longestOutage, requestsServed]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: failover
+  seeds: 200
   claims: { F2: [longestOutage] }

@@ -44,10 +44,10 @@ headline: [DynamoDB (one leader), Dynamo (leaderless)]
 picture: availability
 metrics: [longestOutage, failovers, requestsServed, siblingReads]
 labels: { siblingReads: reads with conflicting versions }
-seeds: 200
 demonstration:
   comparedQuestion: How does a storage node failure affect clients?
 
 catalog:
   topic: failover
+  seeds: 200
   claims: { D3: [longestOutage, failovers], F2: [longestOutage] }

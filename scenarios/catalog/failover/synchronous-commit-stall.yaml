@@ -55,9 +55,9 @@ headline: ["PostgreSQL, clients cancel after 500 ms", "PostgreSQL, clients keep 
 picture: availability
 metrics: [acknowledgedRolledBack, longestOutage, writesServed]
 labels: { acknowledgedRolledBack: acknowledged writes lost }
-seeds: 50
 demonstration: true
 
 catalog:
   topic: failover
+  seeds: 50
   metrics: [acknowledgedRolledBack, longestOutage, writesServed]

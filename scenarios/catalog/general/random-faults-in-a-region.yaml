@@ -30,11 +30,11 @@ answer:
     strong reads.
 picture: availability
 metrics: []
-seeds: 200
 demonstration: true
 
 catalog:
   topic: any
+  seeds: 200
   claims:
     W2: [acknowledged, lost, longestOutage]
     W3: [leaderTerms, splitBrainDuration]

@@ -24,12 +24,12 @@ answer:
   cause: Every acknowledged write is on two of three replicas, and only the lease holder serves strong reads.
 picture: availability
 metrics: []
-seeds: 200
 demonstration:
   comparedQuestion: Do acknowledged writes survive a random mix of faults, and is the history linearizable?
 
 catalog:
   topic: any
+  seeds: 200
   claims:
     W2: [acknowledged, lost, longestOutage]
     W3: [leaderTerms, splitBrainDuration]

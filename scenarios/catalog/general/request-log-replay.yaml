@@ -29,7 +29,6 @@ answer:
     - The cost follows from the size of each item and from whether a read is strong or eventual.
     - This run used a synthetic workload. To replay your own request log, add --workload FILE.
 picture: throttling
-seeds: 20
 demonstration: true
 
-catalog: { topic: any }
+catalog: { topic: any, seeds: 20 }

@@ -72,9 +72,9 @@ headline: [Cassandra at ONE, Cassandra at QUORUM]
 picture: metrics
 metrics: [no-stale-rows-in-queries, queryLatencyP50, nodesPerQuery]
 labels: { no-stale-rows-in-queries: queries returned only current rows }
-seeds: 200
 demonstration: true
 
 catalog:
   topic: indexes
+  seeds: 200
   metrics: [queryLatencyP50, nodesPerQuery, readRepairs]

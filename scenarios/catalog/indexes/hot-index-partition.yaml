@@ -45,9 +45,9 @@ answer:
     - { case: 90 % of items share one GSI key, text: The table itself had spare capacity. }
 picture: throttling
 metrics: [throttledByGsi, requestsServed, indexBacklogMax]
-seeds: 50
 demonstration: true
 
 catalog:
   topic: indexes
+  seeds: 50
   claims: { K5: [throttledByGsi, indexBacklogMax] }

@@ -89,9 +89,9 @@ answer:
 headline: [underprovisioned GSI, "underprovisioned GSI, no back pressure"]
 picture: throttling
 metrics: [throttledByGsi, indexBacklogMax, indexLagMax]
-seeds: 50
 demonstration: true
 
 catalog:
   topic: indexes
+  seeds: 50
   claims: { K5: [indexBacklogMax, throttledByGsi, indexBacklogAtEnd, indexLagMax] }

@@ -48,9 +48,9 @@ headline: [GSI added during writes, "bug: the backfill overwrites newer entries"
 picture: metrics
 metrics: [indexes-converge, acknowledged, requestsServed]
 labels: { indexes-converge: GSI matches the table at the end }
-seeds: 50
 demonstration: true
 
 catalog:
   topic: indexes
+  seeds: 50
   claims: { K3: [acknowledged, requestsServed] }

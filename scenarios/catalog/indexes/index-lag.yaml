@@ -56,7 +56,6 @@ answer:
 headline: [normal conditions, GSI updates sent without queueing]
 picture: lag
 metrics: [indexLagP50, indexLagP99, indexLagMax, replicaLagP50, replicaLagP99]
-seeds: 50
 demonstration:
   comparedQuestion: Does a query of a secondary index return the client's own writes?
   # Clients query the index for a customer's orders, which shows how far each database's index lags.
@@ -71,4 +70,5 @@ demonstration:
 
 catalog:
   topic: indexes
+  seeds: 50
   claims: { K4: [indexLagP50, indexLagP99, indexLagMax, replicaLagP50, replicaLagP99] }

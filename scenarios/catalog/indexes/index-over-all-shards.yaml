@@ -82,9 +82,9 @@ answer:
 headline: [64 shards, 1 shard]
 picture: metrics
 metrics: [shardsPerQuery, queryLatencyP50, queryLatencyP99]
-seeds: 50
 demonstration: true
 
 catalog:
   topic: indexes
+  seeds: 50
   claims: { K7: [shardsPerQuery, queryLatencyP50, queryLatencyP99] }

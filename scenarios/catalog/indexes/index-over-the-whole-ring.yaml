@@ -83,9 +83,9 @@ answer:
 headline: ["Cassandra, 64 nodes", DynamoDB GSI]
 picture: metrics
 metrics: [nodesPerQuery, queryLatencyP50, queryLatencyP99]
-seeds: 50
 demonstration: true
 
 catalog:
   topic: indexes
+  seeds: 50
   claims: { K7: [nodesPerQuery, queryLatencyP50, queryLatencyP99] }

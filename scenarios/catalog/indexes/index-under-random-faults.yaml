@@ -66,9 +66,9 @@ headline: [leaders crash, "bug: the GSI accepts outdated updates"]
 picture: metrics
 metrics: [indexes-converge, acknowledged, failovers]
 labels: { indexes-converge: GSI matches the table at the end }
-seeds: 50
 demonstration: true
 
 catalog:
   topic: indexes
+  seeds: 50
   claims: { K3: [acknowledged, failovers] }

@@ -101,9 +101,9 @@ headline: ["new item, one GSI", "new item, five GSIs"]
 picture: metrics
 metrics: [wcuPerPut, gsiWcuPerPut]
 labels: { wcuPerPut: total WCU per put, gsiWcuPerPut: of which WCU for GSIs }
-seeds: 20
 demonstration: true
 
 catalog:
   topic: indexes
+  seeds: 20
   claims: { K6: [wcuPerPut, gsiWcuPerPut] }

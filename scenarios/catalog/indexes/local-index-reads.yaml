@@ -52,9 +52,9 @@ answer:
 headline: [item collections limited to 40 KB, a leader crashes]
 picture: metrics
 metrics: [strongOwnWriteMissRate, itemCollectionLimitErrors]
-seeds: 50
 demonstration: true
 
 catalog:
   topic: indexes
+  seeds: 50
   claims: { U4: [strongNonMonotonicReadRate, strongOwnWriteMissRate] }

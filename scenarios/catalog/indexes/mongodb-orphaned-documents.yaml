@@ -49,9 +49,9 @@ headline: [read concern available, read concern local]
 picture: metrics
 metrics: [documentsCountedTwice]
 labels: { documentsCountedTwice: "documents counted twice, over all queries" }
-seeds: 100
 demonstration: true
 
 catalog:
   topic: indexes
+  seeds: 100
   metrics: [documentsCountedTwice, shardsPerQuery, queryLatencyP50]

@@ -58,11 +58,11 @@ metrics: [indexOwnWriteMissRate|strongOwnWriteMissRate, rowLookupsPerQuery, quer
 labels:
   indexOwnWriteMissRate|strongOwnWriteMissRate: rows that missed the client's own write
   rowLookupsPerQuery: lookups per query
-seeds: 50
 demonstration: true
 
 catalog:
   topic: indexes
+  seeds: 50
   claims:
     K8:
       - strongOwnWriteMissRate

@@ -91,9 +91,9 @@ labels:
   writeLatencyBeforeFaultsP50: median write latency before
   writeLatencyAfterFaultsP50: median write latency after
   acknowledgedRolledBack: acknowledged writes lost
-seeds: 50
 demonstration: true
 
 catalog:
   topic: operations
+  seeds: 50
   metrics: [acknowledgedRolledBack, failovers, writeLatencyBeforeFaultsP50, writeLatencyAfterFaultsP50, longestOutage]

@@ -133,9 +133,9 @@ answer:
 headline: [10 GB, "1 TB, slower detection, no log replicas"]
 picture: metrics
 metrics: [faultToleranceRestoredAfter, fullyReplicatedAfter]
-seeds: 20
 demonstration: true
 
 catalog:
   topic: operations
+  seeds: 20
   claims: { F5: [faultToleranceRestoredAfter, fullyReplicatedAfter] }

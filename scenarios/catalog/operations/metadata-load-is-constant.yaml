@@ -103,9 +103,9 @@ answer:
 headline: ["cold caches, lookup on every request", "cold caches, lookup on a miss"]
 picture: metrics
 metrics: [metadataLookupsPerRequest, strongReadLatencyP50]
-seeds: 20
 demonstration: true
 
 catalog:
   topic: operations
+  seeds: 20
   claims: { O2: [metadataLookupsPerSecond, metadataLookupsPerRequest, strongReadLatencyP50] }

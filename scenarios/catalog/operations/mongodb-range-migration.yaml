@@ -45,9 +45,9 @@ headline: [normal migration, "bug: final changes not transferred"]
 picture: availability
 metrics: [writeLatencyP50, writeLatencyMax, requestsServed, lost]
 labels: { writeLatencyMax: slowest write }
-seeds: 200
 demonstration: true
 
 catalog:
   topic: operations
+  seeds: 200
   metrics: [writeLatencyP50, writeLatencyP99, writeLatencyMax]

@@ -70,9 +70,9 @@ headline: ["w:1, the primary", w:majority]
 picture: availability
 metrics: [acknowledged, acknowledgedRolledBack, longestOutage]
 labels: { acknowledged: writes reported as successful, acknowledgedRolledBack: writes lost }
-seeds: 200
 demonstration: true
 
 catalog:
   topic: operations
+  seeds: 200
   metrics: [acknowledged, lost, acknowledgedRolledBack]

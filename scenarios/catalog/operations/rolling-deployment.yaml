@@ -39,9 +39,9 @@ headline: [leaders hand over, leaders are killed]
 picture: availability
 metrics: [longestOutage, writeLatencyMax, requestsServed]
 labels: { writeLatencyMax: slowest write }
-seeds: 200
 demonstration: true
 
 catalog:
   topic: operations
+  seeds: 200
   claims: { O1: [longestOutage, failovers], F2: [longestOutage] }

@@ -85,9 +85,9 @@ headline: [six empty servers join, six servers join after copying their data]
 picture: metrics
 metrics: [staleReads, lost]
 labels: { staleReads: reads that missed their row }
-seeds: 50
 demonstration: true
 
 catalog:
   topic: operations
+  seeds: 50
   metrics: [staleReads, keysMissingOnMajority, requestsServed, lost]

@@ -46,9 +46,9 @@ headline: [with splitting, splitting disabled]
 picture: availability
 metrics: [partitions-within-size, writeLatencyP50, writeLatencyMax, requestsServed]
 labels: { writeLatencyMax: slowest write }
-seeds: 20
 demonstration: true
 
 catalog:
   topic: operations
+  seeds: 20
   claims: { W5: [writeLatencyMax, requestsServed, lost] }

@@ -36,9 +36,9 @@ answer:
 headline: [VACUUM takes 7 s, VACUUM takes 1 s]
 picture: availability
 metrics: [longestOutage, rejectedWithXidWraparound, writesServed]
-seeds: 50
 demonstration: true
 
 catalog:
   topic: operations
+  seeds: 50
   metrics: [longestOutage, rejectedWithXidWraparound, writesServed]

@@ -35,9 +35,9 @@ answer:
 headline: [the replica first recovers from its peers, "bug: the replica rejoins without recovery"]
 picture: metrics
 metrics: [promises-are-kept, lost]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: operations
+  seeds: 200
   claims: { F5: [longestOutage, lost] }

@@ -25,10 +25,10 @@ answer:
   cause: A write is acknowledged only after two zones have it.
 picture: animation
 metrics: []
-seeds: 200
 demonstration:
   comparedQuestion: How long do writes stop when a zone fails (the leader's, if there is one), and are any lost?
 
 catalog:
   topic: zones
+  seeds: 200
   claims: { W2: [acknowledged, lost, longestOutage], F1: [failovers, lost], F2: [longestOutage] }

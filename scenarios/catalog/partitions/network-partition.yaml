@@ -41,7 +41,6 @@ headline: [leader in the minority, leader in the majority]
 picture: partition
 metrics: [longestOutage, minorityOutage, failovers, splitBrainDuration]
 labels: { longestOutage: "write outage, majority side", minorityOutage: "write outage, minority side" }
-seeds: 200
 demonstration:
   comparedQuestion: Which side of a network partition keeps serving, and can split brain occur?
   # A comparison extends the partition to a minute. At this rate, it sends about as many requests as a single run.
@@ -49,6 +48,7 @@ demonstration:
 
 catalog:
   topic: zones
+  seeds: 200
   claims:
     F4: [longestOutage, writeAttemptsRejected, writeAttemptsIndeterminate]
     W3: [failovers, splitBrainDuration]

@@ -59,7 +59,6 @@ answer:
 picture: metrics
 metrics: [only-expired-items-are-removed, expired-items-are-gone, expiredItems]
 labels: { only-expired-items-are-removed: every renewed item was kept, expiredItems: items deleted by TTL }
-seeds: 20
 demonstration: true
 
-catalog: { topic: streams }
+catalog: { topic: streams, seeds: 20 }

@@ -46,9 +46,9 @@ metrics: [consumers-caught-up, streamRecordsApplied, streamRecordsDiscarded|stre
 labels:
   consumers-caught-up: the consumer caught up
   streamRecordsDiscarded|streamBacklog: changes set aside or waiting
-seeds: 20
 demonstration: true
 
 catalog:
   topic: streams
+  seeds: 20
   claims: { S2: [] }

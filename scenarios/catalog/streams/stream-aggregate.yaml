@@ -69,9 +69,9 @@ headline: [apply and checkpoint atomically, "apply first, then checkpoint"]
 picture: metrics
 metrics: [stream-consumers-match-tables, streamRecordsAppliedTwice]
 labels: { stream-consumers-match-tables: the aggregate matches the table }
-seeds: 20
 demonstration: true
 
 catalog:
   topic: streams
+  seeds: 20
   claims: { S2: [streamRecordsApplied, streamRecordsAppliedTwice, streamLagP50, streamLagP99] }

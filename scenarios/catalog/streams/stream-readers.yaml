@@ -75,9 +75,9 @@ answer:
 headline: [three readers, no stream]
 picture: metrics
 metrics: [writeLatencyP50, writeLatencyP99, streamReadsThrottled, streamBacklog]
-seeds: 20
 demonstration: true
 
 catalog:
   topic: streams
+  seeds: 20
   claims: { S3: [writeLatencyP50, writeLatencyP99] }

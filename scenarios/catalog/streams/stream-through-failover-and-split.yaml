@@ -64,9 +64,9 @@ answer:
     text: After a split, an item's earlier changes are in the parent shard, so a consumer must finish that shard first.
 picture: metrics
 metrics: [stream-has-each-change-once, streamRecordsOutOfOrder, failovers]
-seeds: 20
 demonstration: true
 
 catalog:
   topic: streams
+  seeds: 20
   claims: { S1: [streamRecordsApplied, streamRecordsOutOfOrder, streamRecordsAppliedTwice, streamLagP50] }

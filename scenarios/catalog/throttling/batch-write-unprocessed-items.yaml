@@ -33,9 +33,9 @@ headline: [the application ignores UnprocessedItems, the application retries Unp
 picture: metrics
 metrics: [writesServed, partialBatches]
 labels: { writesServed: items written in the end, partialBatches: successful batches with unprocessed items }
-seeds: 20
 demonstration: true
 
 catalog:
   topic: throttling
+  seeds: 20
   metrics: [partialBatches, unprocessedItems, writesServed]

@@ -60,9 +60,9 @@ answer:
 headline: [300 s of burst capacity, no burst capacity]
 picture: throttling
 metrics: [firstThrottledAfter, writesOfferedPerSecond]
-seeds: 20
 demonstration: true
 
 catalog:
   topic: throttling
+  seeds: 20
   claims: { H3: [firstThrottledAfter, writesOfferedPerSecond] }

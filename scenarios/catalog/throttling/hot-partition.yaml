@@ -138,11 +138,11 @@ metrics:
 labels:
   before.writeUnitsPerSecond: WCU admitted at first
   after.writeUnitsPerSecond|front.writeUnitsPerSecond: WCU admitted at the end, or overall with the initial burst
-seeds: 20
 demonstration: true
 
 catalog:
   topic: throttling
+  seeds: 20
   claims:
     H1: [writesOfferedPerSecond, writesAdmittedPerSecond, throttledLatencyP99]
     H5: [before.writeUnitsPerSecond, after.writeUnitsPerSecond]

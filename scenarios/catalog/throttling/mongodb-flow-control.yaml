@@ -40,9 +40,9 @@ answer:
 headline: [flow control, no flow control]
 picture: metrics
 metrics: [acknowledged, writeLatencyP99]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: throttling
+  seeds: 200
   metrics: [acknowledged, writeLatencyP50, writeLatencyP99]

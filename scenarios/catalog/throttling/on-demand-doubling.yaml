@@ -55,7 +55,6 @@ labels:
   twice.served: served at 1.8 times the peak
   beyond.served: served at 4 times the peak, at first
   later.served: served at 3.8 times the peak, after a pause
-seeds: 20
 demonstration: true
 
-catalog: { topic: throttling }
+catalog: { topic: throttling, seeds: 20 }

@@ -98,9 +98,9 @@ labels:
   before.served: served at 360 WCU
   raised.served: served after raising to 600 WCU
   lowered.served: served after lowering to 500 WCU
-seeds: 20
 demonstration: true
 
 catalog:
   topic: throttling
+  seeds: 20
   claims: { H4: [before.served, raised.served, lowered.served] }

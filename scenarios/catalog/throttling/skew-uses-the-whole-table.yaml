@@ -70,9 +70,9 @@ answer:
 headline: [global admission control, capacity divided evenly among partitions]
 picture: throttling
 metrics: [writesOfferedPerSecond, writesAdmittedPerSecond, requestsServed]
-seeds: 20
 demonstration: true
 
 catalog:
   topic: throttling
+  seeds: 20
   claims: { H4: [writesOfferedPerSecond, writesAdmittedPerSecond, requestsServed] }

@@ -33,10 +33,10 @@ answer:
 headline: [unconditional puts, conditional puts]
 picture: transactions
 metrics: [acknowledged, lostIncrements, conditionsFailed, writeLatencyP50]
-seeds: 200
 demonstration:
   comparedQuestion: Do conditional writes prevent lost updates when many clients increment the same counters?
 
 catalog:
   topic: transactions
+  seeds: 200
   claims: { U2: [acknowledged, lostIncrements, conditionsFailed, writeLatencyP50] }

@@ -48,9 +48,9 @@ answer:
 headline: ["MySQL, repeatable read", "MySQL, read committed"]
 picture: transactions
 metrics: [deadlocks, lockWaits, transactionsPerSecond]
-seeds: 50
 demonstration: true
 
 catalog:
   topic: transactions
+  seeds: 50
   metrics: [transactionsPerSecond, deadlocks, lockWaits]

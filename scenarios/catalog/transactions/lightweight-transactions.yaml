@@ -117,9 +117,9 @@ answer:
 headline: ["Cassandra, plain writes at QUORUM", "Cassandra, lightweight transactions"]
 picture: versions
 metrics: [acknowledged, lostIncrements, writeLatencyP50, messagesPerOperation]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: transactions
+  seeds: 200
   claims: { U2: [acknowledged, lostIncrements, writeLatencyP50, messagesPerOperation] }

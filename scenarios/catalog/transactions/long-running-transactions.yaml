@@ -73,9 +73,9 @@ answer:
 headline: ["MySQL, 1 s of think time", "MySQL, 1 ms of think time"]
 picture: metrics
 metrics: [transactionsPerSecond, lockWaits, lockWaitP50, deadlocks]
-seeds: 20
 demonstration: true
 
 catalog:
   topic: transactions
+  seeds: 20
   claims: { T4: [transactionsPerSecond, lockWaits, lockWaitP50, lockWaitMax, deadlocks] }

@@ -77,7 +77,6 @@ headline: [transaction with a token, transaction without a token]
 picture: metrics
 metrics: [transfers-apply-once, total-balance-is-constant, retries]
 labels: { transfers-apply-once: each transfer is applied once, total-balance-is-constant: balances add up }
-seeds: 20
 demonstration:
   comparedQuestion: If a transfer is retried because its response was lost, does the money move exactly once?
   # More databases support conditional writes than transactions.
@@ -85,4 +84,5 @@ demonstration:
 
 catalog:
   topic: transactions
+  seeds: 20
   claims: { U3: [transactWrites, transactWritesCommitted, retries] }

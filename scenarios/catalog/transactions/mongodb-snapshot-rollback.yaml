@@ -47,9 +47,9 @@ answer:
 headline: ["w:1, commits wait only for the primary", w:majority]
 picture: partition
 metrics: [acknowledgedRolledBack, linearizable, failovers]
-seeds: 50
 demonstration: true
 
 catalog:
   topic: transactions
+  seeds: 50
   metrics: [acknowledgedRolledBack, failovers]

@@ -43,9 +43,9 @@ answer:
 headline: [MongoDB, "MySQL, serializable"]
 picture: transactions
 metrics: [rejectedWithWriteConflict, lockWaits, deadlocks, transactionsPerSecond]
-seeds: 200
 demonstration: true
 
 catalog:
   topic: transactions
+  seeds: 200
   metrics: [transactionsPerSecond, rejectedWithWriteConflict, deadlocks]

@@ -48,9 +48,9 @@ headline: [MySQL, "MySQL, innodb_rollback_on_timeout"]
 picture: transactions
 metrics: [total-balance-is-constant, lockTimeouts, deadlocks, transactionsPerSecond]
 labels: { total-balance-is-constant: balances add up }
-seeds: 50
 demonstration: true
 
 catalog:
   topic: transactions
+  seeds: 50
   metrics: [transactionsPerSecond, lockTimeouts, lockWaits, deadlocks]

@@ -51,9 +51,9 @@ headline: [MySQL, PostgreSQL]
 picture: transactions
 metrics: [total-balance-is-constant, serializationFailures, deadlocks, transactionsPerSecond]
 labels: { total-balance-is-constant: balances add up }
-seeds: 50
 demonstration: true
 
 catalog:
   topic: transactions
+  seeds: 50
   metrics: [transactionsPerSecond, serializationFailures, deadlocks, lockWaits]

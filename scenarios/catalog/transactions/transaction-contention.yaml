@@ -93,11 +93,11 @@ answer:
 headline: write transactions, 200 per second
 picture: transactions
 metrics: [cancelledShare, transactWritesCancelledShare, transactGetsCancelledShare, singleWritesCancelledShare]
-seeds: 20
 demonstration: true
 
 catalog:
   topic: transactions
+  seeds: 20
   claims:
     T3:
       - cancelledShare

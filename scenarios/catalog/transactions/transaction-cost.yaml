@@ -79,11 +79,11 @@ metrics: [transactWriteToPutLatencyRatio, transactGetToGetLatencyRatio]
 labels:
   transactWriteToPutLatencyRatio: write transaction latency relative to a put
   transactGetToGetLatencyRatio: read transaction latency relative to a get
-seeds: 20
 demonstration: true
 
 catalog:
   topic: transactions
+  seeds: 20
   claims:
     T2:
       - transactWriteToPutLatencyRatio

@@ -56,9 +56,9 @@ headline: ["PostgreSQL, repeatable read", "PostgreSQL, serializable"]
 picture: transactions
 metrics: [transactions-serializable, serializationFailures, deadlocks, transactionsPerSecond]
 labels: { transactions-serializable: serializable }
-seeds: 50
 demonstration: true
 
 catalog:
   topic: transactions
+  seeds: 50
   metrics: [transactionsPerSecond, serializationFailures, deadlocks, lockWaits]

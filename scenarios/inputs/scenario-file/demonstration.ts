@@ -39,8 +39,6 @@ export function toDemonstration(
     ...shared,
     cases,
     isDemonstration: true,
-    // Its `seeds` are for a sweep, and a study needs fewer.
-    file: { ...read.file!, hasSeeds: false },
     ...(comparedQuestion && { comparedQuestion: comparedQuestion.line() }),
     ...(compared && { compared: comparedCase }),
   });

@@ -1,8 +1,7 @@
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { lengthText } from "../../properties/outcome/number-text.ts";
-import { findIneffectiveFaults } from "../../scenarios/engine/runner/prepare/ineffective-faults.ts";
-import { type PrepareOptions, prepare } from "../../scenarios/engine/runner/prepare/prepare.ts";
+import type { PrepareOptions } from "../../scenarios/engine/runner/prepare/prepare.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { isObject } from "../../scenarios/inputs/parsing.ts";
 import { FaultError } from "../../sim/faults/fault-error.ts";
@@ -99,8 +98,7 @@ function parseYamlSchedule(text: string, path: string): unknown {
 }
 
 /**
- * Rejects a fault that would silently have no effect: one that starts after the workload has ended,
- * or an entry of a timeline that changes none of the scenario's cases.
+ * Rejects a fault that has an unknown target, or starts after the workload has ended.
  *
  * @param scenario already has the schedule's faults
  */
@@ -120,33 +118,10 @@ export function validateUserSchedule(
       `${nameFault(schedule, index)}${kind ? ` (${kind})` : ""}${cause.detail}.`,
     );
   }
-  rejectIneffectiveFaults(schedule, () =>
-    prepare(scenario, { ...options, roles: "for-validation" }).map(({ assembled }) =>
-      findIneffectiveFaults(assembled, options.seed),
-    ),
-  );
 }
 
 const nameFault = ({ from, entries }: UserFaultSchedule, index: number): string =>
   `${from}: Fault ${(entries?.[index] ?? index) + 1}`;
-
-/** @param findReasons returns, for each system, the faults that have no effect on it */
-export function rejectIneffectiveFaults(
-  schedule: UserFaultSchedule,
-  findReasons: () => readonly ReadonlyMap<number, string>[],
-): void {
-  const { entries } = schedule;
-  if (entries === undefined) return;
-  const reasons = findReasons();
-  if (reasons.length === 0) return;
-  const hasEffect = (_: number, index: number) => reasons.some((each) => !each.has(index));
-  const effective = new Set(entries.filter(hasEffect));
-  const index = entries.findIndex((entry) => !effective.has(entry));
-  if (index !== -1)
-    throw new UsageError(
-      `${nameFault(schedule, index)} has no effect, because ${reasons[0]!.get(index)}.`,
-    );
-}
 
 export function rejectLateFaults(schedule: UserFaultSchedule, loadEnds: SimTime): void {
   const { faults } = schedule;

@@ -25,10 +25,6 @@ test("--faults takes a timeline with roles, groups and heals, and the run replay
 });
 
 for (const [entry, message] of [
-  [
-    { at: "2s", "slow-disk": "router-a" },
-    /f\.json: Fault 3 has no effect, because router-a-1 has no/,
-  ],
   [{ at: "2s", crash: "index-leader" }, /f\.json: Fault 3 \(crash\) refers to "index-leader"/],
   [{ at: "2s", heal: "all" }, /f\.json: Fault 3 \(heal\) has no effect/],
 ] as const) {
@@ -38,6 +34,11 @@ for (const [entry, message] of [
     t.regex(err.replace(/\s+/g, " "), message);
   });
 }
+
+test("--faults reports an entry that had no effect", async (t) => {
+  const { out } = await run(t, [...start, { at: "2s", "slow-disk": "router-a" }]);
+  t.regex(out.replace(/\s+/g, " "), /had no effect on dynamodb, because the machine did not use a/);
+});
 
 test("a schedule in the long form may have faults without effect", async (t) => {
   const fault = { kind: "torn-write", machine: "storage-a-1", from: "1s", until: "2s" };

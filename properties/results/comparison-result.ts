@@ -1,6 +1,6 @@
 /** The results of several systems under the same requests and faults, as plain data for reports. */
 
-import type { LeadershipFacts } from "../facts/case-facts.ts";
+import type { CaseFacts, LeadershipFacts } from "../facts/case-facts.ts";
 import type { SeedEvidence } from "../outcome/evidence.ts";
 import type { CheckAspect, Measures, Verdict } from "../property.ts";
 import type { FaultBand } from "../result.ts";
@@ -71,6 +71,7 @@ export interface ComparedSystem {
    */
   readonly broken: readonly string[];
   readonly expectations?: readonly ComparedExpectation[];
+  readonly faultEffects?: CaseFacts["faultEffects"];
   /** For a scenario file, this equals the fingerprint of the same case in `run`. */
   readonly fingerprint?: string;
   /** Absent if the system replayed recorded requests. */

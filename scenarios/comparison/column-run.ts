@@ -21,6 +21,7 @@ import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { hasName, toStandardSettings } from "../../sim/parts/settings/setting.ts";
 import type { Progress } from "../engine/run.ts";
 import { describeFaultBands } from "../engine/runner/evaluate/fault-bands.ts";
+import { describeUnusedFault, skipFaultGuards } from "../engine/runner/evaluate/fault-effects.ts";
 import { evaluateCapacity } from "../engine/runner/evaluate/run-capacity.ts";
 import type { Assembled } from "../engine/runner/prepare/assemble.ts";
 import {
@@ -29,6 +30,7 @@ import {
 } from "../engine/runner/prepare/client-settings.ts";
 import { type PreparedCase, prepare } from "../engine/runner/prepare/prepare.ts";
 import { onePartitionPeaks } from "../engine/runner/prepare/previous-peak.ts";
+import { hasRandomFaults } from "../engine/runner/prepare/random-faults.ts";
 import { type CaseDetails, resultOnly, runCase } from "../engine/runner/run-case.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import type { ScriptOperation } from "../engine/shrinking/script.ts";
@@ -84,10 +86,11 @@ export function runColumn(
 ): ComparedSystem {
   const skip = (reason: string) => withExpectations(createEmptySummary(name, reason), expect);
   if (column.obstacle !== undefined) return skip(column.obstacle);
-  const { faults, lacks } = listColumnFaults(setup, column);
+  const { faults, lacks, randomCount } = listColumnFaults(setup, column, seed);
+  const random = hasRandomFaults(setup.scenario) && { guidedFaults: randomCount };
   const options = { seed, changes: column.clientChanges };
   const assemble = (planned: readonly FaultSpec[]) =>
-    prepare(buildColumnScenario(setup, column, planned, expect), options)[0]!;
+    prepare({ ...buildColumnScenario(setup, column, planned, expect), ...random }, options)[0]!;
   const prepared = assembleWithFaults(assemble, faults);
   if (typeof prepared === "string") return skip(prepared);
   const { chosen, name: caseName, assembled } = prepared;
@@ -103,6 +106,8 @@ export function runColumn(
       onProgress({ caseName, virtualTime, until, events }),
   }).recording;
   const capacity = evaluateCapacity(setup.scenario, prepared, result, { seed });
+  skipFaultGuards({ cases: [result] });
+  const { faultEffects = [] } = result.facts!;
   const { regions, strong } = column.setup.table ?? {};
   const hasAsyncRegions = regions !== undefined && strong === undefined;
   const isListed = column.ownCase?.column !== undefined;
@@ -124,6 +129,7 @@ export function runColumn(
   const notes = [
     ...column.notes,
     ...(capacity && !capacity.isYes ? [`capacity answer: ${capacity.sentence.slice(0, -1)}`] : []),
+    ...faultEffects.flatMap((each) => (each.reason ? describeUnusedFault(each) : [])),
     ...describeShortFault(assembled, summary.leadership),
     ...lagSubjects.flatMap(([kind, subject]) => {
       const settings = findAssumedDelay(result.facts, kind);
@@ -133,6 +139,7 @@ export function runColumn(
   return {
     ...withExpectations(summary, details.expect, result),
     fingerprint: result.fingerprint,
+    ...(faultEffects.length > 0 && { faultEffects }),
     sample: sampleColumn(summary, result),
     evidence: seedEvidence([result]),
     ...(!setup.script && !summary.notComparable && { sentRequests: identifySentRequests(sent) }),

@@ -3,6 +3,7 @@
 import { getSystemDriver } from "../../properties/system-checks.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { derivePeakSettings } from "../engine/runner/prepare/previous-peak.ts";
+import { hasRandomFaults } from "../engine/runner/prepare/random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import type { Script } from "../engine/shrinking/script.ts";
 import { computeSettleTime, findBaseCase } from "./base-case.ts";
@@ -12,7 +13,7 @@ import { adaptCall } from "./consistency-level.ts";
 import type { Contender } from "./contenders.ts";
 import type { FileColumn } from "./deployments.ts";
 import type { TranslatedFaults } from "./fault-translation.ts";
-import { createReplay, type SharedSetup } from "./shared-world.ts";
+import { createReplay, prepareSharedSetup, type SharedSetup } from "./shared-world.ts";
 
 export interface ComparisonSetup extends SharedSetup {
   /** The requests that every column replays. Without them, each column draws its own, as in `run`. */
@@ -45,15 +46,23 @@ export function listRequiredExpectations(
     : file.bindExpectations({ system, ...setup }, name);
 }
 
-/** A system that a file lists resolves the file's faults itself. Random faults are shared. */
+/** A system that a file lists resolves the file's faults itself, and maps the random ones itself. */
 export function listColumnFaults(
   { scenario, plannedFaults, randomFaults }: SharedSetup,
   column: Column,
-): TranslatedFaults {
-  if (column.ownCase?.column === undefined)
-    return translateColumnFaults(scenario, [...plannedFaults, ...randomFaults], column);
-  const { faults, lacks } = translateColumnFaults(scenario, randomFaults, column);
-  return { faults: [...(column.ownCase.faults ?? plannedFaults), ...faults], lacks };
+  seed: number,
+): TranslatedFaults & { readonly randomCount: number } {
+  const { ownCase, system } = column;
+  if (ownCase?.column === undefined) {
+    const translated = translateColumnFaults(scenario, [...plannedFaults, ...randomFaults], column);
+    const { length } = translateColumnFaults(scenario, randomFaults, column).faults;
+    return { ...translated, randomCount: length };
+  }
+  const drawn = hasRandomFaults(scenario)
+    ? prepareSharedSetup({ ...scenario, compared: { ...ownCase, system } }, seed).randomFaults
+    : [];
+  const faults = [...(ownCase.faults ?? plannedFaults), ...drawn];
+  return { faults, lacks: [], randomCount: drawn.length };
 }
 
 export function createColumnCase({ system, client = {}, layout, setup }: Column): Case {

@@ -24,6 +24,7 @@ import { type Column, setUpColumn } from "./column.ts";
 import { runColumn, runWithControl } from "./column-run.ts";
 import { listRequiredExpectations, needsReplay } from "./column-scenario.ts";
 import type { Contender } from "./contenders.ts";
+import { guardFaults } from "./expectations.ts";
 import { extendLeaderFault } from "./fault-duration.ts";
 import { identifyRequests, prepareSharedSetup, recordSharedRequests } from "./shared-world.ts";
 
@@ -114,7 +115,12 @@ export function planComparison(
   const systems = listTimedSystems(columns, options);
   const isExtensible = source.isDemonstration && !hasOwnSetup(source) && !keepsFaults;
   const extension = isExtensible ? extendLeaderFault(source, systems, options) : undefined;
-  const scenario = extension?.scenario ?? source;
+  // The systems that a file lists get the random faults that `run` gives them.
+  const faultPeers = input.cases.flatMap((each) => {
+    const { system } = columns.find(({ ownCase }) => ownCase === each) ?? each;
+    return each.column ? { ...each, system } : [];
+  });
+  const scenario = { ...(extension?.scenario ?? source), faultPeers };
   const shared = prepareSharedSetup(scenario, seed);
   const { loadEnds } = shared.assembled.phases;
   const isReplayed = input !== original || needsReplay(input, contenders);
@@ -155,7 +161,11 @@ export function planComparison(
         runColumn(name, setup, column, expect, seed, (done) => onProgress?.(name, done));
       return inColumn(contender, () => runWithControl(columns[index]!, run));
     },
-    finish: (results) => ({ ...header, ...summarizeRequests(results), systems: results }),
+    finish: (results) => ({
+      ...header,
+      ...summarizeRequests(results),
+      systems: guardFaults(results),
+    }),
   };
 }
 

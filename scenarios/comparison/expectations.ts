@@ -8,6 +8,7 @@ import type {
 } from "../../properties/results/comparison-result.ts";
 import { getCheckLabel } from "../../properties/results/lead.ts";
 import { expectationVerdict, worstVerdict } from "../engine/runner/evaluate/case-verdict.ts";
+import { checkFaultEffects, isFaultGuard } from "../engine/runner/evaluate/fault-effects.ts";
 import type { Case } from "../engine/scenario.ts";
 
 /** @param result absent if the column could not run */
@@ -29,6 +30,26 @@ export function withExpectations(
     return [{ name, label, verdict, reason, ...(expected === "broken" && { expected }) }];
   });
   return expectations.length === 0 ? summary : { ...summary, expectations };
+}
+
+/** As in `run`, an expectation is not met without the faults that it is about. */
+export function guardFaults(systems: readonly ComparedSystem[]): readonly ComparedSystem[] {
+  const all = systems.flatMap(({ faultEffects = [] }) => faultEffects);
+  return systems.map((system) => {
+    const { expectations, evidence, faultEffects } = system;
+    const guard = evidence?.skipped.find(isFaultGuard) ?? checkFaultEffects(faultEffects, all);
+    if (!guard || !expectations || !evidence) return system;
+    const { name, reason } = guard;
+    const skipped = [...evidence.skipped, { name, cause: "nothing-to-check" as const, reason }];
+    return {
+      ...system,
+      expectations: [
+        ...expectations,
+        { name, label: "the faults take effect", verdict: "unknown", reason },
+      ],
+      evidence: evidence.skipped.some(isFaultGuard) ? evidence : { ...evidence, skipped },
+    };
+  });
 }
 
 /** A weak consistency model is no failure. A violated guarantee or an unmet expectation is. */

@@ -1,6 +1,6 @@
 /** Moves a scenario to another database, for `quorate run --system`. */
 
-import type { Case, Scenario } from "../engine/scenario.ts";
+import { type Case, type Scenario, selectCase } from "../engine/scenario.ts";
 import { editScenario } from "../engine/study/edit-scenario.ts";
 import {
   computeSettleTime,
@@ -91,7 +91,7 @@ const moveCases = (scenario: Scenario, spec: string): Promise<Scenario> =>
 /** Runs one entry of a file exactly as the whole file does. The case is named after its level. */
 function selectFileCase(scenario: Scenario, { name: _, ...listed }: Case, spec: string): Scenario {
   const [, level] = spec.split(/:(.*)/s);
-  return { ...scenario, omitted: [], cases: [{ ...listed, ...(level && { name: level }) }] };
+  return selectCase({ ...scenario, omitted: [] }, { ...listed, ...(level && { name: level }) });
 }
 
 const unappliedSettings = {

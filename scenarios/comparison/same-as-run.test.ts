@@ -6,6 +6,7 @@ import { runScenario } from "../engine/run.ts";
 import { parseScenario } from "../inputs/scenario-file/scenario-file.ts";
 import { compare, planComparison } from "./compare.ts";
 import { loadContenders } from "./contenders.ts";
+import { decideComparison } from "./expectations.ts";
 import { portScenario } from "./port-scenario.ts";
 
 /** Asserts that both commands agree on every metric. `spec` selects one system. */
@@ -190,3 +191,32 @@ for (const [title, setup] of Object.entries(setups)) {
     await runBoth(t, `systems: [dynamodb]\n${setup}\nduration: 6s`, "mongodb:majority");
   });
 }
+
+test("a listed system gets the same random faults as in a run", async (t) => {
+  const text = `systems: [dynamodb, postgres]
+workload: { rate: 5/s, writes: 100% }
+randomFaults: { intensity: 2, kinds: [crash] }
+duration: 12s`;
+  const { result } = await runBoth(t, text);
+  const [first, second] = result.cases.map(({ faults }) => faults.map(({ from }) => from));
+  t.true(first!.length > 0);
+  t.deepEqual(first, second);
+  t.is(
+    (await runBoth(t, text, "postgres")).result.cases[0]!.fingerprint,
+    result.cases[1]!.fingerprint,
+  );
+});
+
+test("an expectation is unknown if a fault affects no column", async (t) => {
+  const decide = async (systems: string) => {
+    const text = `systems: [${systems}]
+workload: { rate: 5/s }
+faults: [{ at: 1s, clock-jump: clients-a, by: 1ms }]
+duration: 2s
+expect: { holds: [acknowledged-writes-survive] }`;
+    const { result, comparison } = await runBoth(t, text);
+    return [result.verdict, decideComparison(comparison.systems)];
+  };
+  t.deepEqual(await decide("dynamodb-partition"), ["unknown", "unknown"]);
+  t.deepEqual(await decide("dynamodb-partition, cassandra"), ["holds", "holds"]);
+});

@@ -14,6 +14,7 @@ import { estimateDifference, listDifferences } from "../../properties/study/dist
 import { toSampleMeasure } from "../../properties/study/findings.ts";
 import type { CaseSample, Study } from "../../properties/study/study-types.ts";
 import { worstVerdict } from "../engine/runner/evaluate/case-verdict.ts";
+import { isFaultGuard } from "../engine/runner/evaluate/fault-effects.ts";
 import { SearchTotals, type SeedOutcome } from "../engine/search-verdict.ts";
 import { decideComparison } from "./expectations.ts";
 
@@ -23,7 +24,12 @@ export function createComparisonStudy() {
   const details = new Map<string, SeedDetails>();
   let header: Omit<ComparisonOverSeeds, "systems"> | undefined;
   return {
-    add({ tool, version, scenario, question, deadline, notes, seed, systems }: Comparison): void {
+    add({ tool, version, scenario, question, deadline, notes, seed, ...run }: Comparison): void {
+      // Among many seeds, one that did not meet its faults is an ordinary sample.
+      const systems = run.systems.map(({ expectations = [], ...each }) => ({
+        ...each,
+        expectations: expectations.filter((row) => !isFaultGuard(row)),
+      }));
       const { first = seed, count = 0 } = header?.seeds ?? {};
       const seeds = { first, last: seed, count: count + 1 };
       header = { tool, version, scenario, question, deadline, ...(notes && { notes }), seeds };

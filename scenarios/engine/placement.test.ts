@@ -5,6 +5,7 @@ import { planCapacity } from "../capacity/plan/plan.ts";
 import { runEachSystem } from "../inputs/scenario-file/run-file.test-helper.ts";
 import { parseScenario } from "../inputs/scenario-file/scenario-file.ts";
 import { drawPlacement } from "./placement.ts";
+import { listTargets } from "./runner/fault-timeline.test-helper.ts";
 import { prepare } from "./runner/prepare/prepare.ts";
 
 const seeds = Array.from({ length: 200 }, (_, index) => index + 1);
@@ -92,20 +93,22 @@ workload: { rate: 20/s, keys: 20, items: 20, requests: { put: 1, scan: 1 } }`,
   });
 }
 
-test("a file is accepted if its faults take effect with the fixed placement", async (t) => {
+test("a file is accepted if its faults take effect with the fixed placement [long]", async (t) => {
   const text = `systems: [dynamodb]
 table: { partitions: 4 }
 workload: { rate: 10/s }
 duration: 4s
 faults: [{ at: 1s, torn-write: "leader:key-0" }, { at: 2s, crash: "leader:KEY", for: 1s }]`;
-  const isAccepted = (file: string) => parseScenario(file).then(Boolean, () => false);
+  const hitsOneMachine = async (file: string) =>
+    new Set(listTargets(await parseScenario(file))).size === 1;
   let rescued = 0;
   for (let key = 1; key <= 12; key += 1) {
     const file = text.replace("KEY", `key-${key}`);
-    const withFixed = await isAccepted(`${file}\ntopology: { placement: fixed }`);
-    const withRandom = await isAccepted(`${file}\ntopology: { placement: random }`);
-    t.is(await isAccepted(file), withFixed || withRandom);
-    if (withFixed && !withRandom) rescued += 1;
+    const withFixed = await hitsOneMachine(`${file}\ntopology: { placement: fixed }`);
+    const withRandom = await hitsOneMachine(`${file}\ntopology: { placement: random }`);
+    const { placement } = (await parseScenario(file)).topology;
+    t.is(placement, withFixed && !withRandom ? "fixed" : "random");
+    if (placement === "fixed") rescued += 1;
   }
   t.true(rescued > 0);
 });

@@ -15,6 +15,7 @@ import { type OptionKeys, validateOptions } from "../../sim/parts/settings/optio
 import { chooseDeadline } from "./runner/evaluate/availability-metrics.ts";
 import { describeCaseInputs } from "./runner/evaluate/case-inputs.ts";
 import { worstVerdict } from "./runner/evaluate/case-verdict.ts";
+import { guardFaultEffects } from "./runner/evaluate/fault-effects.ts";
 import { chooseLead, createKeyFinder } from "./runner/evaluate/lead.ts";
 import { answerRun } from "./runner/evaluate/run-answer.ts";
 import { chooseAnswer, evaluateCapacity } from "./runner/evaluate/run-capacity.ts";
@@ -229,6 +230,7 @@ function buildResult(
   runs: readonly CaseRun[],
 ): RunRecording["result"] {
   const results = runs.map(({ recording }) => recording.result);
+  guardFaultEffects(results);
   const lead = chooseLead(scenario, results);
   const verdict = worstVerdict(results.map((result) => result.verdict));
   const answer = answerRun(

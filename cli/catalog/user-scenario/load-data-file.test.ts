@@ -79,6 +79,7 @@ test("a key that some systems do not follow is printed as a note", async (t) => 
 const partitioned = `systems: [cassandra, postgres:local, postgres:on]
 workload: {rate: 5/s}
 faults: [{at: 500ms, isolate: leader, for: 100ms}, {at: 0, clock-offset: clients-a, by: 1ms}]
+topology: {replicationFactor: 3}
 duration: 1s`;
 
 test("a note is printed once, and only for the systems that run", async (t) => {
@@ -87,12 +88,12 @@ test("a note is printed once, and only for the systems that run", async (t) => {
   const { err, out } = await run("run a.yaml");
   t.regex(
     err,
-    /^quorate: note: \S+ postgres:local and postgres:on: the clock-offset fault has no effect[^\n]*\n$/,
+    /^quorate: note: \S+ replicationFactor has no effect on postgres:local and postgres:on\n$/,
   );
   t.regex(out.replaceAll("\n", " "), /ahead\. .Machines are named as in the case "cassandra"/);
   t.is((await run("run a.yaml --system cassandra:QUORUM")).err, "");
   t.is((await run("compare a.yaml --systems cassandra")).err, "");
-  t.regex((await run("run a.yaml --system postgres:on")).err, /\d: postgres:on: the clock-offset/);
+  t.regex((await run("run a.yaml --system postgres:on")).err, /no effect on postgres:on\n/);
 });
 
 test("new points editors at a schema that exists", async (t) => {

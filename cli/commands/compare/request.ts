@@ -2,7 +2,6 @@ import { findBaseCase } from "../../../scenarios/comparison/base-case.ts";
 import { explainNotComparable } from "../../../scenarios/comparison/comparable.ts";
 import type { CompareOptions, Contender } from "../../../scenarios/comparison/compare.ts";
 import { loadContenders } from "../../../scenarios/comparison/contenders.ts";
-import { findIneffectiveColumnFaults } from "../../../scenarios/comparison/fault-effects.ts";
 import { distributeChanges } from "../../../scenarios/comparison/setting-changes.ts";
 import { applyTopologyChanges } from "../../../scenarios/engine/overrides/topology-changes.ts";
 import type { WorkloadOverrides } from "../../../scenarios/engine/overrides/workload-overrides.ts";
@@ -15,11 +14,7 @@ import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { findScenario, readFileSeed } from "../../catalog/catalog.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import type { Io } from "../../io.ts";
-import {
-  readFaultFlags,
-  rejectIneffectiveFaults,
-  rejectLateFaults,
-} from "../../options/fault-flags.ts";
+import { readFaultFlags, rejectLateFaults } from "../../options/fault-flags.ts";
 import { type Parallelism, parseParallelism } from "../../options/jobs.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { type ChosenSeed, chooseSeed, parseSeedRange, type SeedRange } from "../../options/seed.ts";
@@ -92,13 +87,7 @@ export async function readComparison(
     seeds === undefined
       ? chooseSeed(io, flags.seed, await readFileSeed(io, name, parseChanges(flags.set)))
       : { seed: seeds.first, seedFrom: "given" as const };
-  const request = await loadComparison(io, { name, flags, load, faults, seeds, chosen });
-  if (faults.schedule !== undefined) {
-    rejectIneffectiveFaults(faults.schedule, () =>
-      findIneffectiveColumnFaults(request.scenario, request.contenders, chosen.seed),
-    );
-  }
-  return request;
+  return loadComparison(io, { name, flags, load, faults, seeds, chosen });
 }
 
 export async function loadComparison(io: Io, input: CompareInput): Promise<CompareRequest> {

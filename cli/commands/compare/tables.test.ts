@@ -221,12 +221,10 @@ test("a stale read is explained in the terms of each database", async (t) => {
   t.is(postgres.results.linearizable.result, "guaranteed");
 });
 
-test("an entry of --faults is rejected only if it affects no compared database", async (t) => {
+test("an entry of --faults that affects nothing gets a note", async (t) => {
   const cli = createTestCli(t).with({ scenarios });
   writeFileSync(join(cli.directory, "f.json"), '[{"at":"1s","clock-jump":"clients-a","by":"1s"}]');
   const line = "compare healthy-day --length 2s --faults f.json --seed 1 --no-report --systems";
-  const rejected = await cli.type(...line.split(" "), "dynamodb");
-  t.is(rejected.code, 254);
-  t.regex(rejected.err, /f\.json: Fault 1 has no effect, because this database does not use/);
-  t.is((await cli.type(...line.split(" "), "dynamodb,cassandra:ONE")).code, 0);
+  const { out } = await cli.type(...line.split(" "), "dynamodb");
+  t.regex(out.replace(/\s+/g, " "), /a fault had no effect, because this database does not use/);
 });

@@ -3,6 +3,7 @@ import { sampleCases } from "../../../properties/study/sample.ts";
 import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
 import { withExtraFaults } from "../../../scenarios/engine/guided-search/guide.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
+import { skipFaultGuards } from "../../../scenarios/engine/runner/evaluate/fault-effects.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { seedVerdict } from "../../../scenarios/engine/search-verdict.ts";
 import type { Workload } from "../../../sim/client/workload/workload.ts";
@@ -79,7 +80,7 @@ export async function runUnit(task: WorkerTask): Promise<SeedLine> {
         ...(coverage ? { coverage } : {}),
       }),
     );
-    const { result } = run.recording;
+    const result = skipFaultGuards(run.recording.result);
     return {
       ...createSeedLine(result, coverage ? run.reached : undefined),
       ...(faults && { faults }),

@@ -7,6 +7,7 @@ import { listCallItems } from "../../../sim/client/call-items.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Assembled } from "../runner/prepare/assemble.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
+import { selectCase } from "../scenario.ts";
 import { removeChunks } from "./ddmin.ts";
 import { mergeFaults, replaceChains } from "./merge-faults.ts";
 import { pinDraws } from "./pin-draws.ts";
@@ -74,7 +75,7 @@ export function shrink(
 ): ShrinkResult | undefined {
   const trials = createTrials(target, budget, onTrial);
   const { scenario, chosen, seed, changes } = target;
-  const { assembled } = prepare({ ...scenario, cases: [chosen] }, { seed, changes })[0]!;
+  const { assembled } = prepare(selectCase(scenario, chosen), { seed, changes })[0]!;
   const causes = listPossibleCauses(target);
   if (isNumeric(target) && causes.length === 0) return undefined;
   const recorded = recordFailure(target, assembled, at, trials, causes);

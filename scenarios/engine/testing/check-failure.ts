@@ -1,7 +1,7 @@
 import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import type { PropertyResult, RunResult } from "../../../properties/result.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
-import { type Case, resolveScenario, type Scenario } from "../scenario.ts";
+import { type Case, resolveScenario, type Scenario, selectCase } from "../scenario.ts";
 import { describeScript } from "../shrinking/script-text.ts";
 import { scriptedScenario } from "../shrinking/scripted-scenario.ts";
 import { type ShrinkResult, shrink } from "../shrinking/shrink.ts";
@@ -105,7 +105,7 @@ function shrinkFailure(
 ): ShrinkResult | undefined {
   if (budget === 0) return undefined;
   const { scenario, chosen, seed, changes } = target;
-  const [prepared] = prepare({ ...scenario, cases: [chosen] }, { seed, changes });
+  const [prepared] = prepare(selectCase(scenario, chosen), { seed, changes });
   return shrink(target, row.at ?? prepared!.assembled.phases.loadEnds, budget);
 }
 

@@ -2,6 +2,7 @@ import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import type { SearchEvidence } from "../../../properties/outcome/evidence.ts";
 import type { RunResult } from "../../../properties/result.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
+import { skipFaultGuards } from "../runner/evaluate/fault-effects.ts";
 import type { Scenario } from "../scenario.ts";
 import { SearchTotals, seedOutcome } from "../search-verdict.ts";
 
@@ -29,7 +30,7 @@ export class SeedSearch {
   /** Yields each result, and keeps only the totals. */
   *run<Result extends RunResult>(runSeed: (seed: number) => Result): Generator<Result> {
     for (const seed of this.seeds) {
-      const result = runSeed(seed);
+      const result = skipFaultGuards(runSeed(seed));
       this.totals.add(seedOutcome(result));
       for (const each of result.cases) {
         for (const { name, expected, verdict, reason } of each.properties) {

@@ -1,10 +1,11 @@
 /** Reads `faults`, and remembers the entry that each fault comes from. */
 
-import { endOfWorkload } from "../../../sim/faults/fault-interval.ts";
 import { readTimeline } from "../../../sim/faults/read-schedule.ts";
-import { type FaultSpec, getFaultEnd } from "../../../sim/faults/schedule.ts";
-import { type Duration, seconds } from "../../../sim/kernel/time.ts";
-import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
+import { parseRoleName } from "../../../sim/faults/role-names.ts";
+import type { FaultSpec } from "../../../sim/faults/schedule.ts";
+import { listFaultTargets } from "../../../sim/faults/unknown-targets.ts";
+import { suggestNearest } from "../../../sim/parts/text/nearest.ts";
+import type { DescribedTable } from "../../engine/described-table.ts";
 import { isObject } from "../parsing.ts";
 import type { Entry } from "./entry.ts";
 import { limits } from "./limits.ts";
@@ -25,25 +26,22 @@ export function readFaultTimeline(list: Entry | undefined): readonly FileFault[]
   ).map(({ spec, index }) => ({ spec, entry: entries[index]! }));
 }
 
-const getLastMoment = ({ spec }: FileFault): Duration =>
-  getFaultEnd(spec) === endOfWorkload ? spec.from : getFaultEnd(spec);
-
-/** One minute after the last fault is enough for every system's failover at its defaults. */
-export const computeDefaultDuration = (faults: readonly FileFault[]): Duration =>
-  faults.length === 0
-    ? seconds(30)
-    : ((Math.max(...faults.map(getLastMoment)) + seconds(60)) as Duration);
-
-/** Every fault ends with the workload, so a later time would silently mean something else. */
-export function rejectLateFaults(faults: readonly FileFault[], duration: Duration): void {
-  for (const fault of faults) {
-    const isStartLate = fault.spec.from >= duration;
-    if (!isStartLate && getLastMoment(fault) <= duration) continue;
-    const [event, time] = isStartLate
-      ? ["starts", fault.spec.from]
-      : ["ends", getLastMoment(fault)];
-    fault.entry.fail(
-      `the fault ${event} at ${formatDuration(time as Duration)}, but the workload ends at ${formatDuration(duration)}: expected an earlier time or a longer duration`,
-    );
+/** A database that stores an index with its data cannot tell whether the file has that index. */
+export function rejectMissingIndexes(faults: readonly FileFault[], table: DescribedTable): void {
+  const indexes = table.indexes.map(({ name }) => name);
+  for (const { spec, entry } of faults) {
+    for (const target of listFaultTargets(spec)) {
+      const role = parseRoleName(target);
+      if (role?.kind !== "index-leader" && role?.kind !== "index-leaders") continue;
+      const start = `the fault refers to "${target}", but the table has no`;
+      if (indexes.length === 0) {
+        entry.failAt(
+          [target],
+          `${start} index: expected leader, or a line such as table: {indexes: [{name: by-state, partitionKey: state}]}`,
+        );
+      }
+      if (role.index !== undefined && !indexes.includes(role.index))
+        entry.failAt([target], `${start} such index; ${suggestNearest(role.index, indexes)}`);
+    }
   }
 }

@@ -70,6 +70,7 @@ export function readRandomFaults(entry: Entry | undefined): Pick<Scenario, "rand
   return {
     randomFaults: {
       intensity: fields.intensity?.number(intensity) ?? 1,
+      isRate: true,
       ...(kinds && { kinds: [...new Set(kinds)] }),
     },
   };

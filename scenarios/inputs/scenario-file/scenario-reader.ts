@@ -21,11 +21,11 @@ import { applyEdits, readVary } from "./edits.ts";
 import { Entry } from "./entry.ts";
 import { bindExpectations, readExpectations } from "./expect/expectations.ts";
 import { answerMetrics } from "./expect/metrics.ts";
-import { type AssembledSystem, checkFaultEffects, rejectMissingIndexes } from "./fault-effects.ts";
-import type { FileFault } from "./faults.ts";
+import { type FileFault, rejectMissingIndexes } from "./faults.ts";
 import { type FileSetup, readFileSetup } from "./file-setup.ts";
 import { limits } from "./limits.ts";
 import type { FileNote } from "./notes.ts";
+import { needsFixedPlacement } from "./placement-fallback.ts";
 import { readPresentation } from "./presentation.ts";
 import { readEnding, readRandomFaults } from "./run-options.ts";
 import { seedCountSchema, seedRangePattern, seedSchema } from "./schema/schema.ts";
@@ -204,29 +204,16 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
   });
   if (source.isValid) return { scenario: built, notes };
   rejectMissingIndexes(faults, setup.table);
-  const assembled = cases.map((each, index) =>
-    assembleCase(built, each, faults, fields.workload ?? systems[index]!.file.entry),
-  );
-  try {
-    const faultNotes = checkFaultEffects(faults, assembled, built.seeds.first);
-    return { scenario: built, notes: [...notes, ...faultNotes] };
-  } catch (error) {
-    // A role such as `leader` can be another machine with the seed's placement.
-    if (Object(fields.topology?.value).placement !== undefined) throw error;
-    const timerPhases = edits["topology.timerPhases"] ?? "fixed";
-    const pins = { "topology.placement": "fixed", "topology.timerPhases": timerPhases };
-    const describe = () => "placement and timerPhases are fixed, or a fault would have no effect";
-    const note = { position: fields.faults!.describe("", "key"), describe };
-    try {
-      const fixed = readCase(
-        { ...opened, setup: opened.readSetup(applyEdits(document, pins)) },
-        modules,
-      );
-      return { ...fixed, notes: [...fixed.notes, note] };
-    } catch {
-      throw error;
-    }
-  }
+  for (const [index, each] of cases.entries())
+    validateCase(built, each, faults, fields.workload ?? systems[index]!.file.entry);
+  const timerPhases = edits["topology.timerPhases"] ?? "fixed";
+  const pins = { "topology.placement": "fixed", "topology.timerPhases": timerPhases };
+  const hasPlacement = Object(fields.topology?.value).placement !== undefined;
+  if (hasPlacement || !needsFixedPlacement(built, pins)) return { scenario: built, notes };
+  const pinned = { ...opened, setup: opened.readSetup(applyEdits(document, pins)) };
+  const describe = () => "placement and timerPhases are fixed, or a fault would have no effect";
+  const note = { position: fields.faults!.describe("", "key"), describe };
+  return { scenario: readCase(pinned, modules).scenario, notes: [...notes, note] };
 }
 
 function hashDescription({ source, tables }: OpenedCase): string {
@@ -284,24 +271,21 @@ function readSeeds(entry: Entry): Scenario["seeds"] {
 }
 
 /** Assembles the case, which finds unknown fault targets and unsupported requests. */
-function assembleCase(
+function validateCase(
   built: Scenario,
   scenarioCase: Case,
   faults: readonly FileFault[],
   fallback: Entry,
-): AssembledSystem {
+): void {
   const heading = scenarioCase.column!.name;
   try {
-    const options = { seed: built.seeds.first, changes: {}, roles: "for-validation" } as const;
+    const options = { seed: built.seeds.first, changes: {}, roles: "initial" } as const;
     // Random faults differ by seed, so they cannot make an entry of the timeline invalid.
     const { swarm: _, ...planned } = built;
-    return {
-      heading,
-      assembled: prepare({ ...planned, cases: [scenarioCase] }, options)[0]!.assembled,
-    };
+    prepare({ ...planned, cases: [scenarioCase] }, options);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     const fault = error instanceof FaultError ? faults[error.location?.index ?? -1] : undefined;
-    return (fault?.entry ?? fallback).failWith(error, `${heading}: `);
+    (fault?.entry ?? fallback).failWith(error, `${heading}: `);
   }
 }

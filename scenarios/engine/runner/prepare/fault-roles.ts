@@ -22,10 +22,9 @@ import { type NamedPlaces, type RoleFinder, startProbe } from "./role-finder.ts"
  *
  * - `in-run` leaves the roles to `startCase`, which must be the first to run the case.
  * - `initial` takes the machines that have the roles at the start. The case must not be run.
- * - `for-validation` is `initial`, unless the effect of a fault depends on which machine it hits.
  * - `as-released` uses a probe and gives equal faults one trace label, as up to version 0.3.0.
  */
-export type RoleResolution = "in-run" | "initial" | "for-validation" | "as-released";
+export type RoleResolution = "in-run" | "initial" | "as-released";
 
 export interface FaultContext extends PlacesInput {
   readonly roles?: RoleResolution | undefined;
@@ -70,33 +69,12 @@ export function resolveFaultTargets(
   };
   const { roles, loadEnds } = context;
   try {
-    if (roles === "initial" || (roles === "for-validation" && !dependsOnMachines(written, places)))
-      return resolveUntil(0);
+    if (roles === "initial") return resolveUntil(0);
   } catch (error) {
     // The role may exist by the time of its fault, like the leader of a GSI that is added later.
     if (!(error instanceof FaultError)) throw error;
   }
   return resolveUntil(loadEnds);
-}
-
-/** These have an effect only on a leader, or on a machine that also crashes. */
-const conditionalKinds = ["step-down", "torn-write", "lost-unsynced-writes"];
-
-/** Whether `findIneffectiveFaults` could give another result if a role were another machine. */
-function dependsOnMachines(faults: readonly DerivedFault[], places: FaultPlaces): boolean {
-  const specs = faults.map(({ spec }) => spec);
-  const overlap = (one: FaultSpec, other: FaultSpec): boolean =>
-    one !== other && one.from <= getFaultEnd(other) && other.from <= getFaultEnd(one);
-  return (
-    specs.some((spec) => "message" in spec || conditionalKinds.includes(spec.kind)) ||
-    faults.some(
-      (fault) =>
-        hasRoleTarget(fault, places) &&
-        (listFaultTargets(fault.spec).filter((name) => !otherZonesNames.includes(name)).length >
-          1 ||
-          specs.some((other) => overlap(fault.spec, other))),
-    )
-  );
 }
 
 /** Validates the faults, and resolves those that name no role. */
@@ -245,7 +223,7 @@ function chooseBridge(
 
 const unwrapSingle = (places: readonly string[]) => (places.length === 1 ? places[0]! : places);
 
-export const isClientClockFault = (
+const isClientClockFault = (
   spec: FaultSpec,
 ): spec is Extract<FaultSpec, { kind: `clock-${string}` }> =>
   spec.kind.startsWith("clock-") && "machine" in spec && spec.machine.startsWith("clients-");

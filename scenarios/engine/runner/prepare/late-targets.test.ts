@@ -72,7 +72,7 @@ test("a probe is used if a role decides how many faults there are", (t) => {
     t.true(needsProbe(onSystem(timeline, dynamodb())), JSON.stringify(timeline));
 });
 
-test("validation simulates up to the faults only if their effect depends on their machines", (t) => {
+test("validation takes the machines that have the roles at the start", (t) => {
   const listTargets = (first: object, roles?: RoleResolution) => {
     const source = onSystem([first, { at: "4500ms", pause: "leader", for: "100ms" }], dynamodb());
     const { schedule } = prepare(source, { ...options, ...(roles && { roles }) })[0]!.assembled;
@@ -81,14 +81,7 @@ test("validation simulates up to the faults only if their effect depends on thei
   const shortCrash = { at: "500ms", crash: "leader", for: "3500ms" };
   const [initial, successor] = listTargets(shortCrash);
   t.not(initial, successor);
-  t.deepEqual(listTargets(shortCrash, "for-validation"), [initial, initial]);
-  const openCrash = { at: "500ms", crash: "leader" };
-  t.deepEqual(listTargets(openCrash, "initial"), [initial, initial]);
-  for (const first of [openCrash, { at: "500ms", "step-down": "leader" }]) {
-    const targets = listTargets(first, "for-validation");
-    t.deepEqual(targets, listTargets(first));
-    t.not(targets[0], targets[1]);
-  }
+  t.deepEqual(listTargets(shortCrash, "initial"), [initial, initial]);
 });
 
 test("a run of an earlier release gives equal faults one trace label", (t) => {

@@ -156,12 +156,6 @@ export class RoleFinder {
     return { places: chosen };
   }
 
-  isLeader(machine: string): boolean {
-    this.sample();
-    if (this.tracker !== undefined) return this.tracker.isLeader(machine);
-    return [...this.groups.values()].some(({ leader }) => leader === machine);
-  }
-
   /** The table of the workloads, if they all use the same one. */
   private get table(): string | undefined {
     const [table, secondTable] = new Set(this.input.workloads.map(({ table }) => table));

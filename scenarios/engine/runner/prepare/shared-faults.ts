@@ -65,7 +65,7 @@ export function drawSharedFaults(
     canonicalText({ ...rest, machines: machines.map(({ name }) => name) }),
   );
   if (new Set(keys).size < 2) return undefined;
-  const first = keys.indexOf(keys.reduce((one, other) => (one < other ? one : other)));
+  const first = keys.indexOf(keys.toSorted((one, other) => (one < other ? -1 : 1))[0]!);
   const common = listCommonMachines(peers, peers[first]!.machines);
   const timing = combineTiming(peers);
   const drawn = draw({

@@ -124,9 +124,14 @@ test("a run in which a planned event did not happen has no good outcome", async 
   for (const [text, label] of [
     [ring("{ at: 14s, join: storage-a-2 }"), unfinished],
     [`systems: [postgres]\n${idle} [{ at: 1s, duplication: 50% }]`, "1 fault had no effect"],
-    ...["partition: [proxy-a, proxy-b]", "packet-loss: 50%, between: [proxy-a, proxy-b]"].map(
-      (fault) => [`systems: [postgres]\n${idle} [{ at: 1s, ${fault} }]`, "1 fault had no effect"],
-    ),
+    ...[
+      "partition: [lock-a, lock-c]",
+      "partition: [proxy-a, proxy-b]",
+      "packet-loss: 50%, between: [proxy-a, proxy-b]",
+    ].map((fault) => [
+      `systems: [postgres]\n${idle} [{ at: 1s, ${fault} }]`,
+      "1 fault had no effect",
+    ]),
   ]) {
     const { outcome } = await run(text!);
     t.deepEqual([outcome.tone, outcome.label.replaceAll("\u00a0", " ")], ["unknown", label]);
@@ -255,14 +260,6 @@ test("a step that cannot be modeled is rejected", async (t) => {
     [site("nodes: 0, voter: true", "cassandra"), /voter applies only to relational, mongodb/],
     [site("nofailover: true", "cassandra"), /nofailover applies only to mongodb, relational/],
     [site("nofailover: true, priority: 2"), /nofailover means priority 0/],
-    [
-      `systems: [postgres]\n${idle} [{ at: 1s, partition: [lock-a, lock-c] }]`,
-      /elections are not modeled/,
-    ],
-    [
-      `systems: [postgres]\n${idle} [{ at: 1s, packet-loss: 50%, between: [lock-a, lock-c] }]`,
-      /elections are not modeled/,
-    ],
   ] as const)
     await t.throwsAsync(parseScenario(text), { message }, text);
 });

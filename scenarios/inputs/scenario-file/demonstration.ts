@@ -9,7 +9,6 @@ import { prepareForOtherWorkload } from "../../engine/overrides/workload-replace
 import { resolveClientSettings } from "../../engine/runner/prepare/client-settings.ts";
 import type { Case, Scenario } from "../../engine/scenario.ts";
 import { isObject } from "../parsing.ts";
-import type { FileCase } from "./cases.ts";
 import type { Entry } from "./entry.ts";
 import { servesRequests } from "./expect/expectations.ts";
 import { demonstrationSchema } from "./schema/schema.ts";
@@ -22,7 +21,7 @@ export const readDemonstration = (entry: Entry | undefined) =>
 export function toDemonstration(
   read: Scenario,
   { comparedQuestion, compared }: Partial<Record<"comparedQuestion" | "compared", Entry>>,
-  fileCases: readonly FileCase[],
+  fileCases: readonly { readonly name: string; readonly entry: Entry }[],
 ): Scenario {
   const { shared, cases } = shareSetup(
     read.cases.map((each) => toOptionalCase(each, read)),

@@ -121,7 +121,7 @@ export class SearchTotals {
 
   decide(): SearchVerdict {
     const { holds, broken, unknown } = this.verdicts;
-    const evidence = this.evidence.summarize();
+    const evidence = countPassedGuards(this.evidence.summarize());
     const blocked = this.countToleratedRuns();
     // A protocol that often has a message storm is not tested, so at most 5% of the runs are ignored.
     const overBudget = 20 * this.overBudget <= holds + broken + unknown ? this.overBudget : 0;
@@ -167,6 +167,14 @@ export function decideSearch(outcomes: readonly SeedOutcome[]): SearchVerdict {
   const totals = new SearchTotals();
   for (const outcome of outcomes) totals.add(outcome);
   return totals.decide();
+}
+
+/** A guard of the faults has a result only in the runs that skip it. It passed in the others. */
+function countPassedGuards(evidence: SearchEvidence): SearchEvidence {
+  const passed = evidence.skipped
+    .filter((each) => isFaultGuard(each) && each.runs < evidence.runs)
+    .map(({ name, runs }) => ({ name, runs: evidence.runs - runs }));
+  return { ...evidence, checks: [...evidence.checks, ...passed] };
 }
 
 const isOverBudget = ({ verdict, unknown }: SeedOutcome): boolean =>

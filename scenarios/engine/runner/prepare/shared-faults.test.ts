@@ -5,6 +5,7 @@ import { parseScenario } from "../../../inputs/scenario-file/scenario-file.ts";
 import { getReleaseAdapter } from "../../../releases/adapters.ts";
 import { underRandomFaults } from "../../overrides/under-random-faults.ts";
 import { type Scenario, selectCase } from "../../scenario.ts";
+import { decideSearch, seedOutcome } from "../../search-verdict.ts";
 import { everySeedHolds } from "../../testing/every-seed-holds.ts";
 import { simulate } from "../../testing/simulate.ts";
 import { listDerivedFaults } from "./assemble.ts";
@@ -112,10 +113,10 @@ test("a seed without a random fault is a sample, but cannot pass alone", async (
     listSeeds(20).find((seed) => draw(scenario, seed)[0]!.length === count),
   ) as [number, number];
   t.is(simulate(scenario, { seed: calm }).verdict, "unknown");
-  t.like(everySeedHolds(scenario, { seeds: [calm, faulty] }), [
-    { verdict: "holds" },
-    { verdict: "holds" },
-  ]);
+  const results = everySeedHolds(scenario, { seeds: [calm, faulty] });
+  t.like(results, [{ verdict: "holds" }, { verdict: "holds" }]);
+  const { evidence } = decideSearch(results.map(seedOutcome));
+  t.deepEqual(evidence.checks.at(-1), { name: "faults-injected", runs: 1 });
   t.throws(() => everySeedHolds(scenario, { seeds: [calm] }), {
     message: /no seed tested the faults: no random fault was drawn/,
   });

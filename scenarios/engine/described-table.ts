@@ -179,11 +179,11 @@ const capacityKeys: OptionKeys<DescribedCapacity> = {
   scaling: { read: scalingKeys, write: scalingKeys },
 };
 
-/** The keys of a scenario file's table that a plan also models. */
-const [partitionKeys, updatedIndexKeys] = [{ partitions: false }, { index: false }];
+/** A plan also accepts the table of a scenario file. */
+const deployedKeys = { partitions: false, prefixKeys: false, index: false, disabled: false };
 
 export const describedTableKeys: OptionKeys<DescribedTable> = {
-  ...partitionKeys,
+  ...deployedKeys,
   name: true,
   partitionKey: true,
   sortKey: true,
@@ -203,7 +203,7 @@ export const describedTableKeys: OptionKeys<DescribedTable> = {
   everywhere: true,
   capacity: capacityKeys,
   indexes: {
-    ...partitionKeys,
+    ...deployedKeys,
     name: true,
     kind: true,
     partitionKey: true,
@@ -223,6 +223,6 @@ export const describedTableKeys: OptionKeys<DescribedTable> = {
     partial: true,
     poison: true,
   },
-  updates: { ...updatedIndexKeys, at: true, onDemand: true, read: true, write: true },
+  updates: { ...deployedKeys, at: true, onDemand: true, read: true, write: true },
   strong: { witness: true },
 };

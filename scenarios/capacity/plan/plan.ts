@@ -13,6 +13,7 @@ import {
   defaultPrices,
   secondsPerMonth,
 } from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
+import { computeMaxItemSize } from "../../../sim/client/workload/value-size.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import { readTopologyChanges } from "../../engine/overrides/topology-changes.ts";
@@ -88,6 +89,13 @@ export function planVariation(
   const placementRisk = traffic.recorded ? undefined : estimatePlacementRisk(resources);
   const fullCollection = findFullCollection(state, length);
   const unmodeled = [options, input, traffic].flatMap((source) => source.unmodeled ?? []);
+  // A request costs as much as the item that it finds, which a tenant with larger ones may have written.
+  const sizes = input.tenants.map(computeMaxItemSize);
+  if (load.itemBytes === undefined && new Set(sizes).size > 1) {
+    const largest = { ...load, itemBytes: `${Math.max(...sizes)}B` };
+    if (planVariation({ ...options, load: largest }, vary).throttledRequests > throttledRequests)
+      unmodeled.push("requests for the larger items of another tenant");
+  }
   const flags = { ...options.stated, ...load };
   return {
     table: table.name,

@@ -267,6 +267,7 @@ const workloadRules: Record<string, KeyRule> = {
   },
   "workload.writeLevel": {
     when: (file) => listSystems(file).join() === "mongodb" && hasRequest(file, /^put$/),
+    chance: 0.5,
     value: oneOf("w:1", "majority"),
   },
   "workload.valueBytes": {

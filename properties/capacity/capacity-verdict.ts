@@ -37,6 +37,10 @@ export interface CapacityTargets {
   readonly maxCost?: number | undefined;
 }
 
+/** The answer that decides among several ranks lowest: a missed target, No, Unknown and then Yes. */
+export const rankAnswer = (answer: CapacityAnswer & { readonly missesTargets: boolean }): number =>
+  answer.missesTargets ? 0 : answer.isYes ? 3 : answer.isUnknown ? 2 : 1;
+
 export const hasTargets = ({ maxThrottled, maxCost }: CapacityTargets = {}): boolean =>
   (maxThrottled ?? maxCost) !== undefined;
 

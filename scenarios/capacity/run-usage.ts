@@ -58,14 +58,6 @@ export function completeRunUsage(run: TableRun): Usage {
   };
 }
 
-/** Adds what the table of a scenario file says about its bill. */
-export const withTableCharges = (usage: Usage, table: DescribedTable): Usage => ({
-  ...usage,
-  ...(table.tableClass && { tableClass: table.tableClass }),
-  regionNames: listRegionNames(table),
-  untold: [...usage.untold, ...listPlannedCharges(table)],
-});
-
 /** Items outlive a run, so only the plan knows how many expire. */
 const isExpiry = ({ what }: UsedUnits): boolean => what === "replicated TTL deletions";
 

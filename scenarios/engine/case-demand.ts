@@ -13,6 +13,7 @@ export interface ClientDemand {
   readonly tenant?: string | undefined;
   readonly workload: Workload;
   readonly from: number;
+  /** Infinite if the clients have no end of their own. */
   readonly until: number;
   readonly clients: readonly { readonly zone: string }[];
 }

@@ -3,6 +3,7 @@
  * verdict. It is pure: it uses no files or clock, and the same arguments give the same result.
  */
 
+import { rankAnswer } from "../../properties/capacity/capacity-verdict.ts";
 import { sortFeatures } from "../../properties/coverage/features.ts";
 import type { Measures } from "../../properties/property.ts";
 import type { CaseResult, RunRecording } from "../../properties/result.ts";
@@ -18,7 +19,7 @@ import { worstVerdict } from "./runner/evaluate/case-verdict.ts";
 import { guardFaultEffects } from "./runner/evaluate/fault-effects.ts";
 import { chooseLead, createKeyFinder } from "./runner/evaluate/lead.ts";
 import { answerRun } from "./runner/evaluate/run-answer.ts";
-import { chooseAnswer, evaluateCapacity } from "./runner/evaluate/run-capacity.ts";
+import { evaluateCapacity } from "./runner/evaluate/run-capacity.ts";
 import { checksMetrics } from "./runner/evaluate/select-checks.ts";
 import type { Assembled } from "./runner/prepare/assemble.ts";
 import { computeConfigHash } from "./runner/prepare/config-hash.ts";
@@ -204,10 +205,11 @@ export function planRun(
       });
     },
     combine(runs) {
-      const answers = (skipsMetrics ? [] : runs).map(({ recording }, index) =>
-        evaluateCapacity(scenario, cases[index]!, recording.result, options),
-      );
-      const capacity = chooseAnswer(answers);
+      const [capacity] = (skipsMetrics ? [] : runs)
+        .flatMap(
+          (run, at) => evaluateCapacity(scenario, cases[at]!, run.recording.result, options) ?? [],
+        )
+        .sort((one, other) => rankAnswer(one) - rankAnswer(other));
       const result = buildResult(scenario, input, hashResolved(runs), runs);
       const recording = {
         result: { ...result, ...(capacity && { capacity }) },

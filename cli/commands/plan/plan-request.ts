@@ -3,11 +3,10 @@
 import {
   type CapacityTargets,
   formatPlanAnswer,
-  isNo,
   type TestedOpposite,
 } from "../../../properties/capacity/capacity-answer.ts";
 import type { CapacityPlan } from "../../../properties/capacity/capacity-plan.ts";
-import { missesTargets } from "../../../properties/capacity/capacity-verdict.ts";
+import { missesTargets, rankAnswer } from "../../../properties/capacity/capacity-verdict.ts";
 import { shareText } from "../../../properties/outcome/number-text.ts";
 import { listInputWarnings } from "../../../scenarios/capacity/input-warnings.ts";
 import { testOppositeAssumptions } from "../../../scenarios/capacity/opposite-assumptions.ts";
@@ -96,13 +95,12 @@ export function readPlanRequest(io: Io, flags: PlanFlags, scenario?: Scenario): 
   };
 }
 
-/** A missed target comes before a No, an unknown answer and a Yes, and then the most throttling. */
 function chooseCase(cases: readonly CasePlan[], targets: CapacityTargets): CasePlan {
-  const rank = ({ plan }: CasePlan): number => {
-    const answer = formatPlanAnswer(plan, targets);
-    if (missesTargets(targets, plan.throttledShare, plan)) return 0;
-    return isNo(answer) ? 1 : answer.isUnknown ? 2 : 3;
-  };
+  const rank = ({ plan }: CasePlan): number =>
+    rankAnswer({
+      ...formatPlanAnswer(plan, targets),
+      missesTargets: missesTargets(targets, plan.throttledShare, plan),
+    });
   if (cases.length === 1) return cases[0]!;
   const ranked = cases.toSorted(
     (one, other) => rank(one) - rank(other) || other.plan.throttledShare - one.plan.throttledShare,

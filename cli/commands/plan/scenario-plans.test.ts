@@ -36,6 +36,14 @@ phases: { quiet: { until: 5s }, spike: { until: 15s, rate: 300/s } }`,
   t.is((await json(fix.replay.replace("npx quorate ", ""))).throttledShare, 0);
 });
 
+test("only the clients without an end continue for a day", async (t) => {
+  const { json } = withFile(
+    t,
+    `${small}duration: 10s\ntenants: { web: { rate: 1/s }, job: { rate: 30/s, until: 10s } }`,
+  );
+  t.like(await json("plan a.yaml"), { length: 86_400e6, requests: 86_400 + 300 });
+});
+
 test("each phase has the cost of its own requests", async (t) => {
   const { json } = withFile(
     t,

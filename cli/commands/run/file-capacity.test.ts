@@ -134,7 +134,12 @@ workload: { rate: 10/s, writes: 100% }
 duration: 2s
 `;
 
-for (const split of ["tenants: { web: {} }", "phases: { one: { until: 1s }, two: {} }"]) {
+for (const split of [
+  "tenants: { web: {} }",
+  "tenants: { web: { rate: 1/s }, late: { from: 1s } }",
+  "phases: { one: { until: 1s }, two: { until: 2s } }",
+  "phases: { quiet: { until: 1s, rate: 1/s }, busy: {} }",
+]) {
   test(`burst capacity hides no overload with ${split}`, async (t) => {
     const { run, json } = withFile(t, overloaded + split);
     const { outcome, capacity } = await json("run a.yaml");

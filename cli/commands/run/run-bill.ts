@@ -10,11 +10,8 @@ import {
 import { tryPlan } from "../../../scenarios/capacity/case-plan.ts";
 import { findObstacle, mergeGroups } from "../../../scenarios/capacity/plan/demand.ts";
 import type { PlanOptions } from "../../../scenarios/capacity/plan/plan.ts";
-import {
-  completeRunUsage,
-  hasUnscannedBytes,
-  withTableCharges,
-} from "../../../scenarios/capacity/run-usage.ts";
+import { listRegionNames } from "../../../scenarios/capacity/plan/usage.ts";
+import { completeRunUsage, hasUnscannedBytes } from "../../../scenarios/capacity/run-usage.ts";
 import { getCapacityModel } from "../../../scenarios/engine/case-demand.ts";
 import type { Case } from "../../../scenarios/engine/scenario.ts";
 import type { Workload } from "../../../sim/client/workload/workload.ts";
@@ -34,7 +31,8 @@ export function billRun(request: RunRequest, cases: readonly CaseRecording[]): B
     const table = scenarioCase?.table;
     if (usage === undefined || table === undefined) return recording;
     const options = getCapacityModel(table) && planned[position];
-    if (options === undefined) return { ...recording, usage: withTableCharges(usage, table) };
+    if (options === undefined)
+      return { ...recording, usage: { ...usage, regionNames: listRegionNames(table) } };
     // A workload file has its own length, and --for can end a workload before its phases do.
     const length = (input ?? parameters.for) === undefined ? { length: `${usage.length}us` } : {};
     const plan = tryPlan({ ...options, load: { ...length, ...options.load } });

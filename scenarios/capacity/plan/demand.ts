@@ -23,16 +23,27 @@ type PlannedGroup = ClientDemand & {
  */
 export function mergeGroups(demand: Demand, regions?: readonly string[]) {
   const obstacles = demand.groups.map(findObstacle);
-  const groups = demand.groups.filter((_, at) => !obstacles[at]) as readonly PlannedGroup[];
+  const supported = demand.groups.filter((_, at) => !obstacles[at]) as readonly PlannedGroup[];
+  const endless = supported.filter(({ until }) => until === Number.POSITIVE_INFINITY);
+  // If all clients have an end, a longer plan continues the last ones.
+  const groups = supported.map((group) =>
+    endless.length === 0 && group.until >= demand.length
+      ? { ...group, until: Number.POSITIVE_INFINITY }
+      : group,
+  );
   if (groups.length === 0) throw obstacles[0] ?? new RangeError("a plan needs a workload");
   const keys = groups.map(({ workload }) => JSON.stringify({ ...workload, arrivals: 0, table: 0 }));
   const workloads = [...new Set(keys)].map((key): DrawnWorkload => {
     const alike = groups.filter((_, at) => keys[at] === key);
-    const getTotal = (time: number) => sumBy(alike, (group) => getRate(group, time, demand));
+    const getTotal = (time: number) => sumBy(alike, (group) => getRate(group, time));
     return { ...alike[0]!.workload, arrivals: toSteps(listChanges(alike, demand), getTotal) };
   });
   return {
     workloads,
+    /** True if the load at the end is a constant rate, which can therefore continue. */
+    isSteady:
+      workloads.every(isConstant) ||
+      (endless.length > 0 && endless.every(({ workload }) => isConstant(workload))),
     regionShare: regions && groups[0]!.clients[0] && traceBusiestRegion(groups, demand, regions),
     unmodeled: demand.groups.flatMap(({ tenant }, at) =>
       obstacles[at] ? `the requests of ${tenant ?? "the other clients"}` : [],
@@ -52,18 +63,20 @@ export function findObstacle({ workload, until }: ClientDemand): RangeError | un
   }
 }
 
-const getRate = ({ workload, from, until }: PlannedGroup, time: number, { length }: Demand) =>
-  time < from || (time >= until && until < length)
-    ? 0
-    : rateAt(workload.arrivals, time as LocalTime).perSecond;
+const isConstant = ({ arrivals }: DrawnWorkload): boolean => !("rates" in arrivals);
+
+const getRate = ({ workload, from, until }: PlannedGroup, time: number): number =>
+  time < from || time >= until ? 0 : rateAt(workload.arrivals, time as LocalTime).perSecond;
 
 /** Returns the times at which the rate of a group or its Region can change, starting with 0. */
 function listChanges(groups: readonly PlannedGroup[], { length, switches = [] }: Demand) {
   const times = groups.flatMap(({ from, until, workload: { arrivals } }) =>
-    [from, until].concat(arrivals.rates?.map((step) => step.from) ?? []),
+    [from, until].concat(
+      arrivals.rates?.map((step) => step.from).filter((at) => at < length) ?? [],
+    ),
   );
   return [...new Set([0, ...times, ...switches.map(({ at }) => at)])]
-    .filter((time) => time < length)
+    .filter(Number.isFinite)
     .sort((one, other) => one - other);
 }
 
@@ -87,10 +100,7 @@ function traceBusiestRegion(
   const times = listChanges(groups, demand);
   const reads = groups.map(({ workload }) => countRequests(workload).read);
   const sumReads = (time: number, shares = groups.map(() => 1)): number =>
-    sumBy(
-      [...groups.keys()],
-      (at) => getRate(groups[at]!, time, demand) * reads[at]! * shares[at]!,
-    );
+    sumBy([...groups.keys()], (at) => getRate(groups[at]!, time) * reads[at]! * shares[at]!);
   const [busiest] = regions
     .map((region) => {
       const isLocal = ({ zone }: { zone: string }) => zone.startsWith(`${regionName(region)}-`);

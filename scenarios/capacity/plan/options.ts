@@ -136,16 +136,26 @@ export function resolveInput(described: Partial<DescribedTable>, options: CaseOp
   const merged = demand && mergeGroups(demand, table.regions);
   const workloads = merged?.workloads ?? [createTableWorkload(table)];
   const stated = options.stated && parseWorkloadFlags(options.stated).load;
-  const timing = chooseTiming(flags, stated, workloads, demand);
+  if (flags.rate && workloads.length > 1)
+    throw new RangeError("--rate cannot change tenants with different workloads: use --set");
+  const { rate = stated?.rate } = flags;
+  const isSteady = rate ? rate.length === 1 && rate[0]!.from === rate[0]!.to : merged?.isSteady;
+  // A steady load continues for a day, because burst capacity and queues hide an overload in a
+  // short run. Any other load keeps the length of its scenario.
+  const keepsLength = demand && !hasOwnLength(rate) && !(isSteady && demand.length < day);
+  const timing = {
+    ...(rate && { rate }),
+    ...(keepsLength && { length: demand.length as Duration }),
+  };
   const applied = workloads.map((workload) =>
     applyWorkloadOverrides(scenario({ name: "", topology, workload, duration: day, cases: [] }), {
       ...(metrics && {
         itemBytes: inferMetricsItemBytes(metrics, table),
         keys: defaultMetricsKeys,
       }),
-      ...(!hasOwnLength(timing.rate) && { length: day }),
-      ...flags,
+      ...(!hasOwnLength(rate) && { length: day }),
       ...timing,
+      ...flags,
     }),
   );
   const tenants = applied.map(({ workload }) => workload as DrawnWorkload);
@@ -168,7 +178,7 @@ export function resolveInput(described: Partial<DescribedTable>, options: CaseOp
     table,
     definition: options.table ?? {},
     isResized: options.table?.capacity === undefined && described.capacity !== undefined,
-    overrides: Object.assign({}, ...(stated ? [stated] : inferred), flags, timing),
+    overrides: Object.assign({}, ...(stated ? [stated] : inferred), timing, flags),
     workload: isPreset ? { ...given, ...(attributes && { attributes }) } : generated,
     tenants,
     regionShare: merged?.regionShare ?? { kind: "open", perSecond: 1 / countClientRegions(table) },
@@ -191,27 +201,6 @@ export function resolveInput(described: Partial<DescribedTable>, options: CaseOp
 
 export const allRegionsRequirement =
   "--all-regions requires an eventually consistent global table: use a --table with at least two Regions";
-
-/**
- * A constant rate continues for a day, because burst capacity and queues hide an overload in a short
- * run. Any other rate keeps the length of its scenario.
- */
-function chooseTiming(
-  flags: WorkloadOverrides,
-  stated: WorkloadOverrides | undefined,
-  workloads: readonly DrawnWorkload[],
-  demand: Demand | undefined,
-): Pick<WorkloadOverrides, "rate" | "length"> {
-  if (flags.rate && workloads.length > 1)
-    throw new RangeError("--rate cannot change tenants with different workloads: use --set");
-  const { rate = stated?.rate } = flags;
-  if (demand === undefined || flags.length || hasOwnLength(rate)) return { ...(rate && { rate }) };
-  const isConstant = rate
-    ? rate.length === 1 && rate[0]!.from === rate[0]!.to
-    : workloads.every(({ arrivals }) => !("rates" in arrivals));
-  const isExtended = isConstant && demand.length < day;
-  return { ...(rate && { rate }), ...(!isExtended && { length: demand.length as Duration }) };
-}
 
 /** Infers the item size from the write request counts, or else from the table's size. */
 const inferMetricsItemBytes = (metrics: Metrics, table: DescribedTable): number =>

@@ -11,10 +11,17 @@ import type { PreparedCase } from "../prepare/prepare.ts";
 /** The case must have a table. */
 export function describeDemand(scenario: Scenario, prepared: PreparedCase): CaseDemand {
   const { chosen, assembled } = prepared;
+  const { tenants = scenario.tenants } = chosen;
   const settings = listAllSettings(assembled.system, assembled.clientSettings);
   return {
     table: chosen.table!,
-    groups: assembled.clientGroups.filter(({ clients }) => clients.length > 0),
+    groups: assembled.clientGroups
+      .filter(({ clients }) => clients.length > 0)
+      .map((group) => ({
+        ...group,
+        until:
+          tenants?.find(({ name }) => name === group.tenant)?.until ?? Number.POSITIVE_INFINITY,
+      })),
     length: assembled.phases.loadEnds,
     switches: listTimeline(scenario, chosen).flatMap((entry) =>
       entry.kind === "switch-region" && !entry.isDisabled ? entry.spec : [],
@@ -42,11 +49,4 @@ export function evaluateCapacity(
   // A copy would lose the properties that are not enumerable.
   Object.assign(result, { facts: { ...result.facts, ...facts } });
   return answer && (model.isHeadline ? answer : { ...answer, caseName: result.name });
-}
-
-/** A missed target comes before a No, an unknown answer and a Yes, and a tie goes to the first. */
-export function chooseAnswer(answers: readonly (RunCapacity | undefined)[]) {
-  const rank = ({ missesTargets, isYes, isUnknown }: RunCapacity): number =>
-    missesTargets ? 0 : isYes ? 3 : isUnknown ? 2 : 1;
-  return answers.filter((each) => each !== undefined).sort((a, b) => rank(a) - rank(b))[0];
 }

@@ -125,7 +125,7 @@ test("a run with paths equals that of the edited file, including its capacity an
   const compare = async (line: string) =>
     JSON.parse((await type(`compare ${line} --seed 1 --json --no-report --jobs 1`)).out).systems;
   t.deepEqual(await compare("a.yaml --set table.indexes.0.wcu=2"), await compare("b.yaml"));
-  t.regex((await type("plan a.yaml --no-report")).out, /parts of a.yaml: vary/);
+  t.regex((await type("plan a.yaml --no-report")).out, /Unknown.*other values of table/);
 });
 
 test("a baseline keeps table changes and the duration, and skips expectations about faults", async (t) => {
@@ -154,5 +154,5 @@ test("one run of a point can be stored, traced, animated and shrunk", async (t) 
   }
   t.is((await type(`shrink ${point} --bug ack-before-quorum --out small.json`)).code, 1);
   t.regex((await type("replay small.json")).out, /fails again, with the same events/);
-  t.regex((await type("trace a.yaml --until 1s")).err, /does not vary faults.0.at/);
+  t.regex((await type("trace a.yaml --until 1s")).err, /does not use vary/);
 });

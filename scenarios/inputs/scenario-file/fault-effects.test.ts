@@ -112,6 +112,10 @@ test("a fault that counts nothing leaves the history as it is", async (t) => {
   t.is(await hashHistory(false), await hashHistory(true));
 });
 
+test("a file without expectations does not pass without one of its faults", async (t) => {
+  t.is(simulate(await parse(["at: 1s, step-down: follower"])).verdict, "unknown");
+});
+
 test("a fault that affects only some systems is a warning", async (t) => {
   const faults = ["at: 1s, clock-jump: clients-a, by: 1ms"];
   const { verdict, cases } = simulate(await parse(faults, "dynamodb, cassandra", expecting));

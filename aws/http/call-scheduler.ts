@@ -70,7 +70,8 @@ export class CallScheduler {
   /** Simulates the program's sleep so far, and then this many milliseconds. */
   skip(milliseconds: number): Promise<void> {
     return this.enqueue(async () => {
-      const sleep = this.parts.sleeps.add(this.requestCount + 1, undefined, this.takeIdleTime());
+      const { sleeps } = this.parts;
+      const sleep = sleeps.recordIdleTime(this.requestCount + 1, undefined, this.takeIdleTime());
       await this.advanceBy(sleep + milliseconds);
       this.idleSince = this.parts.realNow();
     });
@@ -124,7 +125,7 @@ export class CallScheduler {
     // A pause before a retry is the SDK's random backoff, which the pacing replaces.
     for (const { operation } of group.slice(pacing.expectedRetries)) {
       this.requestCount += 1;
-      wait = sleeps.add(this.requestCount, operation, idleMs, wait);
+      wait = sleeps.recordIdleTime(this.requestCount, operation, idleMs, wait);
       idleMs = 0;
     }
     return wait;

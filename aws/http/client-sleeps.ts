@@ -1,13 +1,15 @@
 /**
- * Turns the real pauses of an external program into simulated time. One run cannot distinguish a
- * sleep from a busy machine, so each pause is compared with the same place in an earlier run.
+ * Turns an external program's pauses (observed real time) into sleeps (simulated time). A busy
+ * machine also causes pauses, so each one is compared with the same pause in an earlier run.
+ * A pause lasts until the next API request. A control request, which goes to the server's own
+ * `/_quorate` endpoint (for example to advance the clock), has no operation and does not end it.
  */
 
-/** The milliseconds that pass before a request, by its number. Retries share the number. */
+/** The simulated milliseconds before each API request, by its number. Retries share the number. */
 export type Sleeps = ReadonlyMap<number, number>;
 
 export interface Pause {
-  /** The operation that followed the pause. Absent if only a request to `/_quorate` did. */
+  /** The operation that followed the pause. Undefined if only a control request did. */
   readonly operation: string | undefined;
   readonly ms: number;
 }
@@ -16,9 +18,9 @@ export interface Pause {
 export type Pauses = ReadonlyMap<number, Pause>;
 
 export interface SleepOptions {
-  /** These are simulated whether or not the program pauses. */
+  /** The sleeps to replay. They are simulated whether or not the program pauses. */
   readonly sleeps: Sleeps;
-  /** While the program makes the same calls as in the earlier run, these limit its sleeps. */
+  /** While the program repeats the requests of the earlier run, these limit its sleeps. */
   readonly earlierPauses?: Pauses | undefined;
   /** Shorter pauses are reported, but not simulated. */
   readonly minSleepMs?: number | undefined;
@@ -33,7 +35,7 @@ export interface SleepReport {
 
 /** A client often needs less than this for itself, to load code or to create an SDK client. */
 const minPauseMs = 100;
-/** Pauses are rounded down to a multiple of this, which removes the overhead of the call. */
+/** Pauses are rounded down to a multiple of this, which removes the overhead of the request. */
 const stepMs = 50;
 /** A timer can fire slightly early. */
 const toleranceMs = 2;
@@ -44,7 +46,7 @@ export class SleepDetector {
   private readonly sleeps = new Map<number, number>();
   private hasUnconfirmedSleep = false;
   private followsEarlierRun = true;
-  /** The real time that has passed since the last call. */
+  /** The real time that has passed since the last API request. */
   private idleMs = 0;
 
   constructor(options: SleepOptions) {
@@ -57,28 +59,32 @@ export class SleepDetector {
   }
 
   /**
-   * Records that the server was idle, and returns the simulated milliseconds that pass as a result.
-   *
-   * @param operation undefined for a request to `/_quorate`, after which the pause can continue
-   * @param waitMs the time that passes before this call even without a pause
+   * Records that the server was idle for `idleMs`, and returns the simulated milliseconds to wait.
+   * The result is at least `minWaitMs`, the time that passes even without a pause.
    */
-  add(request: number, operation: string | undefined, idleMs: number, waitMs = 0): number {
-    const { sleeps: replayedSleeps, minSleepMs = 0 } = this.options;
+  recordIdleTime(request: number, operation: string | undefined, idleMs: number, minWaitMs = 0) {
     this.idleMs += idleMs;
-    const rounded = Math.floor((this.idleMs + toleranceMs) / stepMs) * stepMs;
-    const isCall = operation !== undefined;
-    if (isCall) this.idleMs = 0;
-    const pause = { operation, ms: rounded >= minPauseMs && rounded > waitMs ? rounded : 0 };
+    const observedMs = Math.floor((this.idleMs + toleranceMs) / stepMs) * stepMs;
+    if (operation !== undefined) this.idleMs = 0;
+    const isPause = observedMs >= minPauseMs && observedMs > minWaitMs;
+    const pause = { operation, ms: isPause ? observedMs : 0 };
     this.pauses.set(request, pause);
-    const confirmed = this.confirm(request, pause.ms < minSleepMs ? { operation, ms: 0 } : pause);
+    const sleepMs = this.chooseSleep(request, pause, observedMs);
+    // A control request may already have simulated a part of this sleep.
+    const remainingMs = sleepMs - (this.sleeps.get(request) ?? 0);
+    if (remainingMs > 0) this.sleeps.set(request, sleepMs);
+    return Math.max(minWaitMs, remainingMs);
+  }
+
+  /** Prefers a replayed sleep, then the confirmed part of the pause, and then the whole pause. */
+  private chooseSleep(request: number, { operation, ms }: Pause, observedMs: number): number {
+    const { sleeps: replayedSleeps, minSleepMs = 0 } = this.options;
+    const confirmedMs = this.confirm(request, { operation, ms: ms < minSleepMs ? 0 : ms });
     const replayedMs = replayedSleeps.get(request);
-    this.hasUnconfirmedSleep ||= replayedMs === undefined && confirmed === undefined;
-    let sleepMs = replayedMs ?? confirmed ?? pause.ms;
-    // Until the call arrives, only the part of a replayed sleep that has really passed is simulated.
-    if (replayedMs !== undefined && !isCall) sleepMs = Math.min(replayedMs, rounded);
-    const alreadyPassed = this.sleeps.get(request) ?? 0;
-    if (sleepMs > alreadyPassed) this.sleeps.set(request, sleepMs);
-    return Math.max(waitMs, sleepMs - alreadyPassed);
+    this.hasUnconfirmedSleep ||= replayedMs === undefined && confirmedMs === undefined;
+    if (replayedMs === undefined) return confirmedMs ?? ms;
+    // A control request simulates only the part of a replayed sleep that has really passed.
+    return operation === undefined ? Math.min(replayedMs, observedMs) : replayedMs;
   }
 
   /** Returns the part of the pause that is a sleep, or undefined if the earlier run does not show it. */

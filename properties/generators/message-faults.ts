@@ -24,7 +24,7 @@ export const messageFaultForms = ["isolations", "races"] as const;
 export type MessageFaultForm = (typeof messageFaultForms)[number];
 
 export interface MessageFaultOptions {
-  /** The kinds that the servers send to each other, at least one. */
+  /** The types of message that the servers send to each other, at least one. */
   readonly messages: readonly string[];
   readonly hasDatagrams: boolean;
   readonly form: MessageFaultForm;
@@ -35,12 +35,14 @@ const maxDelay = ms(100);
 const maxPeriods = 20;
 const maxRestartsPerPeriod = 12;
 
+const roundUpToMs = (microseconds: number): Duration => ms(Math.ceil(microseconds / 1_000));
+
 /** The isolation moves after each period. A workload can aim its requests at those moments. */
 export const getIsolationPeriod = (failover: number): Duration =>
   ms(Math.max(4, Math.ceil((2 * failover) / 1_000)));
 
 /** The faults that prepare the next isolation start this long before it. */
-export const getHandoverTime = (failover: number): Duration => ms(Math.ceil(failover / 12_000));
+export const getHandoverTime = (failover: number): Duration => roundUpToMs(failover / 12);
 
 export function drawMessageFaults(
   context: FaultContext,
@@ -70,9 +72,9 @@ type Isolation = (pivot: string, peers: readonly string[], interval: FaultInterv
 const partition: Isolation = (pivot, peers, interval) =>
   cut({ groups: [[pivot], peers], ...interval });
 
-/** The pivot hears of the failover too late, and meanwhile acts on old responses. */
+/** The delay is most of the period, so the pivot acts on old responses during the failover. */
 const delayLinks: Isolation = (pivot, peers, interval) => {
-  const delay = ms(Math.ceil((interval.until - interval.from) / 1_400));
+  const delay = roundUpToMs(((interval.until - interval.from) * 5) / 7);
   return slowLink({ between: [[pivot], peers], delay, jitter: us(delay >> 2), ...interval });
 };
 
@@ -94,14 +96,14 @@ const isolations: readonly Isolation[] = [
  * because all of them together would prevent progress (swarm testing).
  */
 function drawIsolations(context: FaultContext, messages: readonly string[]): readonly FaultSpec[] {
-  const { random, targets, timing, intensity, end } = context;
+  const { random, timing, intensity, end } = context;
   const period = Math.max(
     getIsolationPeriod(timing.failover / intensity),
     ms(Math.floor(end / 1_000 / maxPeriods)),
   );
   const handover = getHandoverTime(timing.failover);
-  const forms = [partition, pick(random, isolations)];
-  const [restarts, degrades, losesKind, delaysKind] = [2, 4, 4, 4].map((odds) =>
+  const runIsolations = [partition, pick(random, isolations)];
+  const [restarts, degrades, losesType, delaysType] = [2, 4, 4, 4].map((odds) =>
     oneIn(random, odds),
   );
   const pivots = drawPivots(context, Math.max(1, Math.round(end / period)));
@@ -110,30 +112,26 @@ function drawIsolations(context: FaultContext, messages: readonly string[]): rea
     if (index === 0 && pivots.length > 2) return [];
     const from = index * period;
     const interval = toInterval(context, from, period - ms(1));
-    const peers = shuffled(
-      random,
-      targets.servers.filter((machine) => machine !== pivot),
-    );
-    const overlap = peers.find((peer) => peer !== pivots[index - 1]);
-    const faults = [pick(random, forms)(pivot, peers, interval)];
-    if (restarts && overlap !== undefined && from > handover) {
-      if (oneIn(random, 2))
-        faults.push(
-          ...slowDown(context, overlap, toInterval(context, from - handover, handover), 200),
-        );
-      faults.push(...stopMachine(overlap, toInterval(context, from - ms(1), 0), context));
+    const peers = shufflePeers(context, pivot);
+    // This server is in the majority both before and after the handover.
+    const sharedPeer = peers.find((peer) => peer !== pivots[index - 1]);
+    const faults = [pick(random, runIsolations)(pivot, peers, interval)];
+    if (restarts && sharedPeer !== undefined && from > handover) {
+      const before = toInterval(context, from - handover, handover);
+      if (oneIn(random, 2)) faults.push(...slowDownDisk(context, sharedPeer, before, 200));
+      faults.push(...stopMachine(sharedPeer, toInterval(context, from - ms(1), 0), context));
     }
     // A link that slows down before it fails has old messages in flight during the failover.
     if (degrades && from >= period) {
-      const delay = ms(Math.ceil((timing.failover * pick(random, [0.4, 0.55])) / 1_000));
+      const delay = roundUpToMs(timing.failover * pick(random, [0.4, 0.55]));
       const before = toInterval(context, from - 1.5 * delay, 1.5 * delay);
       faults.push(slowLink({ between: [[pivot], peers], delay, jitter: us(0), ...before }));
     }
-    if (losesKind && oneIn(random, 2))
+    if (losesType && oneIn(random, 2))
       faults.push(packetLoss({ share: 1, message: pick(random, messages), ...interval }));
-    if (delaysKind && oneIn(random, 2)) {
+    if (delaysType && oneIn(random, 2)) {
       const delay = timing.failover * pick(random, [0.25, 2]);
-      faults.push(delayKind(pick(random, messages), delay, interval));
+      faults.push(delayMessageType(pick(random, messages), delay, interval));
     }
     return faults;
   });
@@ -145,7 +143,7 @@ interface RacePeriod {
   readonly interval: FaultInterval;
   readonly pivotLinks: readonly Between[];
   /** The link between the sides. It is absent if there are fewer than three servers. */
-  readonly farLinks: readonly Between[];
+  readonly crossLinks: readonly Between[];
   /** Stretches an exchange, so that other requests and restarts fall between its phases. */
   readonly delay: Duration;
 }
@@ -153,15 +151,15 @@ interface RacePeriod {
 type Race = (context: FaultContext, period: RacePeriod, messages: readonly string[]) => FaultSpec[];
 
 /** Quorums overlap only in the pivot, which restarts and must remember its promises. */
-const bridge: Race = (context, { pivot, interval, farLinks, delay }) => [
+const bridgeSides: Race = (context, { pivot, interval, crossLinks, delay }) => [
   reordering({ share: 1, delay, between: listServerLinks(context), ...interval }),
-  ...farLinks.map((groups) => cut({ groups, ...interval })),
-  ...(oneIn(context.random, 2) ? slowDown(context, pivot, interval, 20) : []),
+  ...crossLinks.map((groups) => cut({ groups, ...interval })),
+  ...(oneIn(context.random, 2) ? slowDownDisk(context, pivot, interval, 20) : []),
   ...drawRestarts(context, pivot, interval, delay),
 ];
 
 /** Any message may be lost, and some of the pivot's arrive during a later exchange. */
-const noise: Race = (context, { interval, pivotLinks, delay }) => {
+const loseAndReorder: Race = (context, { interval, pivotLinks, delay }) => {
   const between = listServerLinks(context);
   return [
     reordering({ share: 1, delay, between, ...interval }),
@@ -172,34 +170,28 @@ const noise: Race = (context, { interval, pivotLinks, delay }) => {
   ];
 };
 
-/** Replicas miss single phases: one kind is late, and links lose or hold one kind each. */
-const missedPhases: Race = (
-  context,
-  { pivot, interval, pivotLinks, farLinks, delay },
-  messages,
-) => {
+/** Replicas miss a phase of a request: one message type is late, and some links block a type. */
+const blockPhases: Race = (context, period, messages) => {
   const { random } = context;
-  const blockOneKind = (between: Between): FaultSpec => {
+  const { pivot, interval, pivotLinks, crossLinks, delay } = period;
+  const blockOneType = (between: Between): FaultSpec => {
     const selection = { between, message: pick(random, messages), ...interval };
     return oneIn(random, 4) ? clog(selection) : packetLoss({ share: 1, ...selection });
   };
   return [
-    delayKind(pick(random, messages), 4 * delay, interval),
-    ...[...farLinks, ...pivotLinks.filter(() => oneIn(random, 2))].map(blockOneKind),
+    delayMessageType(pick(random, messages), 4 * delay, interval),
+    ...[...crossLinks, ...pivotLinks.filter(() => oneIn(random, 2))].map(blockOneType),
     ...(oneIn(random, 2) ? drawRestarts(context, pivot, interval, 4 * delay) : []),
   ];
 };
 
 /** Makes concurrent requests interleave, at delays that stay below the protocol's timeouts. */
 function drawRaces(context: FaultContext, messages: readonly string[]): readonly FaultSpec[] {
-  const { random, targets, timing, intensity, end } = context;
+  const { random, timing, intensity, end } = context;
   const planned = timing.failover * pick(random, [3, 6]);
   const count = Math.min(Math.ceil((intensity * end) / planned), maxPeriods);
   return drawPivots(context, count).flatMap((pivot, index) => {
-    const others = shuffled(
-      random,
-      targets.servers.filter((machine) => machine !== pivot),
-    );
+    const others = shufflePeers(context, pivot);
     const sides = [others.slice(0, others.length >> 1), others.slice(others.length >> 1)] as const;
     const pivotLinks = sides
       .filter((side) => side.length > 0)
@@ -209,28 +201,29 @@ function drawRaces(context: FaultContext, messages: readonly string[]): readonly
       pivot,
       interval: toInterval(context, (index * end) / count, end / count - ms(1)),
       pivotLinks,
-      farLinks: pivotLinks.length === 2 ? [sides] : [],
-      delay: ms(Math.ceil(delay / 1_000)),
+      crossLinks: pivotLinks.length === 2 ? [sides] : [],
+      delay: roundUpToMs(delay),
     };
-    return pick(random, [bridge, bridge, noise, noise, missedPhases])(context, period, messages);
+    const races = [bridgeSides, bridgeSides, loseAndReorder, loseAndReorder, blockPhases];
+    return pick(random, races)(context, period, messages);
   });
+}
+
+function shufflePeers({ random, targets }: FaultContext, pivot: string): readonly string[] {
+  const peers = targets.servers.filter((machine) => machine !== pivot);
+  return shuffled(random, peers);
 }
 
 const listServerLinks = ({ targets: { servers } }: FaultContext): Between => [servers, servers];
 
-const delayKind = (message: string, delay: number, interval: FaultInterval): FaultSpec =>
+const delayMessageType = (message: string, delay: number, interval: FaultInterval): FaultSpec =>
   reordering({ share: 1, delay: us(Math.ceil(delay)), message, ...interval });
 
-/** Spares the first flush, without which a restarted replica looks wiped. */
-const slowDown = (
-  { targets }: FaultContext,
-  machine: string,
-  interval: FaultInterval,
-  factor: number,
-) =>
-  interval.from > 0 && listDisks(targets).includes(machine)
-    ? [slowDisk({ machine, factor, ...interval })]
-    : [];
+/** Never slows a disk from time 0: a replica that restarts before its first flush looks wiped. */
+function slowDownDisk(context: FaultContext, machine: string, span: FaultInterval, factor: number) {
+  const canSlowDown = span.from > 0 && listDisks(context.targets).includes(machine);
+  return canSlowDown ? [slowDisk({ machine, factor, ...span })] : [];
+}
 
 function drawRestarts(
   context: FaultContext,

@@ -55,7 +55,8 @@ interface Aspects {
   readonly consistency: ConsistencyFindings;
   readonly losses: readonly Problem[];
   readonly lags: readonly Problem[];
-  readonly otherChecks: readonly Violation[];
+  /** Failed checks that are not about availability, consistency or loss, such as invariants. */
+  readonly otherViolations: readonly Violation[];
 }
 
 /** A result that is based on fewer requests than this also shows the number of requests. */
@@ -73,16 +74,16 @@ export function examineCase(result: MeasuredCase): CaseFindings {
   const availability = earlyStop ? undefined : describeAvailability(result, facts, violations);
   const consistency = describeConsistency(result, facts, violations);
   const losses = listLosses(result, facts.writes, violations);
-  const otherChecks = violations.filter(({ aspect }) => aspect === "other");
+  const otherViolations = violations.filter(({ aspect }) => aspect === "other");
   const lags = earlyStop ? [] : listLagProblems(facts);
-  const aspects = { facts, availability, consistency, losses, lags, otherChecks };
+  const aspects = { facts, availability, consistency, losses, lags, otherViolations };
 
   const label = chooseLabel(result, aspects, earlyStop);
   const detail = earlyStop ? "" : describeOtherAspects(label, aspects);
   const loss =
     summarizeLosses(losses, facts.writes) ??
     (earlyStop ? undefined : describeSurvival(facts.writes));
-  const otherViolations = summarizeProblems(otherChecks);
+  const otherSummary = summarizeProblems(otherViolations);
   const isConsistencyShown = earlyStop === undefined || consistency.entry?.tone !== "good";
   const outcome = {
     label: capitalize(label.text),
@@ -92,22 +93,22 @@ export function examineCase(result: MeasuredCase): CaseFindings {
     ...(availability && { availability: availability.entry }),
     ...(isConsistencyShown && consistency.entry && { consistency: consistency.entry }),
     ...(loss && { loss }),
-    ...(otherViolations && { otherViolations }),
+    ...(otherSummary && { otherViolations: otherSummary }),
   };
   return { outcome, problems: listProblems(aspects), stated: label.statedProblems ?? [] };
 }
 
 /** Returns the first label that applies, from the most serious to the least. */
 function chooseLabel(result: MeasuredCase, aspects: Aspects, earlyStop: Label | undefined): Label {
-  const { facts, losses, consistency, otherChecks } = aspects;
+  const { facts, losses, consistency, otherViolations } = aspects;
   const missedFaults = describeMissedFaults(facts);
   return (
     toLabel([...losses, ...consistency.anomalies].find(({ tone }) => tone === "bad")) ??
     earlyStop ??
-    toLabel(otherChecks.find(({ check }) => check.expected === "holds")) ??
+    toLabel(otherViolations.find(({ check }) => check.expected === "holds")) ??
     (missedFaults === undefined ? undefined : { tone: "unknown", text: missedFaults }) ??
     labelCapacityFailure(aspects) ??
-    findLesserProblem(aspects) ??
+    labelServiceProblem(aspects) ??
     (aspects.facts.hasUnknownCapacity
       ? { tone: "unknown", text: "whether the table can sustain this load is unknown" }
       : labelHealthyCase(result, aspects))
@@ -118,21 +119,15 @@ function chooseLabel(result: MeasuredCase, aspects: Aspects, earlyStop: Label | 
 function labelCapacityFailure(aspects: Aspects): Label | undefined {
   const { failsCapacity } = aspects.facts;
   if (!failsCapacity) return undefined;
-  const label = failsCapacity === "now" ? findLesserProblem(aspects) : undefined;
+  const label = failsCapacity === "now" ? labelServiceProblem(aspects) : undefined;
   return { text: "the table cannot sustain this load", ...label, tone: "bad" };
 }
 
 const toLabel = (problem: Problem | undefined): Label | undefined =>
   problem && { ...problem, statedProblems: [problem] };
 
-function listProblems({
-  availability,
-  consistency,
-  losses,
-  lags,
-  otherChecks,
-}: Aspects): readonly Problem[] {
-  const { weakReads } = consistency;
+function listProblems(aspects: Aspects): readonly Problem[] {
+  const { availability, consistency, losses, lags, otherViolations } = aspects;
   // The count of lost updates already states that anomaly.
   const anomalies = consistency.anomalies.filter(
     (each) =>
@@ -143,12 +138,14 @@ function listProblems({
     ...anomalies,
     ...(availability?.problems ?? []),
     ...lags,
-    ...weakReads,
-    ...otherChecks,
+    ...consistency.weakReads,
+    ...otherViolations,
   ];
-  const distinct = [...new Map(all.toReversed().map((each) => [each.text, each])).values()];
-  return distinct
-    .reverse()
+  // A repeated text appears once, with the details of its first copy and in the place of its last.
+  const texts = all.map(({ text }) => text);
+  return texts
+    .filter((text, index) => index === texts.lastIndexOf(text))
+    .map((text) => all[texts.indexOf(text)]!)
     .sort((one, other) => Number(other.tone === "bad") - Number(one.tone === "bad"));
 }
 
@@ -159,19 +156,19 @@ function listProblems({
 function describeOtherAspects({ tone, statedProblems = [] }: Label, aspects: Aspects): string {
   const { facts, availability, consistency, losses, lags } = aspects;
   const { anomalies, weakReads, guarantee, isComplete } = consistency;
-  const unread = facts.writes.losses.some(({ kind }) => kind === "unread")
-    ? losses.slice(1).find((each) => each.tone === "degraded")
-    : undefined;
+  // Writes that a replica still has, but that the final reads missed, are named after a worse loss.
+  const hasUnreadWrites = facts.writes.losses.some(({ kind }) => kind === "unread");
+  const secondLoss = losses.slice(1).find((each) => hasUnreadWrites && each.tone === "degraded");
   const problems = [
     ...(availability?.problems ?? []),
     ...lags,
     anomalies[0] ?? weakReads[0],
     losses[0],
-    unread,
+    secondLoss,
   ]
     .filter((each) => each !== undefined)
     .filter(({ text }) => !statedProblems.some((stated) => stated.text === text));
-  const isReassuring = tone === "degraded" && problems.every((each) => each.tone !== "bad");
+  const showsGuarantees = tone === "degraded" && problems.every((each) => each.tone !== "bad");
   const isGuaranteeStated = guarantee === "serializable" && availability?.isContention === true;
   const guarantees = [
     isComplete && !isGuaranteeStated && guarantee && guaranteeNames[guarantee],
@@ -180,7 +177,7 @@ function describeOtherAspects({ tone, statedProblems = [] }: Label, aspects: Asp
   const total = facts.requests?.total ?? 0;
   return [
     ...problems.map(formatProblem),
-    ...(isReassuring ? guarantees : []),
+    ...(showsGuarantees ? guarantees : []),
     tone !== "unknown" && describeMissedFaults(facts),
     tone === "good" && total < minSample && `only ${countOf(total, "request")}`,
   ]
@@ -198,35 +195,36 @@ export function findEarlyStop({ properties }: MeasuredCase): Label | undefined {
     : undefined;
 }
 
-/** Chooses the label of a case that lost nothing and returned no wrong result. */
-function findLesserProblem(aspects: Aspects): Label | undefined {
-  const { facts, availability, consistency, losses, lags, otherChecks } = aspects;
-  const { anomalies, weakReads, hasFailedCheck, guarantee } = consistency;
-  const weakRead = toLabel(weakReads[0] ?? anomalies[0]);
-  if (weakRead && hasFailedCheck) return weakRead;
+/** Labels a problem less serious than data loss or a wrong result, such as an outage or lag. */
+function labelServiceProblem(aspects: Aspects): Label | undefined {
+  const { availability, consistency, otherViolations } = aspects;
+  const readLabel = toLabel(consistency.weakReads[0] ?? consistency.anomalies[0]);
+  if (readLabel && consistency.hasFailedCheck) return readLabel;
   const problems = availability?.problems ?? [];
-  if (problems[0] === undefined) {
-    const state = areRegionsWritable(facts) ? "every Region stayed writable" : "available";
-    const prefix = availability === undefined ? "" : `${state}, but `;
-    const loss = facts.writes.losses.length > 0 ? losses[0] : undefined;
-    const lesser = toLabel(loss ?? lags[0]) ?? weakRead;
-    return (
-      toLabel(otherChecks[0]) ??
-      (lesser && { ...lesser, text: prefix + lesser.text }) ??
-      toLabel(losses[0])
-    );
-  }
+  const last = problems.at(-1);
   // An outage says more about the application than the internal failure that caused it.
-  if (otherChecks.length > 0 && availability?.entry.writeOutage === undefined)
-    return toLabel(otherChecks[0]);
-  const prefix = availability?.isContention && guarantee === "serializable" ? "serializable, " : "";
+  const hasOutage = last !== undefined && availability?.entry.writeOutage !== undefined;
+  if (otherViolations.length > 0 && !hasOutage) return toLabel(otherViolations[0]);
+  if (last === undefined) return labelAvailableCase(aspects, readLabel);
+  const isSerializable = consistency.guarantee === "serializable";
+  const prefix = availability?.isContention && isSerializable ? "serializable, " : "";
   return {
-    tone: problems[0].tone,
-    text: prefix + [...problems.slice(0, -1).map(formatProblem), problems.at(-1)!.text].join(", "),
+    tone: problems[0]!.tone,
+    text: prefix + [...problems.slice(0, -1).map(formatProblem), last.text].join(", "),
     // A cause is printed after the label, so it must explain the label's last part.
-    ...(problems.at(-1)!.cause !== undefined && { cause: problems.at(-1)!.cause! }),
+    ...(last.cause !== undefined && { cause: last.cause }),
     statedProblems: problems,
   };
+}
+
+/** A loss of writes ranks first, then lag, stale reads, and other losses such as stream records. */
+function labelAvailableCase(aspects: Aspects, readLabel: Label | undefined): Label | undefined {
+  const { facts, availability, losses, lags } = aspects;
+  const writeLoss = facts.writes.losses.length > 0 ? losses[0] : undefined;
+  const label = toLabel(writeLoss ?? lags[0]) ?? readLabel;
+  if (label === undefined) return toLabel(losses[0]);
+  const state = areRegionsWritable(facts) ? "every Region stayed writable" : "available";
+  return availability === undefined ? label : { ...label, text: `${state}, but ${label.text}` };
 }
 
 function labelHealthyCase(
@@ -249,19 +247,13 @@ function labelHealthyCase(
   if (untested !== undefined) return { tone: "unknown", text: untested };
   const lag = describeLag(result);
   if (lag !== undefined) return { tone: "good", text: `available, ${lag}` };
-  if (consistency.isComplete) {
-    const isOnlyFresh =
-      consistency.guarantee === "fresh-reads" || consistency.guarantee === "strong-reads";
-    return {
-      tone: "good",
-      text: isOnlyFresh ? "available, no stale reads" : "available and consistent",
-    };
-  }
-  const { writes } = facts;
-  return {
-    tone: "good",
-    text: writes.checked > 0 ? `available, ${describeSurvivors(writes)}` : "available",
-  };
+  const { isComplete, guarantee } = consistency;
+  // These two guarantees show that reads were fresh, but not that all requests were linearizable.
+  if (isComplete && (guarantee === "fresh-reads" || guarantee === "strong-reads"))
+    return { tone: "good", text: "available, no stale reads" };
+  if (isComplete) return { tone: "good", text: "available and consistent" };
+  const survivors = facts.writes.checked > 0 ? `, ${describeSurvivors(facts.writes)}` : "";
+  return { tone: "good", text: `available${survivors}` };
 }
 
 /** False if the case lost data or was throttled. A check mark next to it would suggest otherwise. */

@@ -1,7 +1,6 @@
 /**
- * Finds the defaults that decide the advice. Each default is replaced by its "opposite", a
- * plausible other value such as evenly spread keys instead of skewed ones, and the table is planned
- * again.
+ * A sensitivity analysis of the advice. Each default is replaced by a plausible alternative,
+ * its "opposite" (such as uniform instead of skewed keys), and the table is planned again.
  */
 
 import type { TestedOpposite } from "../../properties/capacity/capacity-answer.ts";
@@ -10,7 +9,7 @@ import type { PlanOptions } from "./plan/plan.ts";
 import type { Recommendation } from "./recommendation.ts";
 import { combineChanges, fillsCollection, isCurrent, type Trial } from "./trials.ts";
 
-/** An opposite of a default, where `changesAnswer` refers to the throttling target. */
+/** The result for one opposite. `changesAnswer` means that it crosses the throttling target. */
 export interface AdviceOpposite extends TestedOpposite {
   /** "unchanged-application" is the best configuration without the recommended application change. */
   readonly configuration: "recommended" | "current" | "unchanged-application";
@@ -21,6 +20,7 @@ export function testAdviceOpposites(
   { stressRunner, trial, onDemand }: Recommendation,
 ): readonly AdviceOpposite[] {
   const { current, maxThrottled } = stressRunner;
+  const meetsTarget = (result: { throttledShare: number }) => result.throttledShare <= maxThrottled;
   const test = (
     configuration: AdviceOpposite["configuration"],
     { load, plans }: Trial,
@@ -29,27 +29,26 @@ export function testAdviceOpposites(
     testOppositeAssumptions({ ...options, load }, plan, { maxThrottled }).map((opposite) => ({
       ...opposite,
       configuration,
-      // Unlike the answer of a plan, the target does not depend on the stream consumer.
-      changesAnswer:
-        opposite.throttledShare <= maxThrottled !== plan.throttledShare <= maxThrottled,
+      // A plan's `changesAnswer` also reflects stream consumer lag, but advice is about throttling.
+      changesAnswer: meetsTarget(opposite) !== meetsTarget(plan),
     }));
-  if (isCurrent(trial) && current.plans[0]!.throttledShare > maxThrottled)
-    return test("current", trial);
+  const isCurrentThrottled = !meetsTarget(current.plans[0]!);
+  if (isCurrent(trial)) return test(isCurrentThrottled ? "current" : "recommended", trial);
   const recommended = test("recommended", trial);
-  if (isCurrent(trial)) return recommended;
-  const currentOpposites =
-    current.plans[0]!.throttledShare <= maxThrottled
-      ? []
-      : test("current", current).filter(({ changesAnswer }) => changesAnswer);
+  // Under these opposites, the current configuration would meet the target without any change.
+  const currentOpposites = isCurrentThrottled
+    ? test("current", current).filter(({ changesAnswer }) => changesAnswer)
+    : [];
   if (!trial.changesApplication) return [...recommended, ...currentOpposites];
-  // A key may become too hot only with more traffic, so the worst plan selects the opposites.
+  // Under these, on-demand mode would suffice without the application change. They are tested on
+  // the plan that throttles most, because a key may become too hot only with more traffic.
   const applicationOpposites = test("unchanged-application", onDemand, onDemand.plan).filter(
-    ({ condition, load, changesAnswer, collectionFullAt }) =>
-      (fillsCollection(onDemand) ? collectionFullAt === null : changesAnswer) &&
-      !currentOpposites.some((other) => other.condition === condition) &&
-      stressRunner.meetsTarget(
-        stressRunner.run(combineChanges(onDemand, { what: condition, flags: load })),
-      ),
+    ({ condition, load, changesAnswer, collectionFullAt }) => {
+      const removesProblem = fillsCollection(onDemand) ? collectionFullAt === null : changesAnswer;
+      const isListed = currentOpposites.some((other) => other.condition === condition);
+      const change = combineChanges(onDemand, { what: condition, flags: load });
+      return removesProblem && !isListed && stressRunner.meetsTarget(stressRunner.run(change));
+    },
   );
   return [...recommended, ...applicationOpposites, ...currentOpposites];
 }

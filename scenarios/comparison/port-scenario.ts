@@ -1,4 +1,8 @@
-/** Moves a scenario to another database, for `quorate run --system`. */
+/**
+ * Moves a scenario to another database, for `quorate run --system`. It reuses `quorate compare`,
+ * where a "contender" is a database at a consistency level, such as "cassandra:ONE", and a
+ * "column" is its setup for the scenario. A case has a `column` if a scenario file lists its system.
+ */
 
 import { type Case, type Scenario, selectCase } from "../engine/scenario.ts";
 import { editScenario } from "../engine/study/edit-scenario.ts";
@@ -27,11 +31,13 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
       ? explainNotComparable(scenario)
       : "generates its own system for each seed";
   if (reason !== undefined) throw new RangeError(`${scenario.name} ${reason}`);
-  const listed = scenario.cases.find(
+  const listedCase = scenario.cases.find(
     ({ column }) => column?.name.toLowerCase() === spec.toLowerCase(),
   );
-  if (listed !== undefined) return selectFileCase(scenario, listed, spec);
-  if (hasOwnCases(scenario)) return moveCases(scenario, spec);
+  // The file lists exactly this system and level, so nothing needs to be translated.
+  if (listedCase !== undefined) return selectFileCase(scenario, listedCase, spec);
+  // No single case represents a file with `cases`, so all of them move to the system.
+  if (hasOwnCases(scenario)) return moveAllCases(scenario, spec);
   const contender = (await loadContenders(scenario, [spec], () => undefined))[0]!;
   const { ownCase, name } = contender;
   // A user's own case for this system keeps its workload, faults and expectations.
@@ -41,18 +47,18 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
   if (column.obstacle !== undefined)
     throw new RangeError(`${contender.name} cannot run ${scenario.name}: ${column.obstacle}`);
   const base = findBaseCase(source);
-  const { answer: _, compared: __, about: ___, figures: ____, workload: _____, ...rest } = scenario;
   const { faults = scenario.faults } = base;
-  const { topology, workload, tenants } = column.layout;
+  const { topology, workload: portedWorkload, tenants } = column.layout;
   const translated = isUsersCase
     ? { faults, lacks: [] }
     : translateColumnFaults(scenario, faults, column);
   const [, level] = name.split(/:(.*)/s);
-  const { forOthers: file } = (scenario.cases[0]!.column ?? {}) as Partial<FileColumn>;
+  const { forOthers: fileDefaults } = (scenario.cases[0]!.column ?? {}) as Partial<FileColumn>;
   const required =
-    file === undefined || isUsersCase
+    fileDefaults === undefined || isUsersCase
       ? base.expect.filter(({ isRequired }) => isRequired)
-      : file.bindExpectations({ system: column.system, ...column.setup }, name);
+      : fileDefaults.bindExpectations({ system: column.system, ...column.setup }, name);
+  // The file lists this system under another heading, and no other level was requested.
   if (ownCase?.column && level === undefined) return selectFileCase(scenario, ownCase, name);
   const portedCase: Case = {
     system: column.system,
@@ -65,14 +71,16 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
       ? { expect: base.expect }
       : dropExpectations(base, required, translated.lacks, contender)),
   };
+  // These fields apply only to the original system, so they are dropped.
+  const { answer, compared, about, figures, workload, ...portable } = scenario;
   return {
-    ...rest,
+    ...portable,
     question:
       findSharedQuestion(scenario, [contender]) ??
       `How does ${name} handle the workload and faults of ${scenario.name}?`,
     claims: [],
     topology,
-    ...(workload && { workload }),
+    ...(portedWorkload && { workload: portedWorkload }),
     tenants,
     faults: translated.faults,
     duration: base.duration ?? scenario.duration,
@@ -82,7 +90,7 @@ export async function portScenario(scenario: Scenario, spec: string): Promise<Sc
   };
 }
 
-const moveCases = (scenario: Scenario, spec: string): Promise<Scenario> =>
+const moveAllCases = (scenario: Scenario, spec: string): Promise<Scenario> =>
   editScenario(scenario, {
     ...scenario.file!.edits,
     ...Object.fromEntries(scenario.cases.map((_, index) => [`cases.${index}.system`, spec])),

@@ -20,7 +20,8 @@ function createSearch(plan: Partial<TimingPlan> = {}, dependsOnDate = false, has
     const starts: number[] = [];
     const run = await timing.run(seed, async (options: Timing) => {
       const detector = new SleepDetector(options);
-      for (const [index, step] of runs[starts.length]!.entries()) detector.add(index + 1, ...step);
+      for (const [index, step] of runs[starts.length]!.entries())
+        detector.recordIdleTime(index + 1, ...step);
       starts.push(options.start);
       const failure = fails ? { error: "failed" } : undefined;
       const served = {

@@ -1,4 +1,4 @@
-/** How reports draw MongoDB: each member's status and term. */
+/** Describes MongoDB for timelines and animations: its members, their data, oplogs and messages. */
 
 import { type ItemKey, itemName } from "../../../sim/client/item-key.ts";
 import type { Address, AnyMessage, AnyRole } from "../../../sim/kernel/role.ts";
@@ -14,13 +14,13 @@ import { messageGroups } from "../../results/message-groups.ts";
 import type { Highlight, RoleStatus } from "../../system-checks.ts";
 import { getOpTimeTerm, getReplicaSetName } from "./entry-times.ts";
 
-export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
+/** Implements `SystemChecks.status`: the member's row on the timeline, with its term. */
+export function status(role: AnyRole, roleState: unknown): RoleStatus | undefined {
   if (role !== member) return undefined;
-  const { term } = state as MemberState;
-  const epoch = { name: "term", number: term, text: String(term) };
-  const group = getReplicaSetName(state as MemberState);
-  const described = { epoch, group, ...describeMember(state as MemberState) };
-  return awaitsReplicas(state as MemberState) ? { awaitsReplicas: true, ...described } : described;
+  const state = roleState as MemberState;
+  const epoch = { name: "term", number: state.term, text: String(state.term) };
+  const described = { epoch, group: getReplicaSetName(state), ...describeMember(state) };
+  return isAwaitingFirstCommit(state) ? { awaitsReplicas: true, ...described } : described;
 }
 
 status.watches = [member];
@@ -31,22 +31,16 @@ status.subscriptions = [
   }),
 ];
 
-function awaitsReplicas({ primaryState, committed, term, log }: MemberState): boolean {
-  if (
-    primaryState === undefined ||
-    primaryState.waiting.length + primaryState.counting.length === 0
-  )
-    return false;
+/** True if requests await replication on a new primary that has not yet committed a write. */
+function isAwaitingFirstCommit({ primaryState, committed, term, log }: MemberState): boolean {
+  if (primaryState === undefined) return false;
+  if (primaryState.waiting.length + primaryState.counting.length === 0) return false;
   // A new primary's no-ops can commit one heartbeat before its first write.
   const isNoop = recordAt(log, getOpTimeLsn(committed))?.changes.length === 0;
   return term > 1 && (isNoop || getOpTimeTerm(committed) < term);
 }
 
-function describeMember({
-  role,
-  primaryState,
-  candidacy,
-}: Pick<MemberState, "role" | "primaryState" | "candidacy">): Omit<RoleStatus, "epoch"> {
+function describeMember({ role, primaryState, candidacy }: MemberState): Omit<RoleStatus, "epoch"> {
   if (candidacy !== undefined) {
     return {
       text: "candidate",
@@ -76,9 +70,9 @@ function describeMember({
   }
 }
 
-/** The value that a read from this member alone would return. */
-export function copyAt(world: World, at: Address, item: ItemKey): string | undefined {
-  const state = world.at(at, member)?.state;
+/** Implements `SystemChecks.copyAt`: the value that a read from this member alone would return. */
+export function copyAt(world: World, address: Address, item: ItemKey): string | undefined {
+  const state = world.at(address, member)?.state;
   if (state === undefined || state.spec.isArbiter) return undefined;
   return String(state.documents.get(itemName(item))?.at(-1)?.value ?? "nothing");
 }
@@ -91,7 +85,7 @@ export function readLog(role: AnyRole, state: unknown): LogView | undefined {
     durable: getOpTimeLsn(journal.durableUpTo),
     committed: Math.min(log.last, getOpTimeLsn(committed)),
     vote: `${vote.term === term ? "voted in " : ""}term ${term}`,
-    getEpoch: (at) => recordAt(log, at)?.term,
+    getEpoch: (lsn) => recordAt(log, lsn)?.term,
   };
 }
 
@@ -106,6 +100,10 @@ export function explainMessage(message: AnyMessage, to: string): string | undefi
   }[message.kind];
 }
 
+/**
+ * "tail" streams the oplog, "copy" is an initial sync, "move" and "part" migrate data between
+ * shards, "stand-now" makes a member start an election, and "map" is the routing table of shards.
+ */
 export const messageGroup = messageGroups({
   request: "ask answer not-primary stale-config",
   replication:

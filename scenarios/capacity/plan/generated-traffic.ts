@@ -32,7 +32,7 @@ import {
 import { buildRateTimeline, sumBy } from "./timeline.ts";
 import type { Costs, PopularKey, Traffic } from "./traffic.ts";
 import { listWorkloadCaveats } from "./workload-caveats.ts";
-import { countSortKeys, describeWorkloadItems, type KeySpaces } from "./workload-items.ts";
+import { countSortKeys, type KeySpaces, modelWorkloadItems } from "./workload-items.ts";
 
 /** @param itemCounts the requests of all tenants that use the same items, if there are others */
 export function buildGeneratedTraffic(input: PlanInput, itemCounts?: RequestCounts): Traffic {
@@ -44,17 +44,17 @@ export function buildGeneratedTraffic(input: PlanInput, itemCounts?: RequestCoun
   if (counts.write > 0) validateItemSize(indexes, itemBytes);
   const queried = indexes.find(({ index }) => index.name === overrides.index);
   const isGsiQueried = queried?.index.kind === "global";
-  const items = describeWorkloadItems(
+  const items = modelWorkloadItems(
     input,
     itemCounts ?? counts,
     { spaces, transactionKeys },
     itemBytes,
   );
-  const { isGenerated } = items;
+  const { hasNewKeys } = items;
   const hasNewSortKeys = isGeneratedSortKey(workload.sort);
   const sortKeyCount = countSortKeys(workload.sort);
   const popular = listPopularKeys(input, counts, spaces, isGsiQueried);
-  const tableKeys = { popular, ...countTableKeys(workload, spaces, isGenerated) };
+  const tableKeys = { popular, ...countTableKeys(workload, spaces, hasNewKeys) };
   const gsis = indexes.filter(({ index }) => index.kind === "global");
   const gsiKeys = gsis.map(({ index }) => computeGsiKeys(table, workload, index, tableKeys));
   const queryKeys = (isGsiQueried ? gsiKeys[gsis.indexOf(queried)]! : tableKeys).classes;
@@ -67,14 +67,14 @@ export function buildGeneratedTraffic(input: PlanInput, itemCounts?: RequestCoun
     queryKeys,
     itemsPerKey: queryKeys === tableKeys.classes && !hasNewSortKeys ? sortKeyCount : undefined,
     maxItemsPerKey:
-      isGsiQueried && !isGenerated && queried.index.partitionKey === table.sortKey
+      isGsiQueried && !hasNewKeys && queried.index.partitionKey === table.sortKey
         ? tableKeys.items / sortKeyCount
         : undefined,
     contention: {
-      collisions: isGenerated ? 0 : computeCollisionChance(tableKeys.classes) / sortKeyCount,
+      collisions: hasNewKeys ? 0 : computeCollisionChance(tableKeys.classes) / sortKeyCount,
       hottestShare: (tableKeys.classes[0]?.share ?? 0) / sortKeyCount,
     },
-    isGenerated,
+    hasNewKeys,
     scannedBytes: isGsiQueried ? estimateIndexBytes(table, queried, itemBytes) : (table.bytes ?? 0),
   };
   const costsAfterWrites = (writes: number, seconds?: number): Costs =>
@@ -102,7 +102,7 @@ export function buildGeneratedTraffic(input: PlanInput, itemCounts?: RequestCoun
         timeline,
         planned: costsAfterWrites(outcome.writes / 2, midpoint),
         overwrites:
-          isGenerated || counts.write === 0
+          hasNewKeys || counts.write === 0
             ? 0
             : items.planned(outcome.writes / 2, midpoint).hitRate,
         preloaded: computeCosts(model, items.simulated(outcome.writes / 2, midpoint)),
@@ -113,7 +113,7 @@ export function buildGeneratedTraffic(input: PlanInput, itemCounts?: RequestCoun
 function countTableKeys(
   { sort }: DrawnWorkload,
   spaces: readonly KeyShares[],
-  isGenerated: boolean,
+  hasNewKeys: boolean,
 ) {
   const classes = spaces.flatMap((space) => space.classes);
   const scale = 1 / sumBy(classes, ({ count, share }) => count * share);
@@ -121,7 +121,7 @@ function countTableKeys(
   return {
     classes: classes.map(({ count, share }) => ({ count, share: share * scale })),
     sortKeyCount: isGeneratedSortKey(sort) ? Number.POSITIVE_INFINITY : countSortKeys(sort),
-    items: isGenerated ? unboundedCount : countSortKeys(sort) * partitionKeys,
+    items: hasNewKeys ? unboundedCount : countSortKeys(sort) * partitionKeys,
   };
 }
 

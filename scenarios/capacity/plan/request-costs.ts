@@ -83,7 +83,7 @@ export interface CostModel {
   readonly maxItemsPerKey: number | undefined;
   readonly contention: Contention;
   /** True if each insert has a new key. */
-  readonly isGenerated: boolean;
+  readonly hasNewKeys: boolean;
   /** The bytes that a scan reads in addition to the workload's items. */
   readonly scannedBytes: number;
 }
@@ -109,10 +109,10 @@ export const computeConditionChance = ({ attributes = [], requires = [] }: Drawn
 export function computeTurnover(
   workload: DrawnWorkload,
   counts: RequestCounts,
-  isGenerated: boolean,
+  hasNewKeys: boolean,
 ): Turnover {
   if (counts.write === 0) return { creates: 0, deletes: 0 };
-  const upserts = counts.put + counts.putIfAbsent + (isGenerated ? 0 : counts.update);
+  const upserts = counts.put + counts.putIfAbsent + (hasNewKeys ? 0 : counts.update);
   // A write with `--condition` needs an existing item.
   const creates =
     (workload.requires === undefined ? upserts : 0) +
@@ -130,7 +130,7 @@ export function computeCosts(model: CostModel, population: TableItems): Costs {
 }
 
 function addWriteCosts(costs: Costs, model: CostModel, { hitRate }: Population): void {
-  const { workload, counts, itemBytes: bytes, indexes, isGenerated } = model;
+  const { workload, counts, itemBytes: bytes, indexes, hasNewKeys } = model;
   const conditionChance = computeConditionChance(workload);
   const mayCreate = workload.requires === undefined ? 1 : 0;
   const addChange = (count: number, { before, after }: { before?: number; after?: number }) => {
@@ -139,7 +139,7 @@ function addWriteCosts(costs: Costs, model: CostModel, { hitRate }: Population):
     costs.replicated += (count / counts.write) * writeUnits(before ?? 0, after ?? 0);
   };
   const [insert, overwrite] = [{ after: bytes }, { before: bytes, after: bytes }];
-  const overwriteChance = isGenerated ? 0 : hitRate;
+  const overwriteChance = hasNewKeys ? 0 : hitRate;
   const transactItems = counts.transactWrite * (workload.transactions?.items ?? 1);
   addChange(conditionChance * (counts.put * overwriteChance + counts.update * hitRate), overwrite);
   addChange(mayCreate * (counts.put + counts.putIfAbsent) * (1 - overwriteChance), insert);

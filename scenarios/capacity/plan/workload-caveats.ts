@@ -30,7 +30,7 @@ export function listWorkloadCaveats(
   { isThrottled, isWriteThrottled, isPartitionThrottled, hasSplit }: TrafficOutcome,
   { model, timeline, planned, preloaded, overwrites: overwriteShare }: WorkloadFacts,
 ): readonly string[] {
-  const { counts, scannedBytes, isGenerated, contention, queried, queryKeys } = model;
+  const { counts, scannedBytes, hasNewKeys, contention, queried, queryKeys } = model;
   const { mix, keys } = workload;
   const dependsOnPreload = (select: (costs: Costs) => number): boolean =>
     Math.abs(select(planned) - select(preloaded)) > 0.01 * select(planned);
@@ -78,7 +78,7 @@ export function listWorkloadCaveats(
       "The plan gives a sparse index its average share of the writes. The actual share depends on whether the most popular items are in the index.",
     ],
     [
-      isGenerated && isWriteThrottled && counts.get > 0 && counts.update === 0 && missCostsLess,
+      hasNewKeys && isWriteThrottled && counts.get > 0 && counts.update === 0 && missCostsLess,
       "The plan assumes that every read finds its item. With generated keys, reads of items whose insert was throttled cost less.",
     ],
     [
@@ -131,7 +131,7 @@ export function listWorkloadCaveats(
       "The plan spreads reads of the latest keys evenly. If inserts are rare, the newest key can exceed the partition limit.",
     ],
     [
-      isGenerated && transactions > 0 && (hasPuts || keys.kind === "latest"),
+      hasNewKeys && transactions > 0 && (hasPuts || keys.kind === "latest"),
       "With generated keys, the plan only estimates how many transactions find an existing item.",
     ],
     [

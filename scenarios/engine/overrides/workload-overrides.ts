@@ -73,41 +73,16 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
   if (overrides.clients === 0) throw new RangeError("expected at least 1 client, got 0");
   // As in a scenario file itself, a rate without a total length fills the file's duration.
   const keepsDuration = cases.some(isRequiredCase) && !hasOwnLength(overrides.rate);
-  const ownLength =
+  const defaultLength =
     keepsDuration && cases.every((each) => !each.duration) ? scenario.duration : undefined;
-  const length = resolveLength(overrides.rate ?? [], overrides.length ?? ownLength);
-  const override = (
-    original: Workload,
-    duration: Duration,
-    effective = overrides,
-  ): DrawnWorkload => {
-    const changed = overrideWorkload(scenario.name, original, effective, duration);
-    return effective.reads === undefined || scenario.keepsIndexReadLevels
-      ? changed
-      : applyReadLevelToIndexes(changed);
-  };
-  // Tenants that stand for the Regions of a table share one workload.
-  const overrideRegions = (regions: readonly Tenant[], duration: Duration): readonly Tenant[] => {
-    if (regions.length > 0 && overrides.clients !== undefined) {
-      throw new RangeError(
-        "--clients cannot be combined with --all-regions, which uses six clients in each Region",
-      );
-    }
-    return regions.map((region) => {
-      const overridden = override(region.workload, duration);
-      const divisor =
-        overrides.rate === undefined ? 1 : countClients(regions) / countClients([region]);
-      const arrivals = divideArrivals(overridden.arrivals, divisor);
-      return { ...region, workload: { ...overridden, arrivals } };
-    });
-  };
+  const length = resolveLength(overrides.rate ?? [], overrides.length ?? defaultLength);
   const { tenants = [] } = scenario;
   const isRegion = (tenant: Tenant): boolean =>
     cases.some(({ table }) => table && tenant.workload.table === `${tenant.name}:${table.name}`);
-  const overrideCase = (original: Case, effective = overrides): Case => {
+  const overrideCase = (original: Case, flags = overrides): Case => {
     const duration = length ?? original.duration ?? scenario.duration;
     const scenarioCase = truncateCase(original, scenario, duration);
-    const { tenants: regions, topology: ownTopology } = scenarioCase;
+    const { tenants: regions, topology } = scenarioCase;
     if (!(regions ?? tenants).every(isRegion)) {
       throw new RangeError(
         `${scenario.name} has tenants with their own workloads, which flags cannot change: use a scenario such as my-table`,
@@ -116,12 +91,10 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
     const caseWorkload = scenarioCase.workload ?? (regions?.length ? undefined : workload);
     return {
       ...scenarioCase,
-      ...(caseWorkload === undefined
-        ? {}
-        : { workload: override(caseWorkload, duration, effective) }),
-      ...(regions && { tenants: overrideRegions(regions, duration) }),
-      ...(ownTopology && {
-        topology: { ...ownTopology, zones: withClients(ownTopology.zones, overrides.clients) },
+      ...(caseWorkload && { workload: overrideWorkload(scenario, caseWorkload, flags, duration) }),
+      ...(regions && { tenants: overrideRegions(scenario, regions, overrides, duration) }),
+      ...(topology && {
+        topology: { ...topology, zones: withClients(topology.zones, overrides.clients) },
       }),
       duration,
     };
@@ -130,17 +103,37 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
   const { faults, topology } = truncateTimeline(scenario, scenario, duration);
   return {
     ...rest,
-    ...(workload === undefined ? {} : { workload: override(workload, duration) }),
-    ...(tenants.some(isRegion) && { tenants: overrideRegions(tenants, duration) }),
+    ...(workload && { workload: overrideWorkload(scenario, workload, overrides, duration) }),
+    ...(tenants.some(isRegion) && {
+      tenants: overrideRegions(scenario, tenants, overrides, duration),
+    }),
     faults,
     // `compared` is the case that `quorate compare` runs on every database.
-    ...(compared === undefined
-      ? {}
-      : { compared: overrideCase(compared, keepPortableOverrides(overrides)) }),
+    ...(compared && { compared: overrideCase(compared, keepPortableOverrides(overrides)) }),
     topology: { ...topology, zones: withClients(topology.zones, overrides.clients) },
     duration,
     cases: cases.map((scenarioCase) => overrideCase(scenarioCase)),
   };
+}
+
+/** Each tenant is one Region of a table. A new rate is divided among them by client count. */
+function overrideRegions(
+  scenario: Scenario,
+  regions: readonly Tenant[],
+  overrides: WorkloadOverrides,
+  duration: Duration,
+): readonly Tenant[] {
+  if (regions.length > 0 && overrides.clients !== undefined) {
+    throw new RangeError(
+      "--clients cannot be combined with --all-regions, which uses six clients in each Region",
+    );
+  }
+  return regions.map((region) => {
+    const workload = overrideWorkload(scenario, region.workload, overrides, duration);
+    const divisor = overrides.rate ? countClients(regions) / countClients([region]) : 1;
+    const arrivals = divideArrivals(workload.arrivals, divisor);
+    return { ...region, workload: { ...workload, arrivals } };
+  });
 }
 
 const countClients = (tenants: readonly Tenant[]): number =>
@@ -165,7 +158,7 @@ const keepPortableOverrides = (overrides: WorkloadOverrides): WorkloadOverrides 
   Object.fromEntries(Object.entries(overrides).filter(([name]) => !tableOnlyOverrides.has(name)));
 
 function overrideWorkload(
-  name: string,
+  { name, keepsIndexReadLevels }: Scenario,
   workload: Workload,
   overrides: WorkloadOverrides,
   duration: Duration,
@@ -176,28 +169,28 @@ function overrideWorkload(
     );
   }
   const { rate, writes, itemBytes, reads, sortKeys: sort, attributes } = overrides;
-  const { batch = workload.batch, requests } = overrides;
+  const { batch = workload.batch, requests, items: preloadedItems, shards } = overrides;
   const mix = requests === undefined ? workload.mix : createMix(requests.mix);
   const finalMix = writes === undefined ? mix : withWrites(mix, writes);
   const keys = overrideKeys(chooseDefaultKeys(workload, finalMix, overrides), overrides, workload);
   rejectUnusedConditions(overrides, finalMix, batch);
+  // A new rate counts items, and the original arrivals count batches of the original size. Either
+  // is converted to batches of the new size, at the same number of items per second.
   const arrivals = rate === undefined ? workload.arrivals : buildArrivals(rate, duration);
   const itemsPerArrival = rate === undefined ? (workload.batch ?? 1) : 1;
-  const items = {
+  const base = {
     ...workload,
     keys,
     ...(sort === undefined ? {} : { sort }),
     ...applyAttributeOverrides(workload, overrides),
   };
-  const isResized = [itemBytes, overrides.shards, sort, attributes].some(
-    (each) => each !== undefined,
-  );
-  return {
-    ...items,
+  const isResized = [itemBytes, shards, sort, attributes].some((each) => each !== undefined);
+  const changed: DrawnWorkload = {
+    ...base,
     ...(reads === undefined ? {} : { reads }),
-    ...(overrides.items === undefined ? {} : { finds: overrides.items }),
+    ...(preloadedItems === undefined ? {} : { finds: preloadedItems }),
     ...overrideQueriesAndScans(
-      { ...items, mix: finalMix, reads: reads ?? workload.reads },
+      { ...base, mix: finalMix, reads: reads ?? workload.reads },
       overrides,
     ),
     arrivals: divideArrivals(arrivals, (batch ?? 1) / itemsPerArrival),
@@ -208,20 +201,22 @@ function overrideWorkload(
         optimisticLocking: workload.optimisticLocking ?? true,
       }),
     ...(requests?.transactions === undefined ? {} : { transactions: requests.transactions }),
-    ...(isResized ? computeKeyAndValueSizes(itemBytes ?? computeMaxItemSize(workload), items) : {}),
+    ...(isResized ? computeKeyAndValueSizes(itemBytes ?? computeMaxItemSize(workload), base) : {}),
   };
+  return reads === undefined || keepsIndexReadLevels ? changed : applyReadLevelToIndexes(changed);
 }
 
 /** Every `put-if-absent` of a preloaded key would fail, so by default each inserts a new key. */
 function chooseDefaultKeys(
-  { keys, finds: preloaded, sort }: DrawnWorkload,
+  { keys, finds, sort }: DrawnWorkload,
   mix: Mix,
   { requests, items, sortKeys = sort }: WorkloadOverrides,
 ): KeyChoice {
   const isInsertOnly = Object.entries(mix).every(
     ([kind, weight]) => readKinds.has(kind) || (kind === "putIfAbsent" ? weight > 0 : !weight),
   );
-  const isPreloaded = preloaded === true && items === undefined && !isGeneratedSortKey(sortKeys);
+  const hasDefaultPreload = finds === true && items === undefined;
+  const isPreloaded = hasDefaultPreload && !isGeneratedSortKey(sortKeys);
   return requests && isInsertOnly && isPreloaded && keys.kind === "zipf" ? latest(keys) : keys;
 }
 
@@ -231,8 +226,8 @@ function overrideKeys(
   overrides: WorkloadOverrides,
   { hotKey }: DrawnWorkload,
 ): KeyChoice {
-  const own = current.kind === "sharded" ? current : undefined;
-  const { keys: chosen = own?.keys ?? current, shards = own?.into } = overrides;
+  const sharding = current.kind === "sharded" ? current : undefined;
+  const { keys: chosen = sharding?.keys ?? current, shards = sharding?.into } = overrides;
   const isNamed = hotKey && overrides.keys && chosen.kind === "hot-spot" && chosen.of.length === 1;
   const keys = isNamed ? { ...chosen, of: [hotKey] } : chosen;
   return shards === undefined ? keys : sharded({ into: shards, keys });
@@ -246,13 +241,13 @@ const readKinds: ReadonlySet<string> = new Set<MixKind>(["get", "query", "scan",
  */
 function withWrites(mix: Mix, writes: number): Mix {
   const entries = Object.entries(mix) as [MixKind, number][];
-  const sumWeights = (reads: boolean): number =>
-    entries.reduce((sum, [kind, weight]) => sum + (readKinds.has(kind) === reads ? weight : 0), 0);
-  const [reads, writeWeight] = [sumWeights(true), sumWeights(false)];
   const scaled = entries.map(([kind, weight]) => {
-    const share = readKinds.has(kind) ? 1 - writes : writes;
-    const sum = readKinds.has(kind) ? reads : writeWeight;
-    if (sum > 0) return [kind, (share * weight) / sum];
+    const isRead = readKinds.has(kind);
+    const share = isRead ? 1 - writes : writes;
+    const groupWeight = entries
+      .filter(([other]) => readKinds.has(other) === isRead)
+      .reduce((sum, [, otherWeight]) => sum + otherWeight, 0);
+    if (groupWeight > 0) return [kind, (share * weight) / groupWeight];
     return [kind, kind === "get" || kind === "put" ? share : 0];
   });
   return Object.fromEntries(scaled) as unknown as Mix;
@@ -269,11 +264,7 @@ export function withClients<Site extends Zone>(
   return zones.map((zone) => {
     const index = candidateZones.indexOf(zone);
     if (index === -1) return zone;
-    return {
-      ...zone,
-      clients:
-        Math.floor(clients / candidateZones.length) +
-        (index < clients % candidateZones.length ? 1 : 0),
-    };
+    const extra = index < clients % candidateZones.length ? 1 : 0;
+    return { ...zone, clients: Math.floor(clients / candidateZones.length) + extra };
   });
 }

@@ -43,18 +43,18 @@ export const node: Role<NodeState, DynamoMessage, DynamoRecord, NodeSetup> = {
     const state: NodeState = {
       self,
       setup,
-      joined: "",
+      joined: "", // The nodes that have joined the ring since the start.
       name: internNodeName(self),
-      count: 0,
+      count: 0, // This node's counter in vector clocks.
       keys: new Map(),
       hints: new Map(),
       trees: new Map(),
       failed: new Set(),
-      calls: Math.max(0, at),
+      calls: Math.max(0, at), // The last ID of a coordinated request, which is named a "call".
       received: createDuplicateFilter(),
       responses: { recent: [], older: [], rotatedAt: at },
       coordinated: new Map(),
-      passedOn: new Map(),
+      passedOn: new Map(), // Forwarded requests that await their acknowledgment, "taken".
     };
     for (const record of records) {
       if (isSkippedByBug(state, record)) continue;
@@ -72,11 +72,8 @@ export const node: Role<NodeState, DynamoMessage, DynamoRecord, NodeSetup> = {
     if (antiEntropy) scheduleTimer("compare", antiEntropyInterval, effects);
     scheduleTimer("gossip", gossipInterval, effects);
     if (!setup.members.includes(self)) {
-      const wait = Math.max(
-        0,
-        (setup.joinTimes?.[self] ?? setup.config.joinAfter) - at,
-      ) as Duration;
-      effects.setTimer("join", wait, wait);
+      const joinTime = setup.joinTimes?.[self] ?? setup.config.joinAfter;
+      scheduleTimer("join", Math.max(0, joinTime - at) as Duration, effects);
     }
     return state;
   },

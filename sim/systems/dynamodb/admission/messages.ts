@@ -15,7 +15,7 @@ export interface TableRates extends Rates {
    * Otherwise they are provisioned.
    */
   readonly onDemand?: true;
-  /** The number of equal partitions that the table's highest capacity so far needs. */
+  /** The number of partitions that the highest capacity so far requires. It never decreases. */
   readonly partitions: number;
 }
 
@@ -29,13 +29,14 @@ export interface RatesChanged {
 /** Restarted admission server or storage node to control plane. */
 export interface CapacityRequest {
   readonly kind: "ask-capacity";
-  /** Identifies the sender's incarnation, so that it can ignore a response to an earlier one. */
+  /** The sender's start time, by which it recognizes a response from before its restart. */
   readonly life: number;
 }
 
 /** The response to `CapacityRequest`: all changes of tables since the start of the run. */
 export interface CurrentCapacity {
   readonly kind: "current-capacity";
+  /** The start time from the request. */
   readonly life: number;
   readonly changes: readonly RatesChanged[];
   readonly steps: readonly TableStep[];
@@ -62,18 +63,15 @@ export interface PeakRecord extends Rates {
 export interface TokenReport {
   /** The units admitted since the router started. */
   readonly spent: number;
-  /** The units throttled for lack of tokens since the router started. */
+  /** The units that the router has throttled for lack of tokens since it started. */
   readonly refused: number;
   /** The remaining valid tokens. A negative value means that units were admitted on credit. */
   readonly left: number;
-  /**
-   * For an on-demand table, the highest peak that the router knows of, so that a restarted server
-   * can relearn it.
-   */
+  /** The highest on-demand peak that the router knows of, for a server that has restarted. */
   readonly peak: number;
   /** The units needed by the requests that are waiting for this response, if any. */
   readonly wanted?: number;
-  /** Set if the previous token request got no response, so the router may have used its own share. */
+  /** Set if the previous request got no response, so the router may have granted itself tokens. */
   readonly isRetry?: true;
 }
 
@@ -83,7 +81,7 @@ export interface TokenRequest {
   readonly table: string;
   /** The sequence number of this router's token requests for this table. */
   readonly ask: number;
-  /** Identifies the router's incarnation. Totals reset on each restart. */
+  /** The router's start time. A later value means that it has restarted and reset its totals. */
   readonly life: number;
   /** @deprecated Never set or read. Earlier releases relayed capacity updates through routers. */
   readonly rates?: TableRates;
@@ -92,10 +90,7 @@ export interface TokenRequest {
 }
 
 export interface TokenGrant {
-  /**
-   * The reported total from which this grant counts. Units spent since the report are deducted from
-   * the grant.
-   */
+  /** Echoes the report's `spent`. The router may admit units up to `spent + granted` in total. */
   readonly spent: number;
   readonly granted: number;
   /** The router's share of the table's capacity, in units per second. */
@@ -104,9 +99,9 @@ export interface TokenGrant {
   readonly limit: ExceededLimit;
   /** For an on-demand table, its previous peak in units per second. Otherwise 0. */
   readonly peak: number;
-  /** Whether the table has burst capacity left. Omitted if it has none and no request waits. */
+  /** Whether the table has saved burst capacity. Omitted if it has none and no request waits. */
   readonly saved?: boolean;
-  /** Set if the table is deep in debt: the time until it has repaid the debt. */
+  /** The time until the table has repaid overspent tokens. Set if they exceed one interval's. */
   readonly debtFor?: Duration;
 }
 
@@ -114,7 +109,7 @@ export interface TokenGrant {
 export interface TokenResponse {
   readonly kind: "tokens";
   readonly table: string;
-  /** The sequence number of the request. */
+  /** The sequence number of the `TokenRequest` that this message responds to. */
   readonly ask: number;
   /** @deprecated Never set or read. Earlier releases relayed capacity updates through routers. */
   readonly rates?: TableRates;
@@ -122,13 +117,13 @@ export interface TokenResponse {
   readonly write: TokenGrant;
 }
 
-/** Storage node to the nodes that lead its replicas: its spare write capacity. */
+/** Storage node to its peers: its spare WCU (`write`), and the load that it replicates to each. */
 export interface NodeSpareCapacity {
   readonly kind: "node-room";
   readonly write: number;
   /**
-   * The write units that groups led by the sender have sent to the receiver since the sender
-   * started. It is a running total, so duplicate and lost messages are harmless.
+   * The WCU that leader replicas on the sender have replicated to the receiver, which charges them
+   * to its own limit. It is a total since the sender started, so lost messages are harmless.
    */
   readonly led: number;
 }
@@ -139,7 +134,7 @@ export interface PartitionUse {
   readonly table: string;
   /** The nodes that host a replica of the partition. */
   readonly nodes: readonly Address[];
-  /** The partition's share of its table without a boost. */
+  /** The partition's even share of the table's capacity. Adaptive capacity can allocate more. */
   readonly even: Rates;
   readonly allocation: Rates;
   readonly consumed: Rates;

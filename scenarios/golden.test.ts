@@ -104,7 +104,8 @@ function requireShortTrueOutput({ answer, question }: Scenario, result: RunResul
   const parts = [...outcome, ...sentences, ...cause];
   const io = memoryIo({ directory: "/" });
   const layout = { paint: createPaint(io.out, io), width: 100, height: 99, showsPrice: true };
-  const lines = (renderParagraph(question, 100) + renderShortResult(result, layout)).split("\n");
+  const shown = renderShortResult(result, { ...layout, omitsTopology: true });
+  const lines = (renderParagraph(question, 100) + shown).split("\n");
   const problems = [
     renderParts(parts, result.cases).texts.length < parts.length &&
       "a part of the answer is dropped",

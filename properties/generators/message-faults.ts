@@ -124,7 +124,7 @@ function drawIsolations(context: FaultContext, messages: readonly string[]): rea
     // A link that slows down before it fails has old messages in flight during the failover.
     if (degrades && from >= period) {
       const delay = roundUpToMs(timing.failover * pick(random, [0.4, 0.55]));
-      const before = toInterval(context, from - 1.5 * delay, 1.5 * delay);
+      const before = toInterval(context, Math.max(0, from - 1.5 * delay), 1.5 * delay);
       faults.push(slowLink({ between: [[pivot], peers], delay, jitter: us(0), ...before }));
     }
     if (losesType && oneIn(random, 2))

@@ -167,7 +167,7 @@ const noteRanks = {
  * Lists each case's losses, wrong results and stale reads with their causes, and the outages that
  * the table does not show. Cases with the same finding share a line.
  */
-export function listCaseNotes(result: RunResult): readonly string[] {
+export function listCaseNotes(result: RunResult, omitsTopology = false): readonly string[] {
   const { cases, lead, figures: displayedMetrics } = result;
   const leadCase = cases[selectLeadCases(result)[0] ?? 0];
   const hasOutageColumn = (lead?.metrics ?? displayedMetrics ?? listKeyMetrics(result)).some(
@@ -229,7 +229,7 @@ export function listCaseNotes(result: RunResult): readonly string[] {
       for (const text of [describeReadOutage(facts), !hasFailureNote && describeFailures(facts)])
         if (text) add(text, "degraded", noteRanks.failures);
     }
-    for (const [name, text] of listTopologyRows(facts))
+    for (const [name, text] of omitsTopology ? [] : listTopologyRows(facts))
       add(`${name}: ${text}`, "unknown", noteRanks.topology);
     const failovers = getMetrics(each).failovers?.value ?? 0;
     if (listsFailovers && failovers > 0)

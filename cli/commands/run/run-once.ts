@@ -152,7 +152,8 @@ function renderDetails(
     ? result.figures?.includes("onDemandCostPerMillion") === true
     : (request.parameters.load ?? request.input) !== undefined;
   const cases = verbose ? `${renderCaseDetails(result, paint, width)}\n` : "";
-  return cases + renderShortResult(result, { paint, width, height, showsPrice });
+  const omitsTopology = request.scenario.isDemonstration;
+  return cases + renderShortResult(result, { paint, width, height, showsPrice, omitsTopology });
 }
 
 async function runWithProgress(io: Io, request: RunRequest): Promise<SeedRunResult> {

@@ -18,6 +18,8 @@ export interface ShortLayout {
   readonly height: number;
   /** Whether the on-demand price applies to the run's table. */
   readonly showsPrice: boolean;
+  /** The answer of a demonstration describes its voters and joins itself. */
+  readonly omitsTopology?: boolean | undefined;
 }
 
 export const countLines = (text: string): number => text.split("\n").length - 1;
@@ -46,7 +48,7 @@ export function renderShortResult(result: RunResult, layout: ShortLayout): strin
     return fits(full) ? full : render(true);
   }
   const table = renderCasesTable(result, paint, width - 2);
-  const notes = listCaseNotes(result);
+  const notes = listCaseNotes(result, layout.omitsTopology);
   for (let count = notes.length; ; count -= 1) {
     const hidden = notes.length - count;
     const texts = [

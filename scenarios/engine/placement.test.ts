@@ -93,7 +93,7 @@ workload: { rate: 20/s, keys: 20, items: 20, requests: { put: 1, scan: 1 } }`,
   });
 }
 
-test("a file is accepted if its faults take effect with the fixed placement [long]", async (t) => {
+test("a file is accepted if its faults take effect with the fixed placement", async (t) => {
   const text = `systems: [dynamodb]
 table: { partitions: 4 }
 workload: { rate: 10/s }

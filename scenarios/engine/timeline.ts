@@ -5,6 +5,7 @@
 
 import { formatExactDuration } from "../../sim/faults/fault-formatting.ts";
 import { endOfWorkload } from "../../sim/faults/fault-interval.ts";
+import { parseFaultKind } from "../../sim/faults/kinds.ts";
 import { describeFault, type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import type { Plan } from "../../sim/kernel/system.ts";
 import { type Duration, minutes } from "../../sim/kernel/time.ts";
@@ -49,6 +50,7 @@ export function listTimeline(
   scenarioCase: TimelineSource = {},
 ): readonly TimelineEntry[] {
   const { faults = [], swarm, topology, table } = { ...scenario, ...scenarioCase };
+  for (const [index, spec] of faults.entries()) parseFaultKind(spec?.kind, { index });
   return [
     ...(swarm ? [{ ...createEntry("random-faults", swarm, 0, ""), label: "random faults" }] : []),
     ...faults.map((spec) => ({

@@ -91,7 +91,7 @@ test("a few faults are listed, and more are counted", (t) => {
     )[0];
   t.is(describeFaults([1]), "From 1 s to 2 s, storage-a was down.");
   t.is(describeFaults([1, 3, 5, 7]), "The run has 4 crashes.");
-  t.regex(describeFaults([1, 3, 5, 7], [1])!, /up to 4 faults/);
+  t.regex(describeFaults([1, 3, 5, 7], [1])!, /4 crashes.*differ between the cases/);
 });
 
 test("faults that had no effect are distinguished from injected ones", (t) => {

@@ -138,7 +138,7 @@ test("buildScenario accepts a generated timeline with a redundant fault", (t) =>
   const faults = ["1s", "2s"].map((at) => ({ at, crash: "storage-b" }));
   const description = { systems: "dynamodb-partition", workload: { rate: "5/s" }, duration: "3s" };
   t.like(simulate(buildScenario({ ...description, faults })), {
-    verdict: "holds",
+    verdict: "unknown",
     cases: [{ facts: { ineffectiveFaults: 1 } }],
   });
 });

@@ -53,6 +53,14 @@ test("an invalid path of a name is a usage error", async (t) => {
   t.regex(err, /faults has no entry "1": expected faults\.0/);
 });
 
+test("a path keeps the cases that expect only a failure", async (t) => {
+  const { code, out } = await createCli(t)(
+    "plan burst-capacity --set table.wcu=30 --max-throttled 1% --no-report",
+  );
+  t.is(code, 1);
+  t.regex(out, /no burst capacity/);
+});
+
 const cases = `systems: [dynamodb-partition]
 workload: { rate: 10/s }
 duration: 1s

@@ -224,5 +224,5 @@ export function describeStaleness({ share, reads }: StalenessFacts): string {
 
 export function describeMissedFaults({ missedFaults }: CaseFacts): string | undefined {
   if (missedFaults === undefined) return undefined;
-  return `the run ended before ${countOf(missedFaults, "planned fault")} began`;
+  return `the run ended before ${countOf(missedFaults, "timeline entry", "timeline entries")} began`;
 }

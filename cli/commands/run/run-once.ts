@@ -86,8 +86,8 @@ export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
   const started = io.now().getTime();
   const { output, replay, isDeterministic } = await runWithProgress(io, request);
   const milliseconds = io.now().getTime() - started;
-  // Only a user's file can misspell a metric or check name. Tests cover the built-in scenarios.
-  if (isFile(request.parameters.scenario)) {
+  // A demonstration may name the metrics of cases and checks that a flag has removed.
+  if (!request.scenario.isDemonstration) {
     for (const text of listUnknownLeadNames(output.recording.result, scenario.answer))
       io.err.write(`quorate: warning: ${printable(text)}\n`);
   }

@@ -75,7 +75,7 @@ export function planCases(
     const warning = `A plan does not model these parts of ${scenario!.name}: ${harmless}.`;
     return [
       {
-        name: getCaseName(own),
+        name: getCaseName(scenario!, own),
         options,
         plan:
           unmodeled.length > 0
@@ -93,7 +93,8 @@ export function planCases(
   );
 }
 
-const getCaseName = ({ name, column, system }: Case): string => column?.name ?? name ?? system.name;
+const getCaseName = ({ lead }: Scenario, { system, name = system.name, column }: Case): string =>
+  column?.name ?? lead?.labels?.[name] ?? name;
 
 function listOmissions(
   scenario: Scenario,
@@ -111,7 +112,7 @@ function listOmissions(
   });
   const otherCases = scenario.cases.flatMap((other, position) => {
     const plan = plans[position];
-    const name = `${scenario.file?.hasCases === undefined ? "system" : "case"} ${getCaseName(other)}`;
+    const name = `${scenario.file?.hasCases === undefined ? "system" : "case"} ${getCaseName(scenario, other)}`;
     if (plan instanceof Error) return { name: `the ${name} (${plan.message})`, matters: true };
     return plan ? [] : { name, matters: other.system.name.startsWith("dynamodb") };
   });

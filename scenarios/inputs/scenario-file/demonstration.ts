@@ -3,9 +3,8 @@
  * `compare` and programs can replace its workload and faults.
  */
 
-import { withoutControlRuns } from "../../engine/overrides/main-cases.ts";
 import { modifyCase } from "../../engine/overrides/modified-case.ts";
-import { prepareForOtherWorkload } from "../../engine/overrides/workload-replacement.ts";
+import { isBrokenOnPurpose } from "../../engine/overrides/under-random-faults.ts";
 import { resolveClientSettings } from "../../engine/runner/prepare/client-settings.ts";
 import type { Case, Scenario } from "../../engine/scenario.ts";
 import { isObject } from "../parsing.ts";
@@ -46,14 +45,16 @@ export function toDemonstration(
 /** An edit of the workload or the faults has the same effect on expectations as a flag. */
 function skipEditedExpectations(scenario: Scenario): Scenario {
   const isEdited = (keys: RegExp) => Object.keys(scenario.file!.edits).some((it) => keys.test(it));
-  if (isEdited(/\bexpect\b/)) return scenario;
   const hasOtherFaults = isEdited(/\b(faults|randomFaults)\b/);
-  const changed = isEdited(/\b(table|workload|tenants|phases|duration)\b/)
-    ? prepareForOtherWorkload(scenario)
-    : scenario;
-  if (!hasOtherFaults) return changed;
-  const { cases, ...rest } = withoutControlRuns(changed);
-  return { ...rest, cases: cases.map((each) => modifyCase(each, "faults")) };
+  const hasOtherLoad = isEdited(/\b(table|workload|tenants|phases|duration)\b/);
+  if (isEdited(/\bexpect\b/) || !(hasOtherFaults || hasOtherLoad)) return scenario;
+  const { answer: _, cases, ...rest } = scenario;
+  return {
+    ...rest,
+    cases: cases
+      .filter((each) => !isBrokenOnPurpose(each))
+      .map((each) => modifyCase(each, hasOtherFaults ? "faults" : "workload")),
+  };
 }
 
 /** Returns a case with all of its setup except defaults, and with no required expectation. */

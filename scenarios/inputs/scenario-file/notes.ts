@@ -7,6 +7,8 @@ export interface FileNote {
   readonly isAtSystem?: true;
   /** The heading of the system. Absent if the note concerns the whole file. */
   readonly system?: string;
+  /** The keys that the system's model lacks, although a real deployment could depend on them. */
+  readonly unmodeled?: readonly string[];
   /** Returns the note for all the systems that share it. */
   describe(systems: readonly string[]): string;
 }

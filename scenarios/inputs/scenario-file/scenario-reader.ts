@@ -31,7 +31,7 @@ import { readEnding, readRandomFaults } from "./run-options.ts";
 import { seedCountSchema, seedRangePattern, seedSchema } from "./schema/schema.ts";
 import { createCase, describeAssumption } from "./system-case.ts";
 import { toTenant, withoutClients } from "./tenants.ts";
-import { reportUnusedKeys } from "./unused-keys.ts";
+import { guardUnmodeledKeys, reportUnusedKeys } from "./unused-keys.ts";
 
 export interface ParseScenarioOptions {
   /** The name of the scenario, and of the file in error messages. Default "scenario.yaml". */
@@ -105,11 +105,13 @@ export function readScenarioSource(
   const fileCases = opened.flatMap(({ fileCase }) => fileCase ?? []);
   const built = fileCases.length === 0 ? scenarios[0]! : combineCases(scenarios, fileCases);
   const { fields } = opened[0]!.setup;
-  const read = { ...built, ...readPresentation(fields, built) };
+  const notes = parts.flatMap((part) => part.notes);
+  const cases = guardUnmodeledKeys(built.cases, notes);
+  const read = { ...built, ...readPresentation(fields, built), cases };
   const demonstration = readDemonstration(fields.demonstration);
   return {
     scenario: scenario(demonstration ? toDemonstration(read, demonstration, fileCases) : read),
-    notes: parts.flatMap(({ notes }) => notes),
+    notes,
   };
 }
 

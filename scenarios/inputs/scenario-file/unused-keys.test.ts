@@ -1,4 +1,5 @@
 import test from "ava";
+import { simulate } from "../../engine/testing/simulate.ts";
 import { runEachSystem } from "./run-file.test-helper.ts";
 import { parseScenario } from "./scenario-file.ts";
 
@@ -47,6 +48,18 @@ test("a note says that a function has no effect without writes", async (t) => {
   };
   t.regex(await listNotes("get"), /function has no effect on dynamodb: no item changes/);
   t.is(await listNotes("put"), "");
+});
+
+test("no expectation passes with a key that no system or case models", async (t) => {
+  const decide = async (keys: string) => {
+    const file = `workload: { rate: 10/s }\nduration: 1s\nexpect: { holds: all-served }\n${keys}`;
+    return simulate(await parseScenario(file)).verdict;
+  };
+  t.is(await decide("systems: dynamodb\ntable: { wcu: 100 }\ntopology: { leader: b }"), "unknown");
+  t.is(await decide("systems: [cassandra, mongodb]\ntopology: { leader: b }"), "holds");
+  const cases = "cases: [{ name: one, system: mongodb }, { name: two, system: dynamodb }]";
+  t.is(await decide(`table: { ttl: until }\n${cases}`), "holds");
+  t.is(await decide("systems: dynamodb\ntable: { start: new }"), "holds", "it cannot matter");
 });
 
 test("a database without parallel scans does not read the table once for each segment", async (t) => {

@@ -3,11 +3,14 @@
 import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { hasName } from "../../../sim/parts/settings/setting.ts";
+import { createUndecided } from "../../engine/runner/evaluate/required-expectations.ts";
+import type { Case } from "../../engine/scenario.ts";
 import { attributeFeatures, type TableFeature } from "../../systems/databases.ts";
 import type { ConfiguredSystem } from "./deployment/configure-system.ts";
 import type { LayoutSetting } from "./deployment/layout.ts";
 import { readTableFields } from "./deployment/table.ts";
 import type { Entry } from "./entry.ts";
+import { servesRequests } from "./expect/expectations.ts";
 import type { FileSetup } from "./file-setup.ts";
 import type { FileNote } from "./notes.ts";
 import { indexSchema } from "./schema/table-schema.ts";
@@ -15,7 +18,7 @@ import type { FileWorkload } from "./workload.ts";
 
 /**
  * What one system does with one key. A key with several uses is consumed if one of them consumes it.
- * `isMistake` makes it an error if every use agrees.
+ * Without a reason, the system does not model the key. `isMistake` makes it an error if every use agrees.
  */
 type KeyUse = readonly [
   key: Entry | undefined,
@@ -51,9 +54,26 @@ export function reportUnusedKeys(
       entries
         .find((key) => selectUses(usesBySystem.flat(), key).every(isRejected))
         ?.fail(describe([system]), "key");
-      return { position: entries[0]!.describe("", "key"), system, describe };
+      const position = entries[0]!.describe("", "key");
+      return { position, system, describe, ...(reason === undefined && { unmodeled: keys }) };
     });
   });
+}
+
+/** Makes the file's expectations unknown if it has a key that none of its cases models. */
+export function guardUnmodeledKeys(cases: readonly Case[], notes: readonly FileNote[]) {
+  const keys = notes.flatMap(({ unmodeled = [] }) => unmodeled);
+  const key = keys.find((one) => keys.filter((other) => other === one).length === cases.length);
+  if (key === undefined) return cases;
+  const guard = createUndecided(
+    { name: "keys-take-effect", statement: "Some system of the file models each of its keys." },
+    `${key} has no effect on any system of the file, so the run may differ from your deployment; remove the key`,
+  );
+  return cases.map((each) =>
+    each.expect.some(({ property }) => property !== servesRequests)
+      ? { ...each, expect: [...each.expect, guard] }
+      : each,
+  );
 }
 
 const ringSettings = ["autoBootstrap", "decommission", "joinAfter", "leaveAfter", "leaveInterval"];
@@ -122,7 +142,7 @@ function listTableUses(
     ),
     [indexes, deployment ?? !unsupported.includes("indexes")],
     [sortKey, deployment ?? !unsupported.includes("sort keys")],
-    [prefixKeys, listed.name !== "dynamodb"],
+    [prefixKeys, listed.name !== "dynamodb", "its keys always name their table"],
     [start, deployment && isProvisioned, deployment && "the table starts in on-demand mode"],
     [consumer, deployment && changesItems, deployment && "no item changes"],
   ];

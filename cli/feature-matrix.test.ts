@@ -93,7 +93,10 @@ const tableFile = {
     ProvisionedThroughput: { ReadCapacityUnits: 100, WriteCapacityUnits: 1 },
   },
 };
-const log = Array.from({ length: 80 }, (_, index) => `${index / 20},PutItem,key-${index % 5},20000\n`);
+const log = Array.from(
+  { length: 80 },
+  (_, index) => `${index / 20},PutItem,key-${index % 5},20000\n`,
+);
 
 function prepare(t: ExecutionContext, description: object, flags?: string) {
   const { type, directory } = createTestCli(t);

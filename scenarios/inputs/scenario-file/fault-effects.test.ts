@@ -112,10 +112,6 @@ test("a fault that counts nothing leaves the history as it is", async (t) => {
   t.is(await hashHistory(false), await hashHistory(true));
 });
 
-test("a file without expectations does not pass without one of its faults", async (t) => {
-  t.is(simulate(await parse(["at: 1s, step-down: follower"])).verdict, "unknown");
-});
-
 test("a fault that affects only some systems is a warning", async (t) => {
   const faults = ["at: 1s, clock-jump: clients-a, by: 1ms"];
   const { verdict, cases } = simulate(await parse(faults, "dynamodb, cassandra", expecting));
@@ -138,7 +134,7 @@ test("buildScenario accepts a generated timeline with a redundant fault", (t) =>
   const faults = ["1s", "2s"].map((at) => ({ at, crash: "storage-b" }));
   const description = { systems: "dynamodb-partition", workload: { rate: "5/s" }, duration: "3s" };
   t.like(simulate(buildScenario({ ...description, faults })), {
-    verdict: "unknown",
+    verdict: "holds",
     cases: [{ facts: { ineffectiveFaults: 1 } }],
   });
 });

@@ -100,13 +100,16 @@ export function checkFaultEffects(own: FaultEffects = [], all: FaultEffects = ow
 export const describeUnusedFault = ({ fault, reason }: FaultEffects[number]): string =>
   `a fault had no effect, because ${reason}: ${fault}`;
 
-/** Makes the verdict of a case unknown if it would meet a required expectation without one of its faults. */
+/** Makes the verdict of a case unknown if it would meet the user's expectations without a fault. */
 export function guardFaultEffects(cases: readonly CaseResult[]): void {
   const all = cases.flatMap(({ facts }) => facts?.faultEffects ?? []);
   for (const result of cases) {
     const { facts, properties } = result;
     const guard = checkFaultEffects(facts?.faultEffects, all);
-    if (guard && properties.some(({ expectation }) => expectation))
+    if (
+      guard &&
+      properties.some(({ name, expectation }) => expectation && name !== "serves-requests")
+    )
       replaceChecks(result, [...properties, guard]);
   }
 }

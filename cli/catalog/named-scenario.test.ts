@@ -72,7 +72,8 @@ test("each case of a file is a column with the fingerprint of its run", async (t
   const type = createCli(t, { "f.yaml": cases });
   const read = async (command: string) =>
     JSON.parse((await type(`${command} f.yaml --seed 1 --no-report --json`)).out);
-  const { systems } = await read("compare");
+  const { systems, differsByCase, loadEnds } = await read("compare");
+  t.deepEqual([differsByCase, loadEnds], [true, 2e6]);
   t.deepEqual(
     [systems.healthy.fingerprint, systems.crash.fingerprint],
     (await read("run")).cases.map(({ fingerprint }: { fingerprint: string }) => fingerprint),
@@ -83,6 +84,20 @@ test("each case of a file is a column with the fingerprint of its run", async (t
     /no case "dynamo": expected healthy/,
   );
   t.like((await read("run --system dynamo")).cases, [{ system: "dynamo" }, { system: "dynamo" }]);
+});
+
+test("a case that no plan supports makes the advice and the outcome unknown", async (t) => {
+  const type = createCli(t, {
+    "f.yaml": `systems: [dynamodb]
+table: { wcu: 100 }
+workload: { writes: 100%, keys: 100 }
+duration: 2s
+cases:
+  - { name: day, workload: { rate: 40/s } }
+  - { name: import, phases: { calm: { until: 1s, rate: 10/s }, load: { workers: 1, thinkTime: 500ms } } }`,
+  });
+  t.regex(JSON.parse((await type("advise f.yaml --json")).out).answer, /^Unknown\..*\bload\b/);
+  t.regex((await type("run f.yaml --seed 1 --no-report")).out, /^outcome: \?/m);
 });
 
 const gate = `systems: [dynamodb-partition]

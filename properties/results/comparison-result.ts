@@ -16,6 +16,8 @@ export interface Comparison {
   readonly faults: readonly FaultBand[];
   /** The time at which the workload ends, in microseconds. */
   readonly loadEnds: number;
+  /** Each system is a case with its own workload and faults. */
+  readonly differsByCase?: true;
   /**
    * A request counts as served if it completes within this many milliseconds, including retries.
    */

@@ -34,7 +34,7 @@ export function buildAvailabilityChart(comparison: Comparison): Chart {
   });
   return {
     id: "availability",
-    title: "Which requests were served, and which reads were stale, under the same faults?",
+    title: "Which requests were served, and which reads were stale?",
     span: { from: 0, until: loadEnds },
     bands: faults.map(toFaultInterval),
     rows: systems.flatMap(({ name, course }) =>

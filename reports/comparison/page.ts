@@ -200,8 +200,8 @@ function renderViolations({ systems }: Comparison): Markup | undefined {
   );
 }
 
-const renderFooter = ({ deadline, systems, requests }: Comparison): Markup =>
-  markup`<footer>${asSentence(describeInapplicableFaults(systems))}All databases received the same ${requests.differBySystem ? "workload" : "requests at the same times"}, each through its own driver, under the same faults. A request counts as served if it succeeded within ${lengthText(deadline * 1_000)}, including retries. A dash means that the metric does not apply to that database. Times are simulated, and the same version, scenario and seed reproduce this page byte for byte.</footer>
+const renderFooter = ({ deadline, systems, requests, differsByCase }: Comparison): Markup =>
+  markup`<footer>${asSentence(describeInapplicableFaults(systems))}${!differsByCase && `All databases received the same ${requests.differBySystem ? "workload" : "requests at the same times"}, each through its own driver, under the same faults. `}A request counts as served if it succeeded within ${lengthText(deadline * 1_000)}, including retries. A dash means that the metric does not apply to that database. Times are simulated, and the same version, scenario and seed reproduce this page byte for byte.</footer>
 `;
 
 const asSentence = (sentence: string | undefined): string =>

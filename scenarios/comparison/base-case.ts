@@ -94,8 +94,14 @@ export const computeSettleTime = (
 ): Duration =>
   Math.max(settle, ...systems.map((system) => getSystemTiming(system).recovery)) as Duration;
 
-const describeLoad = ({ faults, duration, workload, tenants }: Case): string =>
-  JSON.stringify([faults, duration, workload?.arrivals, tenants]);
+/** True if the cases of a file differ in more than their systems, settings and levels. */
+export function hasDifferentLoads(scenario: Scenario): boolean {
+  const describeLoad = ({ faults, duration, workload, tenants }: Case): string =>
+    JSON.stringify([faults, duration, workload, tenants], (key, value) =>
+      ["table", "reads", "writeConsistency"].includes(key) ? undefined : value,
+    );
+  return hasOwnCases(scenario) && new Set(scenario.cases.map(describeLoad)).size > 1;
+}
 
 /** Describes the settings, workloads and faults of the scenario's cases that a comparison leaves out. */
 export function describeIgnoredCases(scenario: Scenario): readonly string[] {
@@ -103,10 +109,8 @@ export function describeIgnoredCases(scenario: Scenario): readonly string[] {
   const ownCases = listOwnCases(scenario);
   if (!scenario.isDemonstration) {
     const others = ownCases.filter((each) => each !== base);
-    if (hasOwnCases(scenario))
-      return others.some((each) => describeLoad(each) !== describeLoad(base))
-        ? ["each case has its own workload and faults; the ones above are those of the first"]
-        : [];
+    if (hasDifferentLoads(scenario))
+      return ["each case has its own workload and faults; the faults shown are those of the first"];
     // A scenario file's systems differ only in consistency levels, and each column keeps those.
     return others.some((each) => !each.column && (each.workload ?? each.faults ?? each.tenants))
       ? ["all columns run the workload and faults of the first case"]

@@ -17,6 +17,7 @@ import {
   computeSettleTime,
   describeIgnoredCases,
   findSharedQuestion,
+  hasDifferentLoads,
   hasOwnSetup,
   withoutColumnLevels,
 } from "./base-case.ts";
@@ -122,7 +123,9 @@ export function planComparison(
   });
   const scenario = { ...(extension?.scenario ?? source), faultPeers };
   const shared = prepareSharedSetup(scenario, seed);
-  const { loadEnds } = shared.assembled.phases;
+  const differsByCase = hasDifferentLoads(scenario);
+  const ownLengths = differsByCase ? scenario.cases.map(({ duration = 0 }) => duration) : [];
+  const loadEnds = Math.max(shared.assembled.phases.loadEnds, ...ownLengths);
   const isReplayed = input !== original || needsReplay(input, contenders);
   const script = isReplayed ? recordSharedRequests(shared, seed) : undefined;
   const faults = [...shared.plannedFaults, ...shared.randomFaults];
@@ -148,6 +151,7 @@ export function planComparison(
     loadEnds,
     deadline: setup.deadline / 1_000,
     window: setup.window,
+    ...(differsByCase && { differsByCase }),
     ...(notes.length === 0 ? {} : { notes }),
     ...(extension && { extendedBy: extension.extendedBy }),
   };

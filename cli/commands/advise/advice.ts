@@ -79,10 +79,11 @@ export function computeAdvice(
       (one, other) =>
         one.missed - other.missed || other.plan.throttledShare - one.plan.throttledShare,
     );
-  const { name, plan, table, others, missed, warnings } = best!;
+  const { name, table, others, missed, warnings } = best!;
   const advice = addCommands(best!.advice, best!, parameters, priceFile);
+  const unmodeled = [...new Set(cases.flatMap(({ plan }) => plan.unmodeled ?? []))];
   const answer = [
-    plan.unmodeled && `Unknown. ${describeUnmodeled(plan.unmodeled)}`,
+    unmodeled.length > 0 && `Unknown. ${describeUnmodeled(unmodeled)}`,
     missed > 0 && "No recommendation serves every case.",
     others.length > 0 && `This advice is for the case ${name}.`,
     advice.answer,

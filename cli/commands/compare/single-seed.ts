@@ -106,7 +106,7 @@ function renderText(
     [
       "requests",
       requests.differBySystem
-        ? `${countOf(requests.count, "request")} on the first system; the others ran the same workload, but not identical requests`
+        ? `${countOf(requests.count, "request")} on the first system; the others ${comparison.differsByCase ? "have their own workloads" : "ran the same workload, but not identical requests"}`
         : `${countOf(requests.count, "request")}, identical for all systems (hash ${requests.hash})`,
     ],
     ...faults.map(

@@ -92,6 +92,6 @@ function formatReplayLines(
   const command = `npx quorate run ${scenario.name} --seed ${seed}${flags} (built-in scenarios only)`;
   return [
     `everySeedHolds(scenario, { ${optionTexts.join(", ")} })`,
-    ...[formatAsFile(scenario, seed, flags) ?? (scenario.file ? [] : command)].flat(),
+    ...[formatAsFile(scenario, seed, flags) ?? (scenario.file?.content ? [] : command)].flat(),
   ];
 }

@@ -71,7 +71,7 @@ function addSystemLabels(
   return { ...lead, labels: { ...Object.fromEntries(labels), ...lead?.labels } };
 }
 
-const severities: readonly OutcomeTone[] = ["good", "degraded", "bad"];
+const severities: readonly OutcomeTone[] = ["good", "unknown", "degraded", "bad"];
 
 /**
  * Returns the lead of a run. Unless the scenario names its main case, a case that lost data or

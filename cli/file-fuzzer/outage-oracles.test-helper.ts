@@ -44,6 +44,11 @@ export async function* checkCutOff({
       { metric: "minorityOutage", ...facts.minorityOutage },
       ...(facts.lags ?? [])
         .filter((lag) => facts.incidents?.some(({ scope }) => scope.lag?.max === lag.max))
+        // The backlog of a throttled GSI grows with the workload, so a shorter one has less lag.
+        .filter(
+          ({ kind }) =>
+            kind !== "index" || !facts.throttling?.some((it) => it.affects === "index-updates"),
+        )
         .map(({ kind, maxFrom: from, max }) => ({
           metric: lagMetrics[kind],
           from,

@@ -56,7 +56,8 @@ test("a file gives the same JSON with either name, and the text has the standard
     (await runFile(createFile("requestTypes", "replication-groups-cover-all-keys"))).result,
   );
   const released = store((await runFile(createFile("callsThatExist", "groups-are-whole"))).result);
-  t.deepEqual(result, released);
+  // The hash identifies the file as written.
+  t.deepEqual({ ...result, descriptionHash: "" }, { ...released, descriptionHash: "" });
   t.is(result.verdict, "holds");
   const json = JSON.stringify(result);
   for (const name of ["callsThatExist", "callsThatExist at least 1", "groups-are-whole"])

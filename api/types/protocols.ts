@@ -63,7 +63,13 @@ export type {
   SdkPresets as Sdks,
   SourcedDefaults,
 } from "../../sim/client/retry-policy.ts";
-export type { DeliveryVerdict, Endpoint, Fault, FaultActions } from "../../sim/kernel/fault.ts";
+export type {
+  DeliveryVerdict,
+  Endpoint,
+  Fault,
+  FaultActions,
+  MachineEffect,
+} from "../../sim/kernel/fault.ts";
 export type {
   MachineChange,
   MessageRecord,

@@ -78,7 +78,10 @@ export function buildColumnScenario(
 ): Scenario {
   if (setup.script !== undefined) {
     const replay = buildReplay(setup, { ...setup.script, faults }, column);
-    return { ...replay, cases: [{ ...replay.cases[0]!, expect }] };
+    // A run reports the faults without effect only if it knows that the user wrote them.
+    const { modified } = setup.baseCase;
+    const marked = modified?.faults && { modified: { faults: true as const, dropped: [] } };
+    return { ...replay, cases: [{ ...replay.cases[0]!, ...marked, expect }] };
   }
   const { swarm: _, priorities: __, ...scenario } = setup.scenario;
   const { ownCase, system } = column;

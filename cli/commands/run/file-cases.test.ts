@@ -11,7 +11,7 @@ const file = {
   metrics: ["failovers"],
 };
 
-test("every command runs a file's cases, or says that it cannot", async (t) => {
+test("every command runs a file's cases", async (t) => {
   const { directory, type } = createTestCli(t);
   writeFileSync(join(directory, "f.json"), JSON.stringify(file));
   const command = (line: string) => type(...line.split(" "));
@@ -21,10 +21,10 @@ test("every command runs a file's cases, or says that it cannot", async (t) => {
   t.regex((await command("run f.json --seed 1 --faults none --no-report")).out, /^ +crash +0\b/m);
   const study = await command("run f.json --seeds 1..2 --jobs 1 --no-report");
   t.regex(study.out, /^outcome: .*Worst case: crash/m);
-  t.regex((await command("plan f.json --no-report")).out, /case\scrash/);
-  for (const line of ["compare f.json", "run f.json --system mongodb"]) {
-    const { code, err } = await command(line);
-    t.is(code, 254, line);
-    t.regex(err, /f\.json has cases/);
-  }
+  t.regex(
+    (await command("plan f.json --no-report")).out,
+    /by case: healthy 0\s%, crash 0\s%.*f\.json: faults/s,
+  );
+  for (const line of ["compare f.json", "run f.json --system mongodb"])
+    t.regex((await command(`${line} --seed 1 --no-report --jobs 1`)).out, /healthy.*crash/s, line);
 });

@@ -120,6 +120,9 @@ function listOmissions(
   const hasExpectations = expect.some(({ property }) => property.name !== "serves-requests");
   return [
     ...timeline,
+    ...(scenario.cases.some(({ faults }) => faults?.length)
+      ? [{ name: "faults", matters: false }]
+      : []),
     ...varied.map((name) => ({ name: `the other values of ${name}`, matters: true })),
     ...(table!.unplanned ? [{ name: `the key ${table!.unplanned}`, matters: true }] : []),
     ...(hasExpectations ? [{ name: "expectations", matters: false }] : []),

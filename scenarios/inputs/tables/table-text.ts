@@ -25,7 +25,9 @@ export function formatTableLines(table: DeployedTable, partitions?: number): rea
   const itemBytes = averageItemBytes(table);
   const facts = [
     ...(table.isImplicit
-      ? [`an on-demand table with ${[...size, "as many as the workload needs"].join(", ")}`]
+      ? [
+          `an on-demand table with ${size.length > 0 ? `${size}, as many` : "as many partitions"} as the workload needs`,
+        ]
       : [`${name}: key ${formatKeys(table)}`, formatCapacity(table.capacity), ...size]),
     ...(bytes === undefined || bytes === 0 ? [] : [`${bytesText(bytes)} stored`]),
     ...(itemBytes === undefined ? [] : [`mean item size ${bytesText(itemBytes)} (--item-bytes)`]),

@@ -11,7 +11,7 @@ const omitScenarioText: Plugin = {
   name: "omit-scenario-text",
   setup(bundler) {
     bundler.onLoad({ filter: /catalog.*\.generated\.ts$/ }, ({ path }) => ({
-      contents: readFileSync(path, "utf8").replace(/^export const text.*$/m, ""),
+      contents: readFileSync(path, "utf8").replace(/^export const text.*$/m, 'const text = "";'),
       loader: "ts",
     }));
   },

@@ -1,7 +1,5 @@
 /** Calls the simulator in a web worker, one request at a time. */
 
-import { readJson } from "./dom.ts";
-
 export type WorkerReply<Value> =
   | { readonly value: Value; readonly error?: undefined }
   | { readonly error: string };
@@ -35,7 +33,7 @@ export function createWorkerClient<Request, Value>(kind: string): WorkerClient<R
   }
   function start(): Worker {
     scriptUrl ??= URL.createObjectURL(
-      new Blob([readJson<string>("simulator")], { type: "text/javascript" }),
+      new Blob([document.getElementById("simulator")!.textContent!], { type: "text/javascript" }),
     );
     const started = new Worker(scriptUrl);
     started.onmessage = ({ data }) => {

@@ -23,12 +23,12 @@ export function playgroundPage(scenarios: readonly ListedScenario[], worker: str
     { name: "plan", title: "Capacity plan", content: renderPlanTab() },
   ];
   const scripts = [playerScript, playgroundScript, planTabScript];
-  // Only these sequences matter inside a script element. Escaping every operator compresses badly.
-  const workerJson = JSON.stringify(worker).replaceAll(/<(?=[/!]|script)/gi, "\\u003c");
+  // Only these sequences matter inside a script element, and they occur only in literals.
+  const workerText = worker.replaceAll(/<(?=\/script|!--)/gi, "\\x3C");
   return renderPlainPage(
     "Quorate: playground",
     markup`<style>${trusted(tabStyle + labStyle)}</style>${patternSheet}${renderTabs("Playground", tabs)}
-<script type="application/json" id="simulator">${trusted(workerJson)}</script>
+<script type="text/plain" id="simulator">${trusted(workerText)}</script>
 ${scripts.map(({ text }) => markup`<script>${trusted(text)}</script>`)}${renderTerraformParser()}
 <script type="text/plain" id="study-script">${trusted(studyScript.text)}</script>`,
     `${[...scripts, studyScript].map(({ digest }) => `'${digest}'`).join(" ")} 'wasm-unsafe-eval' blob:; worker-src blob:`,

@@ -174,3 +174,15 @@ test("advice for a varying rate mentions scheduled scaling", async (t) => {
   t.regex(await advise("60/s:9h,250/s:2h,60/s:13h"), /peak\s+is\s+predictable/);
   t.notRegex(await advise("60/s"), /predictable/);
 });
+
+test("a quiet last phase does not dilute the throttling of a spike", async (t) => {
+  const { run } = withFile(
+    t,
+    `${small}workload: { writes: 100%, keys: 500, retries: false }
+phases: { spike: { until: 5s, rate: 300/s }, quiet: { rate: 5/s } }
+duration: 8s`,
+  );
+  const { code, out } = await run("plan a.yaml --max-throttled 1%");
+  t.is(code, 1);
+  t.regex(out, /^answer: No\. 7\d/);
+});

@@ -24,7 +24,7 @@ export interface CasePlan {
   readonly warnings: readonly string[];
 }
 
-/** A part of a scenario that a plan leaves out. One that matters makes a Yes an unknown answer. */
+/** A part of a scenario that a plan omits. If it `matters`, a Yes becomes Unknown. */
 interface Omission {
   readonly name: string;
   readonly matters: boolean;
@@ -54,14 +54,25 @@ export function listCaseOptions(given: CaseOptions, scenario?: Scenario) {
   });
 }
 
+/** A day of the last phase can reveal an overload, but it must not dilute that of an earlier one. */
+function planWorsePeriod(options: CaseOptions, planner?: Planner) {
+  const plan = tryPlan(options, planner);
+  const hasEndingLoad = options.demand?.groups.some(({ until }) => Number.isFinite(until));
+  if (plan instanceof Error || !hasEndingLoad) return { options, plan };
+  const brief = { ...options, endsWithScenario: true as const };
+  const briefPlan = tryPlan(brief, planner);
+  const isWorse = briefPlan instanceof Error || briefPlan.throttledShare > plan.throttledShare;
+  return isWorse ? { options: brief, plan: briefPlan } : { options, plan };
+}
+
 /** @throws UsageError if no case can be planned */
 export function planCases(
   given: CaseOptions,
   scenario?: Scenario,
   planner?: Planner,
 ): readonly CasePlan[] {
-  const all = listCaseOptions(given, scenario);
-  const plans = all.map((options) => options && tryPlan(options, planner));
+  const periods = listCaseOptions(given, scenario).map((it) => it && planWorsePeriod(it, planner));
+  const [all, plans] = [periods.map((it) => it?.options), periods.map((it) => it?.plan)];
   const planned = plans.flatMap((plan, position): CasePlan[] => {
     if (plan === undefined || plan instanceof Error) return [];
     if (all[0] === given) return [{ name: "", options: given, plan, warnings: [] }];

@@ -69,12 +69,14 @@ export interface CaseOptions extends PlanOptions {
   readonly demand?: Demand | undefined;
   /** The same workload as flags, if they can express it. They show which values are defaults. */
   readonly stated?: WorkloadFlagValues | undefined;
+  /** Plans only the duration of the scenario, even if its load could continue. */
+  readonly endsWithScenario?: true;
   /** The parts of the scenario that the plan leaves out, and that could change its answer. */
   readonly unmodeled?: readonly string[] | undefined;
 }
 
 export const planKeys: OptionKeys<PlanOptions> = {
-  ...{ demand: false, stated: false, unmodeled: false },
+  ...{ demand: false, stated: false, endsWithScenario: false, unmodeled: false },
   load: true,
   metrics: true,
   scale: true,
@@ -142,7 +144,8 @@ export function resolveInput(described: Partial<DescribedTable>, options: CaseOp
   const isSteady = rate ? rate.length === 1 && rate[0]!.from === rate[0]!.to : merged?.isSteady;
   // A steady load continues for a day, because burst capacity and queues hide an overload in a
   // short run. Any other load keeps the length of its scenario.
-  const keepsLength = demand && !hasOwnLength(rate) && !(isSteady && demand.length < day);
+  const continues = demand && isSteady && demand.length < day && !options.endsWithScenario;
+  const keepsLength = demand && !hasOwnLength(rate) && !continues;
   const timing = {
     ...(rate && { rate }),
     ...(keepsLength && { length: demand.length as Duration }),

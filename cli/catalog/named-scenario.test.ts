@@ -100,19 +100,32 @@ cases:
   t.regex((await type("run f.yaml --seed 1 --no-report")).out, /^outcome: \?/m);
 });
 
+test("the compared case of a demonstration rejects expectations", async (t) => {
+  const file = `${cases}\ndemonstration: { compared: { expect: { maxOutage: 1s } } }`;
+  const { code, err } = await createCli(t, { "f.yaml": file })("compare f.yaml");
+  t.is(code, 254);
+  t.regex(err, /expect does not apply to the compared case/);
+});
+
 const gate = `systems: [dynamodb-partition]
 workload: { rate: 10/s, writes: 100% }
 duration: 6s
 expect: { maxOutage: 100ms }`;
 
 test("explore does not pass an expectation that it cannot check", async (t) => {
-  const type = createCli(t, { "f.yaml": gate, "g.yaml": gate.replace(/expect.*/, "") });
+  const type = createCli(t, {
+    "f.yaml": gate,
+    "g.yaml": gate.replace(/expect.*/, ""),
+    "h.yaml": gate.replace("maxOutage: 100ms", "holds: linearizable"),
+  });
   const flags = "--crashes 1 --firings 0 --operations 1";
   const { code, out, err } = await type(`explore f.yaml ${flags}`);
   t.is(code, 2);
   t.regex(err, /does not use workload, duration and expect/);
-  t.regex(out, /cannot check "write outage at most 100 ms"/);
+  t.regex(out, /does not check "write outage at most 100 ms"/);
   t.is((await type(`explore g.yaml ${flags}`)).code, 0);
+  t.is((await type(`explore h.yaml ${flags}`)).code, 2, "the file's check covers eventual reads");
+  t.regex((await type("explore g.yaml --set duration=1s")).err, /duration is a path/);
 });
 
 test("fuzz finds faults that violate a file's expectation, and its command repeats them", async (t) => {

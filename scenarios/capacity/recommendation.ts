@@ -149,7 +149,7 @@ function compareCandidates(stressRunner: TrialRunner): (one: Trial, other: Trial
     // A change must not give up capacity that a peak within a data point may need.
     (trial) => Number(gradeHiddenPeak(trial) > gradeHiddenPeak(stressRunner.current)),
     ({ changesApplication }) => Number(changesApplication ?? false),
-    // Shards that fit only with this seed's placement are no fix.
+    // Reject a shard count that works only with this seed's placement.
     (trial) =>
       Number(trial.changesApplication === true && getPlacementRisk(trial) > maxPlacementRisk),
     weighCost,

@@ -25,7 +25,7 @@ export function createComparisonStudy() {
   let header: Omit<ComparisonOverSeeds, "systems"> | undefined;
   return {
     add({ tool, version, scenario, question, deadline, notes, seed, ...run }: Comparison): void {
-      // Among many seeds, one that did not meet its faults is an ordinary sample.
+      // Among many seeds, one whose faults had no effect is an ordinary sample.
       const systems = run.systems.map(({ expectations = [], ...each }) => ({
         ...each,
         expectations: expectations.filter((row) => !isFaultGuard(row)),

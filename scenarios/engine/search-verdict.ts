@@ -89,7 +89,7 @@ export class SearchTotals {
   private readonly verdicts = { holds: 0, broken: 0, unknown: 0 };
   private readonly byScenario = new Map<string, { runs: number; blocked: number; empty: number }>();
   private readonly skippedAuditChecks = new Set<string>();
-  /** For each scenario and variant, why no run has met its faults yet, or undefined once one has. */
+  /** For each scenario and variant, why the faults have not taken effect in any run so far. */
   private readonly missingFaults = new Map<string, string | undefined>();
   private overBudget = 0;
   /** The expected failures that did not occur on at least one seed, by check. */

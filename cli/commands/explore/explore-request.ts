@@ -6,6 +6,7 @@ import {
 } from "../../../scenarios/engine/model-checker/small-group.ts";
 import { isRequiredCase } from "../../../scenarios/engine/overrides/modified-case.ts";
 import { resolveScenario, type Scenario } from "../../../scenarios/engine/scenario.ts";
+import { isPath } from "../../../scenarios/engine/study/variants.ts";
 import type { OutputFlags } from "../../command.ts";
 import { type Changes, checkChanges, parseChanges } from "../../options/settings.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
@@ -37,7 +38,7 @@ export interface ExploreRequest {
   readonly changes: Changes;
   readonly flags: ExploreFlags;
   readonly replay: string;
-  /** What the scenario requires and the search leaves out, which makes a pass unknown. */
+  /** Describes the requirements that the search does not check. If set, a pass is unknown. */
   readonly unchecked: string | undefined;
 }
 
@@ -54,6 +55,8 @@ const unlimitedDepth = 1e6;
 export function readExploration(scenario: Scenario, flags: ExploreFlags): ExploreRequest {
   const { set = [], bug, order } = flags;
   const changes = parseChanges([...set, ...(bug === undefined ? [] : [`bug=${bug}`])]);
+  const path = Object.keys(changes).find(isPath);
+  if (path !== undefined) throw new UsageError(`explore takes settings, but ${path} is a path`);
   checkChanges(scenario, changes);
   const machines = parseCount("--machines", flags.machines, { min: 2, max: 7, defaultValue: 3 });
   const group = buildGroup(scenario, flags.machines === undefined ? undefined : machines, changes);
@@ -106,12 +109,9 @@ export function readExploration(scenario: Scenario, flags: ExploreFlags): Explor
 function describeUnchecked({ cases: [first, ...others] }: Scenario): string | undefined {
   if (others.some(isRequiredCase)) return "only the first case was explored";
   const names = first!.expect
-    .filter(({ isRequired, expected, property: { kind, name } }) => {
-      const isSearched = kind === "invariant" || name === "linearizable";
-      return isRequired && name !== "serves-requests" && !(isSearched && expected === "holds");
-    })
+    .filter(({ isRequired, property }) => isRequired && property.name !== "serves-requests")
     .map(({ property }) => property.label ?? property.name);
-  return names.length === 0 ? undefined : `the search cannot check "${names.join('", "')}"`;
+  return names.length === 0 ? undefined : `the search does not check "${names.join('", "')}"`;
 }
 
 export const countMachines = ({ deployment, players: roles }: ExplorableGroup): number =>

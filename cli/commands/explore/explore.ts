@@ -7,7 +7,7 @@ import { findScenario } from "../../catalog/catalog.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
-import { collect, parseChanges } from "../../options/settings.ts";
+import { collect } from "../../options/settings.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
@@ -78,7 +78,6 @@ export const exploreCommand: CommandFactory = (io, done) =>
     )
     .action(async (name: string, flags: ExploreFlags) => {
       const scenario = await findScenario(io, name, {
-        changes: parseChanges(flags.set),
         usedKeys: ["systems", "cases", "settings", "topology"],
       });
       done(runExploration(io, readExploration(scenario, flags)));

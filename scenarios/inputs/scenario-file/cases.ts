@@ -35,6 +35,8 @@ export function splitCases(
   const names: string[] = [];
   const split = [...entries, ...(isObject(compared?.value) ? [compared] : [])].map((entry) => {
     const fields = entry.fields(caseSchema);
+    const unused = entry === compared ? (fields.name ?? fields.expect) : undefined;
+    unused?.fail(`${unused.key} does not apply to the compared case: remove it`, "key");
     const name =
       entry === compared ? entry.key : (fields.name ?? entry.fail('the case has no "name"')).line();
     if (names.includes(name)) (fields.name ?? entry).fail(`two cases are named "${name}"`);

@@ -12,7 +12,7 @@ import type { Entry } from "./entry.ts";
 import { servesRequests } from "./expect/expectations.ts";
 import { demonstrationSchema } from "./schema/schema.ts";
 
-/** Returns undefined if the file is no demonstration. */
+/** Returns undefined if the file is not a demonstration. */
 export const readDemonstration = (entry: Entry | undefined) =>
   isObject(entry?.value) ? entry.fields(demonstrationSchema) : entry?.boolean() ? {} : undefined;
 

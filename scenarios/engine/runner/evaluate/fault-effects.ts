@@ -114,13 +114,13 @@ export function guardFaultEffects(cases: readonly CaseResult[]): void {
   }
 }
 
-/** The checks that a run met its faults. */
+/** True for the checks that require a run's faults to take effect. */
 export const isFaultGuard = ({ name }: { readonly name: string }): boolean =>
   name === "faults-injected" || name === "faults-take-effect";
 
 /**
- * Among many seeds, a run that did not meet its faults is an ordinary sample. Its guards are only
- * skipped, and `SearchTotals` requires some seed without them.
+ * In a search, a run whose faults had no effect is an ordinary sample, so these checks are marked as
+ * skipped. `SearchTotals` still requires the faults to take effect on at least one seed.
  */
 export function skipFaultGuards<Result extends Pick<RunResult, "cases">>(run: Result): Result {
   for (const result of run.cases) {

@@ -23,6 +23,7 @@ import {
   listTypeEscapes,
   listUnexportedTypes,
 } from "./declarations.test-helper.ts";
+import { listSupportingTypes } from "./reference.test-helper.ts";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
 const entryPoints = ["index", "tools", "aws"];
@@ -78,9 +79,9 @@ test("every type that a public signature mentions is exported and documented", (
       export declare function run(options: { list: Outer }): void;`,
   });
   const [main = ""] = declarations;
-  const reference = readFileSync(join(root, "docs/api.md"), "utf8");
-  const documented: readonly string[] =
-    reference.match(/(?<=^(?:const|(?:async )?function\*?|class|interface|type|\/\/) )\w+/gm) ?? [];
+  const reference = readFileSync(join(root, "docs/generated/api.md"), "utf8");
+  const declaredNames = /(?<=^(?:const|(?:async )?function\*?|class|interface|type) |^\| `)\w+/gm;
+  const documented = [...(reference.match(declaredNames) ?? []), ...listSupportingTypes()];
   inspectProject(configFile, (project) => {
     for (const entryPoint of declarations) {
       const missing = listUnexportedTypes(project, entryPoint, main);

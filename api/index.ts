@@ -1,4 +1,4 @@
-/** The entry point `quorate`. docs/api.md is generated from this file and its section comments. */
+/** The entry point `quorate`. docs/generated/api.md is generated from this file and its section comments. */
 
 // Scenarios
 

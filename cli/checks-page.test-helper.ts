@@ -1,4 +1,4 @@
-/** Generates docs/checks.md from the checks that the modules of properties/ export. */
+/** Generates docs/generated/checks.md from the checks that the modules of properties/ export. */
 
 import { readdirSync, readFileSync } from "node:fs";
 import { checkAliases, getCheckName } from "../properties/checks/check-aliases.ts";
@@ -124,8 +124,8 @@ const subjects = {
 const introduction = `# Checks
 
 This page is generated from the source and lists every built-in check. A check that takes parameters appears with example
-values. [Guarantees](guarantees.md) explains when a check runs, and \`npx quorate run leader-crash --verbose\` shows the checks of
-one run. A scenario can also require that a [coverage mark](concepts.md#results) is \`reached\`.
+values. [Guarantees](../guarantees.md) explains when a check runs, and \`npx quorate run leader-crash --verbose\` shows the checks of
+one run. A scenario can also require that a [coverage mark](../concepts.md#results) is \`reached\`.
 
 A write that timed out has an unknown outcome. Checks such as \`linearizable\` let it take effect at any time after its request, or never.
 `;
@@ -134,10 +134,10 @@ const progress = `
 ## Progress during faults
 
 \`progress-during-faults\` examines each period in which the faults stay unchanged for the system's
-[recovery time plus two failover times](guarantees.md#declaring-guarantees). The period starts once the TCP backoff and slow flushes of earlier faults have ended.
+[recovery time plus two failover times](../guarantees.md#declaring-guarantees). The period starts once the TCP backoff and slow flushes of earlier faults have ended.
 
 A *core* is a set of healthy machines that reach one another, while every other machine is down, paused or completely partitioned from them.
-Each system [declares](guarantees.md#what-each-database-guarantees) which writes, GSIs and streams a core must serve. The check fails in two cases:
+Each system [declares](guarantees.md) which writes, GSIs and streams a core must serve. The check fails in two cases:
 
 - After the recovery time, a client in the core sends single-item writes to one partition for at least a failover time, and all fail.
   If some succeed, consecutive failures must span another recovery time. This also reveals a missing leader. Throttling and conflicts are not failures.

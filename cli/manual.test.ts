@@ -3,7 +3,9 @@ import test from "ava";
 import { renderArticle } from "../reports/site/markdown.ts";
 
 const docs = new URL("../docs/", import.meta.url);
-const pages = readdirSync(docs).filter((name) => name.endsWith(".md"));
+const pages = ["", "generated/"]
+  .flatMap((folder) => readdirSync(new URL(folder, docs)).map((name) => folder + name))
+  .filter((name) => name.endsWith(".md"));
 
 function parsePage(file: URL) {
   const links: string[] = [];
@@ -24,7 +26,7 @@ test("the index links to every page of the manual", (t) => {
 
 test("every link in the manual leads to a file and a heading that exist", (t) => {
   const parsed = new Map(
-    [...pages, "../README.md", "../CONTRIBUTING.md", "../CHANGELOG.md"]
+    [...pages, "example/README.md", "../README.md", "../CONTRIBUTING.md", "../CHANGELOG.md"]
       .map((name) => new URL(name, docs))
       .map((file) => [file.pathname, { file, ...parsePage(file) }]),
   );
@@ -43,7 +45,7 @@ test("every link in the manual leads to a file and a heading that exist", (t) =>
 const limitsIntroduction = `# Limits of each system
 
 This page lists what the model of each system leaves out, and what it assumes where its sources are silent.
-[Model](model.md) describes what is simulated. The text is generated from the README in each folder of
+[Model](../model.md) describes what is simulated. The text is generated from the README in each folder of
 \`sim/systems\`, and short file names refer to that folder.
 
 For DynamoDB, "the paper" and a section number alone refer to Elhemali et al., "Amazon DynamoDB" (USENIX ATC '22). Under Transactions,
@@ -53,7 +55,7 @@ For DynamoDB, "the paper" and a section number alone refer to Elhemali et al., "
 const tableFileLimits = `
 ## Size of table files
 
-Reading a [table file](table-files.md) stops with exit code 254 at these limits. They count work and not time, so they are the same on
+Reading a [table file](../table-files.md) stops with exit code 254 at these limits. They count work and not time, so they are the same on
 every machine.
 
 | Limit | Maximum |
@@ -89,7 +91,7 @@ function extractLimits(system: string): string {
     .join("");
 }
 
-test("docs/limits.md matches the systems' READMEs; UPDATE_GOLDEN=1 rewrites it", (t) => {
+test("docs/generated/limits.md matches the systems' READMEs; UPDATE_GOLDEN=1 rewrites it", (t) => {
   const systems = "dynamodb dynamo cassandra mongodb relational metadata-2015 dns-2025".split(" ");
   const folder = new URL("../sim/systems/", docs);
   const documented = readdirSync(folder).filter((name) =>
@@ -97,7 +99,7 @@ test("docs/limits.md matches the systems' READMEs; UPDATE_GOLDEN=1 rewrites it",
   );
   t.deepEqual([...systems].sort(), documented.sort());
   const page = limitsIntroduction + systems.map(extractLimits).join("") + tableFileLimits;
-  const file = new URL("limits.md", docs);
+  const file = new URL("generated/limits.md", docs);
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, page);
   t.is(readFileSync(file, "utf8"), page);
 });

@@ -134,7 +134,7 @@ function hold(t: ExecutionContext, page: string, head: string, rows: readonly st
 
 test.serial("the page of workloads and settings matches the code", async (t) => {
   const page = settingsPage(await loadAllScenarios({ scenarios }));
-  const file = new URL("docs/settings.md", root);
+  const file = new URL("docs/generated/settings.md", root);
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, page);
   t.is(readFileSync(file, "utf8"), page);
 });
@@ -164,7 +164,12 @@ test.serial(
       const [, answer] = line.exec(golden(`${name}.txt`)) ?? [];
       return `| ${claims.join(", ") || "–"} | ${name} | ${question} | ${answer} |`;
     });
-    hold(t, "docs/scenarios.md", "| claims | scenario | question | answer, seed 1 |", rows);
+    hold(
+      t,
+      "docs/generated/scenarios.md",
+      "| claims | scenario | question | answer, seed 1 |",
+      rows,
+    );
   },
 );
 

@@ -33,7 +33,7 @@ const run = (scenario: Scenario) =>
   runScenario(scenario, { seed: 1, mode: "fast", record: false }).recording.result;
 
 test("every alias of a check resolves to a documented check", (t) => {
-  const page = readFileSync(new URL("../docs/checks.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../docs/generated/checks.md", import.meta.url), "utf8");
   for (const pair of checkAliases) {
     const [id = "", name = ""] = pair.map((each) => each.replace("*", "roaming"));
     t.deepEqual([getCheckName(id), toCheckId(name)], [name, id]);

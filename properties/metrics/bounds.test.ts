@@ -53,8 +53,8 @@ test("a study's difference covers the bounds of both points", (t) => {
 });
 
 test("no definition in the manual exceeds 250 words", (t) => {
-  const [definitions] = readFileSync("docs/metrics.md", "utf8").split("<!-- metrics -->");
-  for (const section of definitions!.split(/^#+ /m)) {
+  const definitions = readFileSync("docs/metrics.md", "utf8");
+  for (const section of definitions.split(/^#+ /m)) {
     const words = section.split(/\s+/).filter((word) => /\w/.test(word));
     t.true(words.length <= 250, `${section.split("\n")[0]} has ${words.length} words`);
   }

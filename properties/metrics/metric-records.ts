@@ -7,7 +7,7 @@ import { type LatencyMetricName, latencies } from "./latency-records.ts";
 import type { MetricRecord, MetricRecords } from "./metric-record.ts";
 import { replication, streams } from "./replication-records.ts";
 
-/** The keys are the headings of `docs/metrics.md`. */
+/** The keys are the headings of `docs/generated/metrics.md`. */
 export const metricGroups: Readonly<Record<string, MetricRecords>> = {
   "Availability and throttling": availability,
   "Consistency and data loss": consistency,
@@ -29,7 +29,7 @@ export type MetricTable = typeof availability &
   typeof streams &
   typeof cost;
 
-/** The metrics of docs/metrics.md, and the count of each error, such as `rejectedWithNoLeader`. */
+/** The metrics of docs/generated/metrics.md, and the count of each error, such as `rejectedWithNoLeader`. */
 export type MetricName =
   | keyof MetricTable
   | LatencyMetricName

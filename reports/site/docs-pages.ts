@@ -12,24 +12,26 @@ export interface DocsPage extends Article {
 
 /** Renders each article's Markdown. Links to files that the site lacks become plain text. */
 export function parseDocs({ articles }: Site): readonly DocsPage[] {
-  const names = new Set(articles.map(({ name }) => name));
-  const linkTo = (target: string): string | undefined => {
-    const [, name = "", anchor = ""] = /^([\w-]+)\.md(#.*)?$/.exec(target) ?? [];
-    if (names.has(name)) return toPageName(name) + anchor;
-    return /^(https:|#)/.test(target) ? target : undefined;
+  const paths = new Set(articles.map(({ name }) => `/docs/${name}`));
+  const resolveLink = (from: string, target: string): string | undefined => {
+    const [, path, anchor = ""] = /^([\w./-]+)\.md(#.*)?$/.exec(target) ?? [];
+    if (path === undefined) return /^(https:|#)/.test(target) ? target : undefined;
+    const { pathname } = new URL(path, `file:///docs/${from}`);
+    return paths.has(pathname) ? toPageName(path) + anchor : undefined;
   };
   return articles.map(({ name, text }) => ({
     file: `docs/${toPageName(name)}`,
-    ...renderArticle(text, linkTo),
+    ...renderArticle(text, (target) => resolveLink(name, target)),
   }));
 }
 
-const toPageName = (name: string): string => toFileName(name === "README" ? "index" : name);
+const toPageName = (path: string): string =>
+  path.replace(/[^/]+$/, (name) => toFileName(name === "README" ? "index" : name));
 
 export const renderDocsPage = (site: Site, page: DocsPage): string =>
   renderSitePage(
     site,
-    { title: page.title, current: "docs", root: "../" },
+    { title: page.title, current: "docs", root: "../".repeat(page.file.split("/").length - 1) },
     markup`<div class="docs"><article>${page.content}</article>${renderContents(page)}</div>`,
   );
 

@@ -77,7 +77,8 @@ function mapSettingNames({ system }: Contender): ReadonlyMap<string, string> {
 }
 
 /** The hint for an unknown setting that resembles no known one. */
-export const notModeledHint = ": it is not modeled; docs/settings.md lists the settings that are";
+export const notModeledHint =
+  ": it is not modeled; docs/generated/settings.md lists the settings that are";
 
 function createUnknownSettingError(
   text: string,

@@ -31,7 +31,7 @@ const optionKeys: OptionKeys<CassandraOptions> = {
 
 /**
  * A Cassandra ring.
- * The options are the settings in docs/settings.md.
+ * The options are the settings in docs/generated/settings.md.
  */
 export function cassandra(changes: CassandraOptions = {}): SystemUnderTest {
   validateOptions("cassandra", changes, optionKeys);

@@ -17,7 +17,7 @@ const optionKeys: OptionKeys<AliasedConfig> = {
 
 /**
  * A ring of Dynamo (2007) nodes.
- * The options are the settings in docs/settings.md.
+ * The options are the settings in docs/generated/settings.md.
  */
 export function dynamo(changes: Partial<AliasedConfig> = {}): SystemUnderTest {
   validateOptions("dynamo", changes, optionKeys);

@@ -14,7 +14,7 @@ const groupDriver = { ...dynamodbDriver, ignoresSortKeys: true } as const;
 
 /**
  * One DynamoDB partition with its replicas and request routers, such as `dynamodb({ leaderLease: seconds(1) })`.
- * The options are the settings in docs/settings.md.
+ * The options are the settings in docs/generated/settings.md.
  */
 export function dynamodb(options: DynamoOptions = {}): SystemUnderTest {
   validateOptions("dynamodb", options, dynamodbKeys);

@@ -19,7 +19,7 @@ const optionKeys: OptionKeys<Options> = {
 
 /**
  * A MongoDB replica set or sharded cluster, such as `mongodb({ writeConcern: "majority" })`.
- * The options are the settings in docs/settings.md.
+ * The options are the settings in docs/generated/settings.md.
  */
 export function mongodb(options: Options = {}): SystemUnderTest {
   validateOptions("mongodb", options, optionKeys);

@@ -22,7 +22,7 @@ const optionKeys: OptionKeys<Options> = {
 
 /**
  * A relational primary with standbys, modeled on PostgreSQL and MySQL.
- * The options are the settings in docs/settings.md.
+ * The options are the settings in docs/generated/settings.md.
  */
 export function relational(options: Options = {}): SystemUnderTest {
   validateOptions("relational", options, optionKeys);

@@ -6,24 +6,20 @@ import { formatFaultReference } from "./reference.ts";
 import { describeFault } from "./schedule.ts";
 
 const file = new URL("../../docs/faults.md", import.meta.url);
-const [begin, end] = ["<!-- reference -->\n", "<!-- /reference -->\n"];
-
-/** Returns the document with the text between the two markers regenerated. */
-function withReference(text: string): string {
-  const [head, rest] = text.split(begin);
-  const tail = rest?.split(end)[1];
-  if (tail === undefined) throw new Error(`${file} lacks the marks ${begin} ${end}`);
-  return `${head}${begin}\n${formatFaultReference()}\n${end}${tail}`;
-}
 
 /** Returns the contents of the first fenced block in this language. */
 const blockOf = (language: string, text: string): string =>
   text.split(`\`\`\`${language}\n`)[1]?.split("```")[0] ?? "";
 
-test("the reference in docs/faults.md matches the code", (t) => {
-  const expected = withReference(readFileSync(file, "utf8"));
-  if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, expected);
-  t.is(readFileSync(file, "utf8"), expected);
+test("docs/generated/faults.md matches the code", (t) => {
+  const page = new URL("generated/faults.md", file);
+  const expected = `# Kinds of fault
+
+In a [schedule](../faults.md#fault-schedules), \`machine\` (the [target](../faults.md#targets)), \`from\` and \`until\` are required for the kinds that list them.
+
+${formatFaultReference()}`;
+  if (process.env.UPDATE_GOLDEN === "1") writeFileSync(page, expected);
+  t.is(readFileSync(page, "utf8"), expected);
 });
 
 test("the reference has a row for every kind", (t) => {

@@ -1,4 +1,4 @@
-/** Generates the Markdown fault reference in `docs/faults.md` from the fault definitions. */
+/** Generates the tables of `docs/generated/faults.md` from the fault definitions. */
 
 import type { Field } from "./field.ts";
 import { faultKindNames, faultKinds } from "./kinds.ts";

@@ -40,7 +40,7 @@ export default scenario({
     attributes: [{ name: "state", values: zipf({ keys: 3, exponent: 0 }) }],
   }),
 
-  // Times are relative to the start of the run. docs/faults.md lists every fault; use [] for none.
+  // Times are relative to the start of the run. See docs/faults.md, and use [] for none.
   faults: [networkPartition({ groups: [["a"], ["b", "c"]], from: seconds(2), until: seconds(4) })],
   duration: seconds(6),
   // The default seeds for \`quorate sweep\`.

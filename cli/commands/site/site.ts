@@ -76,7 +76,9 @@ export const siteCommand: CommandFactory = (io, done) =>
         articles: readDocumentation(),
         hasPlayground,
       };
-      withFolderWriteError(io, folder, () => mkdirSync(join(folder, "docs"), { recursive: true }));
+      withFolderWriteError(io, folder, () =>
+        mkdirSync(join(folder, "docs", "generated"), { recursive: true }),
+      );
       const write = (name: string, text: string): void => replaceFile(join(folder, name), [text]);
       if (worker !== undefined) write("playground.html", playgroundPage(all, worker));
       for (const [name, page] of renderSiteFiles(site)) write(name, page);
@@ -135,7 +137,8 @@ function readDocumentation(): Site["articles"] {
       /(?<=\]\()[\w-]+\.svg(?=\))/g,
       (file) => `data:image/svg+xml;base64,${read(file, "base64")}`,
     );
-  return readdirSync(docs)
+  return ["", "generated/"]
+    .flatMap((folder) => readdirSync(new URL(folder, docs)).map((file) => folder + file))
     .filter((file) => file.endsWith(".md"))
     .sort((one, other) => (one < other ? -1 : 1))
     .map((file) => ({ name: file.slice(0, -3), text: embedCharts(read(file, "utf8")) }));

@@ -5,7 +5,7 @@ import type { Guarantee } from "../../guarantee.ts";
 import { lengthText } from "../../outcome/number-text.ts";
 import { createUnknownFinding, defineHistoryCheck, type Finding } from "../../property.ts";
 
-/** docs/checks.md has the definition. */
+/** docs/generated/checks.md has the definition. */
 export const progressDuringFaults = defineHistoryCheck({
   name: "progress-during-faults",
   label: "progress during faults",

@@ -15,7 +15,7 @@ export type SortChoice =
   | { readonly kind: "sequence" }
   /**
    * Allocated from a counter item, which each insert increments first (claim W6 in
-   * docs/scenarios.md).
+   * docs/generated/scenarios.md).
    */
   | { readonly kind: "handed-out"; readonly counter: string }
   /**

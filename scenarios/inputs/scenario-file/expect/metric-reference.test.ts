@@ -1,4 +1,4 @@
-/** Generates the tables of `docs/metrics.md`. */
+/** Generates `docs/generated/metrics.md`. */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
@@ -8,7 +8,7 @@ import { metricGroups, metricRecords } from "../../../../properties/metrics/metr
 import type { TableFeature } from "../../../../properties/metrics/metric-scope.ts";
 import { capitalize } from "../../../../properties/outcome/findings.ts";
 
-const file = new URL("../../../../docs/metrics.md", import.meta.url);
+const file = new URL("../../../../docs/generated/metrics.md", import.meta.url);
 
 const features: Readonly<Record<TableFeature, string>> = {
   table: "whole service",
@@ -46,27 +46,24 @@ function formatSection(heading: string): string {
     formatRow(members.filter((name) => toFamily(name) === family)),
   );
   const head = "| Metric | Description | Unit | Reported by |\n| --- | --- | --- | --- |";
-  return `### ${heading}\n\n${head}\n${rows.join("\n")}\n\n`;
+  return `## ${heading}\n\n${head}\n${rows.join("\n")}\n\n`;
 }
 
-const earlierNames = `### Earlier names
+const earlierNames = `## Earlier names
 
 Up to release 0.3.0, these metrics had other names, which every command, scenario file and function still accepts. The earlier name
 is still the key in the JSON of \`run\` and \`compare\` and in a case's \`measures\`. A case's \`metrics\` and studies use the present name.
 
 | Earlier name | Name |
 | --- | --- |
-${metricAliases.map(([alias, name]) => `| \`${alias}\` | \`${name}\` |\n`).join("")}
-`;
+${metricAliases.map(([alias, name]) => `| \`${alias}\` | \`${name}\` |\n`).join("")}`;
 
-test("docs/metrics.md lists every metric", (t) => {
-  const region = /(?<=<!-- metrics -->\n\n).*(?=<!-- \/metrics -->)/s;
-  const text = readFileSync(file, "utf8");
-  t.regex(text, region);
-  const expected = text.replace(
-    region,
-    () => Object.keys(metricGroups).map(formatSection).join("") + earlierNames,
-  );
+test("docs/generated/metrics.md lists every metric", (t) => {
+  const expected = `# List of metrics
+
+[Metrics](../metrics.md) defines outages, lost writes and bounds, and [explains these tables](../metrics.md#all-metrics).
+
+${Object.keys(metricGroups).map(formatSection).join("")}${earlierNames}`;
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, expected);
   t.is(readFileSync(file, "utf8"), expected, "run `npm run golden`");
 });

@@ -107,7 +107,7 @@ test("native values are accepted", async (t) => {
 test("errors suggest no other number, and no unrelated setting", async (t) => {
   await t.throwsAsync(parseScenario("systems: mongodb:w:9"), { message: /"w:9": expected one of/ });
   await t.throwsAsync(parseScenario("systems: cassandra\nsettings: {endpoint_snitch: x}"), {
-    message: /it is not modeled; docs\/settings.md/,
+    message: /it is not modeled; docs\/generated\/settings.md/,
   });
 });
 

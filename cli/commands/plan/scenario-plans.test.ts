@@ -87,6 +87,8 @@ duration: 20s`,
   t.like(limits[0], { demand: 100, limit: 60 });
   t.true(limits[0].from >= 10e6);
   isNear(t, (await json("advise a.yaml")).asItIs.throttledShare, 0.4);
+  const cutOff = await json("plan a.yaml --length 1s");
+  t.regex(cutOff.answer.sentence, /^Unknown.*switch.*after its end/);
 });
 
 const gaps = {
@@ -185,4 +187,14 @@ duration: 8s`,
   const { code, out } = await run("plan a.yaml --max-throttled 1%");
   t.is(code, 1);
   t.regex(out, /^answer: No\. 7\d/);
+});
+
+test("a last rate segment without a duration continues for a day, like a last phase", async (t) => {
+  const { json } = withFile(
+    t,
+    `${small}duration: 110s\nworkload: { writes: 100%, keys: 500, rate: "5/s:100s,60/s" }`,
+  );
+  // The quiet start saves 4,500 WCU, which cover the first 450 s of the excess.
+  isNear(t, (await json("plan a.yaml")).throttledShare, 10 / 60);
+  t.true((await json("plan a.yaml --rate 300/s:5s,1/s")).throttledShare > 0.5);
 });

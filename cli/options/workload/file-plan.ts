@@ -57,8 +57,15 @@ export function listCaseOptions(given: CaseOptions, scenario?: Scenario) {
 /** A day of the last phase can reveal an overload, but it must not dilute that of an earlier one. */
 function planWorsePeriod(options: CaseOptions, planner?: Planner) {
   const plan = tryPlan(options, planner);
-  const hasEndingLoad = options.demand?.groups.some(({ until }) => Number.isFinite(until));
-  if (plan instanceof Error || !hasEndingLoad) return { options, plan };
+  const hasChangingLoad = options.demand?.groups.some(
+    ({ until, workload }) =>
+      Number.isFinite(until) || ("mix" in workload && "rates" in workload.arrivals),
+  );
+  if (
+    plan instanceof Error ||
+    !(hasChangingLoad || (options.demand && options.load?.rate?.includes(",")))
+  )
+    return { options, plan };
   const brief = { ...options, endsWithScenario: true as const };
   const briefPlan = tryPlan(brief, planner);
   const isWorse = briefPlan instanceof Error || briefPlan.throttledShare > plan.throttledShare;
@@ -114,10 +121,13 @@ function listOmissions(
   { changes }: CaseOptions,
 ): readonly Omission[] {
   const { topology = scenario.topology, table, expect } = own;
+  const { length } = plans[scenario.cases.indexOf(own)] as CapacityPlan;
   // A fault changes no capacity, but clients that fail over take their reads to another Region.
   const canFailOver = topology.regionRouting?.afterFailures !== undefined;
-  const timeline = listTimeline(scenario, own).flatMap(({ kind, label, isDisabled }) => {
-    if (isDisabled || kind === "update-table" || kind === "switch-region") return [];
+  const timeline = listTimeline(scenario, own).flatMap(({ kind, at, label, isDisabled }) => {
+    if (isDisabled) return [];
+    if (kind === "update-table" || kind === "switch-region")
+      return at < length ? [] : { name: `the ${label}, which is after its end`, matters: true };
     if (kind === "add-index") return { name: `the backfill after the ${label}`, matters: true };
     return { name: kind === "fault" ? "faults" : label, matters: canFailOver };
   });

@@ -16,7 +16,7 @@ import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts
 import type { Demand } from "../../engine/case-demand.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import { averageItemBytes, describedTableKeys } from "../../engine/described-table.ts";
-import { hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
+import { endsSteadily, hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
 import { topologyPaths } from "../../engine/overrides/topology-changes.ts";
 import {
   applyWorkloadOverrides,
@@ -141,7 +141,7 @@ export function resolveInput(described: Partial<DescribedTable>, options: CaseOp
   if (flags.rate && workloads.length > 1)
     throw new RangeError("--rate cannot change tenants with different workloads: use --set");
   const { rate = stated?.rate } = flags;
-  const isSteady = rate ? rate.length === 1 && rate[0]!.from === rate[0]!.to : merged?.isSteady;
+  const isSteady = rate ? endsSteadily(rate) : merged?.isSteady;
   // A steady load continues for a day, because burst capacity and queues hide an overload in a
   // short run. Any other load keeps the length of its scenario.
   const continues = demand && isSteady && demand.length < day && !options.endsWithScenario;

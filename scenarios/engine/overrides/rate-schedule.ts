@@ -34,6 +34,12 @@ const countUntimed = (segments: readonly RateSegment[]): number =>
 export const hasOwnLength = (segments: readonly RateSegment[] = []): boolean =>
   segments.length > 0 && countUntimed(segments) === 0 && !repeats(segments);
 
+/** True if a longer workload only extends the last segment, and that has a constant rate. */
+export function endsSteadily(segments: readonly RateSegment[]): boolean {
+  const { from, to, length } = segments.at(-1)!;
+  return from === to && length === undefined && countUntimed(segments) === 1;
+}
+
 /** Returns the workload's duration. Throws a RangeError if `length` is too short or is missing. */
 export function resolveLength(
   segments: readonly RateSegment[],

@@ -16,8 +16,11 @@ const formatFigure = (value: number): string => plainText(Number(value.toPrecisi
 
 const formatRow = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
 
-function formatResult({ name, value, unit, ratio, ratioTo, notes = [] }: BenchmarkResult): string {
-  const relative = ratio === undefined ? "" : `${formatFigure(ratio)} × ${ratioTo}`;
+function formatResult(result: BenchmarkResult): string {
+  const { name, value, unit, ratio, ratioTo, atReference, notes = [] } = result;
+  // A ratio to the bare heap only calibrates the machine, and means nothing to a reader.
+  const relative =
+    ratio === undefined || atReference !== undefined ? "" : `${formatFigure(ratio)} × ${ratioTo}`;
   return formatRow([name, `${formatFigure(value)} ${unit}`, relative, notes.join("; ")]);
 }
 

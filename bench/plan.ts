@@ -79,7 +79,8 @@ function measureCommands(folder: string, repetitions: number): readonly Benchmar
       ratioTo: atMost ? "`node -e 0`" : "one day",
       goal: { of: "ratio", atMost: atMost ?? 10 },
       repetitions,
-      notes: [`peak memory ${Math.round(peak)} MB; the goal is 300 MB`],
+      // The goal is at most 300 MB.
+      notes: [`peak memory ${Math.round(peak)} MB`],
     };
   });
 }

@@ -1,6 +1,7 @@
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
+import { readGuideSection } from "../scenarios/engine/testing/protocol-guide.test-helper.ts";
 import { createTestCli } from "./commands.test-helper.ts";
 import { runExamples } from "./examples.test-helper.ts";
 
@@ -41,33 +42,50 @@ for (const words of [
 for (const page of [
   "command-line",
   "metrics",
-  "billing",
-  "my-table",
-  "table-files",
-  "plan",
-  "advise",
+  "capacity",
   "comparison",
-  "schedules",
   "reports",
-  "fuzzing",
   "shrinking",
-  "histories",
-  "injected-bugs",
   "scenario-files",
 ]) {
   test(`the examples in docs/${page}.md match the actual output`, (t) =>
     checkExamples(t, readPage(page)));
 }
 
-const [, ...answers] = readPage("questions").split("\n### ");
-for (const answer of answers) {
-  test(`docs/questions.md: ${answer.split("\n")[0]}`, (t) => checkExamples(t, answer));
+const listCommands = (text: string): readonly string[] =>
+  text.match(/(?<=\$ npx quorate ).*/g) ?? [];
+
+const guideSections = ["Fuzzing", "Sweeps", "Histories", "SQL schedules"];
+for (const heading of guideSections) {
+  test(`docs/testing-protocols.md: ${heading}`, (t) => checkExamples(t, readGuideSection(heading)));
 }
 
-test("every command in docs/questions.md belongs to an answer that is tested", (t) => {
-  const countCommands = (text: string): number => text.split("$ npx quorate ").length - 1;
-  t.true(answers.length > 0);
-  t.is(countCommands(answers.join("")), countCommands(readPage("questions")));
+test("every command in docs/testing-protocols.md belongs to a section that is tested", (t) => {
+  // These need a project, so the tests in catalog/user-scenario and commands/explore run them.
+  const sections = [...guideSections, "Roles", "Asynchronous code", "Model checking"];
+  t.is(
+    sections.map(readGuideSection).flatMap(listCommands).length,
+    listCommands(readPage("testing-protocols")).length,
+  );
+});
+
+const [, ...transcripts] = readFileSync(new URL("transcripts.md", import.meta.url), "utf8").split(
+  "\n## ",
+);
+for (const transcript of transcripts) {
+  test(`transcript: ${transcript.split("\n")[0]}`, (t) => checkExamples(t, transcript));
+}
+
+test("the command of every common question has a transcript", (t) => {
+  const tested = transcripts
+    .flatMap(listCommands)
+    .map((command) => command.replaceAll(/ --(seed \d+|metrics \S+|quiet)/g, ""));
+  const commands = readPage("capacity").match(/(?<=\| `)(plan|run) [^`]+(?=` \|$)/gm) ?? [];
+  t.true(commands.length > 0);
+  t.deepEqual(
+    commands.filter((command) => !tested.includes(command)),
+    [],
+  );
 });
 
 function readPage(page: string): string {

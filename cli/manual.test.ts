@@ -55,7 +55,7 @@ For DynamoDB, "the paper" and a section number alone refer to Elhemali et al., "
 const tableFileLimits = `
 ## Size of table files
 
-Reading a [table file](../table-files.md) stops with exit code 254 at these limits. They count work and not time, so they are the same on
+Reading a [table file](../capacity.md#table-files) stops with exit code 254 at these limits. They count work and not time, so they are the same on
 every machine.
 
 | Limit | Maximum |

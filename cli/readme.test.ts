@@ -149,7 +149,7 @@ test.serial("the table of bugs matches the recorded results", (t) => {
       ([bug, caughtBy = "", count = ""]) =>
         `| ${bug} | ${getCheckName(caughtBy)} | ${count.split(" ")[0]} |`,
     );
-  hold(t, "docs/injected-bugs.md", "| bug | caught by | seeds |", rows);
+  hold(t, "docs/generated/bugs.md", "| bug | caught by | seeds |", rows);
 });
 
 test.serial(

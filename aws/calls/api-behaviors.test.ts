@@ -181,17 +181,17 @@ function formatRow({ operations, text, mode, fault, source }: ApiBehavior): stri
 }
 
 test("the manual lists every behavior", (t) => {
-  const file = new URL("../../docs/program-faults.md", import.meta.url);
+  const file = new URL("../../docs/generated/api-behaviors.md", import.meta.url);
   const tables = Object.entries(apiBehaviors).flatMap(([title, behaviors]) => [
-    `### ${title}\n`,
+    `## ${title}\n`,
     "| Operations | Behavior | Mode | Fault | Source |\n| --- | --- | --- | --- | --- |",
     `${behaviors.map(formatRow).join("\n")}\n`,
   ]);
-  const manual = readFileSync(file, "utf8");
-  const [before, , after] = manual.split(
-    /(?<=<!-- Generated .* -->\n\n)|(?=<!-- End of the generated)/,
-  );
-  const expected = `${before}${tables.join("\n")}\n${after}`;
+  const expected = `# API behaviors
+
+AWS's documentation allows these behaviors, and [application tests](../testing-applications.md#faults) inject them.
+
+${tables.join("\n")}`;
   if (process.env.UPDATE_GOLDEN) writeFileSync(file, expected);
   t.is(readFileSync(file, "utf8"), expected);
 });

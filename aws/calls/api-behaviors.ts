@@ -1,6 +1,6 @@
 /**
  * The behavior that DynamoDB's documentation allows and that programs tend to overlook. The tables in
- * docs/program-faults.md are generated from this list, and a test checks that seeds draw each fault.
+ * docs/generated/api-behaviors.md come from this list, and a test checks that seeds draw each fault.
  */
 
 import type { Operation } from "../operations/shapes/requests.ts";

@@ -27,9 +27,13 @@ import {
 
 const bugs = [
   "none",
+  // A leader commits entries of earlier terms by counting replicas (Figure 8).
   "commit-earlier-terms",
+  // A server that restarts can vote twice in a term (Figure 2).
   "vote-not-persisted",
+  // A leader serves reads without confirming that it is still the leader (§8).
   "local-reads",
+  // A voter ignores the term of the last entry (§5.4.1).
   "vote-by-log-length",
 ] as const;
 

@@ -26,8 +26,8 @@ export const waysToStart = [
     text: "Find out whether your table serves your traffic, and what it costs. Then test your own AWS SDK code against stale reads and timeouts.",
     command: "npx quorate plan --wcu 100..2000 --rate 500/s:8h,3000/s:16h",
     links: [
-      ["Plan capacity and cost", "docs/plan.html"],
-      ["Test your own code", "docs/your-own-code.html"],
+      ["Plan capacity and cost", "docs/capacity.html"],
+      ["Test your own code", "docs/testing-applications.html"],
     ],
   },
   {
@@ -44,8 +44,8 @@ export const waysToStart = [
     text: "Write your protocol as event handlers. Quorate injects faults, checks the history for linearizability, and shrinks a failure to a few requests.",
     command: "npx quorate new protocol store.mjs",
     links: [
-      ["Write your own protocol", "docs/your-own-protocol.html"],
-      ["Search for bugs", "docs/fuzzing.html"],
+      ["Write your own protocol", "docs/testing-protocols.html"],
+      ["Search for bugs", "docs/testing-protocols.html#fuzzing"],
     ],
   },
 ] as const;

@@ -1,22 +1,24 @@
-/** The manual's page on asynchronous code works as documented. */
+/** The manual's section on asynchronous code works as documented. */
 
 import { spawnSync } from "node:child_process";
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
+import { readGuideSection } from "../../../scenarios/engine/testing/protocol-guide.test-helper.ts";
 import { cliArguments, loaderArguments } from "../../../scripts/node-arguments.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { runExamples } from "../../examples.test-helper.ts";
 import { hashCode } from "../../run-store/stored-inputs.ts";
 
 const docs = new URL("../../../docs/", import.meta.url);
-const page = readFileSync(new URL("async-code.md", docs), "utf8");
-const [node, register] = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code]) => code!);
+const page = readGuideSection("Asynchronous code");
+const node = readFileSync(new URL("example/register-node.mjs", docs), "utf8");
+const register = readFileSync(new URL("example/register.mjs", docs), "utf8");
 
 function createProject(t: ExecutionContext, files: Readonly<Record<string, string>> = {}) {
   const { directory } = consumer(t);
-  const all = { "node.mjs": node!, "register.mjs": register!, ...files };
+  const all = { "register-node.mjs": node, "register.mjs": register, ...files };
   for (const [name, code] of Object.entries(all)) writeFileSync(join(directory, name), code);
   return { directory, cli: createTestCli(t).with({ directory }) };
 }
@@ -29,7 +31,7 @@ test("the page's commands find the bugs of the register and of liferaft", async 
 });
 
 test("every claim about liferaft discloses the crash that its adapter suppresses", (t) => {
-  for (const name of ["../README.md", "fuzzing.md"]) {
+  for (const name of ["../README.md", "validation.md"]) {
     const parts = readFileSync(new URL(name, docs), "utf8").split(/\n(?=[-|\n])/);
     const claims = parts.filter((part) => /(liferaft|Raft library).*within \d+ runs/s.test(part));
     t.true(claims.length > 0, name);
@@ -49,7 +51,7 @@ test("the trace of a shrunk file ends with the console output of the failing ste
   const failing = `export default () => ({
     onRequest({ kind }) { console.log("got", kind); return kind === "put" ? null.x : { value: undefined }; },
   });`;
-  const { cli } = createProject(t, { "node.mjs": failing });
+  const { cli } = createProject(t, { "register-node.mjs": failing });
   await cli.type("shrink", "./register.mjs", "--seed", "1", "--out", "least.json");
   const { code, out, err } = await cli.type("trace", "least.json");
   t.is(code, 0, err);
@@ -58,7 +60,7 @@ test("the trace of a shrunk file ends with the console output of the failing ste
 });
 
 test("the hash of a scenario's code covers its program", (t) => {
-  const { directory } = createProject(t, { "node.mjs": 'import "./log";', "log.ts": "" });
+  const { directory } = createProject(t, { "register-node.mjs": 'import "./log";', "log.ts": "" });
   const before = hashCode(join(directory, "register.mjs"));
   writeFileSync(join(directory, "log.ts"), "// changed");
   t.not(hashCode(join(directory, "register.mjs")), before);
@@ -75,7 +77,7 @@ export default protocol({ name: "plain", deploy: ({ zones }) => ({
 for (const [title, files, message] of [
   [
     "a program that opens a socket",
-    { "node.mjs": 'import net from "net";\nexport default () => net.createServer();' },
+    { "register-node.mjs": 'import net from "net";\nexport default () => net.createServer();' },
     /node\.mjs:2: .*cannot use net\.createServer: sockets are not simulated/,
   ],
   [
@@ -85,12 +87,15 @@ for (const [title, files, message] of [
   ],
   [
     "a program in place of its protocol",
-    { "register.mjs": node! },
+    { "register.mjs": node },
     /give the file that calls program\("\.\/register\.mjs"\)/,
   ],
   [
     "a program without a protocol",
-    { "register.mjs": 'import { program } from "quorate"; export default program("./node.mjs");' },
+    {
+      "register.mjs":
+        'import { program } from "quorate"; export default program("./register-node.mjs");',
+    },
     /exports a role: expected a protocol/,
   ],
 ] as const) {

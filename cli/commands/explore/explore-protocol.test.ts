@@ -2,12 +2,13 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
+import { readGuideSection } from "../../../scenarios/engine/testing/protocol-guide.test-helper.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { runExamples } from "../../examples.test-helper.ts";
 
 const readDoc = (name: string): string =>
   readFileSync(new URL(`../../../docs/${name}`, import.meta.url), "utf8");
-const page = readDoc("model-checking.md");
+const page = readGuideSection("Model checking");
 
 /** A project with the manual's protocol, in which `before` is replaced by `after`. */
 function createProject(t: ExecutionContext, before = "", after = "") {
@@ -24,7 +25,7 @@ function createProject(t: ExecutionContext, before = "", after = "") {
   return { place, explore };
 }
 
-test("the examples of docs/model-checking.md print what the page shows", async (t) => {
+test("the manual's examples of model checking print what the page shows", async (t) => {
   t.is(await runExamples(t, createProject(t).place, page, 0), 4);
 });
 

@@ -104,7 +104,7 @@ test.serial(
 
 test.serial("search works by keyboard, and its query stays text [needs chromium]", async (t) => {
   const { page, problems } = await openSite(t, await openBrowser(t));
-  await page.goto(`${root}docs/plan.html`);
+  await page.goto(`${root}docs/capacity.html`);
   await page.getByLabel("Search the site").fill("leader crashed");
   await page.keyboard.press("Enter");
   await page.waitForURL(`${root}search.html?q=leader+crashed`);
@@ -117,7 +117,7 @@ test.serial("search works by keyboard, and its query stays text [needs chromium]
 
   for (const [query, first] of [
     ["W4", "claims.html#W4"],
-    ["limits for CI", "docs/plan.html#limits-for-ci"],
+    ["limits for CI", "docs/capacity.html#limits-for-ci"],
     ["what is GSI lag?", "index-lag.html"],
   ] as const) {
     await page.locator("#query").fill(query);

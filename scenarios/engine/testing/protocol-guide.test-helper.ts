@@ -3,14 +3,20 @@ import { readFileSync } from "node:fs";
 const readDoc = (path: string): string =>
   readFileSync(new URL(`../../../docs/${path}`, import.meta.url), "utf8");
 
-/** Returns the guide, the files that its reader creates, and its excerpt from `raft.ts`. */
+export function readGuideSection(heading: string): string {
+  const sections = readDoc("testing-protocols.md").split("\n## ");
+  const section = sections.find((each) => each.startsWith(`${heading}\n`));
+  if (section === undefined) throw new Error(`the protocol guide has no section "${heading}"`);
+  return section;
+}
+
+/** Returns the section on roles, the files that its reader copies, and its excerpt from `raft.ts`. */
 export function readProtocolGuide() {
-  const page = readDoc("your-own-protocol.md");
-  const blocks = [...page.matchAll(/^```ts\n([\s\S]*?)^```$/gm)].map(([, code = ""]) => code);
+  const page = readGuideSection("Roles");
   const files = {
-    "primary-backup.ts": blocks.slice(0, -2).join("\n"),
-    "conforms.test.ts": blocks.at(-2)!,
+    "primary-backup.ts": readDoc("example/primary-backup.ts"),
+    "conforms.test.ts": readDoc("example/primary-backup-conformance.ts"),
     "raft.ts": readDoc("example/raft.ts"),
   };
-  return { page, files, excerpt: blocks.at(-1)! };
+  return { page, files, excerpt: /^```ts\n(.*?)^```$/ms.exec(page)![1]! };
 }

@@ -1,13 +1,14 @@
-/** The code in `docs/property-testing.md` and `docs/fuzzing.md` must run unmodified. */
+/** The code in `docs/property-testing.md` and the manual's section on fuzzing must run unmodified. */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import { consumer } from "./consumer.test-helper.ts";
+import { readGuideSection } from "./protocol-guide.test-helper.ts";
 
-const page = ["property-testing", "fuzzing"]
-  .map((name) => readFileSync(new URL(`../../../docs/${name}.md`, import.meta.url), "utf8"))
-  .join("\n");
+const page =
+  readFileSync(new URL("../../../docs/property-testing.md", import.meta.url), "utf8") +
+  readGuideSection("Fuzzing");
 const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code = ""]) => code);
 
 test("every code block of the tutorial is a passing test", (t) => {

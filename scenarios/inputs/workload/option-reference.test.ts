@@ -15,15 +15,20 @@ const formatReference = (options: Readonly<Record<string, OptionRecord>>) =>
     ),
   ].join("\n");
 
-test("docs/my-table.md lists every table and workload option", (t) => {
-  const file = new URL("../../../docs/my-table.md", import.meta.url);
-  const sections = { "table options": tableOptions, "workload options": workloadOptions };
-  let text = readFileSync(file, "utf8");
-  for (const [name, options] of Object.entries(sections)) {
-    const pattern = new RegExp(`(?<=<!-- ${name} -->).*(?=<!-- /${name} -->)`, "s");
-    t.regex(text, pattern);
-    text = text.replace(pattern, () => `\n\n${formatReference(options)}\n\n`);
-  }
+test("docs/generated/options.md lists every table and workload option", (t) => {
+  const file = new URL("../../../docs/generated/options.md", import.meta.url);
+  const text = `# Table and workload options
+
+Each option is a flag of the [capacity commands](../capacity.md) and a key of a [scenario file](../scenario-files.md).
+
+## Table options
+
+${formatReference(tableOptions)}
+
+## Workload options
+
+${formatReference(workloadOptions)}
+`;
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, text);
   t.is(readFileSync(file, "utf8"), text, "run `npm run golden`");
 });

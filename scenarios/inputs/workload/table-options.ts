@@ -229,7 +229,8 @@ export const tableOptions = {
     expected:
       "event source mapping options, such as batch=100, window=5s, parallel=10, only=expired, retries=3, bisect, partial, fails-on=key-1",
     summary: "attach a Lambda function to the stream, such as batch=100,window=5s,parallel=10",
-    details: "It enables a stream if the table has none.",
+    details:
+      "It enables a stream if the table has none. `only` filters events by type: `expired`, `insert`, `modify` or `remove`. `fails-on=key-1` fails on that partition key, `retries=3` then sets the batch aside after three retries, `bisect` splits it, and `partial` reports the failed record.",
     default: "Batches of 100",
     parts: "mapping",
   },

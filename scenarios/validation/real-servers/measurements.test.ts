@@ -72,8 +72,8 @@ async function formatRow(row: Measurement): Promise<string> {
   return `| ${cells.join(" | ")} |\n`;
 }
 
-test("docs/validation.md has the current figures", async (t) => {
-  const path = "docs/validation.md";
+test("docs/generated/failover.md has the current figures", async (t) => {
+  const path = "docs/generated/failover.md";
   const text = readFileSync(path, "utf8");
   const table = /(\| Servers \| Fault \|.*\n\| ---.*\n)(\|.*\n)*/;
   t.regex(text, table);

@@ -236,7 +236,7 @@ for (const [what, render] of pages) {
       const height = await getHeight(page);
       t.log(`${height} px`);
       t.true(height <= 3_500, `the page is ${height} px high`);
-      const answer = await page.locator(".answer").boundingBox();
+      const answer = await page.locator(".result").boundingBox();
       t.true(answer !== null && answer.y + answer.height < 930, "the first screen has the answer");
       if (what === "long words") return;
       const picture = await page.locator("#lead, #film, #course-panel").first().boundingBox();

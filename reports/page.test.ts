@@ -47,7 +47,7 @@ test("no coordinate or text contains the result of invalid arithmetic", (t) => {
 
 test("the banner shows the question, outcome and verdict, and the replay command follows", (t) => {
   const { result } = sampleOutage(500);
-  const banner = outage.slice(outage.indexOf("<header>"), outage.indexOf("</header>"));
+  const banner = outage.slice(outage.indexOf("<header"), outage.indexOf("</header>"));
   t.true(banner.includes(describeOutcome(result).label));
   t.true(outage.indexOf(result.replay) > outage.indexOf('id="lead"'));
   for (const fact of ["leader-zone-outage", escapeMarkup(explainVerdict(result))]) {
@@ -58,9 +58,9 @@ test("the banner shows the question, outcome and verdict, and the replay command
 });
 
 test("the panels appear in order, with the verdict first", (t) => {
-  const order = ["<header>", "timeline", "operations", "messages", "checks", "numbers", "latency"];
+  const order = ["<header", "timeline", "operations", "messages", "checks", "numbers", "latency"];
   const places = [...order, "configuration"].map((name) =>
-    outage.indexOf(name === "<header>" ? name : `<details class="panel" id="case-1-${name}"`),
+    outage.indexOf(name === "<header" ? name : `<details class="panel" id="case-1-${name}"`),
   );
   t.true(places.every((place) => place > 0));
   t.deepEqual(
@@ -73,7 +73,7 @@ test("the banner has the scenario's explanation, but does not repeat the outcome
   const recording = sampleDrift("broken");
   const text = { sentence: "Writes stopped.", explanation: "The old lease has to run out." };
   const page = renderReport({ ...recording, result: { ...recording.result, ...text } });
-  const [banner] = /<header>.*?<\/header>/s.exec(page)!;
+  const [banner] = /<header.*?<\/header>/s.exec(page)!;
   t.true(banner.includes(text.explanation));
   t.false(banner.includes(text.sentence));
 });
@@ -136,7 +136,7 @@ test("a control run is shown as an expected failure, and a violation as a violat
   const result = { ...control.result, lead: { cases: [1] as const } };
   t.regex(renderReport({ ...control, result }), /Jump to the expected violation/);
   const broken = renderReport(sampleDrift("holds"));
-  t.regex(broken, /<p class="unexpected broken">Unexpected failure/);
+  t.regex(broken, /<b class="unexpected broken">Unexpected failure/);
   t.regex(broken, /href="#case=2&amp;t=12.430">Jump to the first violation/);
   t.notRegex(broken, /expected to fail/);
   t.regex(broken, /<code>npx quorate shrink [^<]+<\/code>/);
@@ -145,7 +145,7 @@ test("a control run is shown as an expected failure, and a violation as a violat
 
 test("a run in which nothing happened is unknown, and the page explains why", (t) => {
   const page = renderReport(sampleNothing());
-  t.regex(page, /<p class="unexpected unknown">Inconclusive/);
+  t.regex(page, /<b class="unexpected unknown">Inconclusive/);
   t.regex(page, /the history is empty/);
   t.regex(page, /No requests were sent in this run/);
 });

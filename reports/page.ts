@@ -41,13 +41,13 @@ export function renderReport(
     createCaseView(applyCheckLabels(one, result.lead), index + 1, recording.cases.length),
   );
   const lead = renderLeadSection(result, cases, recording.inputs);
-  const title = `${describeOutcome(result).label} – ${result.scenario}, seed ${result.seed}: ${result.tool} report`;
+  const title = result.question || result.scenario;
   const content = [
     renderBanner(result, cases),
+    cases.length > 1 &&
+      markup`<section id="cases" aria-label="Summary">${renderCaseSummary(result, cases)}</section>`,
     lead?.content,
     recording.leastRun && renderFailureExplanation(recording.leastRun, result),
-    cases.length > 1 &&
-      markup`<section id="cases"><h2>Summary</h2>${renderCaseSummary(result, cases)}</section>`,
     renderReplay(result, recording.inputs),
     renderDetails(recording, cases, lead?.findings),
     renderRunFacts(result, options?.reportOnly === true, options?.navigation === undefined),

@@ -5,6 +5,9 @@ import { describeAssumedSettings } from "../outcome/lag-text.ts";
 import { countOf, countText, plainText, trimZeros } from "../outcome/number-text.ts";
 import type { MeanEstimate, SampleFinding, Statistic, Study, StudyPoint } from "./study-types.ts";
 
+export const formatSeedRange = ({ first, last }: { first: number; last: number }): string =>
+  first === last ? `seed ${first}` : `seeds ${first} to ${last}`;
+
 /** Names the scenario and case of a point, unless its values identify it among the points. */
 export const formatCaseName = (point: StudyPoint, points: readonly StudyPoint[]): string =>
   [

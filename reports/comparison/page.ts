@@ -12,6 +12,7 @@ import { renderCaseSwitcher } from "../panels/case-switcher.ts";
 import { renderCollapsedPanel } from "../panels/collapsed-panel.ts";
 import { renderPanel } from "../panels/figure.ts";
 import { renderInputsPanel } from "../panels/inputs-panel.ts";
+import { renderPageHeader } from "../panels/page-header.ts";
 import { renderRawResults } from "../panels/raw-results.ts";
 import { type HtmlColumn, renderHtmlTable } from "../panels/table.ts";
 import { renderVerdictBadge } from "../panels/verdict-badge.ts";
@@ -51,7 +52,7 @@ export function renderComparison(
 ): string {
   validateOptions("renderComparison", options ?? {}, { navigation: true, inputs: true });
   return renderChartPage(
-    `${comparison.scenario}, seed ${comparison.seed}: ${comparison.systems.map(({ name }) => name).join(", ")} compared`,
+    comparison.question || comparison.scenario,
     markup`${renderBanner(comparison)}<article class="case" id="case-1">${renderAvailabilityPanel(comparison)}${renderReplay(comparison, replay)}
 <section id="details">${renderCaseSwitcher()}${renderFindings(comparison)}${renderMetrics(comparison)}${renderSetups(comparison)}${renderViolations(comparison)}${renderInputsPanel(options?.inputs)}${renderRawResults(comparison)}</section></article>${renderFooter(comparison)}`,
     options,
@@ -59,18 +60,22 @@ export function renderComparison(
 }
 
 function renderBanner(comparison: Comparison): Markup {
-  const { tool, scenario, question, systems } = comparison;
+  const { scenario, seed, question, systems } = comparison;
   const expectations = systems.flatMap(({ name, expectations: all }) =>
     describeExpectations(all?.filter(({ verdict }) => verdict !== "holds")).map(
       (text) => markup`<p class="small"><b>${name}</b> ${text}.</p>`,
     ),
   );
-  return markup`<header id="scorecard">
-<p class="eyebrow">${tool} compare · <b>${scenario}</b></p>
-<h1>${question}</h1>
-<p class="answer">${createScorecard(comparison).headline}</p>${renderScorecard(comparison)}${expectations}
-</header>
-`;
+  const { headline: label, rows } = createScorecard(comparison);
+  const tones = rows.flatMap(({ cells }) => cells.map((cell) => cell?.tone));
+  const tone = (["bad", "degraded", "good"] as const).find((each) => tones.includes(each));
+  const header = renderPageHeader({
+    command: "compare",
+    subject: `${scenario}, seed ${seed}`,
+    question: question || scenario,
+    answer: { tone: tone ?? "unknown", label },
+  });
+  return markup`<div id="scorecard">${header}${renderScorecard(comparison)}${expectations}</div>`;
 }
 
 function renderReplay(comparison: Comparison, replay: string): Markup {
@@ -130,7 +135,7 @@ function renderMetrics({ systems, deadline }: Comparison): Markup {
       ),
   ];
   const columns: readonly HtmlColumn<MetricRow>[] = [
-    { head: "", cell: ([name]) => markup`<span class="soft">${name}</span>` },
+    { head: "Metric", cell: ([name]) => markup`<span class="soft">${name}</span>` },
     ...systems.map((system) => ({
       head: renderSystemHeader(system),
       number: true,

@@ -292,10 +292,7 @@ test("[needs chromium] a request can be filtered, found, selected and followed",
     await card.getByText(text!).waitFor();
   }
   const copy = new URL("Bo's run (1).html", page.url());
-  writeFileSync(
-    copy,
-    html.replace("<header>", "<header><code>npx quorate replay report.html</code>"),
-  );
+  writeFileSync(copy, html.replace("<main>", "<main><code>npx quorate replay report.html</code>"));
   await page.goto(copy.href);
   t.is(await page.textContent("header code"), `npx quorate replay "Bo's run (1).html"`);
   t.deepEqual(errors, []);

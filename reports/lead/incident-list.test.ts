@@ -115,7 +115,7 @@ test("the closed page has one headline, and no summary of a single case", async 
     /<(noscript|script|style)\b.*?<\/\1>/gs,
     "",
   );
-  t.is(/<header>.*?<\/header>/s.exec(closed)![0].match(/unavailable for/g)?.length, 1);
+  t.is(/<header.*?<\/header>/s.exec(closed)![0].match(/unavailable for/g)?.length, 1);
   t.notRegex(closed, /Answer|Summary table|longest write outage/);
   t.regex(closed, /Majority side.*?no writes for 2\.00\ss.*?Minority side.*?no writes for [23]/s);
 });

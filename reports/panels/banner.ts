@@ -6,7 +6,6 @@ import {
   describeOutcome,
   findHeadlineAnswer,
   nameCapacityAnswer,
-  toneColors,
 } from "../../properties/outcome/outcome.ts";
 import { hasInjectedBug } from "../../properties/outcome/violations.ts";
 import type { RunResult } from "../../properties/result.ts";
@@ -17,48 +16,47 @@ import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { timeId } from "../links.ts";
 import { renderAnnouncements } from "./announcements.ts";
 import { formatReportCommand } from "./inputs-panel.ts";
-import { capitalizeFirst, renderOutcomeBadge } from "./verdict-badge.ts";
+import { type PageAnswer, renderPageHeader } from "./page-header.ts";
+import { capitalizeFirst } from "./verdict-badge.ts";
 
 /** Renders the scenario's question, the outcome for the application, and the result of the checks. */
 export function renderBanner(result: RunResult, cases: readonly CaseView[]): Markup {
   const { verdict } = result;
   const mainCase = cases[selectLeadCases(result)[0] ?? 0];
   const link = renderViolationLink(cases, mainCase);
-  const isExpected = verdict === "holds";
   const note = markup`${describeVerdict(result)}${link && markup` · ${link}`}`;
-  return markup`<header>
-<div class="topline"><p class="eyebrow">${result.tool} · <b>${result.scenario}</b></p>${isExpected && link && markup`<p class="eyebrow">${link}</p>`}</div>
-<h1 class="question">${result.question}</h1>
-${isAnnouncedInBanner(result) && renderAnnouncements(result)}${renderOutcomeHeadline(result, note)}
-</header>
-`;
+  return renderPageHeader({
+    command: "run",
+    subject: `${result.scenario}, seed ${result.seed}`,
+    question: result.question || result.scenario,
+    link: verdict === "holds" && link,
+    notice: isAnnouncedInBanner(result) && renderAnnouncements(result),
+    answer: describeRunAnswer(result, note),
+  });
 }
 
 /** @param note shown if the scenario did not expect the outcome */
-export function renderOutcomeHeadline(
+export function describeRunAnswer(
   result: RunResult,
   note: Markup | string = describeVerdict(result),
-): Markup {
+): PageAnswer {
   const { verdict } = result;
   const { label, tone, cause: problemCause, detail, caseLabel } = describeOutcome(result);
   const capacity = verdict === "holds" ? findHeadlineAnswer(result) : undefined;
   const explanation = capacity ? getExplanation(capacity) : result.explanation;
-  const finding = [
-    renderOutcomeBadge(tone, label),
+  const suffix = [
     problemCause !== undefined && markup` <span class="soft">(${problemCause})</span>`,
     detail !== undefined && markup` <b class="also">${detail}</b>`,
     caseLabel !== undefined && markup` <span class="soft">in the case “${caseLabel}”</span>`,
   ];
-  const paragraphs = [
-    markup`<p class="finding${label.length > 70 && " long"}">${finding}</p>`,
-    verdict !== "holds" && markup`<p class="unexpected ${verdict}">${note}</p>`,
-    explanation && markup`<p class="answer">${explanation}</p>`,
-    !capacity &&
-      markup`<p class="${explanation ? "cause" : "answer"}">${explainVerdict(result)}</p>`,
+  const details = [
+    verdict !== "holds" && markup`<b class="unexpected ${verdict}">${note}</b>`,
+    explanation,
+    !capacity && explainVerdict(result),
     result.capacity?.caseName !== undefined &&
-      markup`<p class="cause">${capitalizeFirst(nameCapacityAnswer(result))}: ${result.capacity.sentence}</p>`,
+      `${capitalizeFirst(nameCapacityAnswer(result))}: ${result.capacity.sentence}`,
   ];
-  return markup`<div class="result ${verdict === "broken" ? verdict : toneColors[tone]}">${paragraphs}</div>`;
+  return { tone, label, suffix, details };
 }
 
 /**

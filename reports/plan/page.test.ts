@@ -49,14 +49,14 @@ test("the page uses CloudWatch's names, and has no check mark beside throttling"
     [...page.matchAll(/<section id="([\w-]+)"/g)].map(([, id]) => id),
     ["capacity", "hot-keys", "stream", "bill", "alternatives", "assumptions"],
   );
-  t.notRegex(page, /✔|NaN|undefined/);
+  t.notRegex(page, /✔|●|NaN|undefined/);
   const tolerated = renderWithoutScript(plan, { command, targets: { maxThrottled: 1 } });
-  t.regex(tolerated, /<title>Yes/);
-  t.notRegex(tolerated, /✔/);
+  t.regex(tolerated, /▲<\/span>Yes/);
+  t.notRegex(tolerated, /✔|●/);
   const served = renderWithoutScript(planCapacity({ load: { rate: "10/s", length: "1min" } }), {
     command,
   });
-  t.regex(served, /✔/);
+  t.regex(served, /●<\/span>Yes/);
   t.notRegex(served, /Provisioned\w+CapacityUnits/);
 });
 

@@ -24,8 +24,9 @@ import { type Markup, markup } from "../escape.ts";
 import { renderChartPage } from "../html-page.ts";
 import { renderBillSection, renderBillTable } from "../panels/bill.ts";
 import { renderPanel } from "../panels/figure.ts";
+import { renderPageHeader } from "../panels/page-header.ts";
 import { type HtmlColumn, renderHtmlTable } from "../panels/table.ts";
-import { capitalizeFirst, renderVerdictBadge } from "../panels/verdict-badge.ts";
+import { capitalizeFirst } from "../panels/verdict-badge.ts";
 import type { Chart } from "../viewer/chart.ts";
 import { renderChart } from "../viewer/figure.ts";
 import { seriesLooks, toSteps } from "../viewer/series.ts";
@@ -56,33 +57,31 @@ export interface PlanPageOptions {
   readonly warnings?: readonly string[] | undefined;
 }
 
+const formatQuestion = ({ table }: CapacityPlan): string =>
+  `Can ${table} handle this workload, and what does it cost?`;
+
 export function renderPlan(plan: CapacityPlan, options: PlanPageOptions): string {
-  const answerWord = getAnswerWord(formatPlanAnswer(plan, options.targets));
-  const title = `${answerWord}: capacity plan for ${plan.table}`;
-  return renderChartPage(title, renderPlanContent(plan, options)).markup;
+  return renderChartPage(formatQuestion(plan), renderPlanContent(plan, options)).markup;
 }
 
 export function renderPlanContent(plan: CapacityPlan, options: PlanPageOptions): Markup {
   const answer = formatPlanAnswer(plan, options.targets, options.opposites);
-  const answerWord = getAnswerWord(answer);
-  // Throttling never gets a check mark, even if retries hide it or the target allows it.
+  // Throttling is never shown as good, even if retries hide it or the target allows it.
   // The count of attempts is an expected value, so less than 0.5 rounds to none.
   const isUnthrottled = plan.throttledAttempts < 0.5 && !isThrottled(plan, 0);
   const { warnings = [] } = options;
   const isCertain = warnings.length === 0 && !options.opposites?.some((each) => each.changesAnswer);
-  const tone =
-    answer.isYes && isUnthrottled && isCertain ? "holds" : isNo(answer) ? "broken" : "unknown";
-  const badge =
-    tone === "unknown"
-      ? markup`<span class="badge">${answerWord}</span>`
-      : renderVerdictBadge(tone, answerWord);
-  return markup`<div class="plan"><header>
-<p class="eyebrow">quorate · <b>plan</b></p>
-<h1>Can ${plan.table} handle this workload, and what does it cost?</h1>
-<div class="verdict ${tone}">${badge}<div><p class="answer">${getExplanation(answer)}</p>${warnings.map((warning) => markup`<p class="cause">${warning}</p>`)}</div></div>
-${renderCommand(options.command, "reproduces this plan")}</header>
+  const isDegraded = isNo(answer) || (answer.isYes && !isUnthrottled);
+  const tone = isDegraded ? "degraded" : answer.isYes && isCertain ? "good" : "unknown";
+  const header = renderPageHeader({
+    command: "plan",
+    subject: plan.table,
+    question: formatQuestion(plan),
+    answer: { tone, label: getAnswerWord(answer), details: [getExplanation(answer), ...warnings] },
+  });
+  return markup`<div class="plan">${header}
 ${renderCapacityPanel(plan)}${renderHotKeys(plan)}${plan.stream && renderStreamPanel(plan, plan.stream)}${renderBill(plan, options.pricing)}${renderAlternatives(plan, options)}${renderAssumptions(plan, options)}
-<footer>The plan counts requests per partition and time step. It does not check consistency or measure latency. The same version, seed and options reproduce this page.</footer></div>`;
+${renderCommand(options.command, "reproduces this plan")}<footer>The plan counts requests per partition and time step. It does not check consistency or measure latency. The same version, seed and options reproduce this page.</footer></div>`;
 }
 
 const renderCommand = (command: string, purpose: string): Markup =>

@@ -5,12 +5,13 @@ import type { Verdict } from "../../properties/property.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { renderPlainPage } from "../html-page.ts";
 import { listScript } from "../page-scripts.generated.ts";
+import { renderHeaderTag, renderPageHeader } from "../panels/page-header.ts";
 import { renderHtmlTable } from "../panels/table.ts";
 import { renderOutcomeBadge, renderVerdictBadge } from "../panels/verdict-badge.ts";
 import type { StoredEntry, StoredView } from "./stored-view.ts";
 
 /** Distinguishes a generated index from a user's own file with the same name. */
-export const storedPageMarker = '<header data-page="stored">';
+export const storedPageMarker = renderHeaderTag("stored").markup;
 
 /** The maximum number of characters in all rows, which keeps the page below 2 MB. */
 const budget = 1_500_000;
@@ -44,12 +45,12 @@ export function renderStoredPage({ name, entries }: StoredView): string {
     return rows.length > 0 && renderSection(headings[kind], rows);
   });
   const omitted = entries.length - visibleEntries.length;
+  const question = `Which results are stored in ${name}?`;
   return renderPlainPage(
-    `Stored in ${name}`,
-    markup`${trusted(storedPageMarker)}<style>${trusted(style)}</style>
-<h1>${formatSummary(entries)}</h1>
-<p class="lede">Stored in <code>${name}</code>. <code>npx quorate stored</code> generates this page. Runs stored later are added to it.</p>
-</header><p class="find" hidden><label for="find">Find</label><input id="find" type="search"><output id="found" for="find"></output></p>
+    question,
+    markup`<style>${trusted(style)}</style>${renderPageHeader({ command: "stored", subject: name, question })}
+<p class="lede"><b>${formatSummary(entries)}</b>. <code>npx quorate stored</code> generates this page. Runs stored later are added to it.</p>
+<p class="find" hidden><label for="find">Find</label><input id="find" type="search"><output id="found" for="find"></output></p>
 ${sections}${omitted > 0 && markup`<p class="note">${countOf(omitted, "older result")} not listed. Run <code>npx quorate stored</code> on a subfolder to list its contents.</p>`}
 <script>${trusted(listScript.text)}</script>`,
     `'${listScript.digest}'`,

@@ -13,7 +13,7 @@ const grid = { lease: ["1", "2", "3"], mode: ["red", hostile] };
 const formatReplay: FormatReplay = ({ values }, seed) =>
   `run 😀 --seed ${seed} ${Object.values(values)}`;
 const render = (study: Study) =>
-  renderStudyPage({ title: hostile, version: "quorate", command: hostile, study, formatReplay });
+  renderStudyPage({ title: hostile, subject: hostile, command: hostile, study, formatReplay });
 
 /** The lag is lease × seed seconds. It is a lower bound on seed 5, and missing with a lease of 3. */
 function createStudy(vary: Variation, seeds: number, extraMetrics = 0): Study {

@@ -2,7 +2,8 @@ import type { FormatReplay, Study } from "../../properties/study/study-types.ts"
 import { type Markup, markup, trusted } from "../escape.ts";
 import { renderPlainPage } from "../html-page.ts";
 import { studyScript } from "../page-scripts.generated.ts";
-import { renderStudyBanner, renderStudySection } from "./study-section.ts";
+import { renderPageHeader } from "../panels/page-header.ts";
+import { renderStudySection } from "./study-section.ts";
 
 export interface StudyView {
   readonly study: Study;
@@ -18,13 +19,13 @@ export function renderStudyWithScript({ study, formatReplay }: StudyView): Marku
 /** Renders a study that has no sweep folder. `command` repeats it. */
 export const renderStudyPage = (
   view: StudyView &
-    Readonly<Record<"title" | "version" | "command", string>> & {
+    Readonly<Record<"title" | "subject" | "command", string>> & {
       readonly notes?: readonly string[];
     },
 ): string =>
   renderPlainPage(
-    `${view.title}: quorate study`,
-    markup`<header><p class="eyebrow">${view.version} · study</p><h1 class="question">${view.title}</h1>${renderStudyBanner(view.study)}</header>${renderStudyWithScript(view)}
+    view.title,
+    markup`${renderPageHeader({ command: "compare", subject: view.subject, question: view.title, answer: view.study.outcome })}${renderStudyWithScript(view)}
 <section><h2>This study</h2>${view.notes?.map((note) => markup`<p class="small">${note}</p>`)}<p class="replay source"><code>${view.command}</code></p></section>`,
     `'${studyScript.digest}'`,
   ).markup;

@@ -2,13 +2,11 @@
 
 import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { countText } from "../../properties/outcome/number-text.ts";
-import { toneColors } from "../../properties/outcome/outcome.ts";
 import type { FormatReplay, Study, StudyPoint } from "../../properties/study/study-types.ts";
 import { formatDifference } from "../../properties/study/study-wording.ts";
 import type { ChartMetric, StudyData } from "../browser/study-protocol.ts";
 import { escapeScript, type Markup, markup, trusted } from "../escape.ts";
 import { type HtmlColumn, renderHtmlTable } from "../panels/table.ts";
-import { renderOutcomeBadge } from "../panels/verdict-badge.ts";
 import { selectStudyData } from "./study-data.ts";
 
 const style = `
@@ -17,9 +15,6 @@ const style = `
 #study-controls{top:0;z-index:1;padding:8px 0;background:var(--paper);border-bottom:1px solid var(--hair)}@media (min-height:600px){#study-controls{position:sticky}}#study .replay{flex-wrap:nowrap}#study button{flex:none}
 #study-fields{display:grid;grid-template-columns:repeat(auto-fit,minmax(150px,1fr));gap:4px 12px;margin-bottom:8px;font-size:12px;color:var(--soft)}#study select{display:block;width:100%;font:13px var(--sans);padding:5px;color:var(--ink);background:var(--paper);border:1px solid var(--faint);border-radius:4px}
 `;
-
-export const renderStudyBanner = ({ outcome: { tone, label } }: Study): Markup =>
-  markup`<div class="result ${toneColors[tone]}"><p class="finding${label.length > 70 && " long"}">${renderOutcomeBadge(tone, label)}</p></div>`;
 
 /** Returns undefined if no run has a metric. */
 export function renderStudySection(study: Study, formatReplay: FormatReplay): Markup | undefined {

@@ -16,16 +16,12 @@ a{color:var(--ok);text-decoration-thickness:1px;text-underline-offset:2px}
 code,.mono{font-family:var(--mono);font-size:.9em}
 .small{font-size:13px}.soft{color:var(--soft)}.eyebrow{font-size:13px;color:var(--soft);margin-bottom:8px}
 .eyebrow b{color:var(--ink)}
-.sub{margin:32px 0 8px}.lede{color:var(--soft);max-width:56em}figcaption b{color:var(--ink)}.verdict a{display:inline-block;margin-top:4px}
+.sub{margin:32px 0 8px}.lede{color:var(--soft);max-width:56em}figcaption b{color:var(--ink)}
 .holds{--tone:var(--ok);--tone-soft:var(--ok-soft);--tone-tint:var(--ok-tint)}
 .unknown{--tone:var(--unknown-ink);--tone-soft:var(--unknown-soft);--tone-tint:var(--unknown-tint)}
 .broken{--tone:var(--failed);--tone-soft:var(--failed-soft);--tone-tint:var(--failed-tint)}
-.verdict{display:flex;gap:18px;align-items:flex-start;margin:18px 0;padding:14px 22px;background:var(--tone-tint);border-left:5px solid var(--tone);border-radius:3px}
-.verdict p{font-size:17px;line-height:1.5;max-width:52em;overflow-wrap:anywhere}
-.verdict .answer{font-size:20px;line-height:1.4;font-weight:600}.verdict .cause{margin-top:4px;font-size:15px;color:var(--soft)}
 .announced{margin:20px 0 -8px;padding:10px 22px;list-style:none;background:var(--unknown-tint);border-left:5px solid var(--unknown);border-radius:3px;overflow-wrap:anywhere}
 .badge{flex:none;display:inline-flex;align-items:center;gap:8px;font-weight:650;color:var(--tone);white-space:nowrap}
-.verdict .badge{font-size:20px;min-width:112px;line-height:1.27}
 .facts{display:flex;flex-wrap:wrap;gap:10px 36px;font-size:13px}
 .facts dt{color:var(--soft)}.facts dd{font-family:var(--mono);font-size:12.5px}
 .replay{display:flex;flex-wrap:wrap;gap:12px;align-items:center}
@@ -54,13 +50,13 @@ figure{margin-top:20px}figcaption{font-size:13px;color:var(--soft);max-width:66e
 .key-list li{display:flex;align-items:center;gap:7px}svg.key{height:16px;width:26px;flex:none}
 details:where(:not(.panel)){margin-top:10px;font-size:13px}summary{cursor:pointer;color:var(--soft)}summary:hover{color:var(--ink)}
 details:where(:not(.panel)) .wide{max-height:420px;overflow:auto;margin-top:8px}details:where(:not(.panel)) :is(td,th){padding-top:3px;padding-bottom:3px}
-.systems th{white-space:normal}.systems th .under{font-weight:400}.systems tr>:first-child{position:sticky;left:0;background:var(--paper);box-shadow:inset 0 -1px var(--hair);min-width:216px}.verdict p+p{margin-top:6px}
+.systems th{white-space:normal}.systems th .under{font-weight:400}.systems tr>:first-child{position:sticky;left:0;background:var(--paper);box-shadow:inset 0 -1px var(--hair);min-width:216px}
 #why svg{min-width:0}.witness td{white-space:nowrap}.witness td code{white-space:normal;overflow-wrap:anywhere}.witness td:first-child{width:34px}.finding{margin-bottom:8px}
-.plan{overflow-wrap:break-word}.plan h3 span{font-weight:400}.plan ul.small{margin:0;padding-left:20px}.plan td code{overflow-wrap:anywhere}.plan .flag{white-space:nowrap}.plan .exceeded{display:block;color:var(--failed)}.plan .key-list{margin-bottom:0}.plan .verdict .badge{min-width:64px}
+.plan{overflow-wrap:break-word}.plan h3 span{font-weight:400}.plan ul.small{margin:0;padding-left:20px}.plan td code{overflow-wrap:anywhere}.plan .flag{white-space:nowrap}.plan .exceeded{display:block;color:var(--unknown-ink)}.plan .key-list{margin-bottom:0}
 .plan th.number{white-space:normal}
 #tip{position:fixed;z-index:4;max-width:420px;pointer-events:none;background:var(--ink);color:var(--paper);font-size:12px;line-height:1.45;padding:6px 10px;border-radius:4px;white-space:pre-line;overflow-wrap:anywhere}
 footer{margin-top:72px;padding-top:16px;border-top:1px solid var(--hair);font-size:13px;color:var(--soft)}
 [hidden]{display:none!important}
-@media (max-width:900px){.plan .verdict .answer{font-size:17px}.systems tr>:first-child{min-width:132px}main{padding:24px 16px 64px}.verdict{flex-direction:column;gap:6px}th{white-space:normal}th,td{padding-right:10px}.checks td:nth-child(2){min-width:170px}.checks td:first-child{min-width:96px}.checks .reason{min-width:150px}svg{font-size:12.5px}}
+@media (max-width:900px){.systems tr>:first-child{min-width:132px}main{padding:24px 16px 64px}th{white-space:normal}th,td{padding-right:10px}.checks td:nth-child(2){min-width:170px}.checks td:first-child{min-width:96px}.checks .reason{min-width:150px}svg{font-size:12.5px}}
 @media print{.wide{overflow:visible!important;max-height:none!important}main{max-width:none;padding:0}nav,button,.button,#tip{display:none!important}figure,tr{break-inside:avoid}svg{min-width:0}body{font-size:12px}*{print-color-adjust:exact;-webkit-print-color-adjust:exact}}
 `;

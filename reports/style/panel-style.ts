@@ -15,7 +15,7 @@ export const panelStyle = `
 .panel>summary h2{font-size:15px;color:var(--ink)}.panel>summary+*{margin-top:8px}
 .run-panels{margin-top:24px}.run-panels>.eyebrow{margin:0;padding-bottom:6px;border-bottom:1px solid var(--hair)}
 #why{margin-top:24px;padding-inline:16px;border:0;border-left:5px solid var(--failed);border-radius:3px;box-shadow:0 0 0 1px var(--failed-soft)}#why>summary{padding:12px 0;color:var(--ink)}
-#scorecard h1{font-size:23px;max-width:none}#scorecard .answer{margin:8px 0 6px;font-size:17px;font-weight:600}#course-panel{margin-top:0}#course-panel>h2{display:inline;margin-right:12px;font-size:17px}#course-panel>.lede{display:inline}#course-panel figure{margin-top:2px}#course-panel figcaption{max-width:none;margin:0}#course-panel .key-list{margin-bottom:0}
+#course-panel{margin-top:0}#course-panel>h2{display:inline;margin-right:12px;font-size:17px}#course-panel>.lede{display:inline}#course-panel figure{margin-top:2px}#course-panel figcaption{max-width:none;margin:0}#course-panel .key-list{margin-bottom:0}
 #run{margin-top:36px}#run h2{font-size:17px;margin-bottom:8px}#run .source{margin-top:10px;overflow-wrap:anywhere}#run+footer,.case+footer{margin-top:28px}
 @media (max-width:900px){.panel>summary{grid-template-columns:14px 1fr}.panel>summary span{grid-column:2}.switcher{gap:10px}.switcher:has(label:not([hidden])) h2{position:absolute;clip-path:inset(50%)}}
 @media print{.switcher{position:static}.switcher label{display:none}}

@@ -4,17 +4,16 @@
  */
 
 import { describeSearchEvidence } from "../../properties/outcome/evidence.ts";
-import { countOf, countText, instantText } from "../../properties/outcome/number-text.ts";
-import { toneSymbols } from "../../properties/outcome/outcome.ts";
-import { describeAssumedDelay } from "../../properties/study/study-wording.ts";
+import { countOf, instantText } from "../../properties/outcome/number-text.ts";
+import { describeAssumedDelay, formatSeedRange } from "../../properties/study/study-wording.ts";
 import { patternSheet } from "../drawing/patterns.ts";
 import { escapeScript, join, type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { renderPlainPage } from "../html-page.ts";
 import { studyScript, sweepScript } from "../page-scripts.generated.ts";
 import { renderEvidenceList } from "../panels/evidence-list.ts";
-import { capitalizeFirst, getVerdictGlyph, renderVerdictBadge } from "../panels/verdict-badge.ts";
+import { type PageAnswer, renderHeaderTag, renderPageHeader } from "../panels/page-header.ts";
+import { renderVerdictBadge } from "../panels/verdict-badge.ts";
 import { renderStudyWithScript } from "../study/study-page.ts";
-import { renderStudyBanner } from "../study/study-section.ts";
 import { renderCoverageSection } from "./coverage-section.ts";
 import { chooseGridShape, type GridSquare, groupIntoGridSquares } from "./grid-squares.ts";
 import { drawSeedGrid, type GridRows, layOutGrid, renderGridLegend } from "./seed-grid.ts";
@@ -22,10 +21,9 @@ import { describeSweepConfidence, summarizeSweep } from "./sweep-summary.ts";
 import type { FailedCheck, FailureKind, ShrunkView, SweepView } from "./sweep-view.ts";
 
 /** Distinguishes a generated page from a user's own file with the same name. */
-export const sweepPageMarker = '<header data-page="sweep">';
+export const sweepPageMarker = renderHeaderTag("sweep").markup;
 
 const style = `
-h1{overflow-wrap:anywhere}.result+.verdict.holds{margin:10px 0;padding:0;border:0;background:none}.result+.verdict.holds :is(p,.badge){min-width:0;margin:0;font-size:14px;line-height:1.5}
 .seeds{fill:none;stroke-width:var(--cell);stroke-dasharray:var(--cell) var(--gap)}#grid{cursor:pointer}
 .seeds.holds{stroke:var(--ok-fill)}.seeds.unknown{stroke:var(--unknown)}.seeds.broken{stroke:var(--failed)}.seeds.crash{stroke:var(--ink)}.seeds.none{stroke:var(--hair)}
 .seeds.over-unknown{stroke:url(#dots)}.seeds.over-broken{stroke:url(#diagonal)}.seeds.over-crash{stroke:url(#vertical)}#ring{stroke:var(--ink)}
@@ -34,27 +32,34 @@ h1{overflow-wrap:anywhere}.result+.verdict.holds{margin:10px 0;padding:0;border:
 .failure{margin-top:28px;padding-left:18px;border-left:4px solid var(--tone)}.failure h3{overflow-wrap:anywhere}.failure p{margin-top:6px;overflow-wrap:anywhere}.failure ol{margin:8px 0 0;padding-left:24px;font-size:13px;overflow-wrap:anywhere}
 `;
 
+const verdictTones = { holds: "good", unknown: "unknown", broken: "bad" } as const;
+
+function describeSweepAnswer(view: SweepView): PageAnswer {
+  const { verdict, study: { study } = {} } = view;
+  const [checks, confidence] = [summarizeSweep(view), describeSweepConfidence(view)];
+  if (!study) return { tone: verdictTones[verdict], label: checks, details: [confidence] };
+  const assumed = describeAssumedDelay(study);
+  const isAllowed = verdict === "holds" && study.outcome.tone === "bad";
+  const details = [
+    verdict === "holds" ? checks : markup`<b class="unexpected ${verdict}">${checks}</b>`,
+    isAllowed && "The checks allow this outcome: it is predicted, or no guarantee rules it out.",
+    confidence,
+    assumed && `The delay is ${assumed}.`,
+  ];
+  return { ...study.outcome, details: [join(details.filter(Boolean), " ")] };
+}
+
 export function renderSweepPage(view: SweepView): string {
-  const { scenarios, seeds, verdict, version, command } = view;
-  const study = view.study?.study;
-  const assumed = study && describeAssumedDelay(study);
-  const glyph =
-    study && verdict === "holds" ? toneSymbols[study.outcome.tone] : getVerdictGlyph(verdict);
+  const { scenarios, seeds, version, command, study } = view;
   const names = view.variedScenarios ?? scenarios.map((each) => each.name);
   const name = names.length === 1 ? names[0] : countOf(names.length, "scenario");
-  const seedRangeText =
-    seeds.first === seeds.last
-      ? `seed ${seeds.first}`
-      : `seeds ${seeds.first} to ${countText(seeds.last)}`;
+  const subject = `${name}, ${formatSeedRange(seeds)}`;
+  const question = view.question || `What happens in ${name} on ${formatSeedRange(seeds)}?`;
   return renderPlainPage(
-    `${glyph} ${name}, ${seedRangeText}: quorate sweep`,
-    markup`${trusted(sweepPageMarker)}<style>${trusted(style)}</style>
-<p class="eyebrow">${version} · sweep</p>
-<h1>${name} on ${seedRangeText}</h1>${study && renderStudyBanner(study)}
-<div class="verdict ${verdict}">${renderVerdictBadge(verdict, capitalizeFirst(verdict))}<div><p class="answer">${summarizeSweep(view)}</p><p class="cause">${describeSweepConfidence(view)}</p>${assumed && markup`<p class="cause">The delay is ${assumed}.</p>`}</div></div>
-</header>${view.study && renderStudyWithScript(view.study)}${patternSheet}${renderGridSection(view)}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
+    question,
+    markup`<style>${trusted(style)}</style>${renderPageHeader({ command: "sweep", subject, question, answer: describeSweepAnswer(view) })}${view.study && renderStudyWithScript(view.study)}${patternSheet}${renderGridSection(view)}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
 <section><h2>This sweep</h2><p class="replay source"><code id="again">${command}</code><button type="button" data-copy="again" hidden>Copy</button></p>
-<p class="small soft source"><a href="results.jsonl">results.jsonl</a>, in the same folder as this page, has one line per run${study && markup`, and <a href="runs.csv">runs.csv</a> has their metrics`}. The same version, seeds and settings reproduce this page byte for byte.</p></section>
+<p class="small soft source"><a href="results.jsonl">results.jsonl</a>, in the same folder as this page, has one line per run${study && markup`, and <a href="runs.csv">runs.csv</a> has their metrics`}. With ${version}, the same seeds and settings reproduce this page byte for byte.</p></section>
 <script>${trusted(sweepScript.text)}</script>`,
     `'${sweepScript.digest}' '${studyScript.digest}'`,
   ).markup;

@@ -10,6 +10,8 @@ export interface SweepView {
   /** For example, "quorate 0.1.0". */
   readonly version: string;
   readonly command: string;
+  /** The question of the only scenario. */
+  readonly question?: string | undefined;
   readonly seeds: { readonly first: number; readonly last: number };
   readonly verdict: Verdict;
   /** A signal ended the search early. */

@@ -1,7 +1,7 @@
 import { comparedMetrics } from "../../../properties/metrics/metric-labels.ts";
 import { countOf } from "../../../properties/outcome/number-text.ts";
 import type { FormatReplay } from "../../../properties/study/study-types.ts";
-import { omitRepeatedMetrics } from "../../../properties/study/study-wording.ts";
+import { formatSeedRange, omitRepeatedMetrics } from "../../../properties/study/study-wording.ts";
 import { describeSeedResults, describeSetup } from "../../../reports/comparison/column-text.ts";
 import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { renderStudyPage } from "../../../reports/study/study-page.ts";
@@ -37,12 +37,13 @@ export async function compareSeeds(
   const command = formatCompareReplay(request, "--seeds", `${first}..${last}`);
   const formatReplay: FormatReplay = (_, seed) => formatCompareReplay(request, "--seed", `${seed}`);
   const { outcome, points } = study;
+  const subject = `${scenario.name}, ${formatSeedRange({ first, last })}`;
   const json = { ...seedComparisonToJson(results, command), verdict, outcome, points };
   if (folder !== undefined) {
     const notes = describeSeedResults(results, true);
-    const [title, version] = [results.question, `${results.tool} ${results.version}`];
+    const title = results.question || scenario.name;
     const page = renderStudyPage({
-      ...shortenComparePaths(io, request, { title, version, command, study, notes }),
+      ...shortenComparePaths(io, request, { title, subject, command, study, notes }),
       formatReplay: (...run) => shortenComparePaths(io, request, formatReplay(...run)),
     });
     storeComparison(io, folder, request, command, json, [
@@ -69,7 +70,7 @@ export async function compareSeeds(
   const renderText = (shown: number): string => {
     const omitted = shown < notes.length ? `${countOf(notes.length - shown, "more note")}, ` : "";
     const text = [
-      wrap(`${scenario.name}, seeds ${first} to ${last}`),
+      wrap(subject),
       `${wrap(results.question)}\n`,
       `${renderStudy(study, { paint, width, formatReplay, verbose, metrics })}\n`,
       ...notes.slice(0, shown).map(wrap),

@@ -30,6 +30,8 @@ export interface ResultsHeader extends SweepPlan {
   readonly is: "sweep";
   readonly version: string;
   readonly commit?: string;
+  /** The question of the only scenario. Absent up to 0.4.0. */
+  readonly question?: string;
   /** The hash of each YAML or JSON file, by name. Absent if the sweep has none, and up to 0.4.0. */
   readonly descriptions?: Readonly<Record<string, string>>;
 }
@@ -47,6 +49,7 @@ export function createResultsHeader(
     const hash = requested.find((each) => each.name === name)?.file?.hash;
     return hash === undefined ? [] : [[name, hash]];
   });
+  const question = requested.length === 1 && requested[0]!.question;
   return {
     tool: "quorate",
     is: "sweep",
@@ -55,6 +58,7 @@ export function createResultsHeader(
     seeds,
     manner,
     ...plan,
+    ...(question && { question }),
     ...(hashes.length > 0 && { descriptions: Object.fromEntries(hashes) }),
   };
 }
@@ -102,6 +106,7 @@ function* readLines(path: string, name: string): Generator<string, undefined> {
 
 const headerSchema = looseObjectSchema({
   version: text,
+  question: v.exactOptional(text),
   scenarios: listOf(text),
   seeds: looseObjectSchema({ first: count, last: count }),
   manner: looseObjectSchema(runOptionSchemas),

@@ -62,6 +62,7 @@ function renderPage({ head, lines }: SweepResults, context: SweepPageContext): s
   const view: SweepView = {
     version: `${head.tool} ${head.version}`,
     command: formatSweepCommand(head),
+    question: head.question,
     seeds: head.seeds,
     verdict,
     emptyReason: decideSearch(lines).emptyReason,

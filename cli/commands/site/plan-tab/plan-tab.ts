@@ -11,8 +11,7 @@ const style = `
 .plan-row{grid-column:1/-1;display:flex;flex-wrap:wrap;gap:8px 12px;align-items:end}.plan-row label{flex:1 1 200px}.plan-row label+label{flex:4 1 300px}
 .plan-row input{display:block;width:100%;padding:7px 10px;font:13px var(--mono);color:var(--ink);background:var(--paper);border:1px solid var(--faint);border-radius:4px}
 #plan-status,#plan-error{margin-top:8px;overflow-wrap:anywhere}#plan-error:not(:empty){padding:10px 16px;background:var(--failed-tint);border-left:5px solid var(--failed)}
-#plan-result .eyebrow{display:none}#plan-result h1{font-size:20px}#plan-result .verdict{margin:8px 0;padding-block:10px}#plan-result .answer{font-size:18px}#plan-result .verdict p{max-width:none}#plan-result .verdict .cause{color:var(--ink)}
-#plan-result header+section{margin-top:14px}#plan-result #capacity h2+.sub{margin:6px 0 0}#plan-result #capacity .sub+figure{margin-top:4px}
+#plan-result .eyebrow{display:none}#plan-result header+section{margin-top:14px}#plan-result #capacity h2+.sub{margin:6px 0 0}#plan-result #capacity .sub+figure{margin-top:4px}
 @media (max-width:700px){#plan-form{grid-template-columns:1fr}}
 `;
 

@@ -16,9 +16,10 @@ import { renderRequestsPanel } from "../../../../reports/inspector/requests-pane
 import { renderLeadSection } from "../../../../reports/lead/lead-section.ts";
 import { renderReport } from "../../../../reports/page.ts";
 import { renderAnnouncements } from "../../../../reports/panels/announcements.ts";
-import { renderOutcomeHeadline } from "../../../../reports/panels/banner.ts";
+import { describeRunAnswer } from "../../../../reports/panels/banner.ts";
+import { renderAnswer } from "../../../../reports/panels/page-header.ts";
 import { renderTimelinePanel } from "../../../../reports/panels/timeline-panel.ts";
-import { renderStudyBanner, renderStudySection } from "../../../../reports/study/study-section.ts";
+import { renderStudySection } from "../../../../reports/study/study-section.ts";
 import { formatReplayCommand, runWithObservers } from "../../../../scenarios/engine/run.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/prepare/assemble.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
@@ -147,7 +148,7 @@ export async function runLabSeeds(state: LabState, catalog: Catalog): Promise<st
   const result = await runStudy(scenario, { seeds: 20, settings: changes });
   const formatReplay = (_: unknown, seed: number) =>
     `${formatReplayCommand(scenario.name, seed, changes)}${!file && entries ? " --faults faults.json" : ""}`;
-  return markup`${renderStudyBanner(result)}${renderStudySection(result, formatReplay)}<h2 class="sub">Seed ${state.seed}</h2>`
+  return markup`${renderAnswer(result.outcome)}${renderStudySection(result, formatReplay)}<h2 class="sub">Seed ${state.seed}</h2>`
     .markup;
 }
 
@@ -196,5 +197,5 @@ function renderResult({ result, cases }: RunRecording, hasQuestion: boolean): Ma
     renderRequestsPanel(view, result),
     renderTimelinePanel(view),
   ]);
-  return markup`${hasQuestion && markup`<h2>${result.question}</h2>`}${renderOutcomeHeadline(result)}${lead?.content}${lead?.findings}<section id="details">${inspectors}</section>`;
+  return markup`${hasQuestion && markup`<h2>${result.question}</h2>`}${renderAnswer(describeRunAnswer(result))}${lead?.content}${lead?.findings}<section id="details">${inspectors}</section>`;
 }

@@ -1,0 +1,40 @@
+import { type OutcomeTone, toneColors } from "../../properties/outcome/outcome.ts";
+import { type Markup, type MarkupPart, markup } from "../escape.ts";
+import { renderOutcomeBadge } from "./verdict-badge.ts";
+
+export interface PageAnswer {
+  readonly tone: OutcomeTone;
+  readonly label: string;
+  /** Follows the label on its line. */
+  readonly suffix?: MarkupPart;
+  /** One paragraph each. Empty ones are left out. */
+  readonly details?: readonly MarkupPart[];
+}
+
+interface PageHeader {
+  /** The command or feature that wrote the page. It also marks the file as generated. */
+  readonly command: string;
+  /** The input of the command, such as a scenario and its seed. */
+  readonly subject: string;
+  /** Also use it as the page's title. */
+  readonly question: string;
+  readonly answer?: PageAnswer;
+  readonly link?: MarkupPart;
+  /** Changes to the scenario that the reader must know before the answer. */
+  readonly notice?: MarkupPart;
+}
+
+export const renderHeaderTag = (command: string): Markup => markup`<header data-page="${command}">`;
+
+export function renderPageHeader(header: PageHeader): Markup {
+  const { command, subject, question, answer, link, notice } = header;
+  return markup`${renderHeaderTag(command)}
+<p class="eyebrow topline"><span>quorate ${command} · <b>${subject}</b></span>${link}</p>
+<h1 class="question">${question}</h1>
+${notice}${answer && renderAnswer(answer)}
+</header>
+`;
+}
+
+export const renderAnswer = ({ tone, label, suffix, details = [] }: PageAnswer): Markup =>
+  markup`<div class="result ${toneColors[tone]}"><p class="finding${label.length > 70 && " long"}">${renderOutcomeBadge(tone, label)}${suffix}</p>${details.map((text) => text && markup`<p class="answer">${text}</p>`)}</div>`;

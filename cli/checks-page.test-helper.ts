@@ -125,7 +125,7 @@ const introduction = `# Checks
 
 This page is generated from the source and lists every built-in check. A check that takes parameters appears with example
 values. [Guarantees](../guarantees.md) explains when a check runs, and \`npx quorate run leader-crash --verbose\` shows the checks of
-one run. A scenario can also require that a [coverage mark](../concepts.md#results) is \`reached\`.
+one run. A scenario can also require that a [coverage mark](../results.md) is \`reached\`.
 
 A write that timed out has an unknown outcome. Checks such as \`linearizable\` let it take effect at any time after its request, or never.
 `;

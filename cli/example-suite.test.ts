@@ -56,7 +56,12 @@ test("each false property shrinks to at most two faults, in a file on which run 
 });
 
 test("the guides teach no property that passes on a metric's value or an unknown verdict", (t) => {
-  const paths = ["README.md", "docs/property-testing.md", "docs/example/generated.test.js"];
+  const paths = [
+    "README.md",
+    "docs/property-testing.md",
+    "docs/example/generated.test.js",
+    "docs/example/library.js",
+  ];
   for (const text of [suite, ...paths.map(read)])
     t.notRegex(text, /metrics\.\w+ [<>]|verdict !== "broken"/);
 });

@@ -43,10 +43,8 @@ for (const page of [
   "command-line",
   "metrics",
   "capacity",
-  "comparison",
-  "reports",
-  "shrinking",
-  "scenario-files",
+  "property-testing",
+  "writing-scenarios",
 ]) {
   test(`the examples in docs/${page}.md match the actual output`, (t) =>
     checkExamples(t, readPage(page)));

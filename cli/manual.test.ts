@@ -42,6 +42,19 @@ test("every link in the manual leads to a file and a heading that exist", (t) =>
   t.deepEqual(broken, []);
 });
 
+test("the guide has at most 8,000 words, and the README at most 120 lines", (t) => {
+  const read = (name: string): string => readFileSync(new URL(name, docs), "utf8").trim();
+  const contents = read("README.md")
+    .split(/^## /m)
+    .find((section) => section.startsWith("Guide"));
+  const guide = contents?.match(/[\w-]+\.md/g) ?? [];
+  t.true(guide.length > 0);
+  const words = guide.flatMap((name) => read(name).split(/\s+/)).length;
+  t.true(words <= 8_000, `the guide has ${words} words; move details to the reference`);
+  const lines = read("../README.md").split("\n").length;
+  t.true(lines <= 120, `the README has ${lines} lines`);
+});
+
 const limitsIntroduction = `# Limits of each system
 
 This page lists what the model of each system leaves out, and what it assumes where its sources are silent.

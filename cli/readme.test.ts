@@ -72,10 +72,30 @@ test.serial("the README's animation shows the run that `npm start` produces", (t
   checkPicture(t, "docs/fail-over.svg", renderAnimationFile(recording.cases[0]!.film!));
 });
 
-/** Runs the example under a heading of docs/studies.md, and checks its output. */
-async function runStudyExample(t: ExecutionContext, heading: string) {
-  const sections = readFileSync(new URL("docs/studies.md", root), "utf8").split(/^#+ /m);
-  const section = sections.find((each) => each.startsWith(heading))!;
+const leaseStudy = `$ npx quorate run docs/example/study-lease.yaml --vary leaderLease=1s,2s,3s,4s
+…
+      median    p95          worst     seed  vs. first row
+longest write outage, by leaderLease
+  1s  ≥ 1.09 s  ≥ 1.44 s     ≥ 1.47 s  8
+  2s  1.89 s    ≥ 2.34 s     ≥ 2.35 s  2     +731 ms ± 415 ms
+  3s  2.79 s    3.17 s       ≥ 3.18 s  12    +1.71 s ± 421 ms
+  4s  3.88 s    ≥ 4.01 s     ≥ 4.38 s  2     +2.70 s ± 408 ms
+…
+worst seed: npx quorate run docs/example/study-lease.yaml --seed 2 --set leaderLease=4s
+…`;
+
+const baselineStudy = `$ npx quorate run docs/example/isolated-region.yaml --baseline --seeds 1..5
+…
+                      median   worst    seed  no-fault median  added by faults
+updates overwritten   318      335      5     241              +83 ± 5.19
+…`;
+
+/** Runs the study of an example file as docs/topics.md shows it, and checks any transcript. */
+async function runStudyExample(t: ExecutionContext, name: string, transcript?: string) {
+  const page = readFileSync(new URL("docs/topics.md", root), "utf8");
+  const [command] = new RegExp(`^npx quorate run docs/example/${name}.yaml .*\n`, "m").exec(page)!;
+  const example = transcript ?? `$ ${command}…`;
+  t.true(example.startsWith(`$ ${command}`));
   const cli = createTestCli(t).with({ scenarios });
   cpSync(new URL("docs/example", root), join(cli.directory, "docs/example"), { recursive: true });
   const type: typeof cli.type = async (...words) => {
@@ -83,7 +103,7 @@ async function runStudyExample(t: ExecutionContext, heading: string) {
     t.is(result.code, 0, result.out + result.err);
     return result;
   };
-  t.is(await runExamples(t, { ...cli, type }, section, 0), 1);
+  t.is(await runExamples(t, { ...cli, type }, example, 0), 1);
   const { head, lines } = readResults(join(cli.directory, "out/results.jsonl"), "results.jsonl");
   return collectStudy(head, lines)!;
 }
@@ -96,7 +116,11 @@ for (const [name, title, metric, direction] of [
   ["shards", "Throttling against shard count", "throttledShare", -1],
 ] as const) {
   test.serial(`the manual's study "${title}" shows the result of its command`, async (t) => {
-    const study = await runStudyExample(t, title);
+    const study = await runStudyExample(
+      t,
+      `study-${name}`,
+      name === "lease" ? leaseStudy : undefined,
+    );
     const picture = renderStudyFile(study, { title, metric, chart: "trend" });
     checkPicture(t, `docs/study-${name}.svg`, picture);
     const { low, high } = study.points.at(-1)!.metrics[metric]!.difference!;
@@ -105,7 +129,7 @@ for (const [name, title, metric, direction] of [
 }
 
 test.serial("the manual's study of an isolated Region loses most updates anyway", async (t) => {
-  const { points } = await runStudyExample(t, "What the faults added");
+  const { points } = await runStudyExample(t, "isolated-region", baselineStudy);
   const { p50, addedByFaults } = points[0]!.metrics.overwrittenUpdates!;
   t.true(addedByFaults!.mean > 0.2 * p50 && addedByFaults!.mean < 0.3 * p50);
 });

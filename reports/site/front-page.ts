@@ -77,7 +77,7 @@ function renderComparisonSection({ comparison, seed }: Site): Markup {
   const heading = markup`<h2>Send the same requests and faults to five databases</h2>`;
   if (comparison === undefined) {
     return markup`<section id="comparison">${heading}<p class="lede">This site was built without a comparison. This command shows which databases stay available and consistent during a network partition.</p>
-<div class="reproduce">${renderCommand(`npx quorate compare ${frontPageComparison} --seed ${seed}`)}<a href="docs/comparison.html">Comparing databases</a></div></section>
+<div class="reproduce">${renderCommand(`npx quorate compare ${frontPageComparison} --seed ${seed}`)}<a href="docs/comparing.html">Comparing databases</a></div></section>
 `;
   }
   const { name, question, headline, scorecard, replay } = comparison;

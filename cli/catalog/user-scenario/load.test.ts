@@ -7,7 +7,7 @@ import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper
 import { createTestCli } from "../../commands.test-helper.ts";
 
 test("the scenario in the manual runs unchanged", async (t) => {
-  const page = readFileSync(new URL("../../../docs/command-line.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../../../docs/scenario-files.md", import.meta.url), "utf8");
   const [, code = ""] = /^```js\n([\s\S]*?)^```$/m.exec(page) ?? [];
   const { type } = createProject(t, { "mine.mjs": code });
   const { code: ended, err } = await type("run", "./mine.mjs", "--seed", "1", "--no-report");

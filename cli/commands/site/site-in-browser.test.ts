@@ -151,7 +151,7 @@ const checkedPages = [
   "search.html?q=lease",
   "scenarios.html",
   "claims.html",
-  "docs/site.html",
+  "docs/results.html",
 ];
 
 for (const [name, look] of Object.entries(looks)) {

@@ -8,7 +8,10 @@ export const readSitePages = (folder: string): ReadonlyMap<string, string> =>
       .filter((file) => file.endsWith(".html"))
       .map((file) => [
         file.replaceAll("\\", "/"),
-        readFileSync(join(folder, file), "utf8").replaceAll(/(<script>).*?<\/script>/gs, "$1"),
+        readFileSync(join(folder, file), "utf8").replaceAll(
+          /(<script(?: type="text\/plain"[^>]*)?>).*?<\/script>/gs,
+          "$1",
+        ),
       ]),
   );
 

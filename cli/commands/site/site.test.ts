@@ -20,7 +20,7 @@ test("every page of a partial site has the navigation, and every link resolves",
   t.deepEqual(findLinkProblems(pages), []);
   for (const [file, html] of pages) {
     const [navigation = ""] = /<nav class="site-nav".*?<\/nav>/s.exec(html) ?? [];
-    t.regex(navigation, /action="(\.\.\/)?search\.html"/, file);
+    t.regex(navigation, /action="(\.\.\/)*search\.html"/, file);
     t.is(navigation.split("aria-current").length - 1, file === "search.html" ? 0 : 1, file);
   }
   t.regex(pages.get("index.html")!, /<a href="all-well.html">Read the full report/);

@@ -12,12 +12,14 @@ const page =
 const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code = ""]) => code);
 
 test("every code block of the tutorial is a passing test", (t) => {
-  t.is(blocks.length, 7);
+  t.is(blocks.length, 2);
+  const examples = new URL("../../../docs/example/library.js", import.meta.url);
+  const files = [...blocks, readFileSync(examples, "utf8")];
   const { directory, run } = consumer(t);
-  for (const [index, code] of blocks.entries()) {
+  for (const [index, code] of files.entries()) {
     writeFileSync(join(directory, `block-${index}.js`), code);
   }
-  const all = blocks.map((_, index) => `import "./block-${index}.js";\n`).join("");
+  const all = files.map((_, index) => `import "./block-${index}.js";\n`).join("");
   writeFileSync(join(directory, "all.js"), all);
   const { status, printed } = run("all.js");
   t.is(status, 0, printed);
@@ -33,5 +35,5 @@ test("every arbitrary in the tutorial's table is exported", async (t) => {
 });
 
 test("the one-line property returns nothing, as the types of node:test, vitest and jest require", (t) => {
-  t.regex(blocks[1]!, /^test\("[^"]+", \(\) => void everySeedHolds\(.*\);$/m);
+  t.regex(blocks[0]!, /^test\("[^"]+", \(\) => void everySeedHolds\(.*\);$/m);
 });

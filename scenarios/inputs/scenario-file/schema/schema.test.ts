@@ -54,8 +54,10 @@ test("the schema accepts the examples, every key and every kind of fault", (t) =
   for (const action of timelineActions) t.true(everyFault.includes(` ${action}: `), action);
 });
 
-test("docs/scenario-files.md shows the examples as they are, and its other files are valid", (t) => {
-  const page = readFileSync(new URL("scenario-files.md", docs), "utf8");
+test("the manual shows the examples as they are, and its other files are valid", (t) => {
+  const page = ["topics.md", "writing-scenarios.md", "scenario-files.md"]
+    .map((name) => readFileSync(new URL(name, docs), "utf8"))
+    .join("\n");
   const blocks = [...page.matchAll(/```yaml\n(?:# docs\/(\S+)\n)?([^`]+)```/g)];
   t.is(blocks.filter(([, path]) => path !== undefined).length, 7);
   for (const [, path, text = ""] of blocks) {

@@ -2,6 +2,7 @@
 
 import { execFileSync } from "node:child_process";
 import { pathToFileURL } from "node:url";
+import { coreScenarios } from "../scenarios/catalog/topics.ts";
 import { type Benchmark, type BenchmarkResult, type Effort, scaled } from "./benchmark.ts";
 import { median } from "./measure.ts";
 import { measureEmptyProcess, measureInEmptyFolder, program } from "./process-usage.ts";
@@ -35,6 +36,7 @@ function listCommands(effort: Effort): readonly MeasuredCommand[] {
     { name: 'import "quorate"', args: ["--eval", `import(${JSON.stringify(library.href)})`] },
     { ...named("run leader-crash --seed 7"), atMost: 12 },
     { ...named("run leader-zone-outage --seed 7"), atMost: 30 },
+    { ...named(`run ${coreScenarios.join(" ")} --seed 7`), name: "npm start", atMost: 90 },
     { ...named(runLargeScenario(effort)), atMost: 100 },
     { name: "15 s at 5,000 requests per second", args: busyTable(15, effort), atMost: 140 },
     { name: "a 5 TB table", args: toArguments(`run my-table --seed 1 ${largeTable}`), atMost: 70 },

@@ -42,3 +42,6 @@ export interface Screen {
   /** The width in characters, or undefined if it is unknown. */
   readonly columns: number | undefined;
 }
+
+/** Discards standard output. Warnings and progress still reach standard error. */
+export const withoutOutput = (io: Io): Io => ({ ...io, out: { ...io.out, write: () => {} } });

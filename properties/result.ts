@@ -288,6 +288,8 @@ export interface RunResult {
   /** The scenario's choice of the opening picture and its cases. Absent if it makes none. */
   readonly lead?: Lead;
   readonly cases: readonly CaseResult[];
+  /** The same cases without faults. Only `--baseline` adds them. */
+  readonly baseline?: readonly CaseResult[];
   /** Absent if no bill was requested. */
   readonly bill?: Bills;
   /** The answer for a user's table. It does not affect `verdict`, which is about the checks. */

@@ -59,7 +59,8 @@ export function getCaseLabel(
 ): string {
   const shortName = name.startsWith(`${system}, `) ? name.slice(system.length + 2) : name;
   const label = findLeadLabel(lead, name) ?? findLeadLabel(lead, shortName);
-  return label ?? (cases.every((each) => each.system === system) ? shortName : name);
+  const namesSystem = shortName.toLowerCase().split(/\W/).includes(system);
+  return label ?? (namesSystem || cases.every((each) => each.system === system) ? shortName : name);
 }
 
 interface CaseChecks {

@@ -7,7 +7,7 @@ export function describeComparedOperation(operation: ComparedOperation): string 
   const start = instantText(from, 6);
   const times = error === "unknown" ? `from ${start}` : `${start} to ${instantText(until, 6)}`;
   if (kind === "get")
-    return `${times}: ${client} read ${key} and got ${truncate(value ?? "nothing")}`;
+    return `${times}: ${client} read ${key} and got ${truncate(value ?? "nothing").replaceAll(" beside ", " and its sibling ")}`;
   const actions: Readonly<Record<string, string>> = {
     put: `put ${truncate(value ?? "nothing")} in ${key}`,
     update: `added ${value} to ${key}`,

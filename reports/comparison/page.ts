@@ -14,6 +14,7 @@ import { renderPanel } from "../panels/figure.ts";
 import { renderInputsPanel } from "../panels/inputs-panel.ts";
 import { renderPageHeader } from "../panels/page-header.ts";
 import { renderRawResults } from "../panels/raw-results.ts";
+import { renderScorecard } from "../panels/scorecard-table.ts";
 import { type HtmlColumn, renderHtmlTable } from "../panels/table.ts";
 import { renderVerdictBadge } from "../panels/verdict-badge.ts";
 import { renderChart } from "../viewer/figure.ts";
@@ -38,7 +39,6 @@ import { summarizeComparison } from "./findings.ts";
 import { formatSystemMetric } from "./metric-text.ts";
 import { describeComparedOperation } from "./operation-text.ts";
 import { createScorecard } from "./scorecard.ts";
-import { renderScorecard } from "./scorecard-table.ts";
 
 /**
  * Renders the comparison as an HTML page.
@@ -75,7 +75,7 @@ function renderBanner(comparison: Comparison): Markup {
     question: question || scenario,
     answer: { tone: tone ?? "unknown", label },
   });
-  return markup`<div id="scorecard">${header}${renderScorecard(comparison)}${expectations}</div>`;
+  return markup`<div id="scorecard">${header}${renderScorecard(createScorecard(comparison))}${expectations}</div>`;
 }
 
 function renderReplay(comparison: Comparison, replay: string): Markup {

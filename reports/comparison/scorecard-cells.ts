@@ -1,8 +1,9 @@
 /** Describes one database's availability, consistency and loss in a few words each. */
 
 import { withStandardNames } from "../../properties/metrics/metric-aliases.ts";
+import { minAvailableShare } from "../../properties/outcome/cap.ts";
 import { countOf } from "../../properties/outcome/number-text.ts";
-import type { OutcomeEntry } from "../../properties/outcome/outcome.ts";
+import type { ScorecardCell } from "../../properties/outcome/scorecard.ts";
 import type {
   CheckOutcome,
   ComparedCheck,
@@ -13,12 +14,14 @@ import { capitalizeFirst } from "../panels/verdict-badge.ts";
 import { findCheckLabel, isPromised } from "./check-names.ts";
 import { formatSystemMetric } from "./metric-text.ts";
 
-const minAvailableShare = 0.95;
 const maxUnavailableShare = 0.05;
 
-function classifyShares(shares: readonly number[]): OutcomeEntry {
-  if (Math.min(...shares) >= minAvailableShare) return { tone: "good", text: "Available" };
-  if (Math.max(...shares) < maxUnavailableShare) return { tone: "bad", text: "Unavailable" };
+const available = { tone: "good", text: "Available" } as const;
+const unavailable = { tone: "degraded", text: "Unavailable" } as const;
+
+function classifyShares(shares: readonly number[]): ScorecardCell {
+  if (Math.min(...shares) >= minAvailableShare) return available;
+  if (Math.max(...shares) < maxUnavailableShare) return unavailable;
   return { tone: "degraded", text: "Partly available" };
 }
 
@@ -26,7 +29,7 @@ function classifyShares(shares: readonly number[]): OutcomeEntry {
 export function describeSide(
   system: ComparedSystem,
   side: "Minority" | "Majority",
-): OutcomeEntry | undefined {
+): ScorecardCell | undefined {
   const getShare = (name: string) => withStandardNames(system.figures)[name]?.value;
   const measuredKinds = [
     { noun: "writes", name: `writeAvailability${side}` },
@@ -37,60 +40,60 @@ export function describeSide(
     measuredKinds.length === 0 && combined.name in system.figures ? [combined] : measuredKinds;
   if (kinds.length === 0) return undefined;
   const entry = classifyShares(kinds.map(({ name }) => getShare(name)!));
-  const listShares = (suffix: string) =>
-    kinds
-      .map(({ noun, name }) => `${noun} ${formatSystemMetric(system, name + suffix)}`)
-      .join(", ");
-  if (entry.tone === "good") return { ...entry, detail: listShares("") };
+  const detail = kinds
+    .map(({ noun, name }) => `${noun} ${formatSystemMetric(system, name)}`)
+    .join(", ");
+  const cell = { ...entry, detail, brief: formatSystemMetric(system, combined.name) };
+  if (entry === available) return cell;
   const lateShares = kinds.flatMap(({ name }) => getShare(`${name}SteadyState`) ?? []);
   const late = lateShares.length === kinds.length ? classifyShares(lateShares) : entry;
-  const lateTexts = kinds.map(({ name }) => formatSystemMetric(system, `${name}SteadyState`));
-  const lateText = new Set(lateTexts).size === 1 ? lateTexts[0] : listShares("Late");
-  const detail = `${listShares("")}${late === entry || entry.tone === "bad" ? "" : `; last quarter: ${lateText}`}`;
   const hasFailedOver = (getShare(`availability${side}AfterFailover`) ?? 0) >= minAvailableShare;
-  if (hasFailedOver || late.tone === "good") {
-    const text = `Available after ${hasFailedOver ? "failover" : "a delay"}`;
-    return { tone: "degraded", text, detail };
-  }
-  if (late.tone === "bad" && entry.tone !== "bad")
-    return { tone: "bad", text: "Became unavailable", detail };
+  if (hasFailedOver || late === available)
+    return { ...cell, text: `Available after ${hasFailedOver ? "failover" : "a delay"}` };
+  if (entry === unavailable) return cell;
+  if (late === unavailable) return { ...cell, text: "Became unavailable" };
   const rejectsWrites = (getShare(`writeAvailability${side}`) ?? 1) < maxUnavailableShare;
-  return entry.tone === "degraded" && rejectsWrites
-    ? { tone: "bad", text: "Unavailable for writes", detail }
-    : { ...entry, detail };
+  return rejectsWrites ? { ...cell, text: "Unavailable for writes" } : cell;
 }
 
 /** Describes the requests during the faults, or all requests of a run without faults. */
 export function describeAvailability(
   system: ComparedSystem,
   hasFaults: boolean,
-): OutcomeEntry | undefined {
+): ScorecardCell | undefined {
   const name = hasFaults ? "availabilityDuringFaults" : "availability";
   const share = withStandardNames(system.figures)[name];
   if (share === undefined) return undefined;
   // The overall share includes throttled requests, which have their own cell.
   const throttled = hasFaults ? 0 : getValue(system, "throttledRequestShare");
   const entry = classifyShares([share.value + throttled]);
-  const served = `${formatSystemMetric(system, name)} served`;
-  if (!hasFaults)
-    return { tone: entry.tone === "good" && throttled > 0 ? "degraded" : entry.tone, text: served };
+  const brief = formatSystemMetric(system, name)!;
+  if (!hasFaults) return { tone: throttled > 0 ? "degraded" : entry.tone, text: brief };
+  return { ...entry, brief, detail: `${brief} served` };
+}
+
+export function describeOutage(system: ComparedSystem): ScorecardCell | undefined {
+  const isMinority = getValue(system, "minorityOutage") > getValue(system, "longestOutage");
+  const name = isMinority ? "minorityOutage" : "longestOutage";
+  const text = formatSystemMetric(system, name);
+  if (text === undefined) return undefined;
   // A shorter wait is only the latency of a request.
-  const outage =
-    getValue(system, "longestOutage") * 1_000 >= minOutage &&
-    formatSystemMetric(system, "longestOutage");
-  return { ...entry, detail: outage ? `${served}, longest write outage ${outage}` : served };
+  if (getValue(system, name) * 1_000 >= minOutage) return { tone: "degraded", text };
+  return system.atLeast?.includes(name)
+    ? { tone: "unknown", text }
+    : { tone: "good", text: "None" };
 }
 
 /** Returns undefined if the database throttled no request. */
-export function describeThrottling(system: ComparedSystem): OutcomeEntry | undefined {
+export function describeThrottling(system: ComparedSystem): ScorecardCell | undefined {
   const share = formatSystemMetric(system, "throttledRequestShare");
   return share === undefined
     ? undefined
-    : { tone: "degraded", text: `${share} throttled`, detail: "over a capacity limit" };
+    : { tone: "degraded", text: share, detail: "over a capacity limit" };
 }
 
 /** Returns undefined unless the database updates an index asynchronously. */
-export function describeIndexLag(system: ComparedSystem): OutcomeEntry | undefined {
+export function describeIndexLag(system: ComparedSystem): ScorecardCell | undefined {
   const [median, max] = ["P50", "Max"].map((name) => formatSystemMetric(system, `indexLag${name}`));
   if (median === undefined) return undefined;
   const text = `Median ${median}${system.isIndexLagAssumed ? " (assumed)" : ""}`;
@@ -115,30 +118,20 @@ const markAssumption = ({ control }: ComparedSystem, check: string): string =>
 const getValue = ({ figures }: ComparedSystem, name: string): number =>
   withStandardNames(figures)[name]?.value ?? 0;
 
-/** A cell whose color shows the configuration's guarantee, and whose text shows what the run saw. */
-export interface GuaranteeEntry extends OutcomeEntry {
-  readonly isViolated?: true;
-}
-
-/**
- * Only a violated guarantee has the "bad" tone. Without a guarantee, a violation depends on the
- * seed and on assumptions, so its tone is the neutral "unknown". As in `run`, the symbol is ✖ for
- * lost data or a wrong result, and ▲ for an anomaly that the level allows.
- */
+/** As in `run`, lost data and wrong results are bad even if the configuration allows them. */
 function describeViolation(
   text: string,
   details: readonly string[],
   violated: readonly CheckOutcome[],
   isHarmful = false,
-): GuaranteeEntry {
+): ScorecardCell {
   const isGuaranteed = violated.some(isPromised);
   return {
-    tone: isGuaranteed ? "bad" : "unknown",
-    text: `${isGuaranteed || isHarmful ? "✖" : "▲"} ${capitalizeFirst(text)}`,
+    tone: isGuaranteed || isHarmful ? "bad" : "degraded",
+    text: capitalizeFirst(text),
     detail: [isGuaranteed ? "violates a guarantee" : "not guaranteed", details.join(", ")]
       .filter(Boolean)
       .join("; "),
-    isViolated: true,
   };
 }
 
@@ -150,7 +143,7 @@ const isAboutConsistency = ({ name, aspect }: NamedCheck): boolean =>
   name !== survivalCheck && aspect !== "availability" && aspect !== "other";
 
 /** Covers the history checks of consistency. `describeLoss` covers the survival of writes. */
-export function describeConsistency(system: ComparedSystem): GuaranteeEntry {
+export function describeConsistency(system: ComparedSystem): ScorecardCell {
   const checks = [{ ...system.linearizable, name: "linearizable" }, ...system.checks].filter(
     isAboutConsistency,
   );
@@ -177,7 +170,7 @@ export function describeConsistency(system: ComparedSystem): GuaranteeEntry {
 function describeUnviolatedChecks(
   system: ComparedSystem,
   checks: readonly NamedCheck[],
-): GuaranteeEntry {
+): ScorecardCell {
   const passed = checks.filter(
     ({ name, verdict }) => name in consistencyModels && verdict === "holds",
   );
@@ -196,6 +189,7 @@ function describeUnviolatedChecks(
   return {
     tone: "unknown",
     text: "No violation in this run",
+    brief: "no violation seen",
     detail: [guarantee, ...inconclusive].join("; "),
   };
 }
@@ -211,7 +205,7 @@ function listAnomalies(system: ComparedSystem): readonly string[] {
 }
 
 /** Returns undefined if no write was acknowledged, because none could have been lost. */
-export function describeLoss(system: ComparedSystem): GuaranteeEntry | undefined {
+export function describeLoss(system: ComparedSystem): ScorecardCell | undefined {
   const survival = system.checks.find(({ name }) => name === survivalCheck);
   const checks = system.checks.filter((each) => each === survival || each.name === updatesCheck);
   const losses = (
@@ -229,11 +223,14 @@ export function describeLoss(system: ComparedSystem): GuaranteeEntry | undefined
     const text = `${first}${markAssumption(system, survivalCheck)}`;
     const isHarmful =
       losses.length === 0 || ["lost", "lostIncrements"].some((name) => getValue(system, name) > 0);
-    return describeViolation(text, others, checks.filter(isBroken), isHarmful);
+    return {
+      ...describeViolation(text, others, checks.filter(isBroken), isHarmful),
+      brief: text.replace(/ writes? lost/, ""),
+    };
   }
   if (survival === undefined) return undefined;
   if (survival.verdict !== "holds") return { tone: "unknown", text: "Inconclusive" };
   return checks.every(isPromised)
     ? { tone: "good", text: "None", detail: "guaranteed" }
-    : { tone: "unknown", text: "None in this run", detail: "not guaranteed" };
+    : { tone: "unknown", text: "None in this run", brief: "none", detail: "not guaranteed" };
 }

@@ -4,8 +4,8 @@ import type {
   ComparedSystem,
   Comparison,
 } from "../../properties/results/comparison-result.ts";
+import { renderScorecard } from "../panels/scorecard-table.ts";
 import { createScorecard } from "./scorecard.ts";
-import { renderScorecard } from "./scorecard-table.ts";
 
 const survives: ComparedCheck = {
   name: "acknowledged-writes-survive",
@@ -79,20 +79,20 @@ test("the headline counts only the databases that ran the workload", (t) => {
   );
   t.is(
     headline,
-    "Of 2 configurations, 1 stayed available on both sides, 1 stayed consistent as guaranteed and 1 lost acknowledged writes in this run.",
+    "Of 2 configurations, 1 stayed available on both sides throughout, 1 stayed consistent as guaranteed and 1 lost acknowledged writes in this run.",
   );
   t.deepEqual(rows[2]!.cells, Array(4).fill(undefined));
 });
 
 test("failed requests in a run without faults are not reported as an outage", (t) => {
   const system = createSystem({ availability: 0.8 });
-  t.regex(listTexts(system)[0]!, /^80\s% served$/);
+  t.regex(listTexts(system)[0]!, /^80\s%$/);
   t.notRegex(score(system).headline, /available/);
 });
 
 test("a violation of any check outweighs linearizability, and an assumption is marked", (t) => {
   const checks = [{ ...survives, ...violated, name: "transactions-serializable" }];
-  t.deepEqual(listTexts(createSystem({}, { checks })), ["✖ Not serializable"]);
+  t.deepEqual(listTexts(createSystem({}, { checks })), ["Not serializable"]);
   const control = { setting: "skew", assumed: "10ms", value: "0s", figures: {} };
   const { rows, notes } = score(
     createSystem(
@@ -100,7 +100,7 @@ test("a violation of any check outweighs linearizability, and an assumption is m
       { linearizable: violated, control: { ...control, decides: ["linearizable"] } },
     ),
   );
-  t.is(rows[0]!.cells[0]!.text, "▲ Not linearizable*");
+  t.is(rows[0]!.cells[0]!.text, "Not linearizable*");
   t.regex(notes.at(-1)!, /^\* Assumes skew=10ms/);
 });
 
@@ -119,12 +119,12 @@ test("rolled-back writes count as lost, and a loss that was not measured is abse
     rows.map(({ cells }) => cells.at(-1)),
     [
       {
-        tone: "unknown",
-        text: "✖ 120 writes lost",
+        tone: "bad",
+        text: "120 writes lost",
         detail: "not guaranteed",
-        isViolated: true,
+        brief: "120",
       },
-      { tone: "unknown", text: "None in this run", detail: "not guaranteed" },
+      { tone: "unknown", text: "None in this run", brief: "none", detail: "not guaranteed" },
       undefined,
     ],
   );
@@ -134,13 +134,13 @@ test("the table names the settings as text, and has no check mark", (t) => {
   const settings = { commit: "local", hints: "<off>" };
   const setup = { machines: {}, faults: [], notes: [], writes: "local", writeSetting: "commit" };
   const { markup } = renderScorecard(
-    createComparison(createSystem({ lost: 1 }, { setup: { ...setup, settings } })),
+    score(createSystem({ lost: 1 }, { setup: { ...setup, settings } })),
   );
   t.true(markup.includes(">commit=local; hints=&lt;off&gt;<"));
   t.notRegex(markup, /✔|✓/);
 });
 
-test("the color follows the guarantee, and the text follows the run", (t) => {
+test("only a guarantee is blue, and an anomaly that the level allows is amber", (t) => {
   const notGuaranteed = "reads can be stale";
   const { rows, headline } = score(
     ...(
@@ -157,8 +157,8 @@ test("the color follows the guarantee, and the text follows the run", (t) => {
     [
       ["good", "Linearizable", "guaranteed"],
       ["unknown", "No violation in this run", "not guaranteed"],
-      ["unknown", "▲ Not linearizable", "not guaranteed"],
-      ["bad", "✖ Not linearizable", "violates a guarantee"],
+      ["degraded", "Not linearizable", "not guaranteed"],
+      ["bad", "Not linearizable", "violates a guarantee"],
     ],
   );
   t.regex(headline, / 1 stayed consistent /);
@@ -174,7 +174,7 @@ test("throttling and GSI lag have cells only in the rows that measured them", (t
     createSystem({ availability: 0.02, throttledOverall: 0.98, indexLagP50: 10 }),
     createSystem({ availability: 1 }),
   );
-  t.deepEqual(columns.slice(0, 3), ["Requests served", "Throttling", "GSI lag"]);
+  t.deepEqual(columns.slice(0, 3), ["Requests served", "Throttled", "GSI lag"]);
   t.deepEqual(
     rows.map(({ cells }) => cells.slice(0, 3).map((cell) => cell?.tone)),
     [
@@ -187,12 +187,31 @@ test("throttling and GSI lag have cells only in the rows that measured them", (t
 
 test("stale index reads and conflicts between Regions are shown, with what a database lacks", (t) => {
   t.deepEqual(listTexts(createSystem({ indexUnlikeOwnWrites: 1, writeConflicts: 2 })), [
-    "▲ Stale index reads",
-    "▲ 2 writes overwritten by another Region",
+    "Stale index reads",
+    "2 writes overwritten by another Region",
   ]);
   const missingFeatures = [{ feature: "TTL", reason: "TTL not modeled" }];
   t.is(
     score(createSystem({}, { missingFeatures })).notes.at(-1),
     "Left out on db: TTL not modeled.",
   );
+});
+
+test("the CAP label follows from the end of the partition and from the history", (t) => {
+  const getName = (minority: number | undefined, verdict: "holds" | "broken" | "unknown") =>
+    score(
+      createSystem(
+        {
+          writeAvailabilityMajorityLate: 1,
+          ...(minority !== undefined && { writeAvailabilityMinorityLate: minority }),
+        },
+        { linearizable: { ...violated, verdict } },
+      ),
+    ).rows[0]!.name;
+  t.is(getName(0, "holds"), "db (CP)");
+  t.is(getName(1, "broken"), "db (AP)");
+  t.is(getName(0.5, "broken"), "db (neither)");
+  t.is(getName(0, "unknown"), "db (not AP)");
+  t.is(getName(1, "holds"), "db");
+  t.is(getName(undefined, "broken"), "db");
 });

@@ -1,14 +1,20 @@
 /** Summarizes a comparison as a table of the availability, consistency and loss of each database. */
 
+import { capDefinition, classifyCap, withCapLabel } from "../../properties/outcome/cap.ts";
 import {
   countOf,
   countText,
   instantText,
   lengthText,
 } from "../../properties/outcome/number-text.ts";
-import type { OutcomeEntry } from "../../properties/outcome/outcome.ts";
+import {
+  isProblem,
+  type Scorecard,
+  type ScorecardColumn,
+} from "../../properties/outcome/scorecard.ts";
 import type { FaultBand } from "../../properties/result.ts";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
+import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { groupBy } from "../collections.ts";
 import { describeFaultBand } from "../fault-descriptions.ts";
 import { describeMissingFeatures } from "./column-text.ts";
@@ -17,48 +23,32 @@ import {
   describeConsistency,
   describeIndexLag,
   describeLoss,
+  describeOutage,
   describeSide,
   describeThrottling,
 } from "./scorecard-cells.ts";
 
-export interface Scorecard {
-  /** Counts the configurations that stayed available, stayed consistent and lost writes. */
-  readonly headline: string;
-  readonly columns: readonly string[];
-  readonly rows: readonly ScorecardRow[];
-  /** Definitions and assumptions, as sentences. */
-  readonly notes: readonly string[];
-}
+type Column = ScorecardColumn<ComparedSystem>;
 
-export interface ScorecardRow {
-  readonly database: string;
-  /** The consistency levels and changed settings. */
-  readonly settings: string;
-  /** One for each column. A cell is undefined if the run did not measure it. */
-  readonly cells: readonly (OutcomeEntry | undefined)[];
-  /** Why the database could not run the workload. All cells are then undefined. */
-  readonly notComparable?: string;
-}
-
-interface Column {
-  readonly heading: string;
-  readonly describe: (system: ComparedSystem) => OutcomeEntry | undefined;
-}
-
-export function createScorecard({ systems, deadline, faults }: Comparison): Scorecard {
+/** The headline counts the configurations that stayed available, stayed consistent and lost writes. */
+export function createScorecard({
+  systems,
+  deadline,
+  faults,
+}: Comparison): Scorecard & { readonly headline: string } {
   const compared = systems.filter(({ notComparable }) => notComparable === undefined);
   const isMeasured = ({ describe }: Column) => compared.some((system) => describe(system));
   const sides = (["Minority", "Majority"] as const)
     .map(
       (side): Column => ({
-        heading: `${side} side`,
+        heading: `${side} side served`,
         describe: (system) => describeSide(system, side),
       }),
     )
     .filter(isMeasured);
   const hasFaults = compared.some(({ figures: metrics }) => "availabilityDuringFaults" in metrics);
   const overall: Column = {
-    heading: hasFaults ? "Availability during the faults" : "Requests served",
+    heading: hasFaults ? "Served during the faults" : "Requests served",
     describe: (system) => describeAvailability(system, hasFaults),
   };
   const sidesCoverFaults = sides.length > 0 && faults.every(({ name }) => name === "cut");
@@ -67,37 +57,57 @@ export function createScorecard({ systems, deadline, faults }: Comparison): Scor
   const deadlineText = lengthText(deadline * 1_000);
   const columns = [
     ...(availabilityColumns.length === 0 ? [overall] : availabilityColumns),
-    { heading: "Throttling", describe: describeThrottling },
+    ...(hasFaults && sides.length === 0
+      ? [{ heading: "Longest write outage", describe: describeOutage }]
+      : []),
+    { heading: "Throttled", describe: describeThrottling },
     { heading: "GSI lag", describe: describeIndexLag },
     { heading: "Consistency", describe: describeConsistency },
-    { heading: "Acknowledged writes lost", describe: describeLoss },
+    { heading: "Lost writes", describe: describeLoss },
   ].filter(isMeasured);
   return {
-    headline: writeHeadline(compared, availabilityColumns, sides.length > 0),
+    headline:
+      writeHeadline(compared, availabilityColumns, sides.length > 0) + countCapLabels(compared),
+    subject: "Database",
     columns: columns.map(({ heading }) => heading),
     rows: systems.map((system) => ({
-      database: getDatabase(system),
-      settings: describeSettings(system),
+      name: withCapLabel(system.name, describeCap(system)),
+      detail: describeSettings(system),
       cells: columns.map(({ describe }) =>
         compared.includes(system) ? describe(system) : undefined,
       ),
-      ...(system.notComparable !== undefined && { notComparable: system.notComparable }),
+      absence: system.notComparable && `Not compared, because ${system.notComparable}`,
     })),
     notes: [
       ...describeFaults(faults),
-      availabilityColumns.length === 0
-        ? `A request counts as served if it succeeded within ${deadlineText}.`
-        : `Available means that at least 95 % of the requests succeeded within ${deadlineText}.`,
+      `A request counts as served if it succeeded within ${deadlineText}${availabilityColumns.length > 0 ? ", and available means that at least 95 % were served" : ""}.`,
+      ...(compared.some(describeCap) ? [capDefinition] : []),
       ...(compared.some(describeThrottling)
         ? [
             "Throttling is not an outage. Only DynamoDB has capacity limits, and the other databases' throughput is not modeled.",
           ]
         : []),
-      "Consistency and lost writes are blue only if the configuration guarantees the result. Otherwise they are gray, whatever this run showed.",
       ...listMissingFeatures(compared),
       ...new Set(compared.flatMap(describeAssumption)),
     ],
   };
+}
+
+const describeCap = (system: ComparedSystem) =>
+  classifyCap(
+    system.figures,
+    [describeConsistency(system), describeLoss(system)].some(isProblem)
+      ? "broken"
+      : system.linearizable.verdict,
+  );
+
+function countCapLabels(systems: readonly ComparedSystem[]): string {
+  const labels = groupBy(
+    systems.flatMap((each) => describeCap(each) ?? []),
+    ({ text, detail }) => `${detail} (${text})`,
+  );
+  const counts = [...labels].map(([label, { length }]) => `${length} ${label}`);
+  return counts.length === 0 ? "" : ` By the end of the network partition, ${joinWithAnd(counts)}.`;
 }
 
 function writeHeadline(
@@ -108,10 +118,6 @@ function writeHeadline(
   if (systems.length === 0) return "None of these databases can run the workload.";
   const isAvailable = (system: ComparedSystem) =>
     availability.every(({ describe }) => describe(system)?.tone === "good");
-  const isPartlyAvailable = (system: ComparedSystem) =>
-    hasPartition &&
-    !isAvailable(system) &&
-    availability.every(({ describe }) => (describe(system)?.tone ?? "bad") !== "bad");
   const isConsistent = (system: ComparedSystem) => describeConsistency(system).tone === "good";
   const count = (test: (system: ComparedSystem) => boolean): string => {
     const { length } = systems.filter(test);
@@ -119,19 +125,14 @@ function writeHeadline(
   };
   const parts = [
     availability.length > 0 &&
-      (systems.some(isAvailable) || !systems.some(isPartlyAvailable)) &&
-      `${count(isAvailable)} stayed available${hasPartition ? " on both sides" : ""}`,
-    systems.some(isPartlyAvailable) &&
-      `${count(isPartlyAvailable)} served both sides with interruptions`,
+      `${count(isAvailable)} stayed available${hasPartition ? " on both sides throughout" : ""}`,
     systems.some(describeThrottling) &&
       `${count((system) => describeThrottling(system) !== undefined)} exceeded a capacity limit`,
     `${count(isConsistent)} stayed consistent as guaranteed`,
     systems.some(describeLoss) &&
-      `${count((system) => describeLoss(system)?.isViolated === true)} lost acknowledged writes in this run`,
+      `${count((system) => isProblem(describeLoss(system)))} lost acknowledged writes in this run`,
   ].filter((part) => part !== false);
-  const last = parts.pop();
-  const list = parts.length === 0 ? last : `${parts.join(", ")} and ${last}`;
-  return `Of ${countOf(systems.length, "configuration")}, ${list}.`;
+  return `Of ${countOf(systems.length, "configuration")}, ${joinWithAnd(parts)}.`;
 }
 
 /** Longer lists of settings are left to the page's Setup panel. */

@@ -1,7 +1,8 @@
 /** Renders the scorecard of a comparison as a standalone SVG file. */
 
+import type { ScorecardRow } from "../../properties/outcome/scorecard.ts";
 import type { Comparison } from "../../properties/results/comparison-result.ts";
-import { createScorecard, type ScorecardRow } from "../comparison/scorecard.ts";
+import { createScorecard } from "../comparison/scorecard.ts";
 import { type Markup, markup } from "../escape.ts";
 import { drawParagraph, pictureTop, pictureWidth, renderPictureFile } from "./picture-file.ts";
 
@@ -44,7 +45,7 @@ export function renderScorecardFile(comparison: Comparison): string {
 }
 
 function drawRow(
-  { database, settings, cells }: ScorecardRow,
+  { name: database, detail: settings = "", cells }: ScorecardRow,
   y: number,
   width: number,
 ): { readonly body: Markup; readonly bottom: number } {

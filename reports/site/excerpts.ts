@@ -7,9 +7,9 @@ import { selectLeadCases } from "../../properties/results/lead.ts";
 import { renderAnimation } from "../animation/animation-section.ts";
 import { createCaseView } from "../case-view.ts";
 import { createScorecard } from "../comparison/scorecard.ts";
-import { renderScorecard } from "../comparison/scorecard-table.ts";
 import { type Markup, markup, trusted } from "../escape.ts";
 import { renderLeadSection } from "../lead/lead-section.ts";
+import { renderScorecard } from "../panels/scorecard-table.ts";
 import { type ComparisonExcerpt, type RunExcerpt, toFileName } from "./site-model.ts";
 import { tourStops } from "./tour-stops.ts";
 
@@ -37,7 +37,7 @@ export const createComparisonExcerpt = (
   question: comparison.question,
   headline: createScorecard(comparison).headline,
   replay,
-  scorecard: renderScorecard(comparison),
+  scorecard: renderScorecard(createScorecard(comparison)),
 });
 
 function renderPicture(recording: RunRecording, name: string): Markup | undefined {

@@ -1,5 +1,6 @@
 /** Scenario topics, in the order that `quorate list` shows them. */
 export const topics = {
+  core: "The five core topics",
   failover: "Failover and leader election",
   zones: "Availability Zone outages and network partitions",
   consistency: "Stale reads and consistency",
@@ -15,3 +16,12 @@ export const topics = {
 } as const;
 
 export type Topic = keyof typeof topics;
+
+/** The scenarios of the topic `core`, in the order of the guide. */
+export const coreScenarios = [
+  "leader-election",
+  "quorum-writes",
+  "cp-vs-ap",
+  "gsi-lag",
+  "hot-partition-throttling",
+] as const;

@@ -53,7 +53,7 @@ const withCompareOptions = (command: Command): Command =>
         "run every seed from a to b, and report distributions and paired differences",
       ).conflicts("seed"),
     )
-    .option("--verbose", "with --seeds, print every metric and the setup of each system")
+    .option("--verbose", "print every metric and the setup of each system")
     .addOption(
       new Option(
         "--pacelc",
@@ -79,7 +79,8 @@ const examples = formatExamples(
     command: "npx quorate compare network-partition --systems dynamodb,dynamo --seed 7",
     output: [
       "…",
-      "linearizable … guaranteed … violated",
+      "▲ dynamodb (CP) … linearizable …",
+      "▲ dynamo (AP) … not linearizable …",
       "…",
       "report: store/compare-network-partition/…",
       "…",

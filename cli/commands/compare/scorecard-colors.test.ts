@@ -9,19 +9,19 @@ import { loadContenders } from "../../../scenarios/comparison/contenders.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 
-/** The tones of consistency and of lost writes. Each database's levels go from weak to strong. */
+/** Only a guarantee of consistency or durability is blue. Each database's levels go from weak to strong. */
 const expectedTones = {
-  "dynamodb:eventual": "unknown good",
+  "dynamodb:eventual": "other good",
   "dynamodb:strong": "good good",
-  "cassandra:ONE": "unknown unknown",
-  "cassandra:QUORUM": "unknown unknown",
-  "mongodb:w:1+local": "unknown unknown",
-  "mongodb:majority+local": "unknown good",
-  "postgres:local": "unknown unknown",
+  "cassandra:ONE": "other other",
+  "cassandra:QUORUM": "other other",
+  "mongodb:w:1+local": "other other",
+  "mongodb:majority+local": "other good",
+  "postgres:local": "other other",
 };
 
 for (const { compared: _, ...source } of [networkPartition, leaderCrash]) {
-  test(`the colors of ${source.name} do not depend on the seed or the clock error`, async (t) => {
+  test(`the blue cells of ${source.name} do not depend on the seed or the clock error`, async (t) => {
     const scenario = applyScenarioOptions(source, { load: { rate: "15/s" } });
     const contenders = await loadContenders(scenario, Object.keys(expectedTones));
     const exactClocks = contenders.map((each) =>
@@ -29,7 +29,7 @@ for (const { compared: _, ...source } of [networkPartition, leaderCrash]) {
     );
     const [first, ...others] = [contenders, contenders, exactClocks].map((columns, index) =>
       createScorecard(compare(scenario, columns, { seed: index + 1 })).rows.map(({ cells }) =>
-        cells.map((cell) => cell?.tone),
+        cells.map((cell) => (cell?.tone === "good" ? "good" : "other")),
       ),
     );
     t.deepEqual(

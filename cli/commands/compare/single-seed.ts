@@ -1,6 +1,7 @@
 import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
 import { getCheckName } from "../../../properties/checks/check-aliases.ts";
-import { countOf, lengthText } from "../../../properties/outcome/number-text.ts";
+import { capitalize } from "../../../properties/outcome/findings.ts";
+import { countOf } from "../../../properties/outcome/number-text.ts";
 import type { ComparedSystem, Comparison } from "../../../properties/results/comparison-result.ts";
 import { checkResultLegend } from "../../../reports/comparison/check-names.ts";
 import {
@@ -12,14 +13,24 @@ import {
 } from "../../../reports/comparison/column-text.ts";
 import { describeComparedOperation } from "../../../reports/comparison/operation-text.ts";
 import { renderComparison } from "../../../reports/comparison/page.ts";
+import { createScorecard } from "../../../reports/comparison/scorecard.ts";
 import { planComparison } from "../../../scenarios/comparison/compare.ts";
 import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
+import { describeUnusedFault } from "../../../scenarios/engine/runner/evaluate/fault-effects.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { chooseFolder, displayPath, linkLatest, writeFolder } from "../../run-store/store.ts";
 import { collectInputs, listInputPaths } from "../../run-store/stored-inputs.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { createPaint, type Field, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
+import { renderScorecardText } from "../../terminal/scorecard-text.ts";
+import {
+  createPaint,
+  type Field,
+  getOutputWidth,
+  type Paint,
+  renderFields,
+  renderParagraph,
+} from "../../terminal/terminal.ts";
 import { readVersionFields } from "../../version.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import { comparisonToJson } from "./comparison-json.ts";
@@ -47,7 +58,7 @@ export async function compareOnce(io: Io, request: CompareRequest): Promise<Exit
   io.out.write(
     flags.json
       ? `${printableJson(json, 2)}\n`
-      : renderText(io, request, comparison, reportPath, replay),
+      : `${renderText(io, request, comparison)}${reportPath === undefined ? "" : `report: ${printable(reportPath)}\n`}replay: ${printable(replay)}\n`,
   );
   return exitCode[decideComparison(comparison.systems)];
 }
@@ -90,19 +101,46 @@ export function storeComparison(
   updateStoreIndex(io);
 }
 
-function renderText(
-  io: Io,
-  { flags, seedFrom }: CompareRequest,
-  comparison: Comparison,
-  reportPath: string | undefined,
-  replay: string,
-): string {
-  const { scenario, question, seed, requests, faults, deadline, systems, notes = [] } = comparison;
-  const width = getOutputWidth(io.out);
+function renderText(io: Io, { flags, seedFrom }: CompareRequest, comparison: Comparison): string {
+  const { scenario, question, seed, systems, notes = [] } = comparison;
+  const [width, paint] = [getOutputWidth(io.out), createPaint(io.out, io, flags.color)];
+  const render = (texts: readonly string[]) =>
+    texts.map((text) => renderParagraph(text, width)).join("");
+  const scorecard = createScorecard(comparison);
+  const departures = [
+    ...notes.map((note) => `${capitalize(note)}.`),
+    describeInapplicableFaults(systems) ?? [],
+  ];
+  const findings = systems.flatMap((system) =>
+    [
+      ...(system.faultEffects ?? []).flatMap((each) =>
+        each.reason ? describeUnusedFault(each) : [],
+      ),
+      ...system.broken.map((check) => `violates one of its own guarantees: ${getCheckName(check)}`),
+      ...describeExpectations(system.expectations),
+    ].map((text) => `${system.name}: ${text}`),
+  );
+  const title = `${scenario}, seed ${seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`;
+  return [
+    renderParagraph(title, width, paint.bold) + render([question]),
+    flags.verbose && renderDetails(comparison, paint, width),
+    renderScorecardText(scorecard, paint, width),
+    render([
+      [
+        ...scorecard.notes,
+        ...departures.flat(),
+        ...(flags.verbose ? [] : ["Details: --verbose"]),
+      ].join(" "),
+    ]),
+    render(findings) + renderParagraph(scorecard.headline, width, paint.bold),
+  ]
+    .filter(Boolean)
+    .join("\n");
+}
+
+function renderDetails(comparison: Comparison, paint: Paint, width: number): string {
+  const { requests, faults, deadline, systems } = comparison;
   const headerFields: Field[] = [
-    ["scenario", scenario],
-    ["question", question],
-    ["seed", seedFrom === "given" ? `${seed}` : `${seed} (${seedFrom})`],
     [
       "requests",
       requests.differBySystem
@@ -116,18 +154,10 @@ function renderText(
       ],
     ),
   ];
-  const inapplicableFaultsNote = describeInapplicableFaults(systems);
-  if (inapplicableFaultsNote !== undefined) headerFields.push(["", inapplicableFaultsNote]);
-  headerFields.push(...notes.map((note) => ["note", note] as const), [
-    "served",
-    `means successful within ${lengthText(deadline * 1_000)}, including retries`,
-  ]);
-  const paint = createPaint(io.out, io, flags.color);
   const listNotes = (system: ComparedSystem) => [
     ...describeSetup(system),
     ...describeEvents(system, comparison),
     ...listViolations(system),
-    ...describeExpectations(system.expectations),
   ];
   return [
     renderFields(headerFields, width),
@@ -135,8 +165,6 @@ function renderText(
     renderComparisonTable(systems, deadline * 1_000, paint, width),
     `\n${renderFields([["results", checkResultLegend]], width)}`,
     `\n${renderColumnNotes(systems, listNotes, paint, width)}`,
-    reportPath === undefined ? "" : `\nreport: ${reportPath}\n`,
-    `replay: ${printable(replay)}\n`,
   ].join("");
 }
 
@@ -148,6 +176,5 @@ function listViolations(system: ComparedSystem): readonly string[] {
       : [`not linearizable${bounds === undefined ? "" : `, because ${bounds}`}:`]),
     ...operations.map((each) => `- ${describeComparedOperation(each)}`),
     ...listViolatedChecks(system),
-    ...system.broken.map((check) => `violates one of its own guarantees: ${getCheckName(check)}`),
   ];
 }

@@ -32,16 +32,18 @@ export async function runCampaign(
   io: Io,
   request: RunRequest,
   seeds: SeedRange,
+  requested = [request.scenario],
 ): Promise<ExitCode> {
   const { flags, input } = request;
-  const { scenario, seed: _, mode, ...options } = request.parameters;
+  const { scenario: _name, seed: _, mode, ...options } = request.parameters;
   const usesThreads = canCopyWorkload(request);
   if (!usesThreads) warnAboutUnusedJobs(io, request);
   if (flags.quiet && !flags.json) io.out.write(renderLogSummary(input, getOutputWidth(io.out)));
   const sharedOptions = { ...options, ...(mode === "check" && { mode }) };
+  const scenarios = requested.map(({ name }) => name).sort((one, other) => (one < other ? -1 : 1));
   const sweep: SweepRequest = {
-    plan: await addVariants(io, { scenarios: [scenario], seeds, manner: sharedOptions }, flags),
-    requested: [request.scenario],
+    plan: await addVariants(io, { scenarios, seeds, manner: sharedOptions }, flags),
+    requested,
     jobs: usesThreads ? parseJobs(flags.jobs ?? "1") : 1,
     redis: undefined,
     budget: undefined,
@@ -53,6 +55,7 @@ export async function runCampaign(
       shrink: flags.shrink !== false && flags.report && !input && !flags.check,
     },
   };
+  if (requested.length > 1) return exitCode[(await runSweep(io, { ...sweep, inputs: {} })).verdict];
   const formatter = createCampaignFormatter(io, { ...request, seeds });
   // On the main thread, a signal waits for the current run.
   const { receivesSignals: __, ...mainThreadIo } = io;

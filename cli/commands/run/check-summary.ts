@@ -18,7 +18,7 @@ const skipWordings: Readonly<Record<SkipCause, string>> = {
 };
 
 /** For example, "17 checks passed, none skipped. Details: --verbose". */
-export function summarizeChecks({ cases }: RunResult): string {
+export function summarizeChecks({ cases }: Pick<RunResult, "cases">): string {
   const checks = cases.flatMap(({ properties }) => properties);
   const count = (expected: string, verdict: string): number =>
     checks.filter((each) => each.expected === expected && each.verdict === verdict).length;
@@ -30,7 +30,8 @@ export function summarizeChecks({ cases }: RunResult): string {
   const undecided = checks.length - held - predicted - failed;
   const results = [
     `${countOf(held, "check")} passed`,
-    predicted > 0 && `${countText(predicted)} failed as predicted`,
+    predicted > 0 &&
+      `${countText(predicted)} failed as predicted${predicted === 1 ? ` ("${getCheckLabel(checks.find((each) => each.verdict === "broken" && each.expected === "broken")!)}")` : ""}`,
     failed > 0 && `${countText(failed)} failed unexpectedly`,
     undecided > 0 && `${countText(undecided)} ${undecided === 1 ? "is" : "are"} inconclusive`,
   ].filter((text) => text !== false);

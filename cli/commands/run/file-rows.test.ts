@@ -5,10 +5,10 @@ import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
 
-async function run(t: ExecutionContext, text: string) {
+async function run(t: ExecutionContext, text: string, ...flags: string[]) {
   const { type, directory } = createTestCli(t);
   writeFileSync(join(directory, "a.yaml"), text);
-  const { out, err, code } = await type("run", "a.yaml", "--seed", "1", "--no-report");
+  const { out, err, code } = await type("run", "a.yaml", "--seed", "1", "--no-report", ...flags);
   return { text: (out + err).replaceAll(/\s+/g, " "), code };
 }
 
@@ -115,7 +115,8 @@ expect: {metrics: {lostIncrements: {min: 5}}}`,
 });
 
 test("the header says what dynamodb is, and what the other databases lack", async (t) => {
-  const plain = await run(t, "systems: dynamodb\nduration: 1s");
+  t.notRegex((await run(t, "systems: dynamodb\nduration: 1s")).text, /on-demand/);
+  const plain = await run(t, "systems: dynamodb\nduration: 1s", "--verbose");
   t.regex(
     plain.text,
     /dynamodb an on-demand table with 1 partition, as many as the workload needs/,

@@ -46,6 +46,7 @@ import {
 import { describeSkippedLines, renderLogSummary } from "../../terminal/workload-lines.ts";
 import { limitGrowthOfLargeHeap } from "../../v8-flags.ts";
 import { renderAnswerLine } from "../plan/plan-summary.ts";
+import { addBaseline } from "./baseline.ts";
 import { renderCaseDetails } from "./case-details.ts";
 import { renderRunHeader, renderShortHeader } from "./header.ts";
 import { renderOutcomeLine, verdictLine } from "./outcome-lines.ts";
@@ -65,7 +66,7 @@ const largeFolderBytes = 50 * 2 ** 20;
 const isBilled = ({ flags }: RunRequest): boolean =>
   flags.bill === true || flags.prices !== undefined;
 
-export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
+export async function runOnce(io: Io, request: RunRequest) {
   const { scenario, flags } = request;
   const checksTargets = hasTargets(request.targets);
   // Targets need a plan, so a workload that has none is rejected before the run.
@@ -84,7 +85,7 @@ export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
   if (warning !== undefined) io.err.write(warning);
 
   const started = io.now().getTime();
-  const { output, replay, isDeterministic } = await runWithProgress(io, request);
+  const { output, isDeterministic } = await runWithProgress(io, request);
   const milliseconds = io.now().getTime() - started;
   // A demonstration may name the metrics of cases and checks that a flag has removed.
   if (!request.scenario.isDemonstration) {
@@ -92,7 +93,8 @@ export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
       io.err.write(`quorate: warning: ${printable(text)}\n`);
   }
   const bills = isBilled(request) ? billRun(request, output.recording.cases) : undefined;
-  const result = { ...output.recording.result, ...(bills && { bill: bills }) };
+  const billed = { ...output.recording.result, ...(bills && { bill: bills }) };
+  const result = flags.baseline ? await addBaseline(io, request, billed) : billed;
   const advised = flags.advise && (await adviseAfterRun(request, paint, width));
   const withNames = (text: string) => applyDisplayNames(text, output.recording.cases);
   // The command does not show a bug that a file turns on.
@@ -105,7 +107,7 @@ export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
   if (bills !== undefined && !flags.json) io.out.write(renderBills(bills, paint, width));
   if (advised && !flags.json) io.out.write(advised.text);
   if (folder !== undefined) {
-    const minimalRun = shrinkForReport(io, request, result);
+    const minimalRun = shrinkForReport(io, request, billed);
     const recording = { ...output.recording, result, ...(minimalRun && { leastRun: minimalRun }) };
     const bytes = storeRun(io, folder, request, { ...output, recording });
     if (bytes > largeFolderBytes && !flags.reportOnly) {
@@ -113,12 +115,23 @@ export async function runOnce(io: Io, request: RunRequest): Promise<ExitCode> {
       (printsDetails ? io.out : io.err).write(note);
     }
   }
-  const summary = { result, replay, folder, milliseconds, isDeterministic };
+  const summary = { result, folder, milliseconds, isDeterministic };
+  const json = toRunJson(
+    io,
+    request,
+    { ...result, ...(advised && { advice: advised.advice }) },
+    folder,
+  );
   io.out.write(
     flags.json
-      ? formatJson(io, request, { ...result, ...(advised && { advice: advised.advice }) }, folder)
+      ? `${printableJson(json, 2)}\n`
       : withNames(renderSummary(io, request, summary, paint)),
   );
+  const length = Math.max(...output.recording.cases.map(({ loadEnds }) => loadEnds));
+  return { result, json, length, code: chooseExitCode(result, checksTargets) };
+}
+
+function chooseExitCode(result: RunResult, checksTargets: boolean): ExitCode {
   if (result.capacity?.missesTargets) return exitCode.broken;
   const isUnchecked = checksTargets && (result.capacity?.isUnknown ?? !result.capacity);
   return exitCode[isUnchecked && result.verdict === "holds" ? "unknown" : result.verdict];
@@ -178,13 +191,13 @@ async function runWithProgress(io: Io, request: RunRequest): Promise<SeedRunResu
   }
 }
 
-function formatJson(
+function toRunJson(
   io: Io,
   { input }: RunRequest,
   result: RunResult,
   folder: string | undefined,
-): string {
-  const document = {
+): object {
+  return {
     ...result,
     outcome: describeOutcome(result),
     store: folder === undefined ? null : displayPath(io, folder),
@@ -192,12 +205,10 @@ function formatJson(
       ? {}
       : { workload: getLogParseStats(input) ?? { preset: input.source.from } }),
   };
-  return `${printableJson(document, 2)}\n`;
 }
 
 interface RunSummary {
   readonly result: RunResult;
-  readonly replay: string;
   readonly folder: string | undefined;
   readonly milliseconds: number;
   readonly isDeterministic: boolean;
@@ -207,7 +218,7 @@ interface RunSummary {
 function renderSummary(
   io: Io,
   request: RunRequest,
-  { result, replay, folder, milliseconds, isDeterministic }: RunSummary,
+  { result, folder, milliseconds, isDeterministic }: RunSummary,
   paint: Paint,
 ): string {
   const { flags, input } = request;
@@ -216,14 +227,16 @@ function renderSummary(
       ? ""
       : renderAnswerLine(result.capacity, paint, [], nameCapacityAnswer(result));
   const outcome = renderOutcomeLine(result, paint);
-  const verdict = answer + verdictLine(result, paint);
+  // Unless it answers the scenario's question, the capacity answer is a detail of the outcome.
+  const isDetail = !flags.quiet && result.capacity?.caseName !== undefined;
+  const verdict = (isDetail ? "" : answer) + verdictLine(result, paint);
   const metrics = [
     ...formatRequestedMetrics(result, flags.metrics),
     ...describeUnscannedBytes(request),
   ];
   if (flags.quiet) {
     const metricLines = metrics.length === 0 ? "" : renderFields(metrics, getOutputWidth(io.out));
-    const replayLine = result.verdict === "holds" ? "" : `replay: ${printable(replay)}\n`;
+    const replayLine = result.verdict === "holds" ? "" : `replay: ${printable(result.replay)}\n`;
     // A user's answer without outcome clauses would otherwise not be printed at all.
     const { answer: ownAnswer, isDemonstration } = request.scenario;
     const text = ownAnswer && !isDemonstration && !result.subject && result.explanation;
@@ -254,7 +267,7 @@ function renderSummary(
   // A wrapped or shortened path could not be opened.
   const report =
     folder === undefined ? "" : `report  ${printable(displayPath(io, `${folder}/report.html`))}\n`;
-  return `${fields}${report}${outcome}${verdict}replay: ${printable(replay)}\n`;
+  return `${isDetail ? `${answer}\n` : ""}${fields}${report}${outcome}${verdict}replay: ${printable(result.replay)}\n`;
 }
 
 /**

@@ -2,32 +2,33 @@ import { type Command, Option } from "commander";
 import { findScenario, loadAllScenarios } from "../../catalog/catalog.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import type { ExitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
+import { type Io, withoutOutput } from "../../io.ts";
 import { maxCostOption, maxThrottledOption } from "../../options/capacity-targets.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
-import { seedHelp } from "../../options/seed.ts";
+import { type SeedRange, seedHelp } from "../../options/seed.ts";
 import { collect, parseChanges } from "../../options/settings.ts";
 import { systemOption, withSystemSuffix } from "../../options/system-flag.ts";
 import { isStudy, withVaryFlags } from "../../options/vary.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import { UsageError } from "../../usage-error.ts";
 import { runCampaign } from "./campaign.ts";
+import { runOverview } from "./overview.ts";
 import { runClaims } from "./run-claims.ts";
 import { runOnce } from "./run-once.ts";
-import { type RunFlags, readRequest } from "./run-request.ts";
+import { type RunFlags, type RunRequest, readRequest } from "./run-request.ts";
 
 /** `quorate run`: runs a scenario with one seed or a range of seeds, and checks the results. */
 export const runCommand: CommandFactory = (io, done) =>
   withRunOptions(createCommand(io, "run", "run a scenario, check it and write a report"))
-    .argument("[scenario]", "a scenario name from `quorate list`, or a scenario file")
-    .usage("[options] <scenario>")
+    .argument("[scenarios...]", "names from `quorate list`, or scenario files")
+    .usage("[options] <scenario>...")
     .addHelpText("after", examples)
-    .action(async (name: string | undefined, parsed: ParsedFlags, command: Command) => {
+    .action(async (names: readonly string[], parsed: ParsedFlags, command: Command) => {
       const flags = resolveAliases(parsed);
       done(
         flags.claims === undefined
-          ? await runNamed(io, name, flags, command)
-          : await runSelectedClaims(io, name, flags),
+          ? await runNamed(io, [...new Set(names)], flags, command)
+          : await runSelectedClaims(io, names[0], flags),
       );
     });
 
@@ -204,27 +205,50 @@ const resolveAliases = ({ bug, figures, ...flags }: ParsedFlags): RunFlags => ({
 
 async function runNamed(
   io: Io,
-  name: string | undefined,
+  names: readonly string[],
   flags: RunFlags,
   command: Command,
 ): Promise<ExitCode> {
-  if (name === undefined) throw new UsageError(`run requires a scenario or --claims: ${usage}`);
   const options = { changes: parseChanges(flags.set), usesVary: true };
-  const scenario = await findScenario(io, withSystemSuffix(name, flags), options);
-  const request = readRequest(io, scenario, flags);
-  if (request.seeds !== undefined) return runCampaign(io, request, request.seeds);
-  if (!isStudy(scenario, flags)) return runOnce(io, request);
-  const unsupported = command.options.find(
-    (option) => singleRunFlags.test(option.name()) && option.attributeName() in flags,
-  );
-  if (unsupported !== undefined)
-    throw new UsageError(
-      `${unsupported.long} applies to a single run, not to varied values or a baseline`,
+  const requests: RunRequest[] = [];
+  let drawn: number | undefined;
+  const withOneSeed = { ...io, drawSeed: () => (drawn ??= io.drawSeed()) };
+  for (const name of names)
+    requests.push(
+      readRequest(
+        withOneSeed,
+        await findScenario(io, withSystemSuffix(name, flags), options),
+        flags,
+      ),
     );
-  const { seed } = request.parameters;
-  if (flags.seed !== undefined) return runCampaign(io, request, { first: seed, last: seed });
+  const [request, ...others] = requests;
+  if (request === undefined) throw new UsageError(`run requires a scenario or --claims: ${usage}`);
+  const scenarios = requests.map(({ scenario }) => scenario);
+  const { baseline, ...otherFlags } = flags;
+  const isVaried = scenarios.some((each) => isStudy(each, otherFlags));
+  const runEach = async () =>
+    others.length > 0 ? runOverview(io, requests) : (await runOnce(io, request)).code;
+  if (!(request.seeds || isVaried || baseline)) return runEach();
+  const rejectFlags = (pattern: RegExp, reason: string): void => {
+    const flag = command.options.find(
+      (it) => pattern.test(it.name()) && it.attributeName() in flags,
+    );
+    if (flag !== undefined) throw new UsageError(`${flag.long} applies to ${reason}`);
+  };
+  rejectFlags(singleRunFlags, "a single run, not to varied values or a baseline");
+  if (others.length > 0) rejectFlags(/^(workload|check)$/, "a study of only one scenario");
+  const seeds = chooseSeeds(request);
+  if (request.seeds || isVaried || flags.seed === undefined || flags.json)
+    return runCampaign(io, request, seeds, scenarios);
+  // A baseline on one seed gets an ordinary report. Programs still find the files of its study.
+  const code = await runCampaign(withoutOutput(io), request, seeds, scenarios);
+  return (await runEach()) || code;
+}
+
+function chooseSeeds({ scenario, seeds, flags, parameters: { seed } }: RunRequest): SeedRange {
+  if (flags.seed !== undefined) return { first: seed, last: seed };
   const { first, count } = scenario.file?.hasSeeds ? scenario.seeds : { first: 1, count: 20 };
-  return runCampaign(io, request, { first, last: first + count - 1 });
+  return seeds ?? { first, last: first + count - 1 };
 }
 
 const singleRunFlags =

@@ -3,12 +3,14 @@
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
 import { countOf, lengthText } from "../../../properties/outcome/number-text.ts";
+import { createRunScorecard } from "../../../properties/outcome/run-scorecard.ts";
 import type { CaseResult, FaultBand, RunResult } from "../../../properties/result.ts";
 import { getCaseLabel } from "../../../properties/results/lead.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
+import { renderScorecardText } from "../../terminal/scorecard-text.ts";
 import { indented, type Paint, renderFields, renderParagraph } from "../../terminal/terminal.ts";
+import { listCaseNotes } from "./case-notes.ts";
 import { listCaseRows } from "./case-rows.ts";
-import { listCaseNotes, renderCasesTable } from "./cases-table.ts";
 import { renderFailedChecks, summarizeChecks } from "./check-summary.ts";
 
 export interface ShortLayout {
@@ -36,19 +38,23 @@ export function renderShortResult(result: RunResult, layout: ShortLayout): strin
   const failedChecks = renderFailedChecks(result, paint, width);
   const explanation = result.explanation ? renderParagraph(result.explanation, width) : "";
   const joinBlocks = (table: string, notes: string): string =>
-    [opening, indented(table), indented(notes), explanation, failedChecks, checks]
+    [opening, table, indented(notes), explanation, failedChecks, checks]
       .filter((block) => block !== "")
       .join("\n");
   const fits = (text: string): boolean => countLines(text) - countLines(failedChecks) <= height;
-  if (cases.length === 1) {
+  if (cases.length === 1 && !result.baseline) {
     const facts = getCaseFacts(cases[0]!);
     const render = (isBrief: boolean): string =>
-      joinBlocks(renderFields(listCaseRows(result, facts, showsPrice, isBrief), width - 2), "");
+      joinBlocks(
+        indented(renderFields(listCaseRows(result, facts, showsPrice, isBrief), width - 2)),
+        "",
+      );
     const full = render(false);
     return fits(full) ? full : render(true);
   }
-  const table = renderCasesTable(result, paint, width - 2);
-  const notes = listCaseNotes(result, layout.omitsTopology);
+  const scorecard = createRunScorecard(result);
+  const table = renderScorecardText(scorecard, paint, width);
+  const notes = [...listCaseNotes(result, layout.omitsTopology), ...scorecard.notes];
   for (let count = notes.length; ; count -= 1) {
     const hidden = notes.length - count;
     const texts = [

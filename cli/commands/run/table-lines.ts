@@ -1,6 +1,6 @@
 /** The header's lines about the table of a scenario file or of another database's scenario. */
 
-import { resolveScenario, type Scenario } from "../../../scenarios/engine/scenario.ts";
+import { type Case, resolveScenario, type Scenario } from "../../../scenarios/engine/scenario.ts";
 import { withKeyNames } from "../../../scenarios/inputs/scenario-file/key-names.ts";
 import { countTablePartitions } from "../../../scenarios/inputs/tables/dynamodb-table.ts";
 import { formatTableLines } from "../../../scenarios/inputs/tables/table-text.ts";
@@ -10,13 +10,20 @@ import { describeUserTable } from "../../options/workload/user-table.ts";
 import { type Field, labelFirst } from "../../terminal/terminal.ts";
 import type { RunRequest } from "./run-request.ts";
 
-export function listTableLines({ scenario, parameters }: RunRequest): readonly Field[] {
+export function listTableLines({ scenario, parameters, flags }: RunRequest): readonly Field[] {
   if (isAboutTable(scenario)) return labelFirst("table", describeUserTable(parameters));
   const resolved = resolveScenario(scenario, parameters);
+  const isDefault = ({ table, topology }: Case): boolean =>
+    !table ||
+    (table.isImplicit === true && !table.regions && !table.notes?.length && !lacksSpares(topology));
+  if (!flags.verbose && resolved.cases.every(isDefault)) return listMissingFeatures(resolved);
   return listScenarioTableLines(resolved, () =>
     listEffectiveSettings(resolved, parameters.changes),
   );
 }
+
+const lacksSpares = (topology: Case["topology"]) =>
+  topology?.zones.some(({ machines }) => machines === 1);
 
 /** @param listCases is called only if a case has a table, because assembling the cases is slow */
 export function listScenarioTableLines(
@@ -29,14 +36,15 @@ export function listScenarioTableLines(
   const { settings } = listCases()[index]!;
   const lines = formatTableLines(table, countTablePartitions(table, settings)).map(withKeyNames);
   const updateDelay = settings.find(({ name }) => name === "capacityUpdateDelay")?.value;
-  const lacksSpares = topology?.zones.some(({ machines }) => machines === 1);
   return [
     ...labelFirst(table.isImplicit ? "dynamodb" : "table", [
       ...lines,
       ...(table.updates
         ? [`A capacity change takes effect ${updateDelay} after its request (capacityUpdateDelay).`]
         : []),
-      ...(lacksSpares ? ["A zone with one node has no spare node for a failed replica."] : []),
+      ...(lacksSpares(topology)
+        ? ["A zone with one node has no spare node for a failed replica."]
+        : []),
     ]),
     ...listMissingFeatures(resolved),
   ];

@@ -95,7 +95,7 @@ function readAnswer(entry: Entry, cases: readonly Case[]) {
 }
 
 /** Placeholders that stand for several words, such as "writes unavailable for 1.5 s". */
-const phrases = ["outage", "loss", "failover"] as const;
+const phrases = ["outage", "loss", "failover", "cap"] as const;
 
 const placeholder = /\{([\w.-]+)( (?:as|of) [^{}]+)?\}/g;
 
@@ -153,7 +153,7 @@ function createFormatter(
 ): (result: CaseFigures) => string {
   const phrase = phrases.find((each) => each === name);
   if (checks.includes(name)) return (result) => result.finding(name, words ?? name);
-  if (words === undefined) return (result) => (phrase ? result[phrase]() : result.figure(name));
+  if (words === undefined) return (result) => (phrase ? result[phrase]!() : result.figure(name));
   if (phrase !== undefined) entry.fail(`{${name}} has its own words: remove "as ${words}"`);
   if (findBoundedMetric(name.split(".").at(-1)!)!.unit === "count")
     return (result) => result.counted(name, words);

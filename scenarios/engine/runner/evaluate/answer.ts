@@ -7,6 +7,7 @@ import { isSameCheck } from "../../../../properties/checks/check-aliases.ts";
 import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
 import { getMetrics } from "../../../../properties/metrics/metric-aliases.ts";
 import { findMetricRecord } from "../../../../properties/metrics/metric-labels.ts";
+import { describeCap } from "../../../../properties/outcome/case-cells.ts";
 import {
   describeLoss,
   describeOutages,
@@ -65,6 +66,8 @@ export interface CaseFigures {
   failover(): string;
   /** Examples: "892 writes lost", "no acknowledged writes lost". */
   loss(): string;
+  /** Examples: "gave up availability (CP)", "gave up consistency (AP)". */
+  cap?(): string;
   /** What a check found, such as "write skew", or `ifHeld` if it passed. */
   finding(check: string, ifHeld: string): string;
 }
@@ -143,6 +146,7 @@ function renderFromFigures(parts: readonly AnswerPart[], figures: Figures): read
       outage: () => `writes unavailable for ${figures.figure("longestOutage", name)}`,
       loss: () => `${figures.counted("lost", "acknowledged write", name)} lost`,
       failover: () => omit(""),
+      cap: () => omit(""),
       finding: () => omit(""),
     });
     const rendered = cases.length === 0 ? text(bindCase()) : text(...cases.map(bindCase));
@@ -228,6 +232,10 @@ function createCaseFigures(answeredCase: AnsweredCase) {
       if (writes.losses.length === 0) return describeSurvivors(writes);
       const damage = [...writes.losses.map(describeLoss), describeRepeats(writes) ?? []].flat();
       return requireValue(joinWithAnd(damage), "", "loss");
+    },
+    cap() {
+      const cap = describeCap(result);
+      return cap ? `${cap.detail} (${cap.text})` : "showed no trade-off";
     },
     finding(name, ifHeld) {
       const violation = listViolations(result).find(({ check }) => isSameCheck(check.name, name));

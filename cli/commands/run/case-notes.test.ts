@@ -1,9 +1,11 @@
 import test from "ava";
+import { createRunScorecard } from "../../../properties/outcome/run-scorecard.ts";
 import type { RunResult } from "../../../properties/result.ts";
 import { sampleDrift } from "../../../reports/sample/recording.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
+import { renderScorecardText } from "../../terminal/scorecard-text.ts";
 import { createPaint } from "../../terminal/terminal.ts";
-import { listCaseNotes, renderCasesTable } from "./cases-table.ts";
+import { listCaseNotes } from "./case-notes.ts";
 
 const io = memoryIo({ directory: "/" });
 const paint = createPaint(io.out, io);
@@ -28,13 +30,12 @@ function createResult(names: readonly string[], figures: readonly string[]): Run
   return { ...result, figures, cases };
 }
 
+const render = (result: RunResult, width: number) =>
+  renderScorecardText(createRunScorecard(result), paint, width);
+
 test("each case has a row with the scenario's key metrics", (t) => {
-  const text = renderCasesTable(
-    createResult(["hot", "colder"], ["refusalsEach", "unheardOf"]),
-    paint,
-    100,
-  );
-  t.is(text, "case    refusals each\nhot     3\ncolder  6\n");
+  const text = render(createResult(["hot", "colder"], ["refusalsEach", "unheardOf"]), 100);
+  t.regex(text, /^ {2}case .* lost writes +refusals each\n✖ hot .* 2 +3\n {2}colder .* 6\n$/);
 });
 
 test("a loss is noted below the table, whatever its columns are", (t) => {
@@ -44,6 +45,10 @@ test("a loss is noted below the table, whatever its columns are", (t) => {
 });
 
 test("no line exceeds the terminal width", (t) => {
-  const text = renderCasesTable(createResult(["hot", "c".repeat(50)], ["refusalsEach"]), paint, 60);
+  const text = render(createResult(["hot", "c".repeat(50)], ["refusalsEach"]), 60);
   t.true(text.split("\n").every(({ length }) => length <= 60));
+});
+
+test("a problem in a column that does not fit is stated below the table", (t) => {
+  t.regex(render(createResult(["hot", "c".repeat(54)], []), 60), /Lost writes: 2 \(hot\)/);
 });

@@ -1,0 +1,104 @@
+/** The notes below the scorecard of a run, which give causes and what its columns do not show. */
+
+import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { getMetrics } from "../../../properties/metrics/metric-aliases.ts";
+import { examineCase } from "../../../properties/outcome/case-outcome.ts";
+import {
+  countFailures,
+  describeOutages,
+  describePhases,
+  describeReadOutage,
+  describeUnsent,
+} from "../../../properties/outcome/fact-text.ts";
+import { formatProblem } from "../../../properties/outcome/findings.ts";
+import {
+  describeAssumedSettings,
+  findAssumedDelay,
+  lagSubjects,
+} from "../../../properties/outcome/lag-text.ts";
+import { countOf } from "../../../properties/outcome/number-text.ts";
+import {
+  findEarlyStop,
+  type OutcomeTone,
+  toneSymbols,
+} from "../../../properties/outcome/outcome.ts";
+import { describeThrottlingCauses } from "../../../properties/outcome/throttling-text.ts";
+import { listTopologyRows } from "../../../properties/outcome/topology-text.ts";
+import type { RunResult } from "../../../properties/result.ts";
+import { getCaseLabel, selectLeadCases } from "../../../properties/results/lead.ts";
+
+/** Notes are printed in this order. A problem is a loss, a wrong result or a stale read. */
+const noteRanks = {
+  severeProblem: 0,
+  explainedOutage: 1,
+  mildProblem: 2,
+  failures: 3,
+  limit: 4,
+  assumption: 5,
+  topology: 6,
+};
+
+/**
+ * Lists each case's losses, wrong results and stale reads with their causes, and the outages that
+ * the table does not show. Cases with the same finding share a line.
+ */
+export function listCaseNotes(result: RunResult, omitsTopology = false): readonly string[] {
+  const { cases, lead } = result;
+  const leadCase = cases[selectLeadCases(result)[0] ?? 0];
+  const notes = new Map<string, { tone: OutcomeTone; rank: number; labels: string[] }>();
+  for (const each of cases) {
+    const add = (text: string, tone: OutcomeTone, rank: number): void => {
+      if (!notes.has(text)) notes.set(text, { tone, rank, labels: [] });
+      notes.get(text)!.labels.push(getCaseLabel(result, each));
+    };
+    const { problems, outcome } = examineCase(each);
+    const facts = getCaseFacts(each);
+    // Without retries, the column of throttled attempts already gives the share of requests.
+    const isThrottlingShown =
+      lead?.metrics?.includes("throttledShare") &&
+      getMetrics(each).throttled?.value === countFailures(facts.requests, "throttled");
+    const limits = describeThrottlingCauses(
+      facts.throttling?.map(({ hotKey: _, ...rest }) => rest),
+    );
+    if (isThrottlingShown && limits) add(`throttled (${limits})`, "degraded", noteRanks.limit);
+    const shown = problems
+      .filter(({ failure }) => !isThrottlingShown || failure !== "throttled")
+      .filter(({ tone, cause, failure }) => tone === "bad" || (cause && failure !== "failed"))
+      .slice(0, 2);
+    if (shown.length > 0)
+      add(
+        shown.map(formatProblem).join(", "),
+        outcome.tone,
+        outcome.tone === "bad" ? noteRanks.severeProblem : noteRanks.mildProblem,
+      );
+    for (const [kind, subject] of lagSubjects) {
+      const settings = findAssumedDelay(facts, kind);
+      if (settings && shown.some(({ aspect }) => aspect === "staleness"))
+        add(
+          `${subject} lag is ${describeAssumedSettings(settings)}`,
+          "degraded",
+          noteRanks.assumption,
+        );
+    }
+    const unsent = facts.requests && describeUnsent(facts.requests);
+    if (unsent) add(unsent, "degraded", noteRanks.failures);
+    const outage = findEarlyStop(each) ? undefined : describeOutages(facts);
+    const phases = each === leadCase && facts.outage && describePhases(facts.outage);
+    if (outage && phases) add(`${outage} (${phases})`, "degraded", noteRanks.explainedOutage);
+    const readOutage =
+      lead?.metrics === undefined && !findEarlyStop(each) && describeReadOutage(facts);
+    if (readOutage) add(readOutage, "degraded", noteRanks.failures);
+    for (const [name, text] of omitsTopology ? [] : listTopologyRows(facts))
+      add(`${name}: ${text}`, "unknown", noteRanks.topology);
+  }
+  return [...notes]
+    .sort(([, one], [, other]) => one.rank - other.rank)
+    .map(([text, { tone, rank, labels }]) => {
+      const names =
+        rank === noteRanks.limit && labels.length > 2
+          ? countOf(labels.length, "case")
+          : labels.join("; ");
+      const subject = labels.length === cases.length && !result.baseline ? "all cases" : names;
+      return `${rank === noteRanks.topology ? "" : `${toneSymbols[tone]} `}${subject}: ${text}`;
+    });
+}

@@ -1,0 +1,111 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import { coreScenarios } from "../../../scenarios/catalog/topics.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+
+const healthy = "systems: dynamodb\nworkload: { rate: 20/s }\nduration: 1s\n";
+
+/** Runs commands on a screen of 80 columns. */
+function withFiles(t: ExecutionContext, files: Record<string, string> = {}) {
+  let out = "";
+  const { type, directory } = createTestCli(t).with({
+    scenarios: new URL("../../../scenarios/catalog/", import.meta.url),
+    out: { write: (text) => void (out += text), isClosed: false, isTerminal: false, columns: 80 },
+  });
+  mkdirSync(join(directory, "o"));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
+  return {
+    has: (name: string) => existsSync(join(directory, name)),
+    read: (name: string) => readFileSync(join(directory, name), "utf8"),
+    async run(line: string) {
+      out = "";
+      const { code, err } = await type(...line.split(" "));
+      const lines = out
+        .trimEnd()
+        .split("\n")
+        .reduce((sum, each) => sum + (Math.ceil(each.length / 80) || 1), 0);
+      return { code, err, out, lines, text: out.replaceAll(/\s+/g, " ") };
+    },
+  };
+}
+
+test("npm start shows the five topics on one screen, and each fits one alone", async (t) => {
+  const { run, read, has } = withFiles(t);
+  const { scripts } = JSON.parse(
+    readFileSync(new URL("../../../package.json", import.meta.url), "utf8"),
+  );
+  const command = `run ${coreScenarios.join(" ")} --seed 7`;
+  t.true(scripts.start.endsWith(command));
+  const { code, out, text, lines } = await run(`${command} --out o`);
+  t.is(code, 0);
+  t.true(lines <= 45, out);
+  t.regex(text, /DynamoDB gave up availability \(CP\), Dynamo gave up consistency \(AP\)/);
+  t.regex(out, /consistency .* throttled\n/);
+  const page = read("o/overview.html");
+  const links = [...page.matchAll(/href="([^"#]+)#case-\d"/g)].map(([, link]) => has(`o/${link}`));
+  t.deepEqual(links, Array(12).fill(true));
+  t.is(page.split('role="img"').length - 1, 12);
+  for (const name of coreScenarios)
+    t.true((await run(`run ${name} --seed 1 --no-report`)).lines <= 44, name);
+});
+
+test("the labels of cp-vs-ap change with the run", async (t) => {
+  const { text } = await withFiles(t).run("run cp-vs-ap --seed 1 --no-report --reads eventual");
+  t.regex(text, /DynamoDB \(neither\)/);
+});
+
+test("a comparison fits one screen, and names CP and AP", async (t) => {
+  const { out, lines } = await withFiles(t).run("compare network-partition --seed 1");
+  t.true(lines <= 45, out);
+  t.regex(out, /^▲ dynamodb \(CP\) .*\n(.*\n)+▲ dynamo \(AP\) (.*\n)+✖ relational:local/m);
+});
+
+test("several files have the results of their own runs, and the worst verdict", async (t) => {
+  const failing = `${healthy}question: <b>?\nexpect: { metrics: { writeLatencyP50: { max: 0.01ms } } }`;
+  const { run, read } = withFiles(t, { "a.yaml": healthy, "b.yaml": failing });
+  const { code, out } = await run("run a.yaml b.yaml --json --out o");
+  const { verdict, runs, replay } = JSON.parse(out);
+  t.deepEqual([code, verdict, replay], [1, "broken", "npx quorate run a.yaml b.yaml --seed 7"]);
+  t.is(
+    runs[0].fingerprint,
+    JSON.parse((await run("run a.yaml --json --no-report")).out).fingerprint,
+  );
+  t.regex(read("o/overview.html"), /Verdict: broken.*&lt;b&gt;\?/s);
+  t.is((await run(`replay ${runs[0].store}`)).code, 0);
+  t.is((await run("run a.yaml b.yaml --seeds 1..2 --no-report")).code, 1);
+});
+
+test("an invalid scenario or a foreign page stops the command before any run", async (t) => {
+  const { run, has, read } = withFiles(t, {
+    "a.yaml": healthy,
+    "b.yaml": healthy,
+    "o/overview.html": "mine",
+  });
+  t.is((await run("run a.yaml missing.yaml")).code, 254);
+  t.false(has("store"));
+  t.is((await run("run a.yaml b.yaml --out o")).code, 254);
+  t.is(read("o/overview.html"), "mine");
+});
+
+test("a baseline on one seed gives a report with the difference, and the files of a study", async (t) => {
+  const example = new URL("../../../docs/example/isolated-region.yaml", import.meta.url);
+  const { run, read, has } = withFiles(t, { "a.yaml": readFileSync(example, "utf8") });
+  const { code, text } = await run("run a.yaml --seed 7 --baseline --out o");
+  t.is(code, 0);
+  for (const each of [text, read("o/report.html")])
+    t.true(
+      each.includes("93 more updates overwritten (333 instead of 240)") &&
+        each.includes(", no faults"),
+    );
+  t.notRegex(text, /of 1 seed/);
+  t.true(has("o/runs.csv") && has("o/summary.json"));
+  t.is((await run("replay o/report.html")).code, 0);
+});
+
+test("a file's capacity answer precedes its conclusion", async (t) => {
+  const { out } = await withFiles(t, { "a.yaml": `${healthy}table: { wcu: 1 }` }).run(
+    "run a.yaml --no-report",
+  );
+  t.regex(out, /^capacity answer: No.*\n\noutcome: .*\nverdict: .*\nreplay: .*\n$/m);
+});

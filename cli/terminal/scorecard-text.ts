@@ -1,0 +1,107 @@
+import { lowerFirst } from "../../properties/outcome/findings.ts";
+import { toneColors, toneSymbols } from "../../properties/outcome/outcome.ts";
+import {
+  isProblem,
+  type Scorecard,
+  type ScorecardCell,
+  type ScorecardRow,
+} from "../../properties/outcome/scorecard.ts";
+import { type Cell, indented, type Paint, renderColumns, renderParagraph } from "./terminal.ts";
+
+/** Names and cells wrap only if they are longer than these. */
+const [nameWidth, cellWidth] = [28, 17];
+
+/**
+ * Renders the columns that fit. If some do not, those with one value for all rows become a line
+ * below the table, and so do the problems in any other omitted column.
+ */
+export function renderScorecardText(
+  { subject, columns, rows }: Scorecard,
+  paint: Paint,
+  width: number,
+): string {
+  const names = measureColumn(
+    subject,
+    rows.map(({ name }) => name),
+    nameWidth,
+  );
+  const all = columns.map((heading, index) => {
+    const texts = rows.map(({ cells }) => formatCell(cells[index]));
+    return { index, texts, ...measureColumn(heading, texts, cellWidth) };
+  });
+  // The symbols take two characters, and the last column needs no padding.
+  const getSpare = (chosen: typeof all) =>
+    chosen.reduce((rest, each) => rest - each.width, width - names.width);
+  const uniform =
+    getSpare(all) >= 0 || rows.length < 2
+      ? []
+      : all.filter(({ texts }) => new Set(texts).size === 1);
+  const shown: typeof all = [];
+  for (const column of all)
+    if (!uniform.includes(column) && getSpare([...shown, column]) >= 0) shown.push(column);
+  const sized = [names, ...shown];
+  for (const goal of ["cells", "twoLines", "oneLine"] as const)
+    for (const each of sized)
+      each.width += Math.max(0, Math.min(getSpare(shown), each[goal] - each.width));
+  const render = (cells: readonly Cell[]) =>
+    indented(
+      renderColumns(
+        [cells],
+        sized.map((each) => each.width),
+      ),
+    );
+  const lines = rows.map(({ name, group, absence, cells }) => {
+    const values = shown.map(({ index }) => paintCell(cells[index], paint));
+    const heading = group
+      ? `\n${renderParagraph(`${group.name}: ${group.answer}`, width, paint.bold)}`
+      : "";
+    if (absence) return heading + indented(renderParagraph(`${name}: ${absence}`, width - 2));
+    return heading + getSymbol(cells) + render([{ text: name }, ...values]).slice(1);
+  });
+  const omitted = all.filter((each) => !shown.includes(each) && !uniform.includes(each));
+  const notes = [
+    uniform.length > 0 &&
+      `In every row: ${uniform.map(({ heading, texts }) => `${heading} ${texts[0]}`).join("; ")}.`,
+    ...omitted.map(({ index, texts }) => {
+      const problems = rows.flatMap(({ name, cells }, row) =>
+        isProblem(cells[index]) ? `${texts[row]} (${name})` : [],
+      );
+      return problems.length > 0 && `${columns[index]}: ${problems.join("; ")}.`;
+    }),
+  ];
+  return [
+    render(sized.map(({ heading }) => ({ text: heading, paint: paint.dim }))),
+    ...lines,
+    ...notes.map((text) => (text ? indented(renderParagraph(text, width - 2)) : "")),
+  ].join("");
+}
+
+const formatCell = (cell: ScorecardCell | undefined): string =>
+  cell?.brief ?? lowerFirst(cell?.text ?? "–");
+
+const paintCell = (cell: ScorecardCell | undefined, paint: Paint): Cell => ({
+  text: formatCell(cell),
+  ...(isProblem(cell) && { paint: paint.verdict[toneColors[cell!.tone!]] }),
+});
+
+/** Marks a row with its worst problem, so that color is never the only indicator. */
+function getSymbol(cells: ScorecardRow["cells"]): string {
+  const worst = (["bad", "degraded"] as const).find((tone) =>
+    cells.some((cell) => cell?.tone === tone),
+  );
+  return worst ? toneSymbols[worst] : " ";
+}
+
+/** Returns a column's minimum width, and the widths at which its cells and its heading wrap less. */
+function measureColumn(heading: string, texts: readonly string[], maxWidth: number) {
+  const measure = (lines: readonly string[]) => Math.max(...lines.map(({ length }) => length)) + 2;
+  const words = measure([heading, ...texts].flatMap((text) => text.split(" ")));
+  const cells = measure(texts);
+  return {
+    heading: lowerFirst(heading),
+    width: Math.max(words, Math.min(cells, maxWidth + 2), Math.ceil(heading.length / 3) + 3),
+    cells,
+    twoLines: Math.ceil(heading.length / 2) + 5,
+    oneLine: heading.length + 2,
+  };
+}

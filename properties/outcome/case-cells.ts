@@ -1,0 +1,138 @@
+/** The standard columns of a scorecard, which describe any case of any scenario. */
+
+import { getCaseFacts } from "../facts/stored-facts.ts";
+import { areClose } from "../metrics/bounds.ts";
+import { classifyCap } from "./cap.ts";
+import { describeCaseOutcome } from "./case-outcome.ts";
+import { describeConsistency, guaranteeNames } from "./consistency.ts";
+import {
+  countFailures,
+  describeOutages,
+  describeReadOutage,
+  describeStaleness,
+  describeUnsent,
+  formatOutageLength,
+  getOutageBounds,
+} from "./fact-text.ts";
+import { capitalize, formatProblem, lowerFirst, type MeasuredCase } from "./findings.ts";
+import { isAssumed, listNotableLags } from "./lag-text.ts";
+import { countOf, countText, lengthText, shareText } from "./number-text.ts";
+import { isProblem, type ScorecardColumn } from "./scorecard.ts";
+import { describeThrottlingCauses } from "./throttling-text.ts";
+import { listViolations } from "./violations.ts";
+
+type Describe = ScorecardColumn<MeasuredCase>["describe"];
+
+const describeServed: Describe = (result) => {
+  const facts = getCaseFacts(result);
+  if (facts.requests === undefined) return undefined;
+  const { served, total } = facts.requests;
+  const problems = [describeReadOutage(facts), describeUnsent(facts.requests)].filter(Boolean);
+  return {
+    tone: served < total || problems.length > 0 ? "degraded" : "good",
+    text: shareText(served / total),
+    detail: [`of ${countText(total)}`, ...problems].join("; "),
+  };
+};
+
+/** Covers all clients, unlike the metric `longestOutage`, which leaves out a minority side. */
+const describeOutage: Describe = (result) => {
+  const facts = getCaseFacts(result);
+  const [longest] = [facts.outage, facts.localOutage, facts.minorityOutage]
+    .filter((each) => each !== undefined)
+    .sort((one, other) => other.until - other.from - (one.until - one.from));
+  if (longest === undefined) {
+    if (facts.writes.acknowledged === 0) return undefined;
+    return facts.endsInOutage
+      ? { tone: "unknown", text: "Unknown" }
+      : { tone: "good", text: "None" };
+  }
+  const [text, bounds] = [formatOutageLength(longest), getOutageBounds(longest)];
+  const detail = describeOutages(facts)!.replace("writes unavailable for ", "");
+  const brief = areClose(bounds) ? text : `≥\u00a0${lengthText(bounds.lower)}`;
+  return { tone: "degraded", text, brief, ...(detail !== text && { detail }) };
+};
+
+const describeReads: Describe = (result) => {
+  const { consistency } = describeCaseOutcome(result);
+  const { staleness } = getCaseFacts(result);
+  if (consistency?.tone === "good") {
+    const brief = formatProblem({ text: lowerFirst(consistency.text), cause: consistency.detail! });
+    return {
+      ...consistency,
+      brief: brief.replace(guaranteeNames["strong-reads"], "no stale reads"),
+    };
+  }
+  return staleness && consistency?.text === capitalize(describeStaleness(staleness))
+    ? { ...consistency, brief: `${shareText(staleness.share)} stale` }
+    : consistency;
+};
+
+const describeLoss: Describe = (result) => {
+  const { loss } = describeCaseOutcome(result);
+  if (loss?.tone === "good") return { ...loss, text: "None" };
+  const [only, ...others] = getCaseFacts(result).writes.losses;
+  const isCount = loss?.tone === "bad" && only && !only.isLowerBound && others.length === 0;
+  return isCount ? { ...loss, brief: countText(only.count) } : loss;
+};
+
+const describeLag: Describe = (result) => {
+  const facts = getCaseFacts(result);
+  const [lag] = (facts.lags ?? [])
+    .filter(({ count }) => count > 0)
+    .sort((one, other) => other.max - one.max);
+  if (lag === undefined) return undefined;
+  const subject = { index: `GSI ${lag.name}`, region: `to ${lag.name}`, stream: "stream" }[
+    lag.kind
+  ];
+  return {
+    ...(listNotableLags(facts).includes(lag) && { tone: "degraded" }),
+    text: `${lag.pending || lag.isLowerBound ? "≥\u00a0" : ""}${lengthText(lag.max)}`,
+    detail: isAssumed(lag, facts) ? `${subject}, with an assumed delay` : subject,
+  };
+};
+
+const describeThrottling: Describe = (result) => {
+  const { requests, throttling, failsCapacity } = getCaseFacts(result);
+  if (requests === undefined) return undefined;
+  const { total, throttledAttempts } = requests;
+  if (throttledAttempts > 0) {
+    const count = countFailures(requests, "throttled");
+    const text = count > 0 ? shareText(count / total) : countOf(throttledAttempts, "attempt");
+    return { tone: "degraded", text, detail: describeThrottlingCauses(throttling) };
+  }
+  if (failsCapacity === "later")
+    return { tone: "degraded", text: "Not yet", detail: "the table cannot sustain this load" };
+  // Only a system with capacity units can throttle.
+  return "writeUnits" in result.measures ? { tone: "good", text: "None" } : undefined;
+};
+
+export const describeCap: Describe = (result) => {
+  const facts = getCaseFacts(result);
+  const { entry, guarantee } = describeConsistency(result, facts, listViolations(result));
+  if (isProblem(entry) || facts.writes.losses.length > 0)
+    return classifyCap(result.measures, "broken");
+  return classifyCap(result.measures, guarantee === "linearizable" ? "holds" : "unknown");
+};
+
+/** A column whose key is the name of a metric replaces that metric's column. */
+export const standardColumns = {
+  requestsServed: {
+    heading: "Requests served",
+    describe: describeServed,
+    problem: "unserved requests",
+  },
+  longestOutage: {
+    heading: "Longest write outage",
+    describe: describeOutage,
+    problem: "a write outage",
+  },
+  consistency: {
+    heading: "Consistency",
+    describe: describeReads,
+    problem: "stale or wrong results",
+  },
+  lost: { heading: "Lost writes", describe: describeLoss, problem: "lost writes" },
+  lag: { heading: "Max lag", describe: describeLag, problem: "a long lag" },
+  throttling: { heading: "Throttled", describe: describeThrottling, problem: "throttling" },
+} as const;

@@ -1,0 +1,196 @@
+/** Builds the scorecard of the cases of one run, or of the runs of several scenarios. */
+
+import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
+import { getCaseFacts } from "../facts/stored-facts.ts";
+import { getBounds } from "../metrics/bounds.ts";
+import { getMetrics, toStandardMetric } from "../metrics/metric-aliases.ts";
+import {
+  findMetricRecord,
+  formatMetric,
+  getMetricLabel,
+  isHarmfulValue,
+  listKeyMetrics,
+} from "../metrics/metric-labels.ts";
+import type { CaseResult, RunResult } from "../result.ts";
+import { findLeadLabel, getCaseLabel, getCheckLabel } from "../results/lead.ts";
+import { capDefinition, withCapLabel } from "./cap.ts";
+import { describeCap, standardColumns } from "./case-cells.ts";
+import { describeVerdict, isControlRun } from "./expectations.ts";
+import { capitalize } from "./findings.ts";
+import {
+  describeCaseOutcome,
+  describeOutcome,
+  findEarlyStop,
+  formatHeadline,
+  nameCapacityAnswer,
+} from "./outcome.ts";
+import { isProblem, type Scorecard, type ScorecardColumn, type ScorecardRow } from "./scorecard.ts";
+
+type Column = ScorecardColumn<CaseResult>;
+
+/** Lists the cases in the order of their rows. */
+export const listScoredCases = ({ cases, baseline = [] }: RunResult) => [...cases, ...baseline];
+
+/** The metrics that the scenario chose answer its question, so they precede the standard columns. */
+export function createRunScorecard(run: RunResult): Scorecard {
+  const { lead, figures, capacity } = run;
+  const others = (lead?.metrics ? [] : (figures ?? listKeyMetrics(run))).filter((name) => {
+    const { topic, states } = findMetricRecord(name) ?? {};
+    const isStandard = states === "outage" || topic === "throttling" || name.endsWith("LagMax");
+    // The capacity answer states the cost in the table's own mode.
+    return !isStandard && !(capacity && topic === "on-demand-cost");
+  });
+  return createScorecard(
+    [run],
+    [
+      ...listMetricColumns(run, lead?.metrics ?? []),
+      ...Object.values(standardColumns),
+      ...listMetricColumns(run, others),
+    ],
+  );
+}
+
+export function createOverviewScorecard(
+  runs: readonly RunResult[],
+  metrics: readonly string[] = [],
+) {
+  const chosen = listMetricColumns({ cases: runs.flatMap(listScoredCases) }, metrics);
+  const scorecard = createScorecard(runs, [...chosen, ...Object.values(standardColumns)]);
+  const groups = runs.flatMap((run) =>
+    listScoredCases(run).map((_, index) => index === 0 && describeGroup(run)),
+  );
+  return {
+    ...scorecard,
+    rows: scorecard.rows.map((row, at) => ({ ...row, ...(groups[at] && { group: groups[at] }) })),
+  };
+}
+
+function describeGroup(run: RunResult) {
+  const { scenario: name, question, capacity, subject, baseline, explanation, cases } = run;
+  const outcome = describeOutcome(run);
+  // The rows show the details of an outcome, but not a file's own answer.
+  const sentences = [
+    `${formatHeadline(subject ? outcome : { label: outcome.label, ...(outcome.caseLabel && { caseLabel: outcome.caseLabel }) })}.`,
+    (baseline || !subject) && explanation,
+    capacity &&
+      (capacity.missesTargets || !capacity.isYes) &&
+      `${capitalize(nameCapacityAnswer(run))}: ${capacity.sentence}`,
+    ...new Set(cases.flatMap(({ warnings = [] }) => warnings.map((text) => `Warning: ${text}`))),
+  ];
+  return { name, question, answer: sentences.filter(Boolean).join(" ") };
+}
+
+/** The headline counts the cases with each problem. The sentence explains the verdict. */
+export function summarizeRuns(runs: readonly RunResult[]) {
+  const cases = runs.flatMap((run) => run.cases);
+  const finished = cases.filter((each) => !findEarlyStop(each));
+  const counts = Object.values(standardColumns).flatMap(({ describe, problem }) => {
+    const { length } = finished.map(describe).filter(isProblem);
+    return length > 0 ? `${length} had ${problem}` : [];
+  });
+  if (finished.length < cases.length)
+    counts.push(`${cases.length - finished.length} stopped early`);
+  const verdict = (["broken", "unknown"] as const).find((it) =>
+    runs.some((run) => run.verdict === it),
+  );
+  const tones = cases.map((each) => describeCaseOutcome(each).tone);
+  const failures = runs
+    .filter((run) => run.verdict !== "holds")
+    .map((run) => `${run.scenario}: ${run.sentence}`);
+  return {
+    tone:
+      verdict === "broken"
+        ? "bad"
+        : ((["bad", "degraded", "unknown"] as const).find((it) => tones.includes(it)) ?? "good"),
+    headline: `Of ${cases.length} cases, ${joinWithAnd(counts) || "none had an outage, a stale read or a lost write"}`,
+    verdict: verdict ?? "holds",
+    sentence: failures.join(" ") || `No check failed unexpectedly in ${runs.length} scenarios.`,
+  } as const;
+}
+
+function createScorecard(runs: readonly RunResult[], candidates: readonly Column[]): Scorecard {
+  const finished = runs.flatMap(listScoredCases).filter((each) => !findEarlyStop(each));
+  const columns = [...new Set(candidates)].filter((column) =>
+    finished.map(column.describe).some(column === standardColumns.throttling ? isProblem : Boolean),
+  );
+  return {
+    subject: "Case",
+    columns: columns.map(({ heading }) => heading),
+    rows: runs.flatMap((run) => listScoredCases(run).map((each) => createRow(run, each, columns))),
+    notes: finished.some(describeCap) ? [capDefinition] : [],
+  };
+}
+
+function createRow(run: RunResult, result: CaseResult, columns: readonly Column[]): ScorecardRow {
+  const number = run.cases.indexOf(result) + 1;
+  const { verdict } = result;
+  const absence = findEarlyStop(result)?.text;
+  const cap = absence ? undefined : describeCap(result);
+  const details = [
+    cap?.detail,
+    isControlRun(run, result) && "control run",
+    verdict !== "holds" && describeVerdict({ verdict, cases: [result] }),
+    describeCaseOutcome(result).otherViolations?.text,
+  ];
+  return {
+    name: withCapLabel(getCaseLabel(run, result) + (number ? "" : ", no faults"), cap),
+    detail: details.filter(Boolean).join("; "),
+    link: number ? `#case-${number}` : undefined,
+    cells: columns.map(({ describe }) => (absence ? undefined : describe(result))),
+    absence,
+  };
+}
+
+/** A name is that of a check or a metric, or lists equivalent metrics, as in "a|b". */
+function listMetricColumns(
+  { cases, lead }: Pick<RunResult, "cases" | "lead">,
+  names: readonly string[],
+): readonly Column[] {
+  const namesByLabel = new Map<string, string>();
+  // Two systems may report the same quantity under different names.
+  for (const name of names) {
+    const label = getMetricLabel(name, lead, cases);
+    namesByLabel.set(label, [namesByLabel.get(label) ?? [], name].flat().join("|"));
+  }
+  return [...namesByLabel].map(([label, name]): Column => {
+    const isOwnLabel = findLeadLabel(lead, name) !== undefined;
+    const isOneSide =
+      name === "longestOutage" && cases.some((each) => getCaseFacts(each).minorityOutage);
+    const standard = new Map(Object.entries(standardColumns)).get(toStandardMetric(name));
+    if (standard && findMetricRecord(name) && !isOwnLabel && !isOneSide) return standard;
+    const check = cases.flatMap(({ properties }) => properties).find((each) => each.name === name);
+    const heading = isOneSide && !isOwnLabel ? "write outage, outside the minority side" : label;
+    return {
+      heading: capitalize(check ? getCheckLabel(check, lead) : heading),
+      describe(result) {
+        const text = formatValue(result, name, cases);
+        return text === undefined
+          ? undefined
+          : { text, brief: text.replace("at least ", "≥\u00a0") };
+      },
+    };
+  });
+}
+
+function formatValue(
+  result: CaseResult,
+  name: string,
+  cases: RunResult["cases"],
+): string | undefined {
+  const metrics = getMetrics(result);
+  const check = result.properties.find((each) => each.name === name);
+  if (check !== undefined) return { holds: "yes", broken: "no", unknown: "?" }[check.verdict];
+  const metric = name.split("|").find((each) => Object.hasOwn(metrics, each));
+  if (metric === undefined) {
+    // A system omits an error count that is 0, so show 0 if another case of the system reports it.
+    const isCounted = cases.some(
+      (each) => each.system === result.system && getMetrics(each)[name]?.unit === "count",
+    );
+    return isCounted && findMetricRecord(name)?.harmfulAbove === 0 ? "0" : undefined;
+  }
+  const measure = metrics[metric]!;
+  const isOrdinaryWait =
+    findMetricRecord(metric)?.states === "outage" &&
+    !isHarmfulValue(metric, { ...measure, value: getBounds(measure).upper });
+  return isOrdinaryWait ? "none" : formatMetric(metric, measure);
+}

@@ -1,0 +1,44 @@
+/** The table that summarizes every result with several cases, in the terminal and on pages. */
+
+import type { OutcomeTone } from "./outcome-types.ts";
+
+export interface Scorecard {
+  /** The heading of the rows' names, such as "Case". */
+  readonly subject: string;
+  /** The most important comes first, because a narrow terminal omits the last ones. */
+  readonly columns: readonly string[];
+  readonly rows: readonly ScorecardRow[];
+  /** Definitions and assumptions, as sentences. */
+  readonly notes: readonly string[];
+}
+
+export interface ScorecardRow {
+  readonly name: string;
+  /** A second line on pages, such as the settings. */
+  readonly detail?: string | undefined;
+  readonly link?: string | undefined;
+  /** Starts a group of rows, such as the cases of one scenario. */
+  readonly group?: { readonly name: string; readonly question: string; readonly answer: string };
+  /** One for each column. A cell is undefined if the run did not measure it. */
+  readonly cells: readonly (ScorecardCell | undefined)[];
+  /** Replaces the cells with the reason that the row has no results. */
+  readonly absence?: string | undefined;
+}
+
+export interface ScorecardCell {
+  /** Absent for a value that is neither good nor bad. */
+  readonly tone?: OutcomeTone | undefined;
+  readonly text: string;
+  /** A shorter text for the terminal. */
+  readonly brief?: string | undefined;
+  /** A second line on pages. */
+  readonly detail?: string | undefined;
+}
+
+export interface ScorecardColumn<Subject> {
+  readonly heading: string;
+  readonly describe: (subject: Subject) => ScorecardCell | undefined;
+}
+
+export const isProblem = (cell: ScorecardCell | undefined): boolean =>
+  cell?.tone === "bad" || cell?.tone === "degraded";

@@ -1,0 +1,30 @@
+question: In a network partition, does a database give up availability or consistency?
+source: Gilbert and Lynch 2002 (CAP); DynamoDB's paper (ATC '22), §3; Dynamo's paper (SOSP 2007), §4.5
+
+systems: [dynamodb]
+workload: { rate: 20/s, writes: 50%, keys: 20 }
+# Zone a keeps its clients and one of the three replicas. Cassandra needs about 20 s to detect that.
+faults: [{ at: 2s, partition: [a, [b, c]], for: 40s }]
+duration: 45s
+
+cases:
+  - name: DynamoDB
+    expect: { holds: [linearizable], metrics: { minorityWritesServed: { max: 0% } } }
+  - name: Dynamo R1W1
+    system: dynamo:R1W1
+    expect: &available
+      metrics: { writeAvailabilityMinoritySteadyState: { min: 95% }, staleReads: { min: 10% } }
+  - name: Cassandra ONE
+    system: cassandra:ONE
+    expect: *available
+
+answer:
+  outcome: DynamoDB {cap of DynamoDB}, Dynamo {cap of Dynamo R1W1}, and Cassandra {cap of Cassandra ONE}
+  cause: A replica that cannot reach the others must either reject requests or risk stale results.
+headline: [DynamoDB, Dynamo R1W1]
+picture: partition
+metrics: [minorityWritesServed]
+labels: { minorityWritesServed: minority writes served }
+demonstration: true
+
+catalog: { topic: core, seeds: 50, metrics: [minorityWritesServed, staleReads] }

@@ -1,0 +1,26 @@
+question: Why is a table throttled far below its provisioned capacity?
+source: developer guide, partition key design (1,000 WCU per partition) and write sharding
+
+systems: [dynamodb]
+table: { wcu: 10000 }
+# 100 writes of 20 KB per second need 2,000 WCU.
+workload: { rate: 100/s, writes: 100%, itemBytes: 20KB, keys: 1, retries: false }
+duration: 8s
+
+cases:
+  - name: one hot key
+    expect: { metrics: { throttledShare: { min: 30%, max: 60% } } }
+  - name: key in 50 shards
+    workload: { shards: 50 }
+    expect: { metrics: { throttledShare: { max: 0% } } }
+
+answer:
+  outcome: >-
+    the table served {writesServed of one hot key} of the writes to one key, and
+    {writesServed of key in 50 shards} with the key in 50 shards
+  cause: One key lives in one partition, which serves at most 1,000 WCU whatever the table's capacity is.
+picture: throttling
+metrics: [requestsServed]
+demonstration: true
+
+catalog: { topic: core, seeds: 50, metrics: [throttledShare] }

@@ -1,5 +1,5 @@
 import { Command, type CommanderError } from "commander";
-import { didYouMean } from "../sim/parts/text/nearest.ts";
+import { findNearestName } from "../sim/parts/text/nearest.ts";
 import type { ExitCode } from "./exit-code.ts";
 import type { Io } from "./io.ts";
 import { UsageError } from "./usage-error.ts";
@@ -45,7 +45,11 @@ function formatCommanderError(command: Command, error: CommanderError): string {
   switch (error.code) {
     case "commander.unknownOption": {
       const scope = command.parent === null ? "" : ` for ${command.name()}`;
-      return `unknown option "${quoted}"${scope}${didYouMean(quoted, listOptions(command))}`;
+      const nearest = findNearestName(quoted.split("=")[0]!, listOptions(command));
+      const hint = nearest
+        ? `did you mean ${nearest}?`
+        : `\`${fullName(command)} --help-all\` lists the options`;
+      return `unknown option "${quoted}"${scope}: ${hint}`;
     }
     case "commander.optionMissingArgument":
       return `${quoted.split(" ")[0]} requires a value: expected ${quoted}`;
@@ -69,6 +73,7 @@ function fullName(command: Command): string {
 const listOptions = (command: Command): readonly string[] => [
   ...command.options.map((option) => option.long ?? option.flags),
   "--help",
+  "--help-all",
 ];
 
 /**

@@ -4,10 +4,14 @@ import type { CommandFactory } from "./command.ts";
 
 export interface ListedCommand {
   readonly name: string;
-  /** The heading under which `quorate --help` lists the command. */
+  /** The heading under which `quorate --help-all` lists the command. */
   readonly group: string;
   /** Must match the first line of the command's own help. A test compares them. */
   readonly summary: string;
+  /** The options that `--help` shows. Defaults to all. */
+  readonly mainOptions?: string;
+  /** Standard output is not prose, so its lines are never wrapped. */
+  readonly printsData?: true;
   load(): Promise<CommandFactory>;
 }
 
@@ -15,17 +19,19 @@ export const commands: readonly ListedCommand[] = [
   {
     name: "list",
     group: "Run scenarios",
-    summary: "list every scenario and the question it answers",
+    summary: "list or search the scenarios and the questions they answer",
     load: async () => (await import("./commands/list/list.ts")).listCommand,
   },
   {
     name: "run",
+    mainOptions: "seed seeds set vary system faults duration rate metrics out json verbose",
     group: "Run scenarios",
     summary: "run a scenario, check it and write a report",
     load: async () => (await import("./commands/run/run.ts")).runCommand,
   },
   {
     name: "compare",
+    mainOptions: "systems faults set seed seeds duration rate pacelc out json verbose",
     group: "Run scenarios",
     summary: "send the same requests and faults to several databases and compare them",
     load: async () => (await import("./commands/compare/compare.ts")).compareCommand,
@@ -38,30 +44,36 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "plan",
+    mainOptions:
+      "table workload rate writes item-bytes keys duration wcu rcu max-throttled max-cost json",
     group: "Run scenarios",
     summary: "find out whether a table serves days of traffic, and what it costs",
     load: async () => (await import("./commands/plan/plan.ts")).planCommand,
   },
   {
     name: "advise",
+    mainOptions: "table workload rate writes item-bytes keys duration max-throttled prices json",
     group: "Run scenarios",
     summary: "recommend a DynamoDB configuration for a workload",
     load: async () => (await import("./commands/advise/advise.ts")).adviseCommand,
   },
   {
     name: "fuzz",
+    mainOptions: "time seeds first-seed keep-going faults jobs bug set out json quiet",
     group: "Search for bugs",
     summary: "search for bugs with random configurations, workloads and faults",
     load: async () => (await import("./commands/fuzz/fuzz.ts")).fuzzCommand,
   },
   {
     name: "sweep",
+    mainOptions: "seeds vary baseline set system faults duration jobs out json verbose",
     group: "Search for bugs",
     summary: "run scenarios with many seeds in parallel; an interrupted sweep resumes",
     load: async () => (await import("./commands/sweep/sweep.ts")).sweepCommand,
   },
   {
     name: "explore",
+    mainOptions: "machines operations writes delays crashes drops bug set depth states json",
     group: "Search for bugs",
     summary: "try every event ordering in a small replica group, up to a bound",
     load: async () => (await import("./commands/explore/explore.ts")).exploreCommand,
@@ -92,12 +104,15 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "shrink",
+    mainOptions: "seed bug set system faults for case property out json",
     group: "Investigate a run",
     summary: "reduce a failing run to the fewest requests and faults that still fail",
     load: async () => (await import("./commands/shrink/shrink.ts")).shrinkCommand,
   },
   {
     name: "trace",
+    printsData: true,
+    mainOptions: "seed request role from until case set system faults",
     group: "Investigate a run",
     summary: "show the events of a run in order",
     load: async () => (await import("./commands/trace/trace.ts")).traceCommand,
@@ -110,6 +125,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "export",
+    printsData: true,
     group: "Investigate a run",
     summary: "convert a stored run for other checkers and visualizers",
     load: async () => (await import("./commands/export/export.ts")).exportCommand,
@@ -122,6 +138,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "test",
+    mainOptions: "seeds seed table faults lag calm lenient port timeout page json",
     group: "Test your own code",
     summary: "run a test command with many seeds, each against a fresh DynamoDB with faults",
     load: async () => (await import("./commands/test/test.ts")).testCommand,
@@ -134,6 +151,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "film",
+    mainOptions: "seed case incident set system faults duration out",
     group: "Write pages",
     summary: "write a step-by-step, full-screen animation of a run",
     load: async () => (await import("./commands/film/film.ts")).filmCommand,
@@ -158,6 +176,7 @@ export const commands: readonly ListedCommand[] = [
   },
   {
     name: "completion",
+    printsData: true,
     group: "Other commands",
     summary: "print a shell script for tab completion",
     load: async () =>

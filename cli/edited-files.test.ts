@@ -14,7 +14,7 @@ const scenarios: readonly (readonly [from: string, to: string, sentence: string]
   [
     '"kind":"put","key":"key-0"',
     '"kind":"PutItem","key":"key-0"',
-    'least.json is invalid: "operations[1].call.kind" is "PutItem": expected one of 10 names, such as get',
+    'least.json is invalid: "operations[1].call.kind" is "PutItem": expected get, put, update, delete, batch, query, scan, transact-write, transact-get or transaction',
   ],
   [
     '"reason": "',

@@ -34,7 +34,7 @@ for (const words of [
   ["completion"],
 ]) {
   test(`the examples in quorate ${[...words, "--help"].join(" ")} match the actual output`, async (t) => {
-    const { out } = await createTestCli(t).type(...words, "--help");
+    const { out } = await createTestCli(t).type(...words, "--help-all");
     t.true((await runExamples(t, withScenarios(t), out, 2)) > 0);
   });
 }

@@ -4,7 +4,7 @@
 import { randomInt } from "node:crypto";
 import { isUnsupportedError } from "../sim/kernel/assert.ts";
 import { exitCode } from "./exit-code.ts";
-import { findCacheKey, loadBundledProgram } from "./program-loader.ts";
+import { findCacheKey, isHelpRequest, loadBundledProgram } from "./program-loader.ts";
 import { createScreen } from "./terminal/screen.ts";
 import { tuneV8 } from "./v8-flags.ts";
 
@@ -42,7 +42,7 @@ process.exitCode = await main(args, {
   },
   receivesSignals: true,
 });
-if (process.exitCode < exitCode.usage) bundled?.saveCache();
+if (process.exitCode < exitCode.usage && !isHelpRequest(args)) bundled?.saveCache();
 
 function waitForShutdownSignal(): Promise<void> {
   const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;

@@ -26,6 +26,11 @@ export function findCacheKey(args: readonly string[]): CacheKey {
   return { name, variant: args.join(" ").replace(/\d+/g, "") };
 }
 
+/** Help and the version leave no code cache, which takes megabytes for each command. */
+export const isHelpRequest = (args: readonly string[]): boolean =>
+  (args[0] ?? "help") === "help" ||
+  args.some((word) => /^(-h|--?help(-all)?|-V|--version)$/.test(word));
+
 /** Prefers the command's own bundle. There is no bundle when the CLI runs from its sources. */
 export function loadBundledProgram(key: CacheKey, folder = bundles) {
   const file = [key.name, "main"]

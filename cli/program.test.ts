@@ -1,12 +1,13 @@
 import { readdirSync } from "node:fs";
 import test from "ava";
 import { createTestCli } from "./commands.test-helper.ts";
+import { commands } from "./commands.ts";
 
 /** Invalid command lines and their expected error messages. */
 const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])[] = [
   ["lst", 'unknown command or scenario "lst": did you mean list?'],
   ["goes-wron", 'unknown command or scenario "goes-wron": did you mean goes-wrong?'],
-  ["--sed 7", 'unknown option "--sed": expected --version or --help'],
+  ["--sed 7", 'unknown option "--sed": `quorate --help-all` lists the options'],
   ["help rn", 'unknown command "rn": did you mean run?'],
   [
     "list all --claims",
@@ -46,8 +47,14 @@ const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])
     "run all-well crashes",
     'unexpected argument "crashes": expected `quorate run [options] <scenario>`',
   ],
-  ["run al-well", 'unknown scenario "al-well": did you mean all-well? `quorate list` shows all 7'],
-  ["run zzz", 'unknown scenario "zzz": expected one of the 7 scenarios that `quorate list` shows'],
+  [
+    "run al-well",
+    'unknown scenario "al-well": did you mean all-well? `quorate list --all` shows all 7',
+  ],
+  [
+    "run zzz",
+    'unknown scenario "zzz": expected one of the 7 scenarios that `quorate list --all` shows',
+  ],
   [
     "run ../../scenarios/healthy-day",
     'unsupported scenario file "../../scenarios/healthy-day": expected a name that ends in .yaml, .json, .mjs, .js or .ts',
@@ -77,7 +84,7 @@ const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])
   ["run all-well --set timeout=3s", 'unknown setting "timeout": did you mean client.timeout?'],
   [
     "run all-well --set __proto__=3s",
-    /^unknown setting "__proto__": expected one of \d+ names, such as leaderLease$/,
+    /^unknown setting "__proto__": it is not modeled; docs\/generated\/settings.md lists the settings that are$/,
   ],
   [
     "run all-well --set leaderLease=3",
@@ -182,9 +189,11 @@ for (const words of [[], ["--help"], ["help"]]) {
     const { code, out, err } = await createTestCli(t).type(...words);
     t.is(code, 0);
     t.is(err, "");
-    for (const command of ["list", "run", "replay", "trace"]) {
+    for (const command of ["list", "run", "compare", "new", "replay", "fuzz"]) {
       t.regex(out, new RegExp(`^  ${command} `, "m"));
     }
+    t.is(out.match(/^ {2}[a-z]+ {2}/gm)?.length, 6);
+    for (const { name } of commands) t.regex(out, new RegExp(`\\b${name}\\b`));
   });
 }
 

@@ -2,16 +2,18 @@ import { CommanderError } from "commander";
 import { resolveScenarioAlias } from "../scenarios/catalog/aliases.ts";
 import { FaultError } from "../sim/faults/fault-error.ts";
 import { getErrorLocation } from "../sim/kernel/assert.ts";
-import { didYouMean } from "../sim/parts/text/nearest.ts";
+import { findNearestName, findSynonym } from "../sim/parts/text/nearest.ts";
 import { readScenarioIndex } from "./catalog/scenario-index.ts";
 import { isFile } from "./catalog/user-scenario/path.ts";
 import { describeUserCodeError } from "./catalog/user-scenario/user-code-error.ts";
 import { createCommand, formatExamples } from "./command.ts";
 import { commands } from "./commands.ts";
 import { type ExitCode, exitCode } from "./exit-code.ts";
+import { configureCommandHelp, hasFlag, shortenProgramHelp } from "./help.ts";
 import type { Io } from "./io.ts";
 import { OwnCrash } from "./own-crash.ts";
 import { printable, withoutPasswords } from "./terminal/printable.ts";
+import { withWordWrap } from "./terminal/word-wrap.ts";
 import { describeSystemError, isSystemError, UsageError } from "./usage-error.ts";
 import { formatVersion, readVersion } from "./version.ts";
 
@@ -19,7 +21,11 @@ import { formatVersion, readVersion } from "./version.ts";
  * Runs one command line, given without the program name. Never throws: a failure produces a message
  * on standard error and an exit code.
  */
-export async function main(args: readonly string[], io: Io): Promise<ExitCode> {
+export async function main(args: readonly string[], given: Io): Promise<ExitCode> {
+  const printsData =
+    hasFlag(args, "--json") || commands.find(({ name }) => name === args[0])?.printsData;
+  const out = printsData ? given.out : withWordWrap(given.out);
+  const io = { ...given, out, err: withWordWrap(given.err) };
   try {
     return await dispatch(args, io);
   } catch (error) {
@@ -27,7 +33,7 @@ export async function main(args: readonly string[], io: Io): Promise<ExitCode> {
     const cause = error instanceof OwnCrash ? error.cause : error;
     // With some seeds, a role in a fault can stand for no machine.
     if (error instanceof UsageError || cause instanceof FaultError) {
-      io.err.write(`quorate: ${withoutPasswords((error as Error).message)}\n`);
+      io.err.write(`${withoutPasswords((error as Error).message).replace(/^/gm, "quorate: ")}\n`);
       return exitCode.usage;
     }
     const userError =
@@ -54,11 +60,11 @@ async function dispatch(args: readonly string[], io: Io): Promise<ExitCode> {
     "Simulates the internals of Amazon DynamoDB and comparable databases: failovers, hot partitions, stale reads, index lag.",
   )
     .usage("<command> [options]")
-    .version(readVersionIfRequested(args), "-V, --version", "show the version")
-    .addHelpText(
-      "after",
-      "\n`quorate SCENARIO` is short for `quorate run SCENARIO`; `quorate list` shows all scenarios.",
-    )
+    .version(readVersionIfRequested(args), "-V, --version", "show the version");
+  const showsAll = hasFlag(args, "--help-all");
+  if (!showsAll) shortenProgramHelp(program);
+  program
+    .addHelpText("after", "\n`quorate SCENARIO` is short for `quorate run SCENARIO`.")
     .addHelpText(
       "after",
       formatExamples({
@@ -66,9 +72,13 @@ async function dispatch(args: readonly string[], io: Io): Promise<ExitCode> {
         output: ["outcome: …", "verdict: holds — …"],
       }),
     );
-  const commandLine = await addDefaultCommand(args, io);
+  const commandLine = await addDefaultCommand(
+    showsAll ? args.with(args.indexOf("--help-all"), "--help") : args,
+    io,
+  );
   const chosen = commandLine[0] === "help" ? commandLine[1] : commandLine[0];
-  for (const { name, group, summary, load } of commands) {
+  for (const listed of commands) {
+    const { name, group, summary, load } = listed;
     // Only the requested command is loaded. The others are stubs for the help listing.
     const added =
       name === chosen
@@ -76,7 +86,8 @@ async function dispatch(args: readonly string[], io: Io): Promise<ExitCode> {
             code = result;
           })
         : createCommand(io, name, summary);
-    program.addCommand(added.helpGroup(`${group}:`));
+    if (name === chosen) configureCommandHelp(added, listed, showsAll);
+    program.addCommand(added.helpGroup(showsAll ? `${group}:` : "Commands:"));
   }
   program.commandsGroup("Other commands:").helpCommand("help [command]", "show help for a command");
   await program.parseAsync(commandLine, { from: "user" });
@@ -94,7 +105,7 @@ async function addDefaultCommand(args: readonly string[], io: Io): Promise<reado
   const [first, second] = args;
   if (first === undefined) return ["--help"];
   if (first === "help" && second !== undefined && !names.includes(second)) {
-    throw new UsageError(`unknown command "${second}"${didYouMean(second, names)}`);
+    throw new UsageError(`unknown command "${second}": ${suggestCommand(second, names)}`);
   }
   if (first === "serve") {
     const { translateDynamoDbLocalFlags } = await import(
@@ -107,8 +118,18 @@ async function addDefaultCommand(args: readonly string[], io: Io): Promise<reado
   const scenarios = (await readScenarioIndex(io)).map((each) => each.name);
   if (scenarios.includes(resolveScenarioAlias(first))) return ["run", ...args];
   throw new UsageError(
-    `unknown command or scenario "${first}"${didYouMean(first, [...names, ...scenarios])}`,
+    `unknown command or scenario "${first}": ${suggestCommand(first, [...names, ...scenarios])}`,
   );
+}
+
+function suggestCommand(word: string, valid: readonly string[]): string {
+  const page = findSynonym(word, ["settings", "faults", "metrics", "guarantees", "limits"]);
+  if (page)
+    return `docs/generated/${page}.md lists the ${page}, and \`quorate run NAME --verbose\` shows the details of a run`;
+  const nearest = findNearestName(word, valid);
+  return nearest
+    ? `did you mean ${nearest}?`
+    : "`quorate --help` lists the commands, and `quorate list WORD` searches the scenarios";
 }
 
 /** Describes an operating system error, such as "the disk is full (write)". */

@@ -7,8 +7,9 @@ import { printable } from "./terminal/printable.ts";
  * 254.
  */
 export class UsageError extends Error {
-  constructor(message: string, options?: ErrorOptions) {
-    super(printable(message), options);
+  /** @param message a list gives one line for each of several errors */
+  constructor(message: string | readonly string[], options?: ErrorOptions) {
+    super([message].flat().map(printable).join("\n"), options);
     this.name = "UsageError";
   }
 }

@@ -12,6 +12,7 @@ import { findNearestName } from "../../sim/parts/text/nearest.ts";
 import type { Io } from "../io.ts";
 import { splitSystemSuffix } from "../options/system-flag.ts";
 import { rejectAsUsage, UsageError } from "../usage-error.ts";
+import { readBuiltIndex } from "./listed-scenario.ts";
 import { loadUserScenario } from "./user-scenario/load.ts";
 import type { LoadOptions } from "./user-scenario/load-data-file.ts";
 import { filePath, isDataFile, isFile } from "./user-scenario/path.ts";
@@ -78,14 +79,16 @@ export async function findScenario(
       `"${name}" is a database, not a scenario: did you mean \`quorate fuzz ${name}\`?`,
     );
   }
-  const allNames = (await loadAllScenarios(io)).map((each) => each.name);
+  const allNames = (readBuiltIndex(io.scenarios) ?? (await loadAllScenarios(io))).map(
+    (each) => each.name,
+  );
   const nearestName =
     findNearestName(name, allNames) ??
     scenarioAliases.get(findNearestName(name, [...scenarioAliases.keys()]) ?? "");
   const hint =
     nearestName === undefined
-      ? `expected one of the ${counted(allNames.length, "scenario")} that \`quorate list\` shows`
-      : `did you mean ${nearestName}? \`quorate list\` shows all ${allNames.length}`;
+      ? `expected one of the ${counted(allNames.length, "scenario")} that \`quorate list --all\` shows`
+      : `did you mean ${nearestName}? \`quorate list --all\` shows all ${allNames.length}`;
   throw new UsageError(`unknown scenario "${name}": ${hint}`);
 }
 

@@ -1,3 +1,4 @@
+import { existsSync, readFileSync } from "node:fs";
 import type { Topic } from "../../scenarios/catalog/topics.ts";
 
 export interface ListedScenario {
@@ -22,4 +23,11 @@ export interface ListedScenario {
   readonly comparable: boolean;
   /** True if `quorate new scenario --from` can copy the scenario. */
   readonly isFile: boolean;
+}
+
+export const scenarioIndexUrl = (scenarios: URL): URL => new URL("index.json", scenarios);
+
+export function readBuiltIndex(scenarios: URL): readonly ListedScenario[] | undefined {
+  const file = scenarioIndexUrl(scenarios);
+  return existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : undefined;
 }

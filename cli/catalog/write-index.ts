@@ -2,7 +2,7 @@
 
 import { chmodSync, rmSync, writeFileSync } from "node:fs";
 import { describeScenarios } from "./describe-scenarios.ts";
-import { scenarioIndexUrl } from "./scenario-index.ts";
+import { scenarioIndexUrl } from "./listed-scenario.ts";
 
 const scenarios = new URL("../../scenarios/catalog/", import.meta.url);
 rmSync(scenarioIndexUrl(scenarios), { force: true });

@@ -1,3 +1,4 @@
+import { suggestSetting } from "../../scenarios/comparison/setting-hint.ts";
 import { topologyPaths } from "../../scenarios/engine/overrides/topology-changes.ts";
 import { estimateRunSize, type RunSize } from "../../scenarios/engine/run-size.ts";
 import { listAllSettings } from "../../scenarios/engine/runner/prepare/client-settings.ts";
@@ -6,14 +7,10 @@ import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { isPath, omitEdits, pathRoots } from "../../scenarios/engine/study/variants.ts";
 import { optionsByPath, toFlagName } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
+import type { System } from "../../sim/kernel/system.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import {
-  type DisplayedSetting,
-  hasName,
-  respellOldName,
-  type StandardSetting,
-} from "../../sim/parts/settings/setting.ts";
-import { didYouMean, findNearestName } from "../../sim/parts/text/nearest.ts";
+import { hasName, type StandardSetting } from "../../sim/parts/settings/setting.ts";
+import { findNearestName } from "../../sim/parts/text/nearest.ts";
 import { UsageError, withRangeErrorsAsUsage } from "../usage-error.ts";
 
 /**
@@ -71,27 +68,23 @@ function rejectUnknownSettings(scenario: Scenario, changes: Changes): void {
   const settings = samples
     .flatMap((each) => listEffectiveSettings(each, {}))
     .flatMap((each) => each.settings);
-  const known = new Set(settings.flatMap(listNames));
-  // The `bug` setting is listed only while a bug is enabled, so it must be added here.
-  known.add("bug");
+  const systems = samples.flatMap(({ cases }) => cases.map(({ system }) => system));
   for (const name of Object.keys(changes)) {
-    if (known.has(name) || topologyPaths.includes(name)) continue;
+    if (name === "bug" || topologyPaths.includes(name)) continue;
     if (settings.some((each) => hasName(each, name))) continue;
     if (name === "client.sdk")
       throw new UsageError(
         `--sdk (client.sdk) selects an AWS SDK, but ${scenario.name} has no DynamoDB clients`,
       );
-    throw new UsageError(
-      describeUnknownName(scenario, name, [...known], respellOldName(name, settings)),
-    );
+    throw new UsageError(describeUnknownName(scenario, name, systems, settings));
   }
 }
 
 function describeUnknownName(
   { file }: Scenario,
   name: string,
-  settings: readonly string[],
-  respelled: string,
+  systems: readonly System[],
+  settings: readonly StandardSetting[],
 ): string {
   const flag = optionsByPath.get(name);
   if (flag !== undefined) return `${name} is not a setting: use ${toFlagName(flag)}`;
@@ -102,12 +95,9 @@ function describeUnknownName(
     ...topologyPaths,
     ...(nearestRoot ? [[nearestRoot, ...rest].join(".")] : []),
   ];
-  const path = findNearestName(respelled, [...settings, ...paths]);
-  if (path !== undefined && paths.includes(path))
-    return `unknown setting "${name}": did you mean ${path}?`;
-  if (isPath(name))
+  if (isPath(name) && findNearestName(name, paths) === undefined)
     return `the path ${name} works only in a YAML or JSON scenario, and this one is written in code`;
-  return `unknown setting "${name}"${didYouMean(respelled, settings)}`;
+  return `unknown setting "${name}"${suggestSetting(name, systems, settings, paths)}`;
 }
 
 export interface CaseSettings {
@@ -158,5 +148,3 @@ export function previewCases(
   previews.set(scenario, byChanges.set(text, { workload, cases }));
   return cases;
 }
-
-const listNames = ({ name, native = [] }: DisplayedSetting): readonly string[] => [name, ...native];

@@ -1,5 +1,6 @@
 /** Answers "can my table serve my workload?" in one paragraph: yes or no, the limit, and the cost. */
 
+import { toFlagName } from "../../sim/parts/text/flag-name.ts";
 import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
 import type { ThrottlingFacts } from "../facts/table-facts.ts";
 import { bytesText, countOf, countText, plainText, shareText } from "../outcome/number-text.ts";
@@ -157,7 +158,7 @@ const describeLaterCollection = ({ fullCollection }: CapacityPlan): readonly str
 export function formatOpposite(opposite: TestedOpposite, effects: readonly string[]): string {
   const { condition, load, collectionFullAt: at } = opposite;
   const flags = Object.entries(load).map(
-    ([name, value]) => `--${name.replaceAll(/[A-Z]/g, "-$&").toLowerCase()} ${shellQuote(value)}`,
+    ([name, value]) => `${toFlagName(name)} ${shellQuote(value)}`,
   );
   const collection =
     at === null

@@ -12,6 +12,7 @@ import type {
 } from "../../properties/capacity/capacity-plan.ts";
 import { describeFreeTier, listCostWarnings } from "../../properties/capacity/cost-answer.ts";
 import { bytesText, countText, dollarText } from "../../properties/outcome/number-text.ts";
+import { toShownFlag } from "../../sim/parts/text/flag-name.ts";
 import { listDimensions } from "./dimensions.ts";
 import { listInputWarnings } from "./input-warnings.ts";
 import { needsCopies, needsTimeBuckets } from "./on-demand-search.ts";
@@ -21,7 +22,7 @@ import { type Change, isCurrent, type TrialRunner } from "./trials.ts";
 import { raisesWarmThroughput } from "./warm-throughput.ts";
 
 export const formatAssumption = ({ text, flag }: Assumption): string =>
-  `${text.replace(/\.$/, "")} (${flag}).`;
+  `${text.replace(/\.$/, "")} (${toShownFlag(flag)}).`;
 
 export function listWarnings(
   recommendation: Recommendation,
@@ -56,7 +57,7 @@ export function listWarnings(
     stressRunner.canHidePeak &&
       `Data points of ${formatLongTime(options.metrics!.period!)} can hide a peak, so they cannot justify leaving on-demand mode or giving up capacity. Export the metrics with a period of 1 or 5 minutes.`,
     isSingleJob(stressRunner) &&
-      `The monthly costs assume that this workload of ${formatLongTime(current.length)} repeats without a pause, so it cannot justify provisioning capacity. In on-demand mode, a single occurrence costs ${dollarText(onDemand.plans[0]!.bill.run.onDemand)}. For a daily job, append ",0/s" to --rate and add --length 24h.`,
+      `The monthly costs assume that this workload of ${formatLongTime(current.length)} repeats without a pause, so it cannot justify provisioning capacity. In on-demand mode, a single occurrence costs ${dollarText(onDemand.plans[0]!.bill.run.onDemand)}. For a daily job, append ",0/s" to --rate and add --duration 24h.`,
     ...listInputWarnings(options, current),
     current.fullCollection &&
       "No table setting raises the limit on an item collection. Use more partition key values (such as one per day), delete old items with TTL, or move to a new table that has a GSI instead of the LSI.",
@@ -172,7 +173,7 @@ export function listNotes(
       !isSingleJob(stressRunner) &&
       "The advice allows for a peak at any time. If the peak is predictable, scheduled scaling can cost less: test a schedule with plan --update-table.",
     length < hour &&
-      "The workload is shorter than an hour, so burst capacity can hide throttling and auto scaling has little time to react (--length).",
+      "The workload is shorter than an hour, so burst capacity can hide throttling and auto scaling has little time to react (--duration).",
     listed.some((fix) => raisesWarmThroughput(stressRunner, fix)) &&
       "Monthly costs do not include the one-time charge for warm throughput.",
     isFlagSet(/^(shards|attributes|sortKeys)$/) &&

@@ -4,6 +4,7 @@ import type { AnyCall } from "../../sim/client/call.ts";
 import type { Driver } from "../../sim/client/driver.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { findNearestName } from "../../sim/parts/text/nearest.ts";
+import type { ListedSystem } from "../systems/databases.ts";
 
 /** Consistency levels for reads and writes. An omitted level defaults to the scenario's. */
 export interface ConsistencyLevel {
@@ -11,7 +12,12 @@ export interface ConsistencyLevel {
   readonly writes?: string;
 }
 
-export const listConsistencyLevels = ({ reads, writes = {} }: Driver): readonly string[] => [
+/** Of the levels that are settings, lists only the usual ones. */
+export const listConsistencyLevels = (
+  { reads, writes = {} }: Driver,
+  { settings = {}, allLevels = [] }: Partial<ListedSystem> = {},
+): readonly string[] => [
+  ...allLevels.filter((level) => level in settings),
   ...new Set([...Object.keys(writes), ...Object.keys(reads)]),
 ];
 

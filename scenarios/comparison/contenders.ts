@@ -182,7 +182,8 @@ function listCustomSystems(scenario: Scenario): readonly ListedSystem[] {
 }
 
 /** A level is either a named set of system-wide settings or a per-request consistency level. */
-function withLevel(contender: Contender, { settings = {} }: ListedSystem, text: string): Contender {
+function withLevel(contender: Contender, listed: ListedSystem, text: string): Contender {
+  const { settings = {} } = listed;
   const { name, system } = contender;
   const setting = findIgnoringCase(settings, text);
   if (setting !== undefined)
@@ -191,6 +192,6 @@ function withLevel(contender: Contender, { settings = {} }: ListedSystem, text: 
   const level = parseConsistencyLevel(text, driver);
   // A string result is the name of a level that the system does not have.
   if (typeof level !== "string") return { ...contender, name: `${name}:${text}`, level };
-  const known = [...Object.keys(settings), ...listConsistencyLevels(driver)];
+  const known = listConsistencyLevels(driver, listed);
   throw new RangeError(`${name} has no consistency level "${level}"${suggestLevel(level, known)}`);
 }

@@ -1,11 +1,11 @@
 /** Distributes `--set` values among the contenders of a comparison, which are its databases. */
 
 import { getSettingValues } from "../../properties/system-checks.ts";
-import { respellOldName } from "../../sim/parts/settings/setting.ts";
-import { didYouMean, findNearestName } from "../../sim/parts/text/nearest.ts";
+import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { listAllSettings } from "../engine/runner/prepare/client-settings.ts";
 import { listedSystems, singlePartitionName, systemNames } from "../systems/databases.ts";
 import type { Contender } from "./contenders.ts";
+import { suggestSetting } from "./setting-hint.ts";
 import { getComparisonProfile } from "./system-profiles.ts";
 
 /**
@@ -76,10 +76,6 @@ function mapSettingNames({ system }: Contender): ReadonlyMap<string, string> {
   ]);
 }
 
-/** The hint for an unknown setting that resembles no known one. */
-export const notModeledHint =
-  ": it is not modeled; docs/generated/settings.md lists the settings that are";
-
 function createUnknownSettingError(
   text: string,
   prefix: string | undefined,
@@ -92,11 +88,12 @@ function createUnknownSettingError(
     return new RangeError(`unknown system "${head}" in --set ${text}${didYouMean(head, prefixes)}`);
   const name = removePrefix(text, prefix);
   const subject = prefix === undefined ? "no compared system has the" : `${prefix} has no`;
-  const respelled = respellOldName(
+  const systems = contenders.map(({ system }) => system);
+  const hint = suggestSetting(
     name,
-    contenders.flatMap(({ system }) => listAllSettings(system)),
+    systems,
+    systems.flatMap((each) => listAllSettings(each)),
   );
-  const hint = findNearestName(respelled, names) ? didYouMean(respelled, names) : notModeledHint;
   return new RangeError(`${subject} setting "${name}"${hint}`);
 }
 

@@ -4,6 +4,8 @@ import type { SettingValues } from "../../properties/guarantee.ts";
 import type { Zone } from "../../sim/kernel/system.ts";
 
 export interface ComparisonProfile {
+  /** What takes the place of N, R or W, if the system has no such setting. */
+  readonly quorumHints?: Readonly<Record<string, string>>;
   /**
    * The setting that holds the default write level. Transactions and the later steps of a request
    * specify no level, so a column's level reaches them through this setting.
@@ -45,8 +47,14 @@ const resolveNamedReadLevel = (requested: string, settings: SettingValues): stri
   ({ strong: settings.strongReadLevel, eventual: settings.eventualReadLevel })[requested] ??
   requested;
 
+const everyNodeHint = "every node is a replica, so change topology.zones";
+
 const profiles: Readonly<Record<string, ComparisonProfile>> = {
   dynamodb: {
+    quorumHints: {
+      N: "DynamoDB has three replicas of each partition; dynamo and cassandra can change N",
+      R: "DynamoDB reads one replica; set the workload's reads to strong or eventual",
+    },
     nameRead: (level) => `${level === "eventual" ? "an eventually" : "a strongly"} consistent read`,
   },
   dynamo: {
@@ -68,6 +76,7 @@ const profiles: Readonly<Record<string, ComparisonProfile>> = {
     assumption: { setting: "clockError", control: "0s" },
   },
   mongodb: {
+    quorumHints: { N: everyNodeHint, R: "did you mean strongReadLevel?" },
     writeLevelSetting: "writeConcern",
     readLevelSetting: "strongReadLevel",
     resolveReadLevel: resolveNamedReadLevel,
@@ -86,6 +95,11 @@ const profiles: Readonly<Record<string, ComparisonProfile>> = {
     },
   },
   relational: {
+    quorumHints: {
+      N: everyNodeHint,
+      R: "did you mean standbyReads?",
+      W: "did you mean synchronousStandbys?",
+    },
     writeLevelSetting: "synchronousCommit",
     supportWriteLevel(level, { synchronousStandbys, replicationMode }): SettingValues {
       // A level does not override the synchronous_mode that the user has chosen.

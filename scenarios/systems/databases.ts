@@ -52,6 +52,8 @@ export interface ListedSystem {
   load(indexes: readonly QueriedIndex[]): Promise<SystemUnderTest>;
 }
 
+const quorumSizes = [..."123456789"];
+
 const databases = [
   {
     name: "dynamodb",
@@ -66,10 +68,14 @@ const databases = [
     name: "dynamo",
     isLeaderless: true,
     allLevels: ["R1W1", "R2W2"],
-    settings: {
-      R1W1: { readQuorumSize: "1", writeQuorumSize: "1" },
-      R2W2: { readQuorumSize: "2", writeQuorumSize: "2" },
-    },
+    settings: Object.fromEntries(
+      quorumSizes.flatMap((readQuorumSize) =>
+        quorumSizes.map((writeQuorumSize) => [
+          `R${readQuorumSize}W${writeQuorumSize}`,
+          { readQuorumSize, writeQuorumSize },
+        ]),
+      ),
+    ),
     unsupported: ["indexes", "sort keys", "queries and scans", "transactions", attributeFeatures],
     classified: "PA/EL (Abadi 2012)",
     load: () => import("./dynamo.ts").then(({ dynamo }) => dynamo()),

@@ -5,7 +5,7 @@
 
 import { seconds } from "../kernel/time.ts";
 import { resolveAliases } from "../parts/settings/resolve-aliases.ts";
-import { choice, defaults, type Settings } from "../parts/settings/setting.ts";
+import { choice, defaults, type Settings, SettingValueError } from "../parts/settings/setting.ts";
 import {
   type DriverDefaults,
   plainRetries,
@@ -58,7 +58,7 @@ export function applyClientChanges(
   }
   const parsed = sdkSetting.parse(String(sdk));
   if ("expected" in parsed) {
-    throw new RangeError(
+    throw new SettingValueError(
       `invalid value "${sdk}" for setting client.sdk: expected ${parsed.expected}`,
     );
   }

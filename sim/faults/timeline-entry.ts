@@ -22,23 +22,6 @@ export const kindAliases: Readonly<Record<string, FaultKindName>> = {
   switchover: "step-down",
 };
 
-/** Other tools' names for faults. They are only used to suggest a name in error messages. */
-const similarActions: Readonly<Record<string, string>> = {
-  latency: "slow-link",
-  delay: "slow-link",
-  loss: "packet-loss",
-  drop: "packet-loss",
-  failover: "step-down",
-  recover: "heal",
-  resume: "heal",
-  start: "restart",
-  reboot: "restart",
-  stop: "restart",
-  reset: "connection-reset",
-  freeze: "pause",
-  "clock-skew": "clock-offset",
-};
-
 /** The keys that name the fault of a timeline entry. */
 export const timelineActions: readonly string[] = [...faultKindNames, ...Object.keys(kindAliases)];
 
@@ -132,10 +115,9 @@ function findAction(entry: RawFault, where: FaultLocation): string {
   const actions = [...timelineActions, "heal"];
   if (unknown === undefined)
     throw new FaultError(where, ` names no fault; expected one of ${actions.join(", ")}`);
-  const similar = Object.hasOwn(similarActions, unknown) ? similarActions[unknown]! : unknown;
   throw new FaultError(
     where,
-    `: there is no fault "${unknown}"; ${suggestNearest(similar, actions)}`,
+    `: there is no fault "${unknown}"; ${suggestNearest(unknown, actions)}`,
     [unknown],
   );
 }

@@ -77,6 +77,8 @@ export interface Deployment {
   readonly voters?: readonly string[] | undefined;
   /** All planned changes, each with the coverage mark that its node emits when it is complete. */
   readonly membership?: readonly (MembershipChange & { readonly mark: string })[] | undefined;
+  /** Warnings about settings that do not suit these machines. Defaults to none. */
+  readonly warnings?: readonly string[];
   /** The address to which clients send requests, by zone. */
   readonly entry: Readonly<Record<string, Address>>;
 }

@@ -5,6 +5,7 @@ import { dirname, resolve } from "node:path";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { getFileVariation, isPath, selectPaths } from "../../../scenarios/engine/study/variants.ts";
 import { InputError } from "../../../scenarios/inputs/parsing.ts";
+import { EntryError } from "../../../scenarios/inputs/scenario-file/entry.ts";
 import type { FileNote } from "../../../scenarios/inputs/scenario-file/notes.ts";
 import {
   finishScenario,
@@ -74,7 +75,11 @@ export async function loadDataFile(
         ? /\btable\b/.test(text) && (await createTableReader(dirname(location), texts))
         : tables && ((reference: string) => findStoredTable(tables, reference));
     const all = { name: path, ...(readTable && { readTable }), ...options };
-    const parsed = await parseScenarioFile(text, all, edits).catch(rejectAsUsage);
+    const parsed = await parseScenarioFile(text, all, edits).catch(async (error) => {
+      if (!(error instanceof EntryError)) return rejectAsUsage(error);
+      const { listAllErrors } = await import("./file-errors/all-errors.ts");
+      throw new UsageError(await listAllErrors(error, text, all, edits), { cause: error });
+    });
     file = { texts, options: all, ...parsed };
     loaded.set(key, file);
   }

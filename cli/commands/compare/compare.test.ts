@@ -114,7 +114,7 @@ test("the output folder contains a report, the same metrics as JSON, and the rep
   t.is(code, 254);
   t.regex(
     err,
-    /describes a comparison, not a run: repeat it with `npx quorate compare leader-crash --systems dynamo --length 2s --seed 7`/,
+    /describes a comparison, not a run: repeat it with `npx quorate compare leader-crash --systems dynamo --duration 2s --seed 7`/,
   );
 });
 

@@ -167,7 +167,7 @@ test("the user's faults run as written, with a lower bound and a note if they ar
   t.true(systems.dynamodb.longestOutage < 3_000);
   t.true(systems["mongodb:majority"].atLeast.includes("longestOutage"));
   t.regex(systems["mongodb:majority"].setup.notes.join(), /ended after 4\ss, before a failover/);
-  t.regex(replay, /--faults faults\.json --set mongodb\.electionTimeout=20s .*--length 8s/);
+  t.regex(replay, /--faults faults\.json --set mongodb\.electionTimeout=20s .*--duration 8s/);
 });
 
 test("increments that a client resends are counted if they apply twice", async (t) => {

@@ -64,7 +64,7 @@ async function collectCompletions(io: Io, commands: readonly Command[]): Promise
     options: Object.fromEntries(
       loaded.map(({ name, options }) => [
         name,
-        [...options.flatMap(({ long }) => long ?? []), "--help"],
+        [...options.flatMap(({ long }) => long ?? []), "--help", "--help-all"],
       ]),
     ),
     lists: loaded.flatMap(({ name, options }) =>

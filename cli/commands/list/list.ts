@@ -2,7 +2,8 @@ import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import { countOf } from "../../../properties/outcome/number-text.ts";
 import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
 import { claims as allClaims } from "../../../scenarios/catalog/claims.ts";
-import { type Topic, topics } from "../../../scenarios/catalog/topics.ts";
+import { coreScenarios, type Topic, topics } from "../../../scenarios/catalog/topics.ts";
+import { listRelatedTerms, normalizeTerm } from "../../../sim/parts/text/synonyms.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
@@ -16,25 +17,23 @@ import {
   indented,
   renderColumns,
   table,
+  widestCell,
 } from "../../terminal/terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 import { listClaims, renderClaimsList } from "./list-claims.ts";
-import { containsPhrase, matchesSearchWord } from "./search-words.ts";
 
 interface Flags {
+  readonly all?: true;
   readonly claims?: true;
   readonly json?: true;
   readonly color: boolean;
 }
 
-/**
- * `quorate list`: lists every scenario with the question it answers, or shows details of the
- * scenarios that match a search.
- */
 export const listCommand: CommandFactory = (io, done) =>
-  createCommand(io, "list", "list every scenario and the question it answers")
+  createCommand(io, "list", "list or search the scenarios and the questions they answer")
     .argument("[words...]", "show details of the scenarios that match these words")
     .usage("[options] [words...]")
+    .option("--all", "list every scenario, not only the five core topics")
     .option("--claims", "list every claim and the scenarios that demonstrate it")
     .option("--json", "print one JSON document instead of text")
     .option("--no-color", "disable colors, like the NO_COLOR environment variable")
@@ -42,7 +41,7 @@ export const listCommand: CommandFactory = (io, done) =>
       "after",
       formatExamples(
         {
-          command: "npx quorate list",
+          command: "npx quorate list --all",
           output: [
             "…",
             "leader-crash …  How long does failover take when the leader crashes, …",
@@ -95,6 +94,17 @@ function formatScenarios(
   return renderDetails(io, flags, sortByRelevance(matches, words.join(" ")));
 }
 
+/** Ignores case, hyphens and spaces. A short term, such as CAP, matches only a whole word. */
+function containsPhrase(text: string, phrase: string): boolean {
+  const term = normalizeTerm(phrase);
+  return term.length <= 3 && listRelatedTerms(term).length > 0
+    ? text.split(/\W/).map(normalizeTerm).includes(term)
+    : normalizeTerm(`${text}.`).includes(term);
+}
+
+const matchesSearchWord = (text: string, word: string): boolean =>
+  [word, ...listRelatedTerms(word)].some((term) => containsPhrase(text, term));
+
 /** A match in the name ranks above one in the question, and the phrase itself above a synonym. */
 function sortByRelevance(
   scenarios: readonly ListedScenario[],
@@ -131,7 +141,7 @@ function searchScenarios(
   });
   if (matches.length > 0) return matches;
   throw new UsageError(
-    `no scenario matches "${words.join(" ")}": try a word such as index or zone, or omit the words to list all ${scenarios.length}`,
+    `no scenario matches "${words.join(" ")}": try a word such as index or zone, or use --all to list all ${scenarios.length}`,
   );
 }
 
@@ -145,7 +155,7 @@ const buildSearchText = ({
 }: ListedScenario): string =>
   [
     name,
-    topic === null ? "" : topics[topic],
+    topic === null ? "" : `${topic} ${topics[topic]}`,
     question,
     ...claims.flatMap((id) => [id, allClaims[id] ?? ""]),
     ...cases,
@@ -155,8 +165,11 @@ const buildSearchText = ({
 /** Renders each scenario's name and question, grouped by topic. */
 function renderOverview(io: Io, flags: Flags, scenarios: readonly ListedScenario[]): string {
   const paint = createPaint(io.out, io, flags.color);
+  const core = coreScenarios.flatMap((name) => scenarios.filter((each) => each.name === name));
+  const showsAll = flags.all || core.length === 0;
+  const shown = showsAll ? [...new Set([...core, ...scenarios])] : core;
   const rows = ([...Object.keys(topics), null] as readonly (Topic | null)[]).flatMap((topic) => {
-    const topicScenarios = scenarios.filter((each) => each.topic === topic);
+    const topicScenarios = shown.filter((each) => each.topic === topic);
     const lines: readonly (readonly Cell[])[] = topicScenarios.map(({ name, question }) => [
       { text: name, paint: paint.bold },
       { text: question },
@@ -164,13 +177,14 @@ function renderOverview(io: Io, flags: Flags, scenarios: readonly ListedScenario
     if (topic === null || topicScenarios.length === 0) return lines;
     return [[{ text: "" }], [{ text: topics[topic], paint: paint.dim }], ...lines];
   });
-  const nameWidth = Math.max(...scenarios.map(({ name }) => name.length)) + 2;
+  const nameWidth = Math.max(...shown.map(({ name }) => name.length)) + 2;
   const drawnRows = renderColumns(rows, [
     nameWidth,
     Math.max(20, getOutputWidth(io.out) - nameWidth),
   ]).trimStart();
   const footer = `${countOf(scenarios.length, "scenario")}; \`quorate list WORD\` searches and shows details, \`quorate run NAME\` runs one`;
-  return `${drawnRows}\n${table([[{ text: footer }]], getOutputWidth(io.out))}`;
+  const others = `\`quorate list --all\` shows the other topics: ${Object.keys(topics).slice(1, -1).join(", ")}.\n`;
+  return `${drawnRows}\n${showsAll ? "" : others}${footer}\n`;
 }
 
 function renderDetails(io: Io, flags: Flags, scenarios: readonly ListedScenario[]): string {
@@ -185,9 +199,17 @@ function renderDetails(io: Io, flags: Flags, scenarios: readonly ListedScenario[
       counterRuns: controlRuns,
       source,
     } = scenario;
+    // The name of a check may quote the released name of another case.
+    const withCaseLabels = (check: string) =>
+      check.replace(
+        /(?<=").*(?=")/,
+        (quoted) =>
+          caseLabels[cases.findIndex((each) => each.replace(/^.*?, /, "") === quoted)] ?? quoted,
+      );
     const expectedFailures = new Set(
       controlRuns.map(
-        (each) => `${caseLabels[cases.indexOf(each.case)]}: ${getCheckName(each.property)}`,
+        (each) =>
+          `${caseLabels[cases.indexOf(each.case)]}: ${withCaseLabels(getCheckName(each.property))}`,
       ),
     );
     const rows: readonly (readonly [string, string | readonly string[]])[] = [
@@ -196,11 +218,12 @@ function renderDetails(io: Io, flags: Flags, scenarios: readonly ListedScenario[
       ["claims", claims.join(", ")],
       ["expected to fail", [...expectedFailures]],
       ["source", source],
-      ["copy", scenario.isFile ? `quorate new scenario mine.yaml --from ${name}` : ""],
     ];
     const nonEmptyRows = rows.filter(([, value]) => value.length > 0);
     const cells = nonEmptyRows.map(([head, text]) => [{ text: head }, { text }]);
-    return `${paint.bold(name)}\n${indented(table(cells, getOutputWidth(io.out) - 2))}`;
+    // A table would wrap the command.
+    const copy = `${"copy".padEnd(widestCell(cells, 0))}  npx quorate new scenario mine.yaml --from ${name}\n`;
+    return `${paint.bold(name)}\n${indented(table(cells, getOutputWidth(io.out) - 2) + (scenario.isFile ? copy : ""))}`;
   });
   return `${blocks.join("\n")}\n\`quorate run ${scenarios[0]!.name}\` runs ${scenarios.length === 1 ? "it" : "the first"}\n`;
 }

@@ -1,5 +1,5 @@
 import test from "ava";
-import { topics } from "../../../scenarios/catalog/topics.ts";
+import { coreScenarios, topics } from "../../../scenarios/catalog/topics.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { commands } from "../../commands.ts";
 
@@ -30,6 +30,8 @@ const searches: readonly (readonly [words: string, scenario: string])[] = [
   ["split brain", "one-leader-at-a-time"],
   ["network partition", "network-partition"],
   ["network partition", "cassandra-network-partition"],
+  ["CAP", "network-partition"],
+  ["pacelc", "network-partition"],
   ["minority-cut", "network-partition"],
 ];
 
@@ -49,7 +51,7 @@ test("typical search terms find the expected scenarios", async (t) => {
 });
 
 test("every built-in scenario has a topic and is listed under it", async (t) => {
-  const { out } = await createTestCli(t).with({ scenarios }).type("list");
+  const { out } = await createTestCli(t).with({ scenarios }).type("list", "--all");
   for (const title of Object.values(topics))
     t.true(out.includes(`\n${title}\n`) || out.startsWith(title));
   const { out: json } = await createTestCli(t).with({ scenarios }).type("list", "--json");
@@ -61,7 +63,7 @@ test("every built-in scenario has a topic and is listed under it", async (t) => 
 });
 
 test("each command has the same summary in the main help and in its own help", async (t) => {
-  const { out } = await createTestCli(t).type("--help");
+  const { out } = await createTestCli(t).type("--help-all");
   for (const { name, summary, load } of commands) {
     const own = (await load())(undefined as never, () => {});
     t.is(own.name(), name);
@@ -73,6 +75,8 @@ test("each command has the same summary in the main help and in its own help", a
 test("the closest match of a search is listed first", async (t) => {
   for (const [words, name] of [
     ["hot key", "hot-partition"],
+    ["CAP", "cp-vs-ap"],
+    ["pacelc", "cp-vs-ap"],
     ["write skew", "write-skew"],
     ["split brain", "network-partition"],
     ["network partition", "network-partition"],
@@ -82,4 +86,18 @@ test("the closest match of a search is listed first", async (t) => {
       .type("list", ...words.split(" "));
     t.is(out.split("\n")[0], name, words);
   }
+});
+
+test("an expected failure names another case as the list of cases does", async (t) => {
+  const { out } = await createTestCli(t).with({ scenarios }).type("list", "write-quorum");
+  t.regex(out, /times that of\s+"quorum of three"/);
+});
+
+test("the list opens with the five core topics and fits one screen", async (t) => {
+  const { out } = await createTestCli(t)
+    .with({ scenarios, terminal: true })
+    .type("list", "--no-color");
+  t.deepEqual(out.match(/^[a-z-]+(?= {2})/gm), [...coreScenarios]);
+  t.true(out.split("\n").length <= 24);
+  t.regex(out, /quorate list --all/);
 });

@@ -312,7 +312,7 @@ test("queries of a table that fills are priced at their mean size in the month",
   const [day, month] = [await plan("--length 1d"), await plan("--length 30d")];
   t.true(Math.abs(day.monthlyCost / month.monthlyCost - 1) < 0.01);
   const { answer } = await plan("--wcu 20 --rcu 25");
-  t.regex(answer.sentence, /^Yes\..* lasts 30 days \(--length 30d\), the answer is no/);
+  t.regex(answer.sentence, /^Yes\..* lasts 30 days \(--duration 30d\), the answer is no/);
 });
 
 test("the worst moment of a slow workload has its rate", async (t) => {

@@ -28,6 +28,7 @@ import {
 import { isRateAssumption, listTableWarnings } from "../../../scenarios/capacity/input-warnings.ts";
 import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
 import { listStatedFlags } from "../../../scenarios/inputs/tables/table-text.ts";
+import { toShownFlag } from "../../../sim/parts/text/flag-name.ts";
 import { describeUserTable, resolveUserTable } from "../../options/workload/user-table.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
@@ -128,10 +129,10 @@ export function describeAssumptions(
     ({ flag }) => decidingFlags.includes(flag) || !testedFlags.includes(flag),
   );
   const phrases = shown.flatMap(({ summary, flag }) =>
-    summary === undefined || statedFlags.includes(flag) ? [] : `${summary} (${flag})`,
+    summary === undefined || statedFlags.includes(flag) ? [] : `${summary} (${toShownFlag(flag)})`,
   );
   const sentences = shown.flatMap(({ text, summary, flag }) =>
-    summary === undefined ? `${text} (${flag})` : [],
+    summary === undefined ? `${text} (${toShownFlag(flag)})` : [],
   );
   const harmlessConditions = opposites
     .filter((each) => !isDeciding(each))

@@ -26,7 +26,7 @@ test("an invalid value is rejected with an example of a valid one", async (t) =>
     ["--item-bytes", "500KB", "an item size of up to 400KB"],
     ["--keys", "zipf:x:10", "a key count such as 100k"],
     ["--clients", "0", "an integer from 1"],
-    ["--length", "5", "a simulated duration"],
+    ["--duration", "5", "a simulated duration"],
   ] as const) {
     const { code, err } = await type("run", "my-table", flag, text);
     t.is(code, 254);
@@ -36,7 +36,7 @@ test("an invalid value is rejected with an example of a valid one", async (t) =>
 
 test("a run with workload flags shows them, and its printed command reproduces it", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
-  const load = ["--rate", "100/s", "--writes", "1", "--item-bytes", "2KB", "--length", "2s"];
+  const load = ["--rate", "100/s", "--writes", "1", "--item-bytes", "2KB", "--duration", "2s"];
   const first = await type("run", "my-table", "--seed", "1", ...load, "--json", "--out", "here");
   t.is(first.code, 0);
   const { replay, changes, cases } = JSON.parse(first.out);
@@ -74,7 +74,7 @@ test("requests follow the configured mix", (t) => {
 
 test("a table supports transactions if its workload uses them", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
-  const words = ["--requests", "transact-put,transact-get", "--rate", "20/s", "--length", "1s"];
+  const words = ["--requests", "transact-put,transact-get", "--rate", "20/s", "--duration", "1s"];
   const { code, out } = await type(
     "run",
     "my-table",
@@ -102,7 +102,7 @@ test("clients can run in all Regions, but only for a global table", async (t) =>
     "--all-regions",
     "--rate",
     "60/s",
-    "--length",
+    "--duration",
     "2s",
   ];
   const table = ["--table", "docs/tables.yaml#Carts"];
@@ -136,7 +136,7 @@ test("flags configure a table without a file, and its indexes take its capacity 
     ],
   };
   writeFileSync(join(directory, "table.json"), JSON.stringify(table));
-  const load = ["--rate", "100/s", "--writes", "1", "--length", "2s", "--attributes", "state=1"];
+  const load = ["--rate", "100/s", "--writes", "1", "--duration", "2s", "--attributes", "state=1"];
   const words = ["run", "my-table", "--seed", "1", "--table", "table.json", "--wcu", "30", ...load];
   const { changes } = JSON.parse((await type(...words, "--no-report", "--json")).out);
   t.regex(changes[0].text, /^orders: key pk; provisioned, 30 RCU and 30 WCU;/);
@@ -151,7 +151,7 @@ test("flags configure a table without a file, and its indexes take its capacity 
 test("an on-demand table throttles above its maximum and serves its warm throughput immediately", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const words = ["run", "my-table", "--seed", "1", "--writes", "1", "--no-report"];
-  const most = await type(...words, "--max-wcu", "20", "--rate", "60/s", "--length", "5s");
+  const most = await type(...words, "--max-wcu", "20", "--rate", "60/s", "--duration", "5s");
   t.regex(most.out, /throttled \(TableWriteMaxOnDemandThroughputExceeded\)/);
   const both = await type(...words, "--max-wcu", "20", "--wcu", "20");
   t.is(both.code, 254);
@@ -171,7 +171,7 @@ test("--sdk selects the clients' retry policy", async (t) => {
     "1",
     "--rate",
     "5/s",
-    "--length",
+    "--duration",
     "1s",
     "--no-report",
   ];
@@ -188,7 +188,7 @@ test("--sdk selects the clients' retry policy", async (t) => {
 
 test("items have the configured size, including keys and attributes", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
-  const words = ["--rate", "50/s", "--writes", "1", "--length", "2s", "--item-bytes", "1KB"];
+  const words = ["--rate", "50/s", "--writes", "1", "--duration", "2s", "--item-bytes", "1KB"];
   for (const sorts of ["20", "time", "random"]) {
     const run = await type(
       "run",
@@ -207,7 +207,7 @@ test("items have the configured size, including keys and attributes", async (t) 
 test("the rate counts items, even when they are batched", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const words = ["run", "my-table", "--seed", "1", "--rate", "300/s", "--writes", "1"];
-  const run = await type(...words, "--length", "2s", "--batch", "25", "--json", "--no-report");
+  const run = await type(...words, "--duration", "2s", "--batch", "25", "--json", "--no-report");
   const { batches, requests } = JSON.parse(run.out).cases[0].measures;
   t.is(requests.value, 25 * batches.value);
   t.true(requests.value > 300 && requests.value < 900, `${requests.value} instead of about 600`);
@@ -230,7 +230,7 @@ test("initial items expire and are deleted at no cost", async (t) => {
     "maxTtlDeletionDelay=1s",
     "--set",
     "ttlScanInterval=200ms",
-    "--length",
+    "--duration",
     "4s",
   ];
   const { cases } = JSON.parse((await type(...words, ...load, ...soon, "--json")).out);
@@ -239,7 +239,7 @@ test("initial items expire and are deleted at no cost", async (t) => {
   t.is(cases[0].measures.billedWriteUnits?.value ?? 0, 0);
 });
 
-const twoSeconds = "run my-table --seed 1 --rate 150/s --length 2s --no-report".split(" ");
+const twoSeconds = "run my-table --seed 1 --rate 150/s --duration 2s --no-report".split(" ");
 
 test("writes can have conditions on several attributes, and failed conditions still consume capacity", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
@@ -268,14 +268,21 @@ test("a function with a batching window is invoked less often", async (t) => {
   const { type } = createTestCli(t).with({ scenarios });
   const words = ["run", "my-table", "--seed", "1", "--rate", "100/s", "--writes", "1", "--json"];
   const measuresWith = async (mapping: string) => {
-    const run = await type(...words, "--length", "3s", "--no-report", "--function", mapping);
+    const run = await type(...words, "--duration", "3s", "--no-report", "--function", mapping);
     return JSON.parse(run.out).cases[0].measures;
   };
   const [soon, late] = [await measuresWith("batch=100"), await measuresWith("window=1s")];
   t.is(soon.streamApplied.value, late.streamApplied.value);
   t.true(late.streamFunctionCalls.value < soon.streamFunctionCalls.value / 2);
   t.true(late.streamLagP50.value > soon.streamLagP50.value);
-  const lanes = ["--length", "1s", "--no-report", "--check", "--function", "window=1s,parallel=2"];
+  const lanes = [
+    "--duration",
+    "1s",
+    "--no-report",
+    "--check",
+    "--function",
+    "window=1s,parallel=2",
+  ];
   t.is((await type(...words, ...lanes)).code, 0);
 });
 

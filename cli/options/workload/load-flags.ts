@@ -26,7 +26,10 @@ export function withLoadFlags(command: Command): Command {
     const flag = value === undefined ? toFlagName(name) : `${toFlagName(name)} <${value}>`;
     const conflicting = suitsMetrics ? ["claims"] : ["claims", "workload"];
     if (/^(?:onDemand|max)/.test(name)) conflicting.push("wcu", "rcu");
-    command.addOption(new Option(flag, summary).conflicts(conflicting));
+    const option = new Option(flag, summary).conflicts(conflicting);
+    // Commander accepts `short` as a second name, and the help shows only `flag`.
+    if (name === "length") Object.assign(option, { short: "--length", attributeName: () => name });
+    command.addOption(option);
   }
   return command;
 }

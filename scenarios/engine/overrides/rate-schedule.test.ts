@@ -58,7 +58,7 @@ test("an invalid repeating schedule is rejected with the cause", (t) => {
     [{ rate: "repeat" }, /invalid --rate "repeat".*end with ,repeat/],
     [{ rate: "1/s:1s,repeat,5/s:1s" }, /invalid --rate/],
     [{ rate: "1/s,5/s:1min,repeat" }, /a phase has no duration/],
-    [{ rate: "1/s:6d,5/s:1d,repeat" }, /every 168h, but the workload lasts only 24h.*--length/],
+    [{ rate: "1/s:6d,5/s:1d,repeat" }, /every 168h, but the workload lasts only 24h.*--duration/],
     [{ rate: "1/s:1s,5/s:1s,repeat", length: "7d" }, /604,800 phases: expected at most 100,000/],
   ] as const) {
     t.throws(() => planCapacity({ load }), { message });

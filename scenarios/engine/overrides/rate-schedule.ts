@@ -73,12 +73,12 @@ function validateCycle(segments: readonly RateSegment[], length: Duration | unde
   const cycle = sumLengths(segments);
   const subject = `--rate repeats every ${formatDuration(cycle)}`;
   if (length === undefined)
-    throw new OptionError(["rate"], `${subject} without an end`, "give the workload a --length");
+    throw new OptionError(["rate"], `${subject} without an end`, "give the workload a --duration");
   if (length < cycle) {
     throw new OptionError(
       ["rate"],
       `${subject}, but the workload lasts only ${formatDuration(length)}`,
-      "give it a longer --length",
+      "give it a longer --duration",
     );
   }
   const count = Math.ceil(length / cycle) * segments.length;
@@ -86,7 +86,7 @@ function validateCycle(segments: readonly RateSegment[], length: Duration | unde
   throw new OptionError(
     ["rate"],
     `${subject}, which makes ${countText(count)} phases`,
-    `expected at most ${countText(maxSegments)}; lengthen the phases or shorten --length`,
+    `expected at most ${countText(maxSegments)}; lengthen the phases or shorten --duration`,
   );
 }
 

@@ -1,12 +1,17 @@
 import { FaultError } from "../../../sim/faults/fault-error.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
-import { findNearestName, suggestNearest } from "../../../sim/parts/text/nearest.ts";
+import { didYouMean, suggestNearest } from "../../../sim/parts/text/nearest.ts";
 import { InputError, isObject } from "../parsing.ts";
 import { parseShare } from "../workload/quantities.ts";
 import type { ParsedDocument, Path } from "./document.ts";
 
 export class EntryError extends InputError {
+  readonly position: string;
+  /** The value is invalid whatever the rest of the file says. */
+  isStandalone = false;
+  /** For an unknown key, the schema of its mapping. */
+  schema: object | undefined;
   readonly path: Path;
   /** The message without the position. */
   readonly reason: string;
@@ -14,7 +19,19 @@ export class EntryError extends InputError {
   constructor(position: string, path: Path, reason: string) {
     super(`${position}: ${reason}`);
     this.path = path;
+    this.position = position;
     this.reason = reason;
+  }
+}
+
+/** Runs a reader whose errors do not depend on the rest of the file. */
+export function readStandalone<Result>(read: () => Result, schema?: object): Result {
+  try {
+    return read();
+  } catch (error) {
+    throw error instanceof EntryError
+      ? Object.assign(error, { isStandalone: true, schema })
+      : error;
   }
 }
 
@@ -50,11 +67,16 @@ export class Entry {
     throw new EntryError(this.document.locate(this.path, part), this.path, message);
   }
 
+  /** Like `fail`, for an error that does not depend on the rest of the file. */
+  reject(message: string, part?: "key" | "value", schema?: object): never {
+    return readStandalone(() => this.fail(message, part), schema);
+  }
+
   expected(what: string): never {
-    if (this.value === null) return this.fail(`${this.key} is empty: expected ${what}`, "key");
+    if (this.value === null) return this.reject(`${this.key} is empty: expected ${what}`, "key");
     const text = JSON.stringify(this.value);
     const shown = text.length > 60 ? `${text.slice(0, 60)}…` : text;
-    return this.fail(`invalid ${this.key} ${shown}: expected ${what}`);
+    return this.reject(`invalid ${this.key} ${shown}: expected ${what}`);
   }
 
   /** The entries of a mapping whose keys the user chooses. */
@@ -70,7 +92,7 @@ export class Entry {
     const entries = this.entries(`a mapping with keys such as ${keys.slice(0, 3).join(", ")}`);
     for (const entry of entries) {
       if (!keys.includes(entry.key))
-        entry.fail(`unknown key "${entry.key}"${suggest(entry.key, keys)}`, "key");
+        entry.reject(`unknown key "${entry.key}"${didYouMean(entry.key, keys)}`, "key", schema);
     }
     const fields = Object.fromEntries(entries.map((entry) => [entry.key, entry]));
     return fields as Partial<Record<Key, Entry>>;
@@ -115,7 +137,7 @@ export class Entry {
   oneOf<Name extends string>(names: readonly Name[], what: string): Name {
     const name = this.string(what);
     if (names.includes(name as Name)) return name as Name;
-    return this.fail(`unknown ${this.key} "${name}": ${suggestNearest(name, names)}`);
+    return this.reject(`unknown ${this.key} "${name}": ${suggestNearest(name, names)}`);
   }
 
   boolean(): boolean {
@@ -200,46 +222,4 @@ interface NumberSchema {
   readonly type: "integer" | "number";
   readonly minimum: number;
   readonly maximum: number;
-}
-
-/** Words that other tools use, and the key that has their meaning here. */
-const synonyms: Readonly<Record<string, string>> = {
-  gsi: "indexes",
-  gsis: "indexes",
-  globalsecondaryindexes: "indexes",
-  hashkey: "partitionKey",
-  key: "partitionKey",
-  rangekey: "sortKey",
-  replicas: "regions",
-  expiry: "ttl",
-  database: "systems",
-  databases: "systems",
-  datacenters: "dataCenters",
-  dcs: "dataCenters",
-  racks: "zones",
-  machines: "nodes",
-  members: "nodes",
-  rf: "replicationFactor",
-  latency: "roundTrip",
-  rtt: "roundTrip",
-  distance: "roundTrip",
-  length: "duration",
-  name: "label",
-  level: "consistency",
-  readconcern: "consistency",
-  writeconcern: "consistency",
-  timeline: "faults",
-  expectations: "expect",
-  breaks: "violated",
-};
-
-const maxListed = 16;
-
-/** The end of an error about an unknown name. It lists valid names if none is close. */
-export function suggest(name: string, valid: readonly string[]): string {
-  const synonym = valid.find((each) => each === synonyms[name.toLowerCase()]);
-  const nearest = synonym ?? findNearestName(name, valid);
-  if (nearest !== undefined) return `: did you mean ${nearest}?`;
-  const more = valid.length > maxListed ? ` and ${valid.length - maxListed} more` : "";
-  return `: expected one of ${valid.slice(0, maxListed).join(", ")}${more}`;
 }

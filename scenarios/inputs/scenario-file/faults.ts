@@ -7,7 +7,7 @@ import { listFaultTargets } from "../../../sim/faults/unknown-targets.ts";
 import { suggestNearest } from "../../../sim/parts/text/nearest.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import { isObject } from "../parsing.ts";
-import type { Entry } from "./entry.ts";
+import { type Entry, readStandalone } from "./entry.ts";
 import { limits } from "./limits.ts";
 
 export interface FileFault {
@@ -22,7 +22,11 @@ export function readFaultTimeline(list: Entry | undefined): readonly FileFault[]
     if (!isObject(entry.value)) entry.expected(`a fault such as ${example}`);
   return readTimeline(
     entries.map(({ value }) => value),
-    (index, work) => entries[index]!.attempt(work),
+    (index, work) => {
+      const entry = entries[index]!;
+      const read = () => entry.attempt(work);
+      return "heal" in Object(entry.value) ? read() : readStandalone(read);
+    },
   ).map(({ spec, index }) => ({ spec, entry: entries[index]! }));
 }
 

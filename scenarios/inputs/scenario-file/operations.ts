@@ -2,10 +2,10 @@
 
 import type { RegionRouting } from "../../../sim/client/client-state.ts";
 import type { MembershipChange } from "../../../sim/kernel/system.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import type { TableAction } from "./deployment/table-actions.ts";
 import type { FileTopology } from "./deployment/topology.ts";
-import { suggest } from "./entry.ts";
 import { clientFailoverSchema } from "./schema/topology-schema.ts";
 
 /** Adds the steps to the topology. */
@@ -40,7 +40,7 @@ function readMembership({ zones }: FileTopology, actions: readonly TableAction[]
     const machine =
       [name, `${name}-1`].find((each) => names.includes(each)) ??
       value.fail(
-        `topology, which must also count the nodes that join, has no node "${name}"${suggest(name, names)}`,
+        `topology, which must also count the nodes that join, has no node "${name}"${didYouMean(name, names)}`,
       );
     const earlier = changes.findLast((each) => each.machine === machine);
     if (earlier && (kind === "join" || earlier.kind === "remove" || earlier.at === at))

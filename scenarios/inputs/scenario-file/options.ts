@@ -1,5 +1,6 @@
 /** Table and workload options as keys of a scenario file. */
 
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { OptionError } from "../../engine/overrides/option-error.ts";
 import { isObject } from "../parsing.ts";
 import { describeOption, type OptionRecord } from "../workload/option-record.ts";
@@ -10,7 +11,7 @@ import {
   type WorkloadFlagValues,
   workloadFlagNames,
 } from "../workload/workload-flag-parser.ts";
-import { type Entry, suggest } from "./entry.ts";
+import { type Entry, readStandalone } from "./entry.ts";
 import { withKeyNames } from "./key-names.ts";
 import { limits } from "./limits.ts";
 
@@ -63,8 +64,10 @@ export function readOptions(entries: OptionEntries): WorkloadFlagValues {
     const text = entry && readOptionText(entry, name);
     if (entry === undefined || text === undefined) return [];
     const { parse, expected } = allOptions[name];
-    if (entry.attempt((): unknown => parse(text)) === undefined)
-      entry.failAt([text], `invalid ${entry.key} "${text}": expected ${expected}`);
+    readStandalone(() => {
+      if (entry.attempt((): unknown => parse(text)) === undefined)
+        entry.failAt([text], `invalid ${entry.key} "${text}": expected ${expected}`);
+    });
     return [[name, text] as const];
   });
   const texts = Object.fromEntries(present);
@@ -99,7 +102,7 @@ export function readOptionText(entry: Entry, name: FlagName): string | undefined
 function rejectUnknownRequests(entry: Entry): void {
   const requireKind = (kind: string, at: Entry, part: "key" | "value"): void => {
     if (!requestKinds.includes(kind))
-      at.fail(`unknown kind of request "${kind}"${suggest(kind, requestKinds)}`, part);
+      at.reject(`unknown kind of request "${kind}"${didYouMean(kind, requestKinds)}`, part);
   };
   const expectation = "kinds of request, such as [get, put] or {get: 7, put: 3}";
   if (!isObject(entry.value)) {

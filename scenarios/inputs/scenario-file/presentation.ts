@@ -3,10 +3,11 @@
 import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import { toStandardMetric } from "../../../properties/metrics/metric-aliases.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { type AnswerPart, about, type CaseFigures } from "../../engine/runner/evaluate/answer.ts";
 import type { Case, Scenario } from "../../engine/scenario.ts";
 import { isObject } from "../parsing.ts";
-import { type Entry, suggest } from "./entry.ts";
+import type { Entry } from "./entry.ts";
 import { answerMetrics, boundedMetrics, findBoundedMetric } from "./expect/metrics.ts";
 import type { FileSetup } from "./file-setup.ts";
 import { limits } from "./limits.ts";
@@ -63,10 +64,12 @@ function checkName(entry: Entry, name: string, cases: readonly Case[], others: r
   const [metric, tenant] = name.split(/\.(?=[^.]*$)/).reverse();
   const tenants = cases.flatMap((each) => each.tenants?.map((it) => it.name) ?? []);
   if (tenant !== undefined && !tenants.includes(tenant))
-    entry.fail(`unknown tenant "${tenant}"${tenants.length > 0 ? suggest(tenant, tenants) : ""}`);
+    entry.fail(
+      `unknown tenant "${tenant}"${tenants.length > 0 ? didYouMean(tenant, tenants) : ""}`,
+    );
   if (findBoundedMetric(metric!) !== undefined) return;
   const valid = [...others, ...Object.keys(boundedMetrics)];
-  entry.fail(`unknown metric "${metric}"${suggest(metric!, valid)}`);
+  entry.fail(`unknown metric "${metric}"${didYouMean(metric!, valid)}`);
 }
 
 /** Returns the name by which a scenario refers to the case with this heading. */
@@ -74,7 +77,7 @@ function findCase(entry: Entry, heading: string, cases: readonly Case[]): string
   const headings = cases.map(({ column }) => column!.name);
   const { name, system } =
     cases[headings.indexOf(heading)] ??
-    entry.fail(`unknown case "${heading}"${suggest(heading, headings)}`);
+    entry.fail(`unknown case "${heading}"${didYouMean(heading, headings)}`);
   if (name === undefined) return system.name;
   return name === heading ? name : `${system.name}, ${name}`;
 }

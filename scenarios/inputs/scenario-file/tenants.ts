@@ -3,13 +3,14 @@
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
+import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import type { Tenant, Topology } from "../../engine/scenario.ts";
 import { isObject } from "../parsing.ts";
 import { assignClients } from "../tables/table-topology.ts";
 import { toTableTopology, withClientCount, withZones } from "./deployment/regions.ts";
 import type { FileTopology } from "./deployment/topology.ts";
-import { type Entry, suggest } from "./entry.ts";
+import type { Entry } from "./entry.ts";
 import { limits } from "./limits.ts";
 import {
   clientCountSchema,
@@ -98,7 +99,7 @@ function readClients(entry: Entry, layout: FileTopology): FileTopology {
   const counts = new Map(
     entry.entries("").map((each) => {
       if (!names.includes(each.key))
-        each.fail(`unknown zone "${each.key}"${suggest(each.key, names)}`, "key");
+        each.fail(`unknown zone "${each.key}"${didYouMean(each.key, names)}`, "key");
       return [each.key, each.number(clientCountSchema)];
     }),
   );

@@ -1,3 +1,4 @@
+import { toFlagName } from "../../../sim/parts/text/flag-name.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import type { WorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
 import { InputError } from "../parsing.ts";
@@ -38,8 +39,7 @@ export function parseWorkloadFlags(texts: WorkloadFlagValues): ParsedWorkloadFla
   return parsed;
 }
 
-export const toFlagName = (name: string): string =>
-  `--${name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+export { toFlagName };
 
 export type FlagName = keyof typeof tableOptions | keyof typeof workloadOptions;
 

@@ -12,6 +12,7 @@ import {
   listNativeNames,
   respellOldName,
   type Settings,
+  SettingValueError,
   toStandardSettings,
 } from "./setting.ts";
 
@@ -87,7 +88,9 @@ function parseSetting(setting: Settings[string], name: string, text: string): un
   const unit = isNativeName && /^\d+(\.\d+)?$/.test(text) ? (setting.bareUnit ?? "") : "";
   const result = setting.parse(text + unit);
   if ("value" in result) return result.value;
-  throw new RangeError(`invalid value "${text}" for setting ${name}: expected ${result.expected}`);
+  throw new SettingValueError(
+    `invalid value "${text}" for setting ${name}: expected ${result.expected}`,
+  );
 }
 
 function requireKnownBug(bug: string, bugTable: InjectedBugTable): string {

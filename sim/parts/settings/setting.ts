@@ -196,6 +196,18 @@ export const text = ({
   parse: (value) => (value === definition.default || isValid(value) ? { value } : { expected }),
 });
 
+/** A consistency level that may be given as a number, as in W=2. `byCount` starts with that of 1. */
+export function levelChoice<Word extends string>(
+  byCount: readonly Word[],
+  definition: Parameters<typeof choice<Word>>[0],
+): Setting<Word> {
+  const setting = choice(definition);
+  return { ...setting, parse: (input) => setting.parse(byCount[Number(input) - 1] ?? input) };
+}
+
+/** A value that is invalid whatever the other settings are. */
+export class SettingValueError extends RangeError {}
+
 export const listNativeNames = ({
   native = [],
 }: Pick<Setting<never>, "native">): readonly string[] =>

@@ -33,6 +33,6 @@ test("an error suggests the nearest name or lists all valid names", (t) => {
 
 test("a long list of names is abbreviated", (t) => {
   const many = Array.from({ length: 40 }, (_, index) => `setting-${index}`);
-  t.is(oneOf(many), "one of 40 names, such as setting-0");
+  t.is(oneOf(many), `one of 40 names, such as ${many.slice(0, 8).join(", ")}`);
   t.is(oneOf(["one"]), "one");
 });

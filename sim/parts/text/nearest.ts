@@ -1,48 +1,62 @@
 import { distance } from "fastest-levenshtein";
+import { listSynonyms, normalizeTerm } from "./synonyms.ts";
+
+const removePrefix = (name: string): string => name.slice(name.lastIndexOf(".") + 1);
+
+/** Returns the valid name that is another spelling or a synonym of `input`. */
+export const findSynonym = (input: string, valid: readonly string[]): string | undefined =>
+  [normalizeTerm(input), ...listSynonyms(input)].flatMap((term) => [
+    ...valid.filter((name) => normalizeTerm(name) === term),
+    ...valid.filter((name) => normalizeTerm(removePrefix(name)) === term),
+  ])[0];
 
 /**
- * Returns the valid name closest to `input`, or undefined if none is close. The prefix before a dot
- * may be omitted: "timeout" matches "client.timeout". A fragment matches the shortest name that
- * contains it: "hot" matches "hot-partition", and "leadr-zone" matches "leader-zone-outage".
+ * Returns the valid name closest to `input` in meaning or spelling, or undefined if none is close.
+ * The prefix before a dot may be omitted: "timeout" matches "client.timeout". A fragment matches the
+ * shortest name that contains it: "hot" matches "hot-partition".
  */
 export function findNearestName(input: string, valid: readonly string[]): string | undefined {
-  const lowercaseInput = input.toLowerCase();
+  const synonym = valid.includes(input) ? input : findSynonym(input, valid);
+  if (synonym !== undefined) return synonym;
+  const simplify = (name: string) => name.toLowerCase().replace(/^-+/, "");
+  const word = simplify(input);
   let best: string | undefined;
-  let bestDistance = Number.POSITIVE_INFINITY;
+  // A word of the vocabulary is not a misspelling.
+  let bestDistance = listSynonyms(input).length > 0 ? 0 : Number.POSITIVE_INFINITY;
   for (const name of valid) {
-    const lowercaseName = name.toLowerCase();
-    const last = lowercaseName.slice(lowercaseName.lastIndexOf(".") + 1);
-    const editDistance = Math.min(
-      distance(lowercaseInput, lowercaseName),
-      distance(lowercaseInput, last),
-    );
-    if (editDistance < bestDistance && isRelated(lowercaseInput, lowercaseName, editDistance))
-      [best, bestDistance] = [name, editDistance];
+    for (const form of [name, removePrefix(name)].map(simplify)) {
+      const edits = distance(word, form);
+      if (edits < bestDistance && isMisspelling(word, form, edits))
+        [best, bestDistance] = [name, edits];
+    }
   }
-  const maxDistance = Math.max(2, Math.floor(input.length / 3));
-  return bestDistance <= maxDistance ? best : findShortestContaining(lowercaseInput, valid);
+  return best ?? findShortestContaining(word, valid);
 }
 
 /**
- * True if the names are similar enough for a suggestion. Two edits turn almost any short word into
- * another. So if half of the letters must change, the names are related only if letters were
- * swapped or left out, as in "rnu" for "run" and "ls" for "list".
+ * Two edits turn almost any short word into another, so they count only if letters were swapped or
+ * left out, as in "rnu" for "run" and "ls" for "list".
  */
-const isRelated = (input: string, name: string, edits: number): boolean =>
-  2 * edits < input.length || [...input].every((letter) => name.includes(letter));
+const isMisspelling = (word: string, name: string, edits: number): boolean =>
+  edits <= Math.max(Math.min(2, word.length / 3), word.length / 4) ||
+  (edits <= 2 &&
+    edits <= word.length &&
+    (edits === 1 || word[0] === name[0] || word.length === name.length) &&
+    [...word].every((letter) => name.includes(letter)));
 
 /**
- * Returns the shortest name that contains the fragment. A prefix of a name may have one wrong
- * letter in every four.
+ * Returns the shortest name in which a word starts with the fragment. A prefix of a name may have
+ * one wrong letter in every five.
  */
 function findShortestContaining(fragment: string, valid: readonly string[]): string | undefined {
   if (fragment.length < 3) return undefined;
-  const maxTypos = Math.floor(fragment.length / 4);
+  const maxTypos = Math.floor(fragment.length / 5);
   const matches = valid.filter((name) => {
     const lowercaseName = name.toLowerCase();
     return (
-      lowercaseName.includes(fragment) ||
-      listPrefixes(lowercaseName).some((part) => distance(fragment, part) <= maxTypos)
+      [...name.matchAll(/\b\w|[A-Z]|(?<=_)./g)].some(({ index }) =>
+        lowercaseName.startsWith(fragment, index),
+      ) || listPrefixes(lowercaseName).some((part) => distance(fragment, part) <= maxTypos)
     );
   });
   return matches.sort((one, other) => one.length - other.length)[0];
@@ -80,12 +94,11 @@ export function nearestSuffix(input: string, valid: readonly string[]): string {
   return name === undefined ? "" : `; the nearest is ${name}`;
 }
 
-/**
- * Formats names as "a, b or c". For more than eight names, gives only the count and one example.
- */
+/** Formats names as "a, b or c". For more than 39 names, gives the count and the first eight. */
 export function oneOf(names: readonly string[]): string {
   if (names.length === 0) return "nothing, because none are defined";
-  if (names.length > 8) return `one of ${names.length} names, such as ${names[0]}`;
+  if (names.length > 39)
+    return `one of ${names.length} names, such as ${names.slice(0, 8).join(", ")}`;
   if (names.length === 1) return names[0]!;
   return `${names.slice(0, -1).join(", ")} or ${names.at(-1)}`;
 }

@@ -10,6 +10,7 @@ import {
   count,
   defaults,
   duration,
+  levelChoice,
   onOff,
   text,
   type Values,
@@ -31,7 +32,7 @@ const hours = (value: number) => minutes(60 * value);
 
 export const settings = {
   replicationFactor: count({
-    native: "replication_factor",
+    native: ["replication_factor", "N"],
     default: 3,
     min: 1,
     meaning: "Replication factor: the number of nodes in each data center that store a key.",
@@ -45,13 +46,15 @@ export const settings = {
       "Replication factor of each data center, such as dc1:3,dc2:2. A list makes each zone a data center. By default, every factor is the value of replicationFactor. A factor may exceed the number of nodes.",
     source: "NetworkTopologyStrategy; chosen by the scenario",
   }),
-  writeConsistency: choice<WriteLevel>({
+  writeConsistency: levelChoice<WriteLevel>(["ONE", "TWO", "THREE"], {
+    native: "W",
     default: "QUORUM",
     words: writeLevels,
     meaning: "Consistency level for writes that do not specify one.",
     source: "assumption: the usual choice when consistency matters; drivers default to LOCAL_ONE",
   }),
-  strongReadLevel: choice<ReadLevel | SerialLevel>({
+  strongReadLevel: levelChoice<ReadLevel | SerialLevel>(["ONE", "TWO", "THREE"], {
+    native: "R",
     default: "QUORUM",
     words: [...readLevels, ...serialLevels],
     meaning: "Consistency level used when the workload requests a strongly consistent read.",

@@ -8,6 +8,7 @@ import { place } from "../../kernel/topology.ts";
 import type { SecondaryIndex } from "../../parts/items/secondary-index.ts";
 import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import { settingTexts } from "../../parts/settings/setting-texts.ts";
+import { counted } from "../../parts/text/counted.ts";
 import { formatDuration } from "../../parts/text/duration-text.ts";
 import { bugs } from "./bugs.ts";
 import { clientDriver } from "./client-driver.ts";
@@ -84,10 +85,18 @@ function deploy(
     keySalt,
     ...(changes && { changes }),
   };
+  const warnings: string[] = [];
   for (const dataCentre of dataCentres) {
     const nodes = listNodes(dataCentre);
     const { length } = nodes.filter((name) => !joining.includes(name));
     const factor = getReplicationFactor({ cluster, config }, dataCentre);
+    if (length < factor) {
+      const [owner, level] =
+        dataCentres.length > 1 ? [dataCentre, "LOCAL_QUORUM"] : ["the cluster", "QUORUM"];
+      warnings.push(
+        `The replication factor is ${factor}, but ${owner} has only ${counted(length, "node")}, and ${level} needs ${Math.floor(factor / 2) + 1}. Add nodes under topology.`,
+      );
+    }
     // Streaming is modeled only for a node that replaces a replica.
     if (length < factor && length < nodes.length) {
       throw new RangeError(
@@ -107,6 +116,7 @@ function deploy(
   if (changes) validateRingChanges(setup, membership);
   return {
     membership,
+    warnings,
     stored: initialItems,
     machines: [...storage, ...drivers],
     placements: [

@@ -18,18 +18,21 @@ import type { Bug } from "./bugs.ts";
 
 export const settings = {
   replicationFactor: count({
+    native: "N",
     default: 3,
     min: 1,
     meaning: "N: the number of replicas of each key.",
     source: "SOSP '07, §6: (N, R, W) is commonly (3, 2, 2)",
   }),
   readQuorumSize: count({
+    native: "R",
     default: 2,
     min: 1,
     meaning: "R: the number of replicas that a read waits for.",
     source: "SOSP '07, §6",
   }),
   writeQuorumSize: count({
+    native: "W",
     default: 2,
     min: 1,
     meaning: "W: the number of replicas that a write waits for, including the coordinator.",

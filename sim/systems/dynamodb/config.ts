@@ -125,6 +125,7 @@ export const settings = {
     source: "assumption",
   }),
   writeQuorum: count({
+    native: "W",
     default: 2,
     min: 1,
     meaning:

@@ -11,6 +11,7 @@ import {
   count,
   defaults,
   duration,
+  levelChoice,
   onOff,
   text,
   type Values,
@@ -32,9 +33,9 @@ export const readPreferences = [
 export type ReadPreference = (typeof readPreferences)[number];
 
 export const settings = {
-  writeConcern: choice<WriteConcern | "implicit">({
+  writeConcern: levelChoice<WriteConcern | "implicit">(writeConcerns.slice(1, 8), {
     default: "implicit",
-    native: "writeConcern",
+    native: ["writeConcern", "W"],
     words: ["implicit", ...writeConcerns],
     meaning:
       "Default write concern. implicit means majority, or w:1 if arbiters could make a majority unreachable.",

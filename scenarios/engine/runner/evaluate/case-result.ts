@@ -199,6 +199,7 @@ export function buildCaseResult(
   };
   const warnings = [
     ...(system.warnings ?? []),
+    ...(assembled.deployment.warnings ?? []),
     ...faultWarnings,
     ...listNetworkWarnings(network, schedule),
     ...listFaultWarnings(assembled, faultEffects),

@@ -14,6 +14,7 @@ import {
   defaults,
   listDisplayedSettings,
   type Settings,
+  SettingValueError,
   type StandardSetting,
   toStandardSettings,
 } from "../../../../sim/parts/settings/setting.ts";
@@ -36,7 +37,7 @@ export function resolveClientSettings(
     if (definition === undefined) throw new RangeError(formatUnknownSetting(name, table));
     const parsed = definition.parse(text);
     if ("expected" in parsed) {
-      throw new RangeError(
+      throw new SettingValueError(
         `invalid value "${text}" for setting client.${name}: expected ${parsed.expected}`,
       );
     }

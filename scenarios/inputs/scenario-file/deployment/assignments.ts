@@ -1,11 +1,11 @@
 /** Decides which of the file's settings go to which system. */
 
 import { respellOldName } from "../../../../sim/parts/settings/setting.ts";
-import { findNearestName } from "../../../../sim/parts/text/nearest.ts";
-import { notModeledHint } from "../../../comparison/setting-changes.ts";
+import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
+import { suggestSetting } from "../../../comparison/setting-hint.ts";
 import { listAllSettings } from "../../../engine/runner/prepare/client-settings.ts";
 import { tableOptions } from "../../workload/table-options.ts";
-import { type Entry, suggest } from "../entry.ts";
+import type { Entry } from "../entry.ts";
 import { type LayoutSetting, listFollowers } from "./layout.ts";
 import type { FileSystem } from "./systems.ts";
 
@@ -84,7 +84,6 @@ function listSettingNames({ system }: Pick<FileSystem, "system">): ReadonlyMap<s
 
 /** Hints for names that users often put under `settings` by mistake. */
 const misplacedSettings: Readonly<Record<string, string>> = {
-  w: "did you mean writeConcern? A level also works, as in mongodb:w:1",
   j: "did you mean writeConcern: journaled?",
   ...Object.fromEntries(Object.keys(tableOptions).map((name) => [name, "it belongs under table"])),
 };
@@ -99,16 +98,18 @@ function rejectUnknownNames(sections: SettingSections, systems: readonly FileSys
     const settings = systems.flatMap(({ system }) => listAllSettings(system));
     const respelled = respellOldName(name, settings).slice(name.length - entry.key.length);
     const suggested = known.filter((each) => !settings.some(({ alias }) => alias === each));
-    const valid = isClient
-      ? suggested.filter((each) => each.startsWith(clientPrefix)).map(removeClientPrefix)
-      : suggested;
+    const valid = suggested.filter((each) => each.startsWith(clientPrefix)).map(removeClientPrefix);
     const hint = known.includes(nameInOtherSection)
       ? `: it belongs under ${isClient ? "settings" : "client"}`
       : Object.hasOwn(misplacedSettings, name)
         ? `: ${misplacedSettings[name]}`
-        : isClient || findNearestName(respelled, valid) !== undefined
-          ? suggest(respelled, valid)
-          : notModeledHint;
+        : isClient
+          ? didYouMean(respelled, valid)
+          : suggestSetting(
+              name,
+              systems.map(({ system }) => system),
+              settings,
+            );
     entry.fail(
       `unknown ${isClient ? "client " : ""}setting "${entry.key}" for ${owners}${hint}`,
       "key",

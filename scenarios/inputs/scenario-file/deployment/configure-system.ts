@@ -3,6 +3,7 @@
 import { getSettingValues, type SystemUnderTest } from "../../../../properties/system-checks.ts";
 import type { AliasedClientSettings } from "../../../../sim/client/settings.ts";
 import type { Zone } from "../../../../sim/kernel/system.ts";
+import { SettingValueError } from "../../../../sim/parts/settings/setting.ts";
 import type { ConsistencyLevel } from "../../../comparison/consistency-level.ts";
 import { resolveClientSettings } from "../../../engine/runner/prepare/client-settings.ts";
 import type { Entry } from "../entry.ts";
@@ -96,6 +97,7 @@ function attempt<Result>(
     const cause = assignments.findLast(
       (one) => !one.isImplied && !failsAlike(assignments.filter((other) => other !== one)),
     );
+    if (error instanceof SettingValueError) cause?.entry.reject(`${heading}: ${error.message}`);
     return (cause?.entry ?? fallback).fail(`${heading}: ${error.message}`);
   }
 }

@@ -29,10 +29,10 @@ export function applyLevel(
   const driver = getSystemDriver(system);
   const readPart = (part: Entry, levels: object = {}): string => {
     const [wanted, known] = [part.string(), Object.keys(levels)];
-    if (known.length === 0) part.fail(`${name} has no levels for ${part.key}`, "key");
+    if (known.length === 0) part.reject(`${name} has no levels for ${part.key}`, "key");
     return (
       findIgnoringCase(levels, wanted) ??
-      part.fail(`${name} has no level "${wanted}" for ${part.key}${suggestLevel(wanted, known)}`)
+      part.reject(`${name} has no level "${wanted}" for ${part.key}${suggestLevel(wanted, known)}`)
     );
   };
   const level =
@@ -43,8 +43,8 @@ export function applyLevel(
           ...(parts.writes && { writes: readPart(parts.writes, driver.writes) }),
         };
   if (typeof level === "string") {
-    const known = [...Object.keys(presets), ...listConsistencyLevels(driver)];
-    return entry.fail(`${name} has no consistency level "${level}"${suggestLevel(level, known)}`);
+    const known = listConsistencyLevels(driver, listed);
+    return entry.reject(`${name} has no consistency level "${level}"${suggestLevel(level, known)}`);
   }
   const hasSteps = hasReadSteps(workload);
   const { reads = "strong" } = level;

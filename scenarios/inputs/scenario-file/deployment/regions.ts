@@ -4,6 +4,7 @@
  * zone, `nodes` is the file's entry and `machines` is the resulting number.
  */
 
+import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
 import type { DeployedTable } from "../../../engine/described-table.ts";
 import { withClients } from "../../../engine/overrides/workload-overrides.ts";
 import type { Topology } from "../../../engine/scenario.ts";
@@ -12,7 +13,7 @@ import {
   createRegionTopology,
   nodesPerZone,
 } from "../../tables/table-topology.ts";
-import { type Entry, suggest } from "../entry.ts";
+import type { Entry } from "../entry.ts";
 import type { TableFields } from "./table.ts";
 import {
   createDefaultZone,
@@ -94,7 +95,7 @@ function readStrongConsistency(
   }
   if (witness === undefined) return table.strong ?? {};
   const name = witness.string("the name of a Region");
-  if (!regions.includes(name)) witness.fail(`unknown Region "${name}"${suggest(name, regions)}`);
+  if (!regions.includes(name)) witness.fail(`unknown Region "${name}"${didYouMean(name, regions)}`);
   return { witness: name };
 }
 

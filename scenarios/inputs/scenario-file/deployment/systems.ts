@@ -2,6 +2,7 @@
 
 import { getSystemDriver, type SystemUnderTest } from "../../../../properties/system-checks.ts";
 import type { DrawnWorkload } from "../../../../sim/client/workload/workload.ts";
+import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
 import type { MissingFeature } from "../../../engine/scenario.ts";
 import {
   applyAlias,
@@ -14,7 +15,7 @@ import {
 import type { TableDeployment } from "../../../systems/dynamodb/table-deployment.ts";
 import { isObject } from "../../parsing.ts";
 import { adaptTable, listPortableIndexes } from "../../tables/other-databases.ts";
-import { type Entry, suggest } from "../entry.ts";
+import type { Entry } from "../entry.ts";
 import type { FileSetup } from "../file-setup.ts";
 import { limits } from "../limits.ts";
 import { levelsSchema, systemSchema } from "../schema/schema.ts";
@@ -138,7 +139,7 @@ function readSystem(
   const name = rawName.toLowerCase();
   const listed =
     findListedSystem(name) ??
-    spec.fail(`unknown system "${rawName}"${suggest(rawName, systemNames)}`);
+    spec.reject(`unknown system "${rawName}"${didYouMean(rawName, systemNames)}`);
   if (suffix !== undefined)
     consistency?.fail(`${spec.value} already has a level: expected it in only one place`, "key");
   const level = suffix === undefined ? readLevel(consistency) : { entry: spec, text: suffix };
@@ -188,7 +189,7 @@ function findObstacle(setup: FileSetup, listed: ListedSystem, system: SystemUnde
       ["write level", writeConsistency, Object.keys(writes)],
     ] as const) {
       if (level !== undefined && !known.includes(level))
-        return `it has no ${noun} "${level}"${known.length > 0 ? suggest(level, known) : ""}`;
+        return `it has no ${noun} "${level}"${known.length > 0 ? didYouMean(level, known) : ""}`;
     }
   }
   return (
@@ -202,7 +203,7 @@ function rejectNameAsKey(entry: Entry): void {
     const { key, value } = field;
     if (!systemNames.includes(key.toLowerCase())) continue;
     const fix = typeof value === "string" ? `${key}:${value} without a space` : `system: ${key}`;
-    field.fail(`"${key}" is a system, not a key: write ${fix}`, "key");
+    field.reject(`"${key}" is a system, not a key: write ${fix}`, "key");
   }
 }
 

@@ -2,11 +2,12 @@
 
 import type { Duration } from "../../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
+import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
 import type { DeployedTable, DescribedCapacity } from "../../../engine/described-table.ts";
 import { omitDisabledChanges } from "../../../engine/timeline.ts";
 import { isObject } from "../../parsing.ts";
 import { readUnits } from "../../workload/option-values.ts";
-import { type Entry, suggest } from "../entry.ts";
+import type { Entry } from "../entry.ts";
 import { limits } from "../limits.ts";
 import { operationSchemas } from "../schema/fault-schema.ts";
 import { capacityChangeSchema, tableActionSchemas } from "../schema/table-schema.ts";
@@ -107,7 +108,7 @@ function findGlobalIndex({ indexes }: DeployedTable, entry: Entry, at: Duration)
   const names = globals.map((index) => index.name);
   return (
     globals.find((index) => index.name === name) ??
-    entry.fail(`the table has no GSI "${name}"${names.length === 0 ? "" : suggest(name, names)}`)
+    entry.fail(`the table has no GSI "${name}"${names.length === 0 ? "" : didYouMean(name, names)}`)
   );
 }
 

@@ -200,10 +200,7 @@ for (const [text, error] of [
   ["systems: cassandra\nworkload: {sortKeys: 5}", "1:10: cassandra cannot run this workload"],
   ["systems: mongodb\ntable: {start: new}", "2:9: start applies only to dynamodb"],
   ["systems: mongodb\ntable: {wcu: 5}", "2:9: wcu applies only to dynamodb"],
-  [
-    "systems: mongodb\nsettings: {w: 1}",
-    '2:12: unknown setting "w" for mongodb: did you mean writeConcern?',
-  ],
+  ["systems: mongodb\nsettings: {w: 1}", '2:12: unknown setting "w" for mongodb: did you mean W?'],
 ] as const) {
   test(`rejects ${JSON.stringify(text)}`, async (t) => {
     const { message } = await t.throwsAsync(parseScenario(text), { instanceOf: InputError });

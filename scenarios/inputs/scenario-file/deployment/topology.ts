@@ -8,10 +8,11 @@ import { type Distribution, lognormal } from "../../../../sim/kernel/random/dist
 import type { Zone } from "../../../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../../../sim/kernel/time.ts";
 import { betweenRegions, region } from "../../../../sim/parts/replication/region.ts";
+import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
 import { placementModes, type Topology, transports } from "../../../engine/scenario.ts";
 import { isObject } from "../../parsing.ts";
 import { parseBytes } from "../../workload/quantities.ts";
-import { type Entry, suggest } from "../entry.ts";
+import type { Entry } from "../entry.ts";
 import { limits } from "../limits.ts";
 import {
   memberSchema,
@@ -93,7 +94,7 @@ export function readTopology(
   }
   if (leader !== undefined) {
     const name = leader.string("the name of a zone");
-    if (!names.includes(name)) leader.fail(`unknown zone "${name}"${suggest(name, names)}`);
+    if (!names.includes(name)) leader.fail(`unknown zone "${name}"${didYouMean(name, names)}`);
     if (zones[names.indexOf(name)]!.machines === 0)
       leader.fail(`${name} has no nodes: expected a zone that can have the leader`);
   }
@@ -221,7 +222,7 @@ function readDistances(
       pair.fail(`invalid pair "${pair.key}": expected two zones, such as ${example}`, "key");
     }
     for (const end of ends)
-      if (!names.includes(end)) pair.fail(`unknown zone "${end}"${suggest(end, names)}`, "key");
+      if (!names.includes(end)) pair.fail(`unknown zone "${end}"${didYouMean(end, names)}`, "key");
     if (`${one}>${other}` in pairs) pair.fail(`the pair ${pair.key} appears twice`, "key");
     const delay = readOneWayDelay(pair);
     pairs[`${one}>${other}`] = delay;

@@ -1,9 +1,10 @@
 /** Reads `expect.events`: how often the protocol must take a step, or may take it. */
 
 import { atMost } from "../../../../properties/checks/finals/at-most.ts";
+import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
 import { holds, reached } from "../../../engine/scenario.ts";
 import { isObject } from "../../parsing.ts";
-import { type Entry, suggest } from "../entry.ts";
+import type { Entry } from "../entry.ts";
 import { eventBoundsSchema, eventCountSchema, eventsBySystem } from "../schema/expect-schema.ts";
 import type { FileExpectation } from "./metric-bounds.ts";
 
@@ -13,7 +14,7 @@ export function readEventCount(entry: Entry): FileExpectation {
   const valid = Object.values(eventsBySystem).flatMap((marks) => [...marks.keys()]);
   const mark =
     owners[0]?.[1].get(key) ??
-    entry.fail(`unknown event "${key}"${suggest(key, [...new Set(valid)])}`, "key");
+    entry.fail(`unknown event "${key}"${didYouMean(key, [...new Set(valid)])}`, "key");
   const { max, because } = isObject(entry.value) ? entry.fields(eventBoundsSchema) : {};
   if (isObject(entry.value) && max === undefined)
     entry.expected("a minimum such as 2, or {max: 0}");

@@ -8,10 +8,11 @@ import { defineMetricCheck } from "../../../../properties/property.ts";
 import { throttlingErrorsAreCorrect } from "../../../../properties/systems/dynamodb/histories/throttling-errors-are-correct.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
+import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
 import { createUndecided } from "../../../engine/runner/evaluate/required-expectations.ts";
 import { breaks, type Case, type Expectation, holds } from "../../../engine/scenario.ts";
 import { InputError, isObject } from "../../parsing.ts";
-import { type Entry, suggest } from "../entry.ts";
+import type { Entry } from "../entry.ts";
 import { expectSchema, maxChecks, throttlingErrorsSchema } from "../schema/expect-schema.ts";
 import { listChecks } from "./checks.ts";
 import { readEventCount } from "./events.ts";
@@ -42,7 +43,7 @@ export function readExpectations(
     const valid = [...new Set([...named.map((each) => each.name), ...known])];
     if (!valid.includes(name))
       item.fail(
-        `unknown check "${name}"${suggest(name, valid)}`,
+        `unknown check "${name}"${didYouMean(name, valid)}`,
         item.key === given ? "key" : "value",
       );
     const bound = named.find((each) => each.name === name);

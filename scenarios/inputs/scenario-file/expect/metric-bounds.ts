@@ -24,9 +24,10 @@ import {
 } from "../../../../properties/property.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import { omitUndefined } from "../../../../sim/parts/settings/omit-undefined.ts";
+import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
 import type { DeployedTable } from "../../../engine/described-table.ts";
 import { breaks, type Case, type Expectation, holds } from "../../../engine/scenario.ts";
-import { type Entry, suggest } from "../entry.ts";
+import type { Entry } from "../entry.ts";
 import { boundsSchema, ratioSchema } from "../schema/metric-schema.ts";
 import { boundedMetrics, findBoundedMetric } from "./metrics.ts";
 
@@ -63,14 +64,14 @@ export function readMetricBounds(
   const [region, name] = dot < 0 ? [undefined, key] : [key.slice(0, dot), key.slice(dot + 1)];
   const metric =
     findBoundedMetric(entry.key.slice(dot + 1)) ??
-    entry.fail(`unknown key "${name}"${suggest(name, Object.keys(boundedMetrics))}`, "key");
+    entry.reject(`unknown key "${name}"${didYouMean(name, Object.keys(boundedMetrics))}`, "key");
   if (region === undefined && metric.isPerRegion)
     entry.fail(
       `${name} is measured for each Region: expected a name such as us-east-1.${name}`,
       "key",
     );
   if (region !== undefined && tenants.length > 0 && !tenants.includes(region))
-    entry.fail(`unknown tenant or phase "${region}"${suggest(region, tenants)}`, "key");
+    entry.fail(`unknown tenant or phase "${region}"${didYouMean(region, tenants)}`, "key");
   const isRatio = Object.hasOwn(Object(entry.value), "relativeTo");
   const { min, max, because, source, violated } = entry.fields(
     isRatio ? ratioSchema : boundsSchema(metric),
@@ -266,7 +267,7 @@ function findMissingFeature(
   )
     return regions.length === 0
       ? features.regions[1]
-      : `a Region of the table${suggest(region, regions)}`;
+      : `a Region of the table${didYouMean(region, regions)}`;
   if (needs === undefined) return undefined;
   if (table === undefined) return features.table[1];
   const [isPresent, lack] = features[needs];

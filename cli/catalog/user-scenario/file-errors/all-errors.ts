@@ -1,0 +1,150 @@
+/**
+ * Finds all independent errors of a scenario file. The reader stops at its first error, so this
+ * module corrects or removes that value in a copy of the file, and reads the copy again.
+ */
+
+import type { ScenarioOrigin } from "../../../../scenarios/engine/study/variants.ts";
+import { isObject } from "../../../../scenarios/inputs/parsing.ts";
+import { loadSystemModules } from "../../../../scenarios/inputs/scenario-file/deployment/systems.ts";
+import {
+  type ParsedDocument,
+  parseScenarioDocument,
+} from "../../../../scenarios/inputs/scenario-file/document.ts";
+import { applyEdits } from "../../../../scenarios/inputs/scenario-file/edits.ts";
+import { EntryError } from "../../../../scenarios/inputs/scenario-file/entry.ts";
+import {
+  defaultFileName,
+  openSource,
+  type ParseScenarioOptions,
+  readScenarioSource,
+  type ScenarioSource,
+} from "../../../../scenarios/inputs/scenario-file/scenario-reader.ts";
+import { databaseNames } from "../../../../scenarios/systems/databases.ts";
+import { timelineActions } from "../../../../sim/faults/timeline-entry.ts";
+import { correctFault, correctKey } from "./corrections.ts";
+import { Draft } from "./draft.ts";
+
+const maxReadings = 50;
+
+/** Returns the messages in the order of the file, given the error that the reader has thrown. */
+export async function listAllErrors(
+  first: EntryError,
+  text: string,
+  options: ParseScenarioOptions,
+  edits: ScenarioOrigin["edits"] = {},
+): Promise<readonly string[]> {
+  const document = applyEdits(parseScenarioDocument(text, options.name ?? defaultFileName), edits);
+  const file = new Draft(document.data);
+  const messages = new Map<Draft, string>();
+  const removed: string[] = [];
+  for (let reading = 0; reading < maxReadings; reading += 1) {
+    const found = await findError(file, { text, document, options });
+    if (reading === 0 && found?.error.message !== first.message) return [first.message];
+    if (found === undefined) break;
+    const isConsequence = mayFollowFrom(removed, found);
+    const isLast = found.draft === file && (!isObject(file.value) || file.get("systems"));
+    const reason = repair(file, found, removed) ?? found.error.reason;
+    // A corrected key may turn out to need another value too.
+    const earlier = messages.get(found.draft);
+    const start = earlier ? `${earlier} With that key` : found.error.position;
+    if (!isConsequence) messages.set(found.draft, `${start}: ${reason}`);
+    if (isLast) break;
+  }
+  const padNumbers = (line: string) => line.replace(/\d+/g, (digits) => digits.padStart(9));
+  return [...new Set(messages.values())].sort((one, other) =>
+    padNumbers(one) < padNumbers(other) ? -1 : 1,
+  );
+}
+
+interface FoundError {
+  readonly error: EntryError;
+  readonly draft: Draft;
+  readonly part: "key" | "value";
+}
+
+async function findError(file: Draft, source: ScenarioSource): Promise<FoundError | undefined> {
+  // An error's own path refers to a case merged with the file. `locate` gets the path in the file.
+  const located = new Map<string, Omit<FoundError, "error">>();
+  const locate: ParsedDocument["locate"] = (path, part) => {
+    const draft = file.find(path);
+    const position = source.document.locate(draft.source, part);
+    located.set(position, { draft, part });
+    return position;
+  };
+  try {
+    const opened = openSource({ ...source, document: { data: file.value, locate } });
+    readScenarioSource(opened, await Promise.all(opened.map((it) => loadSystemModules(it.setup))));
+  } catch (error) {
+    if (error instanceof EntryError) return { error, ...located.get(error.position)! };
+  }
+  return undefined;
+}
+
+/** The keys of a case or of one system count as the file's keys of the same names. */
+const formatPath = ({ lineage }: Draft): string =>
+  lineage
+    .map(({ key }) => key)
+    .join(".")
+    .replace(/^cases\.\d+\.(?!name)/, "")
+    .replace(/^systems?\.(\d+\.)?(?=settings|client|expect)/, "");
+
+/** For an error at "PATH PART VALUE", the paths whose removal can cause it. The first match counts. */
+const dependencies: readonly (readonly [error: RegExp, causes: RegExp])[] = [
+  [/^(settings|client)\S* key|^expect\.(holds|events)/, /^system/],
+  [/^(settings|client|topology)/, /^(system|settings|client|topology|table)/],
+  [/^expect\.metrics/, /^(system|settings|topology|table|tenants|phases|cases)/],
+  // Unlike these steps, a fault does not depend on other entries of the timeline.
+  [
+    /^faults(?!.*(heal|index|table|node|join|region))/,
+    /^(system|settings|topology|table|tenants|phases|duration|workload($|\.(length|rate|clients)))/,
+  ],
+  [/^(workload|table|tenants|phases|system|faults|duration)/, /^(?!expect|question|seed|client)/],
+];
+
+function mayFollowFrom(removed: readonly string[], { error, draft, part }: FoundError): boolean {
+  if (draft.isIncomplete) return true;
+  if (error.isStandalone) return false;
+  const fault = findChildOf("faults", draft);
+  const subject = `${formatPath(draft)} ${part} ${JSON.stringify(fault?.value)}`;
+  const causes = dependencies.find(([pattern]) => pattern.test(subject))?.[1] ?? /^/;
+  return fault?.isIncomplete || removed.some((path) => causes.test(path));
+}
+
+const findChildOf = (path: string, { lineage }: Draft): Draft | undefined =>
+  lineage.find(({ parent }) => formatPath(parent!) === path);
+
+/** Gets the invalid value out of the reader's way. Returns a better reason, if there is one. */
+function repair(file: Draft, { error, draft }: FoundError, removed: string[]): string | undefined {
+  if (draft === file) {
+    // The reader needs some system in order to reach the remaining keys.
+    file.add("systems", new Draft(databaseNames[0]));
+    removed.push("systems");
+    return undefined;
+  }
+  const correction = error.schema && correctKey(draft.key, error.schema);
+  const reason = correction && `unknown key "${draft.key}": ${correction.hint}`;
+  if (correction?.steps && move(draft, correction.steps)) return reason;
+  const fault = findChildOf("faults", draft);
+  const action = fault?.children.find(({ key }) => timelineActions.includes(key));
+  // The other keys of a bound, or of a fault without its action, have no meaning of their own.
+  const unit =
+    action && !draft.lineage.includes(action)
+      ? draft
+      : (fault ?? findChildOf("expect.metrics", draft) ?? draft);
+  unit.detach();
+  for (const each of unit.lineage) each.isIncomplete = true;
+  if (action && unit.key === "at" && unit.value !== 0) fault!.add("at", new Draft(0, unit.source));
+  removed.push(formatPath(unit));
+  // An unknown section may have been meant as any of those that other keys refer to.
+  if (error.schema && unit.parent === file && unit.children.length > 0) removed.push("topology");
+  return reason ?? (fault && !action ? correctFault(Object(fault.value)) : undefined);
+}
+
+/** Returns false if the file already has a value there. */
+function move(draft: Draft, [first, second]: readonly string[]): boolean {
+  const from = draft.parent!;
+  const to = second ? (from.get(first!) ?? from.add(first!, new Draft({}, draft.source))) : from;
+  const isFree = isObject(to.value) && to.get(second ?? first!) === undefined;
+  if (isFree) to.add(second ?? first!, draft);
+  return isFree;
+}

@@ -1,0 +1,75 @@
+/** Works out what an unknown key, or a fault in another tool's style, was meant to be. */
+
+import { stringify } from "yaml";
+import type { JsonObject } from "../../../../scenarios/inputs/parsing.ts";
+import { scenarioFileSchema } from "../../../../scenarios/inputs/scenario-file/schema/schema.ts";
+import { readSchedule } from "../../../../sim/faults/read-schedule.ts";
+import { timelineActions } from "../../../../sim/faults/timeline-entry.ts";
+import { findNearestName, findSynonym } from "../../../../sim/parts/text/nearest.ts";
+import { listSynonyms, normalizeTerm } from "../../../../sim/parts/text/synonyms.ts";
+
+interface Schema {
+  readonly $ref?: string;
+  readonly description?: string;
+  readonly properties?: Readonly<Record<string, Schema>>;
+  readonly anyOf?: readonly Schema[];
+  readonly examples?: readonly unknown[];
+}
+
+function listForms(schema: Schema): readonly Schema[] {
+  const [, section, name = ""] = schema.$ref?.split("/") ?? [];
+  if (section) return listForms(Object(scenarioFileSchema)[section][name]);
+  return [schema, ...(schema.anyOf ?? []).flatMap(listForms)];
+}
+
+const listKeys = (schema: Schema) =>
+  listForms(schema).flatMap(({ properties = {} }) => Object.entries(properties));
+
+/** The key may be misspelled, a synonym, one level too high, or the value of another key. */
+export function correctKey(key: string, schema: object) {
+  const own = listKeys(schema);
+  const nested = own.flatMap(([parent, child]) =>
+    listKeys(child).map(([name, each]) => [`${parent}.${name}`, each] as const),
+  );
+  const schemas = new Map([...own, ...nested]);
+  const names = own.map(([name]) => name);
+  const path =
+    findSynonym(key, names) ?? findSynonym(key, [...schemas.keys()]) ?? findNearestName(key, names);
+  if (path === undefined) {
+    const owner = own.find(([, each]) => listForms(each).some((it) => it.examples?.includes(key)));
+    return owner && { hint: `did you mean ${owner[0]}: ${key}?` };
+  }
+  // A synonym may take other values, as "writes" does for "readRatio".
+  const steps = path.split(".");
+  const term = normalizeTerm(steps.at(-1)!);
+  const isSynonym = term !== normalizeTerm(key) && listSynonyms(key).includes(term);
+  const meaning = isSynonym && listForms(schemas.get(path)!)[0]!.description?.split(/(?<=\.) /)[0];
+  return { steps, hint: `did you mean ${path}?${meaning ? ` ${meaning}` : ""}` };
+}
+
+/** Rewrites an entry such as {type: crash, target: leader}, which names its fault in a value. */
+export function correctFault(entry: JsonObject): string | undefined {
+  const typeKey = ["type", "kind", "action", "fault"].find((key) => key in entry);
+  // "kind" and "from" make the long form of a fault.
+  if (typeKey === undefined || (typeKey === "kind" && "from" in entry)) return undefined;
+  const { [typeKey]: type, ...fields } = entry;
+  const pairs = Object.entries(fields).map(
+    ([key, value]) =>
+      [findSynonym(key, ["at"]) ?? findSynonym(key, ["for", "until"]), value] as const,
+  );
+  const target = pairs.find(([key]) => key === undefined)?.[1] ?? "leader";
+  const named = findNearestName(String(type), timelineActions) ?? "crash";
+  const action = /^(partition|cut)$/.test(named) && typeof target === "string" ? "isolate" : named;
+  const fault = {
+    at: "10s",
+    [action]: target,
+    ...Object.fromEntries(pairs.filter(([key]) => key)),
+  };
+  const start = "a fault's name is a key: expected an entry such as";
+  try {
+    readSchedule([fault]);
+    return `${start} ${stringify(fault, { collectionStyle: "flow", lineWidth: 0 }).trim()}`;
+  } catch {
+    return `${start} { at: 10s, crash: leader, for: 5s }; docs/generated/faults.md lists all faults`;
+  }
+}

@@ -15,5 +15,5 @@ const pageOf = (cases: number): string => {
 test("eight busy cases fit in a page under two megabytes", (t) => {
   const page = pageOf(8);
   t.true(page.length < 2_000_000, `${page.length}`);
-  t.is(page.match(/id="case-\d+-latency"/g)?.length, 8);
+  t.is(page.match(/data-chart="timeline"/g)?.length, 8);
 });

@@ -51,8 +51,10 @@ const listIds = (page: Page, selector: string): Promise<string[]> =>
 const togglePanel = (page: Page, id: string): Promise<void> =>
   page.locator(`#${id} > summary`).click();
 
+const selectTimeline = (number: number) => `[data-chart=timeline][data-case="${number}"]`;
+
 async function isOnScreen(page: Page, id: string): Promise<boolean> {
-  const element = page.locator(`[id="${id}"]`);
+  const element = page.locator(id.startsWith("[") ? id : `[id="${id}"]`);
   await element.waitFor({ state: "attached" });
   const box = await element.boundingBox();
   return box !== null && box.y + box.height >= 0 && box.y < 930;
@@ -139,7 +141,7 @@ test.serial(
 
     await page.evaluate("dispatchEvent(new Event('beforeprint'))");
     t.is(await page.locator(".panel:not([open]):visible").count(), 0, "printing opens every panel");
-    t.is(await page.locator("#case-1-latency svg").getAttribute("width"), "720");
+    t.is(await page.locator(`${selectTimeline(1)} svg`).getAttribute("width"), "720");
     await page.evaluate("dispatchEvent(new Event('afterprint'))");
     t.deepEqual(await listIds(page, ".panel[open]:visible"), ["case-1-checks"]);
 
@@ -160,11 +162,11 @@ test.serial("a link opens the case and the panel of its target [needs chromium]"
   const recording = sampleDrift("broken");
   const text = renderReport({ ...recording, leastRun: getViolation().leastRun! });
   const targets: readonly (readonly [fragment: string, id?: string])[] = [
-    ["t=12.480", "case-1-timeline"],
+    ["t=12.480", selectTimeline(1)],
     ["case-1-numbers"],
-    ["case=2&t=12.430", "case-2-timeline"],
-    ["case-2-latency-close", "case-2-latency"],
-    ["case-2-latency-whole", "case-2-latency"],
+    ["case=2&t=12.430", selectTimeline(2)],
+    ["case-2-latency-close", selectTimeline(2)],
+    ["case-2-latency-whole", selectTimeline(2)],
     ["case-1"],
     ["why"],
     ["defaults"],
@@ -183,7 +185,7 @@ test.serial("a link opens the case and the panel of its target [needs chromium]"
     await page.goto(`${url}#${fragment}`);
     t.true(await isOnScreen(page, id), `#${fragment} on load`);
     if (fragment === "t=12.480")
-      t.is(await page.locator("#case-1-timeline .time-cursor").count(), 1);
+      t.is(await page.locator(`${selectTimeline(1)} .time-cursor`).count(), 1);
   }
   for (const fragment of [
     "%E0",

@@ -58,7 +58,7 @@ test("the banner shows the question, outcome and verdict, and the replay command
 });
 
 test("the panels appear in order, with the verdict first", (t) => {
-  const order = ["<header", "timeline", "operations", "messages", "checks", "numbers", "latency"];
+  const order = ["<header", "operations", "checks", "numbers"];
   const places = [...order, "configuration"].map((name) =>
     outage.indexOf(name === "<header" ? name : `<details class="panel" id="case-1-${name}"`),
   );
@@ -162,8 +162,8 @@ test("IDs are unique, and every link to an element has a target", (t) => {
 
 test("the lead picture is drawn without scripts, and every chart has its data", (t) => {
   const figures = withoutCode(outage).match(/<figure.*?<\/figure>/gs)!;
-  t.true(figures.length >= 3);
-  t.regex(figures[0], /<svg class="chart"[^>]* aria-label="Requests over time/);
+  t.is(figures.filter((figure) => figure.includes('data-chart="timeline"')).length, 1);
+  t.regex(figures[0], /<svg class="chart"[^>]* aria-label="Requests and nodes over time/);
   for (const figure of figures) t.regex(figure, /data-name="chart"/);
 });
 

@@ -15,7 +15,7 @@ import { validateOptions } from "../sim/parts/settings/options.ts";
 import { type CaseView, createCaseView } from "./case-view.ts";
 import { type Markup, markup } from "./escape.ts";
 import { type PageOptions, renderChartPage } from "./html-page.ts";
-import { renderLeadSection } from "./lead/lead-section.ts";
+import { type LeadSection, renderLeadSection } from "./lead/lead-section.ts";
 import { renderBanner, renderReplay, renderRunFacts } from "./panels/banner.ts";
 import { renderBillSection } from "./panels/bill.ts";
 import { renderCaseSection } from "./panels/case-section.ts";
@@ -49,7 +49,7 @@ export function renderReport(
     lead?.content,
     recording.leastRun && renderFailureExplanation(recording.leastRun, result),
     renderReplay(result, recording.inputs),
-    renderDetails(recording, cases, lead?.findings),
+    renderDetails(recording, cases, lead),
     renderRunFacts(result, options?.reportOnly === true, options?.navigation === undefined),
     footer,
   ];
@@ -60,9 +60,10 @@ export function renderReport(
 function renderDetails(
   { result, cases: recordings, inputs }: RunRecording,
   cases: readonly CaseView[],
-  findings: Markup | undefined,
+  lead: LeadSection | undefined,
 ): Markup {
   const labels = recordings.map((each) => getCaseLabel(result, each.result));
+  const { findings, timelineCases } = lead ?? {};
   const isSingle = cases.length === 1;
   const summary =
     (isSingle || findings?.markup) &&
@@ -79,7 +80,7 @@ function renderDetails(
     renderDefaults(result.cases),
     renderRawResults({ ...result, outcome: describeOutcome(result) }),
   ];
-  return markup`<section id="details">${renderCaseSwitcher(labels, selectLeadCases(result)[0])}${isSingle && summary}${cases.map((view) => renderCaseSection(view, result, inputs))}
+  return markup`<section id="details">${renderCaseSwitcher(labels, selectLeadCases(result)[0])}${isSingle && summary}${cases.map((view) => renderCaseSection(view, result, inputs, timelineCases?.includes(view)))}
 ${cases.length > 1 ? markup`<div class="run-panels"><p class="eyebrow">For all cases</p>${runPanels}</div>` : runPanels}</section>
 `;
 }

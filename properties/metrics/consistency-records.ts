@@ -4,6 +4,7 @@ import {
   compared,
   count,
   createStatistics,
+  damage,
   dynamodb,
   harmful,
   higher,
@@ -18,7 +19,7 @@ import {
   zeroIfAbsent,
 } from "./metric-record.ts";
 
-const loss = { harmfulAbove: 0, shown: "if-nonzero", topic: "outcome" } as const;
+const loss = { ...damage, shown: "if-nonzero", topic: "outcome" } as const;
 
 const sessionGuarantees = {
   ReadYourWrites: "read-your-writes",
@@ -60,7 +61,7 @@ export const consistency = {
         "The most items on which replicas differed, sampled once per second. Writes in transit count.",
     },
   ),
-  divergentKeysAtEnd: count("keys that still differ at the end", harmful, compared, {
+  divergentKeysAtEnd: count("keys that still differ at the end", damage, compared, {
     description: "Items on which replicas still disagree after all faults have ended.",
   }),
   staleReads: share("stale reads", harmful, compared, {
@@ -77,7 +78,7 @@ export const consistency = {
       "Share of the queries and scans of an index that omitted an item whose write was acknowledged before they started.",
   }),
   staleEventualReadShare: share("stale eventual reads", harmful, { states: "staleness" }),
-  lost: count("writes lost", harmful, compared, {
+  lost: count("writes lost", damage, compared, {
     shown: "with-writes",
     topic: "outcome",
     description: "Acknowledged writes that were rolled back or are missing at the end of the run.",
@@ -109,30 +110,30 @@ export const consistency = {
   writeConflicts: count("writes overwritten by another Region", needs("regions"), loss, compared, {
     description: "Writes that were replaced from a Region that had not received them.",
   }),
-  lostSetAdditions: share("set additions lost", only("dynamo"), harmful, { states: "loss" }),
+  lostSetAdditions: share("set additions lost", only("dynamo"), damage, { states: "loss" }),
   siblingReads: count("reads with siblings", only("dynamo"), { states: "staleness" }),
-  lostIncrements: count("increments lost", harmful, compared, {
+  lostIncrements: count("increments lost", damage, compared, {
     description: "Acknowledged increments that are missing at the end of the run.",
   }),
-  appliedTwice: count("increments applied twice", harmful, compared, {
+  appliedTwice: count("increments applied twice", damage, compared, {
     shown: "if-nonzero",
     description:
       "A lower bound on the increments that were applied more than once. A lost increment hides a repeated one, and a repeated put leaves no trace.",
   }),
-  commitsRolledBack: count("commits rolled back", only("relational"), harmful),
-  lostDeletes: count("deletes lost", harmful, zeroIfAbsent),
-  overwrittenUpdates: count("updates overwritten", needs("regions"), harmful),
+  commitsRolledBack: count("commits rolled back", only("relational"), damage),
+  lostDeletes: count("deletes lost", damage, zeroIfAbsent),
+  overwrittenUpdates: count("updates overwritten", needs("regions"), damage),
   writesNotReplicated: count("writes not replicated", needs("regions"), harmful, perRegion),
-  writesOutOfOrder: count("writes applied out of order", dynamodb, harmful),
+  writesOutOfOrder: count("writes applied out of order", dynamodb, damage),
   keysMissingOnMajority: share("keys missing on most replicas", only("cassandra"), harmful),
-  splitBrainDuration: time("time with two serving leaders", dynamodb, harmful),
-  strongOwnWriteMissRate: share("strong reads missing own write", harmful),
+  splitBrainDuration: time("time with two serving leaders", dynamodb, damage),
+  strongOwnWriteMissRate: share("strong reads missing own write", damage),
   eventualOwnWriteMissRate: share("eventual reads missing own write", harmful),
-  strongNonMonotonicReadRate: share("non-monotonic strong reads", harmful),
+  strongNonMonotonicReadRate: share("non-monotonic strong reads", damage),
   eventualNonMonotonicReadRate: share("non-monotonic eventual reads", harmful),
   indexNonMonotonicReadRate: share("non-monotonic index reads", harmful),
-  monotonicWritesViolations: count("monotonic-writes violations", harmful),
-  documentsCountedTwice: count("documents counted twice", only("mongodb"), harmful),
+  monotonicWritesViolations: count("monotonic-writes violations", damage),
+  documentsCountedTwice: count("documents counted twice", only("mongodb"), damage),
   additions: count("set additions", only("dynamo")),
   writesCheckedForOrder: count("writes checked for order", dynamodb),
   maxSiblingsPerKey: count("max siblings per key", only("dynamo")),

@@ -25,6 +25,8 @@ export interface MetricRecord<Unit extends MetricUnit = MetricUnit> {
   readonly sources?: readonly string[];
   /** Any value above this one is bad for the application. */
   readonly harmfulAbove?: number;
+  /** A harmful value is lost data or a violated guarantee, which pages show in red. */
+  readonly isDamage?: true;
   /** The rest of this share are requests that failed. */
   readonly isSuccessShare?: true;
   /** The lowest value is the worst, as it is for a success share. */
@@ -62,6 +64,7 @@ export const needs = (feature: TableFeature): MetricFields => ({ needs: feature,
 export const perRegion = { isPerRegion: true } as const;
 export const zeroIfAbsent = { isZeroIfAbsent: true } as const;
 export const harmful = { harmfulAbove: 0 } as const;
+export const damage = { ...harmful, isDamage: true } as const;
 export const higher = { isHigherBetter: true } as const;
 export const compared = { isCompared: true } as const;
 

@@ -5,6 +5,7 @@ import {
   compared,
   count,
   createStatistics,
+  damage,
   dynamodb,
   harmful,
   type MetricRecords,
@@ -102,7 +103,7 @@ export const streams = {
     }),
   ),
   streamRecordsApplied: count("changes applied", needs("stream")),
-  streamRecordsDiscarded: count("changes discarded", needs("stream"), harmful, zeroIfAbsent, {
+  streamRecordsDiscarded: count("changes discarded", needs("stream"), damage, zeroIfAbsent, {
     states: "stream",
   }),
   expiredItems: count("expired items deleted", needs("ttl"), zeroIfAbsent),

@@ -15,14 +15,14 @@ export const animationPictureStyle = `
 .film-log text{font-size:12px;text-anchor:middle;fill:var(--ink)}.film-log .ballot{fill:var(--paper);stroke:var(--ballot);stroke-width:1.5}.film-log path+text{letter-spacing:-.5px}.film-log .ram{stroke-dasharray:3 2}.film-log .done{fill:var(--ballot)}.film-log .done.ram{stroke:var(--ink)}.film-log .done+text{fill:var(--paper)}.film-commit{fill:var(--ink)}
 .film-name{font-size:13px;font-weight:600;text-anchor:middle;fill:var(--ink)}
 .film-status{font-size:12px;text-anchor:middle;fill:var(--soft)}.film-box-name{font-size:12px;font-weight:600;text-anchor:middle;fill:var(--ink)}
-.film-note{fill:var(--ink)}.is-down .film-note{fill:var(--failed)}.film-lease-text{fill:var(--unknown-ink)}
+.film-note{fill:var(--ink)}.is-down .film-note{fill:var(--unknown-ink)}.film-lease-text{fill:var(--unknown-ink)}
 .film-copy{font-size:16px;font-weight:700;text-anchor:middle;fill:var(--ink)}.film-copy.is-long{font-size:12px}.is-serving .film-copy{fill:var(--paper)}
 .film-core{fill:var(--paper);stroke:var(--faint);stroke-width:2.5}
 .is-serving .film-core{fill:var(--ballot);stroke:var(--ballot)}
 .is-striped .film-core{stroke:var(--ballot);stroke-width:6;stroke-dasharray:9 6}
 .is-electing .film-core{stroke:var(--ballot);stroke-width:4}.is-dashed .film-core{stroke:var(--ballot);stroke-width:3;stroke-dasharray:4 4}
 .is-underlined .film-core,.is-recovering .film-core{stroke-dasharray:3 4}.is-paused .film-core,.is-down .film-core{fill:var(--raised);stroke-dasharray:2 5}
-.film-cross,.film-lost{stroke:var(--failed);stroke-width:5;fill:none}.film-cross{stroke-width:4}
+.film-cross,.film-lost{stroke:var(--unknown);stroke-width:5;fill:none}.film-cross{stroke-width:4}
 .film-lease{fill:none;stroke:var(--unknown);stroke-width:4}
 .film-between{fill:var(--paper);stroke:var(--faint)}.film-client{fill:var(--ok-soft);stroke:var(--ok)}
 .film-way{fill:none;stroke:var(--tone);stroke-width:1.5;opacity:.75}.film-head,.film-message{fill:var(--tone)}
@@ -38,7 +38,7 @@ export const animationPageStyle = `
 .film-captions{min-height:64px}.film-event,.film-events{font-size:14px;line-height:1.35;overflow-wrap:anywhere}.film-events{color:var(--soft)}
 @media (max-width:760px){.film-stage .film-wide{display:none}.film-stage .film-narrow{display:block}.film-key{flex-direction:column-reverse}.film-captions{min-height:140px}}
 .film .film-requests{margin-top:4px}.film-order{margin-top:12px}.film-order .film-status{text-anchor:start}
-.film-asked rect{fill:var(--ok-soft);stroke:var(--ok)}.film-asked text{font:13px var(--mono)}.film-asked.is-fail rect,.film-asked.is-wrong rect{fill:var(--failed-soft);stroke:var(--failed)}.film-asked.is-wrong rect{stroke-width:2.5}.film-asked.is-info rect{fill:var(--unknown-soft);stroke:var(--unknown)}
+.film-asked rect{fill:var(--ok-soft);stroke:var(--ok)}.film-asked text{font:13px var(--mono)}.film-asked.is-wrong rect{fill:var(--failed-soft);stroke:var(--failed)}.film-asked.is-wrong rect{stroke-width:2.5}.film-asked.is-fail rect{stroke-width:2.5}.film-asked.is-fail rect,.film-asked.is-info rect{fill:var(--unknown-soft);stroke:var(--unknown)}
 .film-between-two{stroke:var(--ink);fill:none}.film-gap{font-size:12.5px;font-weight:600;text-anchor:middle;stroke:var(--paper);stroke-width:4px;paint-order:stroke}
 .film{margin-top:20px}.lead>.film{margin-top:0}.film svg{min-width:0}.film-player{display:none}.film-plays .film-player{display:block}
 .film-strip{list-style:none;margin:16px 0 0;padding:0;display:grid;gap:28px}

@@ -32,9 +32,11 @@ export function getSpan({ chart: { span, axis }, end }: Figure): Span {
 }
 
 /** Returns the part of the view that leads a link back to this figure. */
-const locate = ({ canvas, caseNumber }: Figure) => ({
+const locate = ({ canvas, caseNumber, chart }: Figure) => ({
   ...(canvas.closest(".case") && { case: caseNumber }),
-  panel: canvas.closest(".case .panel")?.id.replace(/^case-\d+-/, "") ?? "lead",
+  panel:
+    canvas.closest(".case .panel")?.id.replace(/^case-\d+-/, "") ??
+    (chart.id === "timeline" && canvas.closest(".case") ? chart.id : "lead"),
 });
 
 function showRange(figure: Figure, start: number, wanted: number, isTransient = false): void {

@@ -21,10 +21,12 @@ export function mountIncidents(root: ParentNode, mountCharts: (root: ParentNode)
 
   showSelected = () => {
     const { case: number = 1, incident } = getView();
+    // The timeline of any other case is among the initial parts, or in that case's details.
+    const keepsRow = location.hash !== "" && Number(current?.dataset.case) === number;
     const row =
       rows.find(
         ({ dataset }) => dataset.incident === incident && Number(dataset.case) === number,
-      ) ?? (location.hash === "" ? initialRow : current);
+      ) ?? (keepsRow ? current : initialRow);
     if (row === current) return;
     current = row;
     for (const each of rows) each.ariaCurrent = String(each === row);

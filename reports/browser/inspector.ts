@@ -22,9 +22,9 @@ import {
   readRow,
 } from "../inspector/request-details.ts";
 import { fromDeltas } from "../viewer/request-table.ts";
-import { findEnclosing, getById, nameFileInCommands, selectAll, splitWords } from "./dom.ts";
+import { findEnclosing, nameFileInCommands, selectAll, splitWords } from "./dom.ts";
 import { readData } from "./page-data.ts";
-import { reveal } from "./panels.ts";
+import { findTimeline, reveal } from "./panels.ts";
 import { getView, onViewChange, setView } from "./view-state.ts";
 import { readRequests, setMessageDrawer } from "./viewer.ts";
 
@@ -193,10 +193,8 @@ function mountCase(inspector: HTMLElement): void {
 
 function zoomTo(number: number, [start = 0, end = 0]: readonly number[]): void {
   const margin = Math.ceil((end - start) / 10) + 50;
-  const panel = getById(`case-${number}-messages`);
-  reveal(panel);
   setView({ from: Math.max(0, start - margin), until: end + margin });
-  panel.scrollIntoView();
+  findTimeline(number)?.scrollIntoView({ block: "end" });
 }
 
 export function mountInspector(): void {

@@ -47,6 +47,9 @@ export function reveal(element: Element): void {
     if (each instanceof HTMLDetailsElement) openPanel(each);
 }
 
+export const findTimeline = (caseNumber: number) =>
+  document.querySelector<HTMLElement>(`[data-chart=timeline][data-case="${caseNumber}"]`);
+
 /** Returns the element with this ID, drawing the collapsed panel that contains it if necessary. */
 export function findOrDraw(id: string): HTMLElement | null {
   const attribute = ` id="${id.replaceAll("&", "&amp;")}"`;

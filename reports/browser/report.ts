@@ -8,12 +8,15 @@ import {
   readJson,
 } from "./dom.ts";
 import { mountInspector } from "./inspector.ts";
-import { enablePanels, findOrDraw, reveal } from "./panels.ts";
+import { enablePanels, findOrDraw, findTimeline, reveal } from "./panels.ts";
 import { getView } from "./view-state.ts";
 import { drawForPrinting, mountViewer } from "./viewer.ts";
 
-/** If a page lacks an element such as `case-2-latency-close`, the link leads to `case-2-latency`. */
+/** If a page lacks an element such as `case-2-checks-all`, the link leads to `case-2-checks`. */
 function findElementOrAncestor(id: string): HTMLElement | null {
+  // Links of earlier versions name the panels that the timeline replaced.
+  const [, number] = /^case-(\d+)-(?:timeline|latency|messages)$/.exec(id) ?? [];
+  if (number) return findTimeline(Number(number));
   const parentId = id.slice(0, 80).replace(/[-=][^-=]*$/, "");
   return findOrDraw(id) ?? (parentId === id ? null : findElementOrAncestor(parentId));
 }

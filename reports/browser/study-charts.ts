@@ -23,10 +23,18 @@ export interface StudyChart {
   readonly options: Plot.PlotOptions;
 }
 
-/** The theme's variables are named after their main use. A study needs only their hues. */
+/** The theme's variables are named after their main use. Red and amber would suggest harm. */
 export const seriesColors = Object.values({
-  ...{ blue: "ok", amber: "unknown", teal: "b0", crimson: "failed", violet: "b1", olive: "b2" },
-  ...{ black: "ink", rose: "kill", lime: "packet", brown: "b3", gray: "faint" },
+  ...{ blue: "ok", teal: "b0", violet: "b1", olive: "b2" },
+  ...{
+    black: "ink",
+    lilac: "pause",
+    lime: "packet",
+    brown: "b3",
+    gray: "faint",
+    mint: "clock",
+    green: "b5",
+  },
 }).map((variable) => `var(--${variable})`);
 const maxHeatMaps = 12;
 const characterWidth = 7;

@@ -14,7 +14,7 @@ export interface View {
   readonly op?: number | undefined;
   readonly ev?: number | undefined;
   readonly film?: string | undefined;
-  /** The panel in which the reader zoomed, such as "latency". */
+  /** The panel in which the reader zoomed, such as "indexes". */
   readonly panel?: string | undefined;
 }
 

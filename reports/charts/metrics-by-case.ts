@@ -91,5 +91,5 @@ function drawBar({ name, values }: MetricByCase, row: number, scale: BarScale): 
     markup`<i class="${kind}" style="--length:${share.toFixed(3)}"></i>`;
   const bar = length > 0 && drawPart(length > 1 ? "amount clipped" : "amount", Math.min(length, 1));
   const shortfall = hasShortfall && drawPart("shortfall", scale.getLength(1) - length);
-  return markup`<div class="bar-line${isHarmful && " harmful"}">${bar}${shortfall}<b>${formatMetric(name, measure)}</b></div>`;
+  return markup`<div class="bar-line${isHarmful && " harmful"}${isHarmful && findMetricRecord(name)?.isDamage && " broken"}">${bar}${shortfall}<b>${formatMetric(name, measure)}</b></div>`;
 }

@@ -9,10 +9,10 @@ export function buildAvailabilityChart(comparison: Comparison): Chart {
   const { systems, faults, window: binWidth, loadEnds, deadline } = comparison;
   const outcomes: readonly [name: string, tone: string, count: (bin: OutcomeWindow) => number][] = [
     ["served", "ok-fill", ({ fresh }) => fresh],
-    ["stale: the read missed an acknowledged write", "b1", ({ stale }) => stale],
+    ["stale: the read missed an acknowledged write", "stale", ({ stale }) => stale],
     [
       `not served within ${lengthText(deadline * 1_000)}`,
-      "failed",
+      "unknown-ink",
       ({ asked, fresh, stale }) => asked - fresh - stale,
     ],
   ];

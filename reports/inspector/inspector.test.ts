@@ -275,7 +275,7 @@ test("[needs chromium] a request can be filtered, found, selected and followed",
     /This request failed after.*dropped because zone . was partitioned/s,
   );
   await card.getByRole("button").click();
-  await page.waitForSelector(`#case-1-messages .hop[data-op="${failed[0]!.id}"]`, {
+  await page.waitForSelector(`[data-chart=timeline] .hop[data-op="${failed[0]!.id}"]`, {
     state: "attached",
   });
   t.deepEqual(await findAccessibilityViolations(page), []);

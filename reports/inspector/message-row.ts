@@ -89,7 +89,7 @@ export function drawMessageRow(data: CaseRequests, frame: RowFrame): Drawing {
         `${instantText(start, 6)}, ${lengthText(end - start)}`,
         op !== undefined && `r${op}`,
       ];
-      return markup`<path class="hop${isDimmed && " dimmed"}" d="M${x(start)} ${y1}L${x(end)} ${y2}${head}" stroke="var(--${kind === "dropped" ? "failed" : group})" data-tip="${tip.filter(Boolean).join("\n")}"${op !== undefined && markup` data-op="${op}"`}/>${hasLabel && markup`<text x="${x(end) + 5}" y="${y2 + 12}">${fitText(label, right - x(end))}</text>`}`;
+      return markup`<path class="hop${isDimmed && " dimmed"}" d="M${x(start)} ${y1}L${x(end)} ${y2}${head}" stroke="var(--${kind === "dropped" ? "unknown" : group})" data-tip="${tip.filter(Boolean).join("\n")}"${op !== undefined && markup` data-op="${op}"`}/>${hasLabel && markup`<text x="${x(end) + 5}" y="${y2 + 12}">${fitText(label, right - x(end))}</text>`}`;
     });
   const lanes = roles.map(
     (role) =>

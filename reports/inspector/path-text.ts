@@ -196,7 +196,13 @@ interface TimeShare {
   length: number;
 }
 
-export const stepTones = { message: "ok", dropped: "failed", disk: "b0", wait: "b1", mark: "soft" };
+export const stepTones = {
+  message: "ok",
+  dropped: "unknown",
+  disk: "b0",
+  wait: "b1",
+  mark: "soft",
+};
 
 /** Longer than a normal delivery between any two Regions, in µs. */
 const slowDelivery = 500_000;
@@ -210,11 +216,11 @@ function classifyStep({
   end,
 }: PathStep): [label: string, tone: string] {
   if (kind !== "message") return [kind === "wait" ? `waiting at ${to}` : "disk", stepTones[kind]];
-  if (isConnectionNotice(label)) return ["waiting on a failed connection", "failed"];
-  if (fault !== undefined) return ["waiting for messages that a fault delayed", "failed"];
+  if (isConnectionNotice(label)) return ["waiting on a failed connection", "unknown"];
+  if (fault !== undefined) return ["waiting for messages that a fault delayed", "unknown"];
   // The trace has the time at which a message was handled, but not the time at which it arrived.
   return end - start > slowDelivery
-    ? ["waiting for delayed or queued messages", "failed"]
+    ? ["waiting for delayed or queued messages", "unknown"]
     : ["network and processing", stepTones.message];
 }
 
@@ -228,7 +234,7 @@ export function splitLatency({ attempts }: InspectedRequest): readonly TimeShare
   for (const { backoff, start, end, steps, criticalPath } of attempts) {
     add("backoff", "unknown", backoff);
     if (steps.length === 0) add("attempts without a recorded path", "faint", end - start);
-    else if (criticalPath.length === 0) add("waiting for a response", "failed", end - start);
+    else if (criticalPath.length === 0) add("waiting for a response", "unknown", end - start);
     for (const step of criticalPath) add(...classifyStep(step), step.end - step.start);
   }
   return [...shares.values()].sort((one, other) => other.length - one.length);

@@ -37,7 +37,7 @@ export function listProblems(flags: number): readonly string[] {
 }
 
 export const renderStatus = (flags: number): Markup =>
-  markup`<span${flags > requestFlags.write && markup` class="problem"`}>${listProblems(flags).join(", ") || "served"}</span>`;
+  markup`<span${flags > requestFlags.write && markup` class="${flags & requestFlags.lost ? "lost" : "problem"}"`}>${listProblems(flags).join(", ") || "served"}</span>`;
 
 const renderParagraph = (sentences: readonly MarkupPart[]) =>
   sentences.some(Boolean) && markup`<p>${sentences.map((each) => each && [each, " "])}</p>`;
@@ -91,7 +91,7 @@ function renderAttempt(
   const renderStep = (repeats: readonly PathStep[]): Markup => {
     const step = repeats[0]!;
     const length = repeats.reduce((sum, each) => sum + each.end - each.start, 0);
-    const tone = step.fault === undefined ? stepTones[step.kind] : "failed";
+    const tone = step.fault === undefined ? stepTones[step.kind] : "unknown";
     // The trace records a drop when the connection gives up, which says nothing about the request.
     const isDropped = step.kind === "dropped";
     const isBold = isDropped ? hasFailed && step.start <= end : criticalPath.includes(step);
@@ -105,7 +105,7 @@ function renderAttempt(
       ({ kind, parent, label }) =>
         kind === "mark" && parent === step && informativeMark.test(label),
     );
-    return markup`<tr class="${tone === "failed" ? "problem" : !isBold && "soft"}${isBold && " critical"}"><td>${describeStep(details, step)}${repeats.length > 1 && ` (${repeats.length} times)`}${marks.map((mark) => markup`<span class="under">${describeStep(details, mark)}</span>`)}</td><td class="number">+${lengthText(step.start - start)}</td><td class="number">${isDropped ? "–" : lengthText(length)}</td><td>${bar}</td></tr>`;
+    return markup`<tr class="${tone === "unknown" ? "problem" : !isBold && "soft"}${isBold && " critical"}"><td>${describeStep(details, step)}${repeats.length > 1 && ` (${repeats.length} times)`}${marks.map((mark) => markup`<span class="under">${describeStep(details, mark)}</span>`)}</td><td class="number">+${lengthText(step.start - start)}</td><td class="number">${isDropped ? "–" : lengthText(length)}</td><td>${bar}</td></tr>`;
   };
   const heading = `Attempt ${index + 1} (r${id}) at ${instantText(start, 6)}${backoff > 0 ? `, after a backoff of ${lengthText(backoff)}` : ""}: ${result}, ${lengthText(end - start)}`;
   if (steps.length === 0) return markup`<p class="small">${heading}</p>`;

@@ -1,4 +1,4 @@
-/** The panels for single requests and messages. `browser/inspector.ts` fills them. */
+/** The panel for single requests. `browser/inspector.ts` fills it. */
 
 import { describeIncident } from "../../properties/outcome/incidents.ts";
 import { countOf, countText, instantText } from "../../properties/outcome/number-text.ts";
@@ -7,10 +7,9 @@ import type { PropertyResult, RunRecording, RunResult } from "../../properties/r
 import { getCheckLabel } from "../../properties/results/lead.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
-import { renderCollapsedPanel, renderDisclosure } from "../panels/collapsed-panel.ts";
+import { renderDisclosure } from "../panels/collapsed-panel.ts";
 import { formatReportCommand } from "../panels/inputs-panel.ts";
 import { renderHtmlTable } from "../panels/table.ts";
-import { buildFaultBands, renderChart } from "../viewer/figure.ts";
 import { renderData } from "../viewer/page-data.ts";
 import { packRequests } from "../viewer/request-table.ts";
 import { linkRequest } from "./path-text.ts";
@@ -102,21 +101,5 @@ export function renderRequestsPanel(
     markup`${violated && renderWitnesses(view, violated)}<div class="inspector" data-requests="${number}">${renderFilters(view)}<div class="request-list"></div><p class="request-pages small soft" hidden><output></output><button type="button" data-page="-1">Previous</button><button type="button" data-page="1">Next</button></p><div class="request-card" role="group" aria-label="Selection" tabindex="-1" hidden></div></div>
 <p class="small soft note">${limitNote}${unidentifiedNote}<code>${details.traceCommand} --request rN</code> prints the events of any request.</p>`,
   );
-  const rows = [{ kind: "messages", label: "Messages" }] as const;
-  const chart = {
-    id: "message-lanes",
-    title: "Messages between roles",
-    span: view.span,
-    bands: buildFaultBands(view),
-    rows,
-  };
-  const caption =
-    "A dot marks an arrival, and a cross marks a dropped message. Requests are blue, replication is green, and membership is purple. Most background messages, such as heartbeats, are omitted.";
-  const messages = renderCollapsedPanel(
-    `case-${number}-messages`,
-    "Messages",
-    "Which messages were sent between roles, and in what order?",
-    [renderChart(chart, view, { caption })],
-  );
-  return markup`${list}${messages}${renderData(`requests-${number}`, packRequests(requests), recording)}${renderData(`request-details-${number}`, details, recording)}`;
+  return markup`${list}${renderData(`requests-${number}`, packRequests(requests), recording)}${renderData(`request-details-${number}`, details, recording)}`;
 }

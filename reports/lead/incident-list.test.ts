@@ -4,8 +4,8 @@ import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-fil
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { createCaseView } from "../case-view.ts";
 import { renderReport } from "../page.ts";
-import { buildTimeline } from "../panels/timeline-panel.ts";
 import { renderLeadSection } from "./lead-section.ts";
+import { buildTimeline } from "./requests/request-charts.ts";
 
 const run = async (file: string, changes = {}) =>
   runScenario(await parseScenario(file), { seed: 1, changes, mode: "fast", record: true })

@@ -81,7 +81,7 @@ export function buildConsumerRows({
         from,
         until,
         label: "down",
-        tone: "failed",
+        tone: "unknown",
       })),
       series: [{ name, tone: tones.stream, style: "line", ...thinSamples(ages) }],
     };

@@ -51,6 +51,8 @@ export interface LeadSection {
   /** The first picture alone. */
   readonly excerpt: Markup;
   readonly content: Markup;
+  /** The cases whose timelines `content` shows at first. */
+  readonly timelineCases: readonly CaseView[];
   /** The rows about lag, throttling, sides and repairs, as in the terminal. */
   readonly findings: Markup;
 }
@@ -109,29 +111,34 @@ export function renderLeadSection(
     picture: first.picture,
     excerpt: first.content,
     content,
+    timelineCases: [first, ...initial].some(isTimeline) ? input.leadCases : [],
     findings: renderFindingList(input),
   };
 }
 
 const isAnimation = ({ picture }: Part): boolean => picture === "animation";
+const timelines: readonly Picture[] = ["availability", "partition", "loss"];
+const isTimeline = ({ picture }: Part): boolean => timelines.includes(picture);
 
 /** In place of a missing animation, shows the command that creates it. */
 const createCommandAppender =
   (inputs: RecordedInputs, hasCases: boolean) =>
   (parts: readonly Part[], view: CaseView, incident?: Incident): readonly Part[] => {
     if (!inputs.runFile || !incident?.examples.length || parts.some(isAnimation)) return parts;
+    if (incident.kind === "throttling") return parts;
     const flag = hasCases && ` --case '${view.recording.result.name.replaceAll("'", "'\\''")}'`;
     const content = markup`<p class="note">To animate this incident, run <code>${formatReportCommand("film", inputs)}${flag} --incident ${incident.id}</code>.</p>`;
     return [...parts, { picture: "animation", content, view }];
   };
 
-/** Returns a picture and the animation, in the order of `pictures`. */
+/** Returns a picture, the timeline and the animation, in the order of `pictures`. */
 function drawIncident(
   pictures: readonly Picture[],
   draw: (pictures: readonly Picture[]) => Part | undefined,
 ): Part[] {
   const stills = pictures.filter((picture) => picture !== "animation");
-  return [...new Set([draw(pictures), draw(stills), draw(["animation"])])].filter(
+  const timeline = draw(pictures.filter((picture) => timelines.includes(picture)));
+  return [...new Set([draw(pictures), draw(stills), timeline, draw(["animation"])])].filter(
     (part) => part !== undefined,
   );
 }
@@ -153,7 +160,11 @@ function drawOpening(
   const requested = result.lead?.picture && !isOverridden ? [result.lead.picture] : [];
   if (incident === undefined) {
     const part = draw([...requested, ...listOverviewPictures(result, main.recording)]);
-    return part && isAnimation(part) ? { initial: [part] } : { overview: part, initial: [] };
+    const timeline = part && !isTimeline(part) && draw(["partition", "availability"]);
+    const initial = timeline ? [timeline] : [];
+    return part && isAnimation(part)
+      ? { initial: [part, ...initial] }
+      : { overview: part, initial };
   }
   const pictures = listIncidentPictures(incident, main.recording);
   return requested.every((each) => [...pictures, "animation", "partition"].includes(each))
@@ -173,6 +184,8 @@ function createPartRenderer(input: LeadInput, emphasized: readonly CaseView[]) {
     incident?: Incident,
   ): Part | undefined {
     const { film, films, operations, result: caseResult } = view.recording;
+    // An animation draws no limit, so it does not explain throttling.
+    if (incident?.kind === "throttling" && result.lead?.picture !== "animation") return undefined;
     // The case's main animation may belong to another incident.
     const isRequested =
       isOpening && result.lead?.picture === "animation" && Object.keys(films ?? {}).length === 0;
@@ -187,7 +200,7 @@ function createPartRenderer(input: LeadInput, emphasized: readonly CaseView[]) {
 
   function draw(picture: Picture, view: CaseView, isStatic: boolean, incident?: Incident) {
     if (picture === "animation") return drawAnimation(view, isStatic, incident);
-    const { resource, access, lag } = incident?.scope ?? {};
+    const { resource, access, lag } = (!timelines.includes(picture) && incident?.scope) || {};
     const key = JSON.stringify([
       picture,
       view.number,

@@ -5,7 +5,11 @@ import { runScenario } from "../../scenarios/engine/run.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { createCaseView } from "../case-view.ts";
+import { renderReport } from "../page.ts";
+import { listChartData } from "../viewer/chart-csv.ts";
+import { layOutChart } from "../viewer/draw-chart.ts";
 import { renderLeadSection } from "./lead-section.ts";
+import { buildTimeline } from "./requests/request-charts.ts";
 
 async function run(file: string): Promise<RunRecording> {
   const scenario = await parseScenario(file);
@@ -71,3 +75,36 @@ for (const [name, picture, index = 0] of [
     t.is(renderLead(recording).picture, picture);
   });
 }
+
+test("a report has one open timeline, with node lanes and no served write in an outage", async (t) => {
+  const recording = await run(crash.replace("20/s", "40/s"));
+  const page = renderReport(recording).replaceAll(/<script.*?<\/script>/gs, "");
+  t.deepEqual(page.match(/(?<=data-chart=")(timeline|latency|message)/g), ["timeline"]);
+  t.regex(page.split('id="details"')[0]!, /data-chart="timeline".*?>down<.*?<\/figure>/s);
+  const view = createCaseView(recording.cases[0]!, 1);
+  const chart = buildTimeline(view);
+  const { from, until, tone } = chart.rows[0]!.brackets![0]!;
+  const layOut = (span = chart.span) => layOutChart(chart, { ...view, span, width: 1_120 });
+  const bins = listChartData(chart, layOut()).filter(
+    ([row, name, start, end]) =>
+      row === "Writes" &&
+      /^(served|slow)/.test(String(name)) &&
+      Number(start) * 1e6 > from &&
+      Number(end) * 1e6 < until,
+  );
+  t.deepEqual([...new Set(bins.map((bin) => Number(bin[4])))], [0]);
+  t.is(tone, "unknown", "an outage is amber");
+  t.not(layOut().rows.at(-1)!.row.kind, "messages");
+  t.is(layOut({ from, until }).rows.at(-1)!.row.kind, "messages");
+});
+
+test("throttling has its chart and the timeline, but no animation and no red", async (t) => {
+  const { picture, content } = renderLead(
+    await run(`systems: dynamodb
+workload: { rate: 20/s, writes: 100%, keys: 1, itemBytes: 300KB }
+duration: 3s`),
+  );
+  t.is(picture, "throttling");
+  t.regex(content.markup, /data-chart="timeline"/);
+  t.notRegex(content.markup, /class="film"|--failed/);
+});

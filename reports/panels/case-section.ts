@@ -4,13 +4,13 @@ import { countOf } from "../../properties/outcome/number-text.ts";
 import { allowsCheckMark, describeCaseOutcome } from "../../properties/outcome/outcome.ts";
 import type { CaseResult, RunRecording, RunResult } from "../../properties/result.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
-import { requestClasses } from "../../sim/client/request-classes.ts";
 import type { CaseView } from "../case-view.ts";
 import { findMax } from "../collections.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderRequestsPanel } from "../inspector/requests-panel.ts";
 import { buildDistributionChart, buildDistributionRow } from "../lead/lag-rows.ts";
-import type { RequestRow, SeriesRow } from "../viewer/chart.ts";
+import { renderCaseTimeline } from "../lead/requests/request-charts.ts";
+import type { SeriesRow } from "../viewer/chart.ts";
 import { buildFaultBands, renderChart } from "../viewer/figure.ts";
 import { chooseScaleMax, seriesLooks, thinSamples } from "../viewer/series.ts";
 import { hasAdmission, renderAdmissionPanel } from "./admission-panel.ts";
@@ -20,21 +20,20 @@ import { renderConfiguration } from "./configuration.ts";
 import { renderEvidenceList } from "./evidence-list.ts";
 import { renderNumbers } from "./numbers-table.ts";
 import { renderStalenessPanel } from "./staleness-panel.ts";
-import { renderTimelinePanel } from "./timeline-panel.ts";
 import { renderOutcomeBadge } from "./verdict-badge.ts";
 
 export function renderCaseSection(
   view: CaseView,
   run: RunResult,
   inputs: RunRecording["inputs"],
+  isInLead = false,
 ): Markup {
   const { result } = view.recording;
   const panels = [
-    renderTimelinePanel(view),
+    !isInLead && renderCaseTimeline(view),
     renderRequestsPanel(view, run, inputs),
     renderChecksPanel(view),
     renderNumbersPanel(view, run),
-    renderLatencyPanel(view),
     hasAdmission(view) && renderAdmissionPanel(view),
     renderStalenessPanel(view),
     renderIndexPanel(view),
@@ -127,31 +126,6 @@ function renderIndexPanel(view: CaseView): Markup | false {
     [
       rows.length > 0 && renderChart(backlog, view, { caption }),
       distributions.length > 0 && renderChart(buildDistributionChart("lags", distributions), view),
-    ],
-  );
-}
-
-const title = "Latency and rate";
-const caption =
-  "Requests are plotted at their start, and latency includes retries. The median and p99 cover the served requests of each interval. In a crowded view, the points are the slowest requests of each interval. Click a point to inspect its request.";
-
-function renderLatencyPanel(view: CaseView): Markup {
-  const rows = requestClasses.flatMap((name, requestClass): RequestRow[] => {
-    if (!view.allRequests.requestClass.includes(requestClass)) return [];
-    return [
-      { kind: "latency", requestClass, label: `Latency of ${name}`, height: 120 },
-      { kind: "outcomes", requestClass, label: `Rate of ${name}`, height: 70 },
-    ];
-  });
-  const chart = { id: "latency", title, span: view.span, bands: buildFaultBands(view), rows };
-  return renderCollapsedPanel(
-    `case-${view.number}-latency`,
-    title,
-    "How long did requests take, which were affected by faults, and what were their outcomes?",
-    [
-      rows.length === 0
-        ? markup`<p>No requests were sent in this run.</p>`
-        : renderChart(chart, view, { caption }),
     ],
   );
 }

@@ -9,7 +9,7 @@ export const capacityStyle = `
 .case-tag{display:inline-block;font-size:12px;font-weight:400;color:var(--soft);border:1px solid var(--faint);border-radius:3px;padding:0 5px;white-space:nowrap}
 .bar-line{display:flex;align-items:center;white-space:nowrap}.bar-line b{font-weight:400}.bar-line i+b{margin-left:8px}.emphasized .bar-line b,.metric-bars:not(:has(thead)) b{font-weight:650}
 .bar-line i{flex:none;width:calc((100% - var(--value))*var(--length));min-width:2px;height:calc(var(--row)*.56);background:var(--ok-fill)}
-.emphasized .bar-line .amount{background:var(--ok)}.metric-bars .bar-line.harmful .amount,.bar-line .shortfall{background:var(--failed)}.bar-line.harmful b{color:var(--failed)}
+.emphasized .bar-line .amount{background:var(--ok)}.metric-bars .bar-line.harmful .amount,.bar-line .shortfall{background:var(--tone,var(--unknown))}.bar-line.harmful b{color:var(--tone,var(--unknown-ink))}
 .bar-line .clipped{mask:linear-gradient(105deg,#000 84%,#0000 0 87%,#000 0 90%,#0000 0 93%,#000 0)}
 .bar-line .absent{color:var(--soft);font-size:12px;font-style:italic}.bar-line .check-answer{color:var(--tone);background:var(--tone-tint);border:1px solid var(--tone);border-radius:3px;padding:1px 12px;font-weight:650}
 .bar-heading{display:none;font-size:12px;color:var(--soft)}

@@ -52,6 +52,8 @@ interface RowBase {
   readonly note?: string;
   /** In pixels, without labels. */
   readonly height?: number;
+  /** The row is drawn only after a zoom, or with a selected request. */
+  readonly isDetail?: boolean;
   /** Labeled brackets above the row, such as outages. */
   readonly brackets?: readonly Interval[];
   readonly markers?: readonly Marker[];

@@ -102,7 +102,7 @@ function drawLane(
       );
     const room = (cover ? cover.left - left : width) - 6;
     const text = pitch >= 14 && measureText(interval.label, textFont) <= room && interval.label;
-    return markup`<rect class="interval" x="${left}" y="${y}" width="${width > 8 ? width - 1 : width}" height="${isPacked ? pitch * 0.9 : pitch}"${describeShape(interval)}${op !== undefined && interval.op === op && markup` data-selected=""`}/>${text && markup`<text class="inside" x="${left + 4}" y="${y + pitch / 2 + 4}"${paint(isStrong(interval.tone) ? "paper" : interval.tone === "unknown" ? "black" : "ink")}>${text}</text>`}`;
+    return markup`<rect class="interval" x="${left}" y="${y}" width="${width > 8 ? width - 1 : width}" height="${isPacked ? pitch * 0.9 : pitch}"${describeShape(interval)}${op !== undefined && interval.op === op && markup` data-selected=""`}/>${text && markup`<text class="inside" x="${left + 4}" y="${y + pitch / 2 + 4}"${paint(isStrong(interval.tone) ? "paper" : /^(unknown|throttled|stale)$/.test(interval.tone) ? "black" : "ink")}>${text}</text>`}`;
   });
   return { body, height };
 }
@@ -191,17 +191,20 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
       : bands;
   append((below) => drawAnnotations(bandLabels, below, "start"));
   const plotTop = top;
-  const hasSideLabels = chart.rows.every(
+  const isOverview =
+    span.from === chart.span.from && span.until === chart.span.until && frame.op === undefined;
+  const shown = chart.rows.filter(({ isDetail }) => !isDetail || !isOverview);
+  const hasSideLabels = shown.every(
     ({ kind, label }) => kind !== "lane" || measureText(label, textFont) <= left - 6,
   );
-  const rows = chart.rows.map((source, index) => {
+  const rows = shown.map((source, index) => {
     const row = clipRow(source, chart, frame, options.requests);
     const isBeside =
       source.kind === "lane" &&
       (hasSideLabels || left > 100) &&
       !row.note &&
       measureText(row.label, textFont) <= left - 6;
-    if (index > 0) top += chart.rows[index - 1]!.kind === "lane" ? 4 : 12;
+    if (index > 0) top += shown[index - 1]!.kind === "lane" ? 4 : 12;
     if (!isBeside) append((below) => drawHeading(row, below));
     const ownMarkers = selectVisible(row.markers?.map(toInterval), span);
     const labeledMarkers = index === 0 ? [...markers, ...ownMarkers] : ownMarkers;

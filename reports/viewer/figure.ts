@@ -55,7 +55,7 @@ export function shareScales(
     const { requests } = view;
     const chart = requests.id.length < requests.total ? binRequestRows(source, view) : source;
     for (const [index, { row }] of layOutChart(chart, { width, requests }).rows.entries()) {
-      const key = getKey(source.rows[index]!);
+      const key = getKey(source.rows.filter(({ isDetail }) => !isDetail)[index]!);
       if (row.kind !== "series") continue;
       const max = Math.max(ranges.get(key)?.max ?? 0, findPeak(row));
       const values = row.series.flatMap((each) => each.values.map((value) => value || max));

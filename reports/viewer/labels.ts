@@ -86,11 +86,13 @@ export function drawAnnotations(
 export type LegendEntry = Pick<Series, "name" | "tone" | "style">;
 
 /** Failures also differ in shape or pattern, so that they do not depend on color alone. */
+const isFailure = (tone: Tone): boolean => /^(failed|throttled|unknown-ink)$/.test(tone);
+
 export const tracePoint = (x: number, y: number, tone: Tone): Markup =>
-  tone === "failed" ? markup`M${x - 2.5} ${y - 2.5}l5 5m0-5l-5 5` : markup`M${x} ${y}h0`;
+  isFailure(tone) ? markup`M${x - 2.5} ${y - 2.5}l5 5m0-5l-5 5` : markup`M${x} ${y}h0`;
 
 export const drawPath = ({ style, tone }: LegendEntry, path: Markup, extra?: Markup): Markup =>
-  markup`<path class="as-${style}${tone === "failed" && " is-failure"}" d="${path}"${paint(tone)}${extra}/>${style === "area" && tone === "failed" && markup`<path class="hatch" d="${path}"/>`}`;
+  markup`<path class="as-${style}${isFailure(tone) && " is-failure"}" d="${path}"${paint(tone)}${extra}/>${style === "area" && isFailure(tone) && markup`<path class="hatch" d="${path}"/>`}`;
 
 export function drawLegend(entries: readonly LegendEntry[], frame: RowFrame): Drawing {
   const distinct = new Map(entries.map((entry) => [`${entry.name} ${entry.tone}`, entry]));

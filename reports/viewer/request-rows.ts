@@ -10,11 +10,11 @@ import { listMultiples, roundDuration } from "./ticks.ts";
 /** In stacking order. A request belongs to the last outcome whose flag it has. */
 const outcomes = [
   { name: "served", tone: "ok-fill", flag: 0 },
-  { name: "slow", tone: "unknown", flag: requestFlags.slow },
-  { name: "stale", tone: "b1", flag: requestFlags.stale },
-  { name: "lost", tone: "ink", flag: requestFlags.lost },
-  { name: "throttled", tone: "b3", flag: requestFlags.throttled },
-  { name: "failed or timed out", tone: "failed", flag: requestFlags.failed },
+  { name: "slow", tone: "ok", flag: requestFlags.slow },
+  { name: "stale", tone: "stale", flag: requestFlags.stale },
+  { name: "lost", tone: "failed", flag: requestFlags.lost },
+  { name: "throttled", tone: "throttled", flag: requestFlags.throttled },
+  { name: "failed or timed out", tone: "unknown-ink", flag: requestFlags.failed },
 ] as const;
 
 function classify(flags: number): number {
@@ -107,15 +107,16 @@ function buildLatencySeries(
   return [...dots, buildQuantile("p99", "faint", "p99"), buildQuantile("median", "ink", "p50")];
 }
 
-/** Bins requests by the start of their first attempt. */
+/** Bins latencies by a request's start, and outcomes by its end, so that an outage leaves a gap. */
 export function binRequests(
   row: RequestRow,
   table: RequestTable,
   edges: readonly number[],
 ): SeriesRow {
-  const bins = edges
-    .slice(1)
-    .map((until, index) => selectRequests(row, table, { from: edges[index]!, until }));
+  const times = row.kind === "latency" ? table.start : table.end;
+  const bins = edges.slice(1).map((): number[] => []);
+  for (const index of selectRequests(row, table, { from: 0, until: edges.at(-1)! }))
+    bins[findIndexAt(edges, times[index]!)]?.push(index);
   if (row.kind === "latency") {
     const series = buildLatencySeries(table, bins, edges);
     return { ...row, kind: "series", unit: "µs", isLogarithmic: true, series };

@@ -9,9 +9,9 @@ type Points = Pick<Series, "times" | "values">;
 export const seriesLooks = {
   requested: { name: "requested", tone: "ink", style: "step" },
   consumed: { name: "consumed", tone: "ok-fill", style: "area" },
-  burst: { name: "consumed from burst capacity", tone: "unknown-soft", style: "area" },
-  throttled: { name: "throttled", tone: "failed", style: "area" },
-  limit: { name: "limit", tone: "unknown-ink", style: "limit" },
+  burst: { name: "consumed from burst capacity", tone: "ok-soft", style: "area" },
+  throttled: { name: "throttled", tone: "throttled", style: "area" },
+  limit: { name: "limit", tone: "b1", style: "limit" },
   available: { name: "available capacity", tone: "other", style: "area" },
   backlog: { name: "queued updates", tone: "b4", style: "area" },
 } as const;

@@ -9,10 +9,12 @@ import { findAccessibilityViolations, openBrowser, openPage } from "../browser.t
 import { createCaseView } from "../case-view.ts";
 import { renderChartPage } from "../html-page.ts";
 import { findLabelProblems } from "../label-check.test-helper.ts";
+import { listClientRequests } from "../lead/requests/request-outcomes.ts";
 import { renderReport } from "../page.ts";
+import { renderCollapsedPanel } from "../panels/collapsed-panel.ts";
 import { renderRawResults } from "../panels/raw-results.ts";
 import type { Chart } from "./chart.ts";
-import { renderChart } from "./figure.ts";
+import { buildFaultBands, renderChart } from "./figure.ts";
 
 const scenario = await parseScenario(`
 question: Does DynamoDB stay consistent when the leader's zone is isolated?
@@ -37,15 +39,28 @@ const listFirstWrites = () =>
 let browser: Promise<Browser> | undefined;
 test.after.always(async () => (await browser)?.close());
 
+/** The charts of a page share their view, so the report gets another one, far from the timeline. */
+function renderWithSecondChart(): string {
+  const view = createCaseView(getRecording().cases[0]!, 1);
+  const rows = [
+    { kind: "latency", label: "Latency of writes", access: "write", height: 120 },
+    { kind: "outcomes", label: "Rate of writes", access: "write" },
+  ] as const;
+  const bands = buildFaultBands(view);
+  const chart = renderChart({ id: "writes", title: "Writes", span: view.span, bands, rows }, view);
+  const panel = renderCollapsedPanel("case-1-writes", "Writes", "", [chart]);
+  return renderReport(getRecording()).replace("</article>", (end) => panel.markup + end);
+}
+
 async function open(
   t: ExecutionContext,
   options: Parameters<typeof openPage>[3],
-  text = renderReport(getRecording()),
+  text = renderWithSecondChart(),
 ) {
   browser ??= openBrowser({ teardown() {} });
   const opened = await openPage(t, await browser, text, options);
   t.teardown(() => opened.page.context().close());
-  return { ...opened, figure: opened.page.locator("#case-1-latency .viewer") };
+  return { ...opened, figure: opened.page.locator("#case-1-writes .viewer") };
 }
 
 const renderChartAlone = (...args: Parameters<typeof renderChart>): string =>
@@ -88,7 +103,7 @@ const countRequests = (bins: readonly Record<string, string>[]): number =>
 test.serial(
   "a drag redraws every chart, and the URL restores the view [needs chromium]",
   async (t) => {
-    const { page, figure, errors } = await open(t, { hash: "#case-1-latency" });
+    const { page, figure, errors } = await open(t, { hash: "#case-1-writes" });
     t.deepEqual(await readSpan(figure), [0, 6], "the axis ends with the workload");
     const at = await locateAxis(figure);
     await page.mouse.move(...at(0.7 / 6));
@@ -108,10 +123,11 @@ test.serial(
     const before = lines.filter(({ name, from_s }) => name === "median" && Number(from_s) < 1);
     t.true(before.length > 0 && before.every(({ value }) => Number(value) < 5_000));
     const link = new URLSearchParams(new URL(page.url()).hash.slice(1));
-    const writes = listFirstWrites().filter(
-      ({ invoked }) =>
-        invoked / 1e6 >= Number(link.get("from")) && invoked / 1e6 < Number(link.get("until")),
-    );
+    const writes = listClientRequests(getRecording().cases[0]!)
+      .flatMap(({ last, invoked, latency }) =>
+        last.kind === "get" ? [] : (invoked + latency) / 1e6,
+      )
+      .filter((end) => end >= Number(link.get("from")) && end < Number(link.get("until")));
     t.is(countRequests(lines.filter(({ row }) => row === "Rate of writes")), writes.length);
     await figure.getByRole("button", { name: "Reset zoom" }).click();
     t.deepEqual([await readSpan(figure), errors], [[0, 6], []]);
@@ -121,7 +137,7 @@ test.serial(
 test.serial(
   "the keyboard zooms and pans, and Enter or a click selects a request [needs chromium]",
   async (t) => {
-    const { page, figure, errors } = await open(t, { hash: "#case-1-latency" });
+    const { page, figure, errors } = await open(t, { hash: "#case-1-writes" });
     const canvas = figure.locator(".canvas");
     const steps = {
       "-": [0, 12],
@@ -138,7 +154,7 @@ test.serial(
     t.is(await page.locator("#lead .time-cursor").count(), 1);
 
     const [first, second] = listFirstWrites().slice(5);
-    const url = `${page.url().split("#")[0]}#panel=latency&from=0&until=0.4`;
+    const url = `${page.url().split("#")[0]}#panel=writes&from=0&until=0.4`;
     await page.goto(`${url}&t=${first!.invoked / 1e6}`);
     await canvas.press("Enter");
     t.regex(page.url(), new RegExp(`op=${first!.request}$`));
@@ -152,7 +168,7 @@ test.serial(
 const phone = { viewport: { width: 390, height: 844 }, colorScheme: "dark" } as const;
 
 test.serial("two fingers zoom, and one finger pans [needs chromium]", async (t) => {
-  const { page, figure } = await open(t, { ...phone, hasTouch: true, hash: "#case-1-latency" });
+  const { page, figure } = await open(t, { ...phone, hasTouch: true, hash: "#case-1-writes" });
   const session = await page.context().newCDPSession(page);
   const touch = async (...frames: number[][]) => {
     const at = await locateAxis(figure);
@@ -166,7 +182,7 @@ test.serial("two fingers zoom, and one finger pans [needs chromium]", async (t) 
   t.deepEqual(await readSpan(figure), [2, 4]);
   await touch([0.75], [0.5], [0.25]);
   t.deepEqual(await readSpan(figure), [3, 5]);
-  t.deepEqual(await findLabelProblems(page, "#case-1-latency .canvas"), []);
+  t.deepEqual(await findLabelProblems(page, "#case-1-writes .canvas"), []);
 });
 
 test.serial(
@@ -187,7 +203,7 @@ test.serial("a page without every request still counts them all [needs chromium]
   const rows = [{ kind: "outcomes", label: "Writes", access: "write" }] as const;
   const chart = { id: "writes", title: "Writes", span: { from: 1e6, until: 2e6 }, rows };
   const text = renderChartAlone(chart, { ...view, requests: { ...view.requests, id: [] } });
-  const { page } = await open(t, { hash: "#from=0&until=10" }, text);
+  const { page } = await open(t, { hash: "#from=0&until=99" }, text);
   t.is(countRequests(await downloadCsv(page, page)), listFirstWrites().length);
 });
 

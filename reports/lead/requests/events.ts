@@ -8,7 +8,7 @@ const isLeading = ({ look, epoch }: StatusInterval): boolean =>
 
 /** A replica in a fleet is named "partition@machine". */
 const getMachine = (role: string): string => role.slice(role.indexOf("@") + 1);
-const getGroup = (role: string): string => role.slice(0, role.indexOf("@") + 1);
+export const getGroup = (role: string): string => role.slice(0, role.indexOf("@") + 1);
 
 /** Returns the system's word for a leader if one of the machines hosted one just before `at`. */
 export const findLeaderTitle = (

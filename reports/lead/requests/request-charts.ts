@@ -1,4 +1,4 @@
-/** The availability, partition and loss pictures. */
+/** A case's timeline. The availability, partition and loss pictures differ only in its first rows. */
 
 import type { Incident } from "../../../properties/facts/incident.ts";
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
@@ -11,28 +11,45 @@ import { capitalize } from "../../../properties/outcome/findings.ts";
 import { countOf, countText, shareText } from "../../../properties/outcome/number-text.ts";
 import { positionNames } from "../../../properties/outcome/side-text.ts";
 import type { CaseRecording, NetworkSide } from "../../../properties/result.ts";
+import { requestClasses } from "../../../sim/client/request-classes.ts";
 import type { CaseView } from "../../case-view.ts";
 import { groupBy, sum } from "../../collections.ts";
+import { type Markup, markup } from "../../escape.ts";
 import type { Chart, Interval, RequestRow, Row } from "../../viewer/chart.ts";
 import { buildFaultBands, renderChart, shareScales } from "../../viewer/figure.ts";
 import { requestFlags } from "../../viewer/request-table.ts";
-import { buildLagRows } from "../lag-rows.ts";
+import { buildConsumerRows, buildLagRows } from "../lag-rows.ts";
 import { getPaneWidth, type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
 import { findLeaderTitle, listTurningPoints } from "./events.ts";
+import { buildNodeLanes } from "./node-lanes.ts";
 
 const accesses = ["write", "read"] as const;
 type Access = (typeof accesses)[number];
 
+const messageLegend = "blue: requests, green: replication, purple: membership, cross: dropped";
+
 /** More markers than this would cover the rows. */
 const maxMarkers = 12;
 
-/** Puts rows on the case's time axis, with its faults, violations and turning points. */
-export function buildCaseChart(
+/** Adds the nodes, latencies, messages, faults, violations and turning points to the first rows. */
+export function buildTimeline(
   view: CaseView,
-  id: string,
-  title: string,
-  rows: readonly Row[],
+  firstRows: readonly Row[] = buildOutcomeRows(view, 70),
+  title = "Requests and nodes over time",
 ): Chart {
+  const latencies = requestClasses
+    .map((name, requestClass) => ({ requestClass, label: `Latency of ${name}`, height: 60 }))
+    .filter(({ requestClass }) => view.allRequests.requestClass.includes(requestClass))
+    .map((row): Row => ({ kind: "latency", isDetail: firstRows.length > 2, ...row }));
+  const rows: readonly Row[] = [
+    ...firstRows,
+    ...buildNodeLanes(view.recording),
+    ...buildConsumerRows(view),
+    ...latencies,
+    { kind: "messages", label: "Messages", note: messageLegend, isDetail: true },
+  ];
+  // The final reads can reveal a violation after the workload.
+  const until = Math.max(view.span.until, ...view.violations.map(({ at }) => at));
   const points = listTurningPoints(view.recording).map(({ at, text }) => ({ at, label: text }));
   const violations = view.violations
     .filter((each) => !each.isOutageControl)
@@ -43,7 +60,14 @@ export function buildCaseChart(
       tone: "failed",
     }));
   const markers = [...violations, ...(points.length > maxMarkers ? [] : points)];
-  return { id, title, rows, markers, span: view.span, bands: buildFaultBands(view) };
+  return {
+    id: "timeline",
+    title,
+    rows,
+    markers,
+    span: { from: 0, until },
+    bands: buildFaultBands(view),
+  };
 }
 
 type Outage = Pick<Incident, "scope" | "outage">;
@@ -68,7 +92,7 @@ function buildOutageBrackets(view: CaseView, access: Access, side?: NetworkSide)
       `for ${formatOutageLength(outage)}`,
     ];
     const label = words.filter(Boolean).join(" ");
-    return { from: outage.from, until: outage.until, label, tone: "failed" };
+    return { from: outage.from, until: outage.until, label, tone: "unknown" };
   });
 }
 
@@ -172,44 +196,41 @@ function buildLossRows({ recording, span }: CaseView): Row[] {
   });
 }
 
+const timelineNote = markup`<p class="small soft">Bars count requests when they complete. Zoom in for every lane, latency and message.</p>`;
+
+/** Renders the timeline of a case that the lead picture does not show. */
+export const renderCaseTimeline = (view: CaseView): Markup =>
+  view.allRequests.total === 0 && view.recording.postures.length === 0
+    ? markup`<p>No requests were sent in this run.</p>`
+    : renderChart(buildTimeline(view), view, { caption: timelineNote });
+
 /** The picture applies if the main case has rows. Other cases then show at least their requests. */
 const createRenderer =
-  (id: string, title: string, buildRows: (view: CaseView) => readonly Row[]): LeadRenderer =>
+  (title: string, buildRows: (view: CaseView) => readonly Row[]): LeadRenderer =>
   (input) => {
     const { leadCases, isStatic = true } = input;
     const rows = leadCases.map(buildRows);
     if (!rows[0]?.length) return undefined;
-    const span = { from: 0, until: Math.max(...leadCases.map((view) => view.span.until)) };
-    const unscaled = leadCases.map((view, pane) => ({
-      ...buildCaseChart(
-        view,
-        id,
-        title,
-        rows[pane]!.length > 0 ? rows[pane]! : buildOutcomeRows(view, 70),
-      ),
-      span,
-    }));
+    const timelines = leadCases.map((view, pane) =>
+      buildTimeline(view, rows[pane]!.length > 0 ? rows[pane] : undefined, title),
+    );
+    const span = { from: 0, until: Math.max(...timelines.map((each) => each.span.until)) };
+    const unscaled = timelines.map((each) => ({ ...each, span }));
     const charts = shareScales(unscaled, leadCases, getPaneWidth(leadCases.length));
     return renderLeadPanes(input, {
       title,
+      legend: timelineNote,
       draw: (view, width) =>
         renderChart(charts[leadCases.indexOf(view)]!, view, { isStatic, width }),
     });
   };
 
-export const renderAvailabilityLead = createRenderer(
-  "availability",
-  "Requests over time, by outcome",
-  (view) => {
-    const [rows, losses] = [buildOutcomeRows(view, 70), buildLossRows(view)];
-    const access = rows[0]?.access;
-    if (losses.length > 0 || access === undefined) return [...rows, ...losses];
-    return [...rows, { kind: "latency", label: `Latency of ${access}s`, access, height: 70 }];
-  },
-);
+export const renderAvailabilityLead = createRenderer("Requests and nodes over time", (view) => [
+  ...buildOutcomeRows(view, 70),
+  ...buildLossRows(view),
+]);
 
 export const renderPartitionLead = createRenderer(
-  "partition",
   "Requests on each side of the network partition",
   (view) => {
     const sides = listSides(view);
@@ -222,21 +243,17 @@ export const renderPartitionLead = createRenderer(
   },
 );
 
-export const renderLossLead = createRenderer(
-  "loss",
-  "Lost and overwritten writes over time",
-  (view) => {
-    const losses = buildLossRows(view);
-    if (losses.length === 0) return [];
-    const lags = view.recording.lags?.filter(({ kind }) => kind === "region") ?? [];
-    const lagRows = buildLagRows({ ...view, recording: { ...view.recording, lags } });
-    return [
-      ...losses,
-      ...lagRows.map((row) => ({ ...row, height: 44 })),
-      ...buildOutcomeRows(view, 50).slice(0, 1),
-    ];
-  },
-);
+export const renderLossLead = createRenderer("Lost and overwritten writes over time", (view) => {
+  const losses = buildLossRows(view);
+  if (losses.length === 0) return [];
+  const lags = view.recording.lags?.filter(({ kind }) => kind === "region") ?? [];
+  const lagRows = buildLagRows({ ...view, recording: { ...view.recording, lags } });
+  return [
+    ...losses,
+    ...lagRows.map((row) => ({ ...row, height: 44 })),
+    ...buildOutcomeRows(view, 50),
+  ];
+});
 
 // Names the sides of a network partition.
 

@@ -108,7 +108,7 @@ function buildTotalRow(resource: ResourceDemand, recording: CaseRecording): Seri
     markers: throttling.slice(0, 1).map(({ from }) => ({
       at: from,
       label: `throttled from ${formatSeconds(from)}`,
-      tone: "failed",
+      tone: "unknown",
     })),
   };
 }

@@ -14,11 +14,11 @@ import { createCaseView } from "../../../../reports/case-view.ts";
 import { type Markup, markup } from "../../../../reports/escape.ts";
 import { renderRequestsPanel } from "../../../../reports/inspector/requests-panel.ts";
 import { renderLeadSection } from "../../../../reports/lead/lead-section.ts";
+import { renderCaseTimeline } from "../../../../reports/lead/requests/request-charts.ts";
 import { renderReport } from "../../../../reports/page.ts";
 import { renderAnnouncements } from "../../../../reports/panels/announcements.ts";
 import { describeRunAnswer } from "../../../../reports/panels/banner.ts";
 import { renderAnswer } from "../../../../reports/panels/page-header.ts";
-import { renderTimelinePanel } from "../../../../reports/panels/timeline-panel.ts";
 import { renderStudySection } from "../../../../reports/study/study-section.ts";
 import { formatReplayCommand, runWithObservers } from "../../../../scenarios/engine/run.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/prepare/assemble.ts";
@@ -195,7 +195,7 @@ function renderResult({ result, cases }: RunRecording, hasQuestion: boolean): Ma
   const inspectors = views.map((view) => [
     markup`<p class="eyebrow">${getCaseLabel(result, view.recording.result)}</p>`,
     renderRequestsPanel(view, result),
-    renderTimelinePanel(view),
+    !lead?.timelineCases.includes(view) && renderCaseTimeline(view),
   ]);
   return markup`${hasQuestion && markup`<h2>${result.question}</h2>`}${renderAnswer(describeRunAnswer(result))}${lead?.content}${lead?.findings}<section id="details">${inspectors}</section>`;
 }

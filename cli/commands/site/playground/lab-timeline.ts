@@ -21,7 +21,7 @@ const maxLanes = 15;
 const tones: Readonly<Record<string, string>> = {
   serving: "ok-soft",
   standby: "hair",
-  down: "failed-soft",
+  down: "unknown",
 };
 const faultsHeading = "Nodes and zones with faults";
 

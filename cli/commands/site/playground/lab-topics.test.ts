@@ -7,7 +7,7 @@ const smallFile = "systems: [dynamodb]\nworkload: {rate: 20/s, keys: 5}\nduratio
 /** The headline of each preset, and the heading of its picture. */
 const presets = [
   ["Leader election", /^Writes unavailable for [12]\.\d+\ss/, /follower took over/],
-  ["Quorum writes", /^Writes unavailable for [45]\.\d+\ss/, /Requests over time/],
+  ["Quorum writes", /^Writes unavailable for [45]\.\d+\ss/, /Requests and nodes over time/],
   ["Network partition", /majority side.*minority side/, /each side/],
   ["GSI lag", /GSI by-state lagged by up to \d\.\d+\ss/, /Lag over time/],
   ["Hot partition", /throttled \(hot-key exceeded a partition's limit/, /Capacity requested/],

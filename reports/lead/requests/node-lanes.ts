@@ -1,0 +1,49 @@
+/** The states of the nodes over time, as rows of the timeline. */
+
+import type { CaseRecording, StatusInterval } from "../../../properties/result.ts";
+import { groupBy } from "../../collections.ts";
+import type { Interval, LaneRow, Tone } from "../../viewer/chart.ts";
+import { getGroup } from "./events.ts";
+
+const statusTones: Readonly<Record<StatusInterval["look"], Tone>> = {
+  serving: "b0",
+  striped: "b3",
+  underlined: "clock",
+  electing: "cut",
+  dashed: "ok-soft",
+  standby: "hair",
+  recovering: "packet",
+  paused: "pause",
+  down: "unknown",
+};
+
+function toInterval(status: StatusInterval): Interval {
+  const { role, from, until, as: name, meaning = name, look, epoch, label: ballot } = status;
+  const label =
+    !epoch || status.ballot === 0 || look === "down" ? name : `${name}, ${epoch} ${ballot}`;
+  return {
+    from,
+    until,
+    label,
+    tone: statusTones[look],
+    legend: look === "serving" && epoch ? name : meaning,
+    detail: `${role}: ${label}`,
+  };
+}
+
+/** A large table has dozens of lanes. The others appear when the reader zooms. */
+const maxLanes = 9;
+
+/** The replication groups with the most changes come first. */
+export function buildNodeLanes({ postures }: CaseRecording): LaneRow[] {
+  const groups = groupBy(postures, ({ role }) => getGroup(role));
+  const countChanges = (role: string) => groups.get(getGroup(role))!.length;
+  return [...groupBy(postures, ({ role }) => role)]
+    .sort(([one], [other]) => countChanges(other) - countChanges(one) || (one < other ? -1 : 1))
+    .map(([label, statuses], index) => ({
+      kind: "lane",
+      label,
+      intervals: statuses.map(toInterval),
+      isDetail: index >= maxLanes,
+    }));
+}

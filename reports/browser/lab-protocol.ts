@@ -79,7 +79,7 @@ export interface LabView {
   readonly headline: string;
   /** Escaped HTML, by the name of the element that shows it. */
   readonly html: Readonly<
-    Record<"cluster" | "announcements" | "notes" | "faults" | "result", string>
+    Record<"answer" | "cluster" | "announcements" | "notes" | "faults" | "result", string>
   >;
 }
 

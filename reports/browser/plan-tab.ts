@@ -35,6 +35,8 @@ function showState(
   getById("plan-result").innerHTML = reply?.content ?? "";
   // The lab's script has the chart viewer.
   dispatchEvent(new Event("panelopen"));
+  // On a phone, the form fills the first screen.
+  panel.querySelector("header")?.scrollIntoView({ block: "nearest" });
   URL.revokeObjectURL(download.href);
   download.hidden = reply === undefined;
   if (reply) download.href = URL.createObjectURL(new Blob([reply.page], { type: "text/html" }));

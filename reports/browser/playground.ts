@@ -42,16 +42,6 @@ let view: LabView | undefined;
 /** The request that is running. A newer request repeats its edits. */
 let pendingRequest: LabRequest | undefined;
 
-/** True if a preset was clicked and its result has not been shown yet. */
-let shouldRevealResult = false;
-
-/** On a small screen, the result is far below the presets. */
-function revealResult(): void {
-  shouldRevealResult = false;
-  const result = getById("lab-result");
-  if (result.getBoundingClientRect().top > innerHeight - 100) result.scrollIntoView();
-}
-
 function showStatus(state: "running" | "done" | "failed", error = ""): void {
   panel.dataset.state = state;
   getById<HTMLButtonElement>("lab-seeds").disabled = state === "running";
@@ -100,7 +90,6 @@ async function run(request: LabRequest, options: RunOptions = {}): Promise<void>
   clearSpread();
   if (request.edits.length > 0 && view.state.file !== undefined) editor.value = view.state.file;
   showView(view, time);
-  if (shouldRevealResult) revealResult();
   getById("lab-share").textContent = "Copy link";
   if (earlierError)
     return showStatus(
@@ -183,9 +172,6 @@ function selectTime(): void {
 const onClick = (name: string, listener: (event: MouseEvent) => void): void =>
   getById(`lab-${name}`).addEventListener("click", listener);
 
-onClick("presets", (event) => {
-  shouldRevealResult = findEnclosing(event, "a") !== null;
-});
 onClick("cluster", (event) => {
   const action = findEnclosing(event, "[data-action]")?.dataset.action;
   if (action === undefined) return;

@@ -29,7 +29,7 @@ export function renderBillSection(bills: Bills): Markup | undefined {
 export function renderBillTable(bill: CaseBill): Markup {
   const columns = billHeads.map(
     (head, index): HtmlColumn<readonly string[]> => ({
-      head,
+      head: head || "item",
       number: index > 0,
       cell: (row) => row[index] ?? "",
     }),

@@ -69,7 +69,10 @@ test("the plan tab gives the command line's answers and errors for dropped files
   const expectAnswer = async (...flags: string[]) => {
     const { out } = await type("plan", ...flags, "--json", "--no-report");
     t.is(await read("#plan-error"), "");
-    const shown = `${await read(".badge")}. ${await read(".answer")}`.replace(/^\W+/, "");
+    const shown = `${await read(".badge")}. ${await read(".finding + .answer")}`.replace(
+      /^\W+/,
+      "",
+    );
     t.is(shown, JSON.parse(out).answer.sentence);
     return shown;
   };

@@ -130,6 +130,7 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
     headline: formatHeadline(describeOutcome(result)),
     lanes: JSON.parse(applyDisplayNames(JSON.stringify(lanes), recording.cases)),
     html: {
+      answer: toHtml(renderAnswer(describeOutcome(result))),
       cluster: toHtml(renderCluster(assembled, nodes, partitions)),
       announcements: renderAnnouncements(result)?.markup ?? "",
       notes: toHtml(

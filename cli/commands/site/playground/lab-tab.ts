@@ -17,6 +17,9 @@ const controlLabels = {
   database: "Database",
   "write-level": "Write consistency",
   "read-level": "Read consistency",
+  lease: "Leader lease",
+};
+const workloadLabels = {
   rate: "Requests",
   writes: "Writes",
   keys: "Keys",
@@ -24,7 +27,6 @@ const controlLabels = {
   "hot-key": "Hot key",
   index: "GSI",
   duration: "Duration",
-  lease: "Leader lease",
 };
 
 export function renderLabTab(scenarios: readonly ListedScenario[]): Markup {
@@ -35,17 +37,18 @@ export function renderLabTab(scenarios: readonly ListedScenario[]): Markup {
       markup`<optgroup label="${title}">${listed.map(({ name }) => markup`<option>${name}</option>`)}</optgroup>`
     );
   });
-  const controls = Object.entries(controlLabels).map(
-    ([name, label]) =>
-      markup`<label hidden>${label}<select id="lab-${name}" data-control="${name}"></select><em></em></label>`,
-  );
+  const renderControls = (labels: Record<string, string>) =>
+    Object.entries(labels).map(
+      ([name, label]) =>
+        markup`<label hidden>${label}<select id="lab-${name}" data-control="${name}"></select><em></em></label>`,
+    );
   // A preset is a link, so that the browser's Back button restores the user's own file.
   const presets = labPresets.map(
     ({ title, file, time }) =>
       markup`<a href="#${String(new URLSearchParams({ file, time: String(time) }))}">${title}</a>`,
   );
-  return markup`<div class="lab-start"><nav id="lab-presets" aria-label="Presets">${presets}</nav><label>Scenario <select id="lab-scenario"><option value="">Your own</option>${groups}</select></label><label>Seed <input id="lab-seed" inputmode="numeric" value="7"></label><button type="button" id="lab-next">Next seed</button></div>
-<div class="lab-controls">${controls}</div>
+  return markup`<div class="lab-start"><nav id="lab-presets" aria-label="Presets">${presets}</nav><div id="lab-answer"></div><label>Scenario <select id="lab-scenario"><option value="">Your own</option>${groups}</select></label><label>Seed <input id="lab-seed" inputmode="numeric" value="7"></label><button type="button" id="lab-next">Next seed</button></div>
+<div class="lab-controls">${renderControls(controlLabels)}<details id="lab-workload"><summary>Workload and table</summary><div class="lab-controls">${renderControls(workloadLabels)}</div></details></div>
 <div class="lab-board"><div><h2><label for="lab-time">1. Select a time</label></h2><div class="lab-timeline"><output id="lab-clock" for="lab-time" aria-live="off"></output><input id="lab-time" type="range" min="0" max="59.9" step="0.1" value="10"><div id="lab-lanes" aria-hidden="true"></div></div><div id="lab-notes"></div></div>
 <div><h2>2. Break or heal the cluster at <span id="lab-at"></span></h2><div id="lab-cluster"></div></div></div>
 <div class="lab-row"><ul id="lab-faults" aria-label="Faults" tabindex="-1"></ul><span id="lab-busy" hidden>Simulating… <button type="button" id="lab-cancel">Cancel</button></span><label class="lab-picture" hidden>Picture <select id="lab-picture" data-control="picture"></select><em></em></label><button type="button" id="lab-seeds">Run 20 seeds</button><button type="button" id="lab-edit" data-for-file>Edit file</button><button type="button" id="lab-report">Download report</button><button type="button" id="lab-share">Copy link</button></div>
@@ -59,6 +62,7 @@ export function renderLabTab(scenarios: readonly ListedScenario[]): Markup {
 export const labStyle = `
 #panel-lab{overflow-wrap:anywhere}#panel-lab button{padding:5px 10px;border-color:var(--faint)}
 .lab-start,#lab-presets{display:flex;flex-wrap:wrap;gap:6px 12px;align-items:center}.lab-start{margin-bottom:8px;font-size:12px;color:var(--soft)}#lab-presets{gap:6px;margin-right:auto}#lab-presets a{padding:4px 10px;font-size:13px;font-weight:650;text-decoration:none;color:var(--ink);background:var(--ok-tint);border:1px solid var(--ok);border-radius:15px}#lab-presets a:hover{background:var(--ok-soft)}
+#lab-answer,#lab-workload:not(:has(label:not([hidden]))){display:none}#lab-workload{margin:0}#lab-workload summary{line-height:29px}
 .lab-controls em{line-height:29px}.lab-controls{display:flex;flex-wrap:wrap;gap:8px 12px;align-items:flex-end}.lab-controls label{display:flex;flex-direction:column;font-size:12px;color:var(--soft)}
 #panel-lab select,#lab-seed,#lab-text{font:13px var(--sans);padding:4px 6px;color:var(--ink);background:var(--paper);border:1px solid var(--faint);border-radius:4px}.lab-controls select,#lab-scenario,#lab-seed,#lab-next{height:29px;max-width:22em}#lab-seed{width:5em}#lab-scenario:has([value=""]:checked){width:9em}
 .lab-board{display:grid;grid-template-columns:minmax(0,4fr) minmax(0,5fr);gap:12px 24px;margin-top:12px}.lab-board h2,.lab-file h2{font-size:15px;margin-bottom:6px}#lab-result>h2{font-size:17px;margin-top:10px}
@@ -76,7 +80,7 @@ export const labStyle = `
 .lab-row,#lab-faults{display:flex;flex-wrap:wrap;gap:6px 8px;align-items:center;font-size:13px}.lab-row{margin:8px 0}#lab-faults{flex:1 1 300px;list-style:none;margin:0;padding:0}
 .lab-fault{display:flex;align-items:center;padding-left:10px;background:var(--raised);border:1px solid var(--hair);border-radius:4px}#panel-lab .lab-fault button{border:0;background:none}
 #lab-error{margin:8px 0;padding:8px 14px;background:var(--failed-tint);border-left:5px solid var(--failed)}#lab-file-note{color:var(--failed)}#lab-status{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:inset(50%)}
-#lab-announcements ul{margin:8px 0}#lab-spread{outline:0}#lab-result section{margin-top:12px}[data-state=running] #lab-result{opacity:.45}
+#lab-announcements ul{margin:8px 0}#lab-spread{outline:0}#lab-result section{margin-top:12px}[data-state=running] :is(#lab-result,#lab-answer){opacity:.45}
 .lab-file{margin-top:24px}#lab-text{display:block;width:100%;font-family:var(--mono);line-height:1.5}
-@media (max-width:900px){#lab-cluster{max-height:none}.lab-board{grid-template-columns:minmax(0,1fr)}}
+@media (max-width:900px){#lab-answer{display:block;width:100%}#lab-cluster{max-height:none}.lab-board{grid-template-columns:minmax(0,1fr)}}
 `;

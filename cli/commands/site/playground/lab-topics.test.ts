@@ -37,11 +37,17 @@ test.serial(
     const viewport = { width: 390, height: 700 };
     const { page, getFingerprint, assertQuiet } = await openLab(t, linkTo(smallFile), { viewport });
     const first = await getFingerprint();
-    const { y, height } = (await page.locator("#lab-presets").boundingBox())!;
-    t.true(y + height < viewport.height);
+    const isOnFirstScreen = async (selector: string) => {
+      const { y, height } = (await page.locator(selector).boundingBox())!;
+      return y >= 0 && y + height < viewport.height;
+    };
+    t.true(await isOnFirstScreen("#lab-presets"));
+    t.true(await isOnFirstScreen("#lab-answer .outcome"));
+    t.is(await page.locator(".lab-controls select:visible").count(), 2);
     await page.getByRole("link", { name: "GSI lag" }).click();
     await page.locator("#lab-fingerprint", { hasNotText: first }).waitFor({ timeout: 300_000 });
-    t.true((await page.locator("#lab-result").boundingBox())!.y < viewport.height / 4);
+    t.true(await isOnFirstScreen("#lab-answer .outcome"));
+    t.regex((await page.textContent("#lab-answer"))!, /GSI/);
     for (const colorScheme of ["light", "dark"] as const) {
       await page.emulateMedia({ colorScheme });
       t.deepEqual(await findAccessibilityViolations(page), []);
@@ -50,6 +56,11 @@ test.serial(
     await page.goBack();
     await page.locator("#lab-fingerprint", { hasText: first }).waitFor({ timeout: 300_000 });
     t.is(await page.inputValue("#lab-text"), smallFile);
+    await page.click("#tab-plan");
+    await page.click("#plan-example");
+    await page.locator("#plan-result .outcome").waitFor({ timeout: 300_000 });
+    t.is(await page.textContent("#plan-result .outcome"), "▲No");
+    t.true(await isOnFirstScreen("#plan-result .outcome"));
     assertQuiet();
   },
 );
@@ -66,6 +77,7 @@ test.serial(
       t.regex((await page.textContent("#lab-status"))!, headline);
       t.is(await replayDownload(t, page), fingerprint);
     };
+    await page.click("#lab-workload summary");
     await page.selectOption("#lab-index", "on");
     await assertReplayed(/lag/);
     t.regex((await page.textContent("#lab-notes"))!, /GSI by-state: key state/);

@@ -77,7 +77,7 @@ for (const [name, picture, index = 0] of [
 }
 
 test("a report has one open timeline, with node lanes and no served write in an outage", async (t) => {
-  const recording = await run(crash.replace("20/s", "40/s"));
+  const recording = await run(crash.replace("8s", "1min"));
   const page = renderReport(recording).replaceAll(/<script.*?<\/script>/gs, "");
   t.deepEqual(page.match(/(?<=data-chart=")(timeline|latency|message)/g), ["timeline"]);
   t.regex(page.split('id="details"')[0]!, /data-chart="timeline".*?>down<.*?<\/figure>/s);
@@ -89,8 +89,8 @@ test("a report has one open timeline, with node lanes and no served write in an 
     ([row, name, start, end]) =>
       row === "Writes" &&
       /^(served|slow)/.test(String(name)) &&
-      Number(start) * 1e6 > from &&
-      Number(end) * 1e6 < until,
+      Number(end) * 1e6 > from + 10 &&
+      Number(start) * 1e6 < until - 10,
   );
   t.deepEqual([...new Set(bins.map((bin) => Number(bin[4])))], [0]);
   t.is(tone, "unknown", "an outage is amber");

@@ -163,7 +163,7 @@ function createFrame(
   chart: Chart,
   { span = chart.span, width, op, left: margin }: DrawOptions,
 ): RowFrame {
-  const [left, right] = [margin ?? (width > 900 ? 132 : 58), width - 14];
+  const [left, right] = [margin ?? (width > 900 ? 132 : width > 500 ? 84 : 58), width - 14];
   const project = (time: number) => (chart.axis?.isLogarithmic ? ln(Math.max(1, time)) : time);
   const start = project(span.from);
   const scale = (right - left) / (project(span.until) - start || 1);

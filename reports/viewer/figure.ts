@@ -30,14 +30,13 @@ function binRequestRows(chart: Chart, { allRequests, recording }: CaseView): Cha
     { from: until, until: recording.result.virtualTime },
   ];
   const count = Math.max(20, Math.min(300, allRequests.total / 50));
-  const edges = new Set(
-    parts.flatMap((part) => (part.from < part.until ? listBinEdges(part, count, chart.bands) : [])),
-  );
-  const rows = chart.rows.map((row) =>
-    row.kind === "outcomes" || row.kind === "latency"
-      ? binRequests(row, allRequests, [...edges])
-      : row,
-  );
+  const rows = chart.rows.map((row) => {
+    if (row.kind !== "outcomes" && row.kind !== "latency") return row;
+    const edges = parts.flatMap((span) =>
+      span.from < span.until ? listBinEdges(row, { ...chart, span }, count) : [],
+    );
+    return binRequests(row, allRequests, [...new Set(edges)]);
+  });
   return { ...chart, rows };
 }
 

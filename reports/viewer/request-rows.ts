@@ -46,20 +46,27 @@ function selectRequests(
 }
 
 /**
- * Bins also end where a band does, so that a fault's effect never appears before the fault. No bin
- * is much narrower than the others, because its rate would be noise.
+ * Bins also end where an outage or a band does, so that no bar covers an outage and no effect
+ * precedes its fault. Other bins have similar widths, because a narrow one's rate would be noise.
  */
-export function listBinEdges(span: Span, count: number, bands: readonly Span[] = []): number[] {
+export function listBinEdges(row: RequestRow, chart: Chart, count: number): number[] {
+  const { span, bands = [], rows } = chart;
   const width = roundDuration((span.until - span.from) / count);
   const edges = [span.from, span.until];
+  const add = (...times: number[]) =>
+    edges.push(
+      ...times.filter(
+        (time) =>
+          time > span.from &&
+          time < span.until &&
+          edges.every((edge) => Math.abs(edge - time) >= width / 2),
+      ),
+    );
+  // An outage can start at the last acknowledgment before it.
+  for (const { brackets = [] } of row.kind === "outcomes" ? [row, ...rows] : [])
+    for (const { from, until } of brackets) if (until - from > width / 10) add(from + 1, until);
   const bandEdges = [...bands.map(({ from }) => from), ...bands.map(({ until }) => until)];
-  for (const time of [...bandEdges, ...listMultiples(span, width)])
-    if (
-      time > span.from &&
-      time < span.until &&
-      edges.every((edge) => Math.abs(edge - time) >= width / 2)
-    )
-      edges.push(time);
+  for (const time of [...bandEdges, ...listMultiples(span, width)]) add(time);
   return edges.sort((a, b) => a - b);
 }
 
@@ -141,9 +148,10 @@ const maxStarts = 60;
 export function resolveRequestRow(
   row: RequestRow,
   table: RequestTable | undefined,
-  { span, bands }: Chart,
+  chart: Chart,
   width: number,
 ): SeriesRow | LaneRow {
+  const { span } = chart;
   if (table === undefined)
     return { ...row, kind: "lane", intervals: [], note: "The page has no request data." };
   const count = selectRequests(row, table, span).length;
@@ -155,7 +163,7 @@ export function resolveRequestRow(
     );
   if (!inProgress || inProgress.length > maxShapes) {
     const binCount = Math.min(width / 5, Math.max(30, count / requestsPerBin));
-    return binRequests(row, table, listBinEdges(span, binCount, bands));
+    return binRequests(row, table, listBinEdges(row, chart, binCount));
   }
   const intervals = inProgress.map((index) => {
     const [op, outcome] = [table.id[index]!, classify(table.flags[index]!)];

@@ -36,14 +36,16 @@ function collect(runs: readonly RunSample[], vary?: Variation): Study {
   return collector.finish();
 }
 
-function render(study: Study, maxLines?: number): string {
+function render(study: Study, maxLines?: number, verbose = false): string {
   const paint = createPaint({ isTerminal: false }, { environment: {} });
   const formatReplay = (_: unknown, seed: number) => `run --seed ${seed}`;
   return (
-    renderStudy(study, { paint, width: 100, formatReplay, maxLines }) +
+    renderStudy(study, { paint, width: 100, formatReplay, maxLines, verbose }) +
     renderStudyOutcome(study, paint)
   );
 }
+
+const renderVerbose = (study: Study): string => render(study, undefined, true);
 
 const latency = (value: number): Fields => ({
   metrics: { writeLatencyP99: { value, unit: "ms" } },
@@ -88,20 +90,20 @@ test("a tail needs 20 runs, and is the low one for a share of successes", (t) =>
   const create = (seed: number): Fields => ({
     metrics: { ...latency(seed).metrics, requestsServed: { value: seed / 20, unit: "share" } },
   });
-  t.notRegex(render(collect(createRuns(19, create))), /p9?5/);
-  const text = render(collect(createRuns(20, create)));
-  t.regex(text, /requests served +50 % +10 % \(p5\) +5 % +1\n/);
-  t.regex(text, /write p99 +10 ms +19 ms +20 ms +20\n/);
+  t.notRegex(renderVerbose(collect(createRuns(19, create))), /p9?5/);
+  const text = renderVerbose(collect(createRuns(20, create)));
+  t.regex(text, /requests served +median +p5 .*\n +a +50 % +10 % +5 % +1\n/);
+  t.regex(text, /write p99 +median +p95 .*\n +a +10 ms +19 ms +20 ms +20\n/);
 });
 
 test("an unfinished outage makes the statistics above it lower bounds", (t) => {
   const renderWith = (open: number) =>
-    render(
+    renderVerbose(
       collect(
         createRuns(5, (seed) => [outage(seed), { case: "b", ...outage(seed + 1, seed === open) }]),
       ),
     );
-  t.regex(renderWith(4), /b +4 s +≥ 6 s +5 +uncertain/);
+  t.regex(renderWith(4), /b +4 s +≥ 6 s +5\n.*b +≥ 4 s +uncertain/s);
   t.regex(renderWith(1), /b +≥ 4 s +≥ 6 s/);
   t.regex(renderWith(1), /5 of 5 seeds \(worst: at least 6 s\)/);
 });
@@ -109,7 +111,7 @@ test("an unfinished outage makes the statistics above it lower bounds", (t) => {
 test("a pause that is only latency is no outage", (t) => {
   t.deepEqual(collect(createRuns(3, () => outage(0.004))).leadMetrics, []);
   const runs = createRuns(3, (seed) => outage(seed === 2 ? 2 : 0.004));
-  t.regex(render(collect(runs)), /outage +none +2 s +2\n/);
+  t.regex(render(collect(runs)), /▲ a +none \(2 s\)\n/);
 });
 
 test("a missing metric is not 0, unless the system omits it while it is 0", (t) => {
@@ -140,9 +142,9 @@ test("differences are paired by seed, and expectations are counted for each valu
       { values: { v } },
     ),
   );
-  const text = render(collect(runs.slice(1), { v: Object.keys(shifts) }));
+  const text = renderVerbose(collect(runs.slice(1), { v: Object.keys(shifts) }));
   // The margin is 4.303 / √3, because the first value lacks seed 1.
-  t.regex(text, /y .* \+2 ms ± 2.48 ms, within noise\n +z .* \+12 ms ± 2.48 ms\n/);
+  t.regex(text, /y .* \+2 ms ± 2.48 ms, within noise\n +v=z .* \+12 ms ± 2.48 ms\n/);
   t.regex(
     text,
     /met on the 3 to 4 seeds that ran with v = x, y, but not z \(met on 2 of 4 seeds\)/,
@@ -158,6 +160,27 @@ const collectValues = (
     { v: values },
   );
 
+test("the headline states an effect only if the paired runs confirm it", (t) => {
+  const describe = (create: (value: number, seed: number) => Fields) =>
+    render(collectValues(["1", "2"], (v, seed) => create(Number(v), seed))).split("outcome: ")[1]!;
+  t.regex(
+    describe((v, seed) => outage(seed + 4 / v)),
+    /^▲ Longest write outage fell from 6 s at v=1 to 4 s at 2 \(medians of 3 seeds\)\. Writes/,
+  );
+  t.regex(
+    describe((v, seed) => outage(seed === 3 ? 9 - v : v)),
+    /^▲ Writes unavailable.* was 1 s at v=1 and 2 s at 2 .*do not confirm/,
+  );
+  t.notRegex(
+    describe((v) => outage(v, v === 1)),
+    /rose/,
+  );
+  t.regex(
+    describe((v) => ({ ...loss(1), metrics: { ...loss(1).metrics, ...latency(v).metrics } })),
+    /^✖ Writes lost on 3 of 3 seeds.*p99 rose/,
+  );
+});
+
 test("little space keeps all rows of the first metric and each case's answer", (t) => {
   const study = collectValues(["2", "20", "60"], (v, seed) => [
     { ...latency(seed), expectation: "holds" },
@@ -166,7 +189,7 @@ test("little space keeps all rows of the first metric and each case's answer", (
   const text = render(study, 12);
   t.is(text.match(/^ {2}[ab], /gm)?.length, 6);
   t.regex(text, /a: met on the \d+ seeds? that ran with v = 2, 20, 60\s+b: .* 2, 20, but not 60/);
-  t.regex(render(study, 11), /b, 2 .*\n +b, 60 /);
+  t.regex(render(study, 10), /b, v=2 .*\n +b, v=60 /);
 });
 
 test("the worst seed of a missed minimum has the lowest value", (t) => {
@@ -206,7 +229,10 @@ test("varied systems are named once and compared with the first", (t) => {
       createRuns(3, () => ({ case: v, ...latency(1 + index) }), { values: { v, w } }),
     ),
   );
-  t.regex(render(collect(runs, { v: ["x", "y"], w: ["1", "2"] })), /^ {2}y, 1 .*\+1 ms/m);
+  t.regex(
+    renderVerbose(collect(runs, { v: ["x", "y"], w: ["1", "2"] })),
+    /^ {2}v=y, w=1 .*\+1 ms/m,
+  );
 });
 
 test("the outcome of a shard names its only value", (t) => {
@@ -228,7 +254,7 @@ test("a cost that depends on the values is shown, and a repeated metric is not",
       },
     })),
   );
-  t.regex(text, /first month cost, by v/);
+  t.regex(text, /first month cost\n +v=20 .*\$20/);
   t.notRegex(text, /served within/);
 });
 
@@ -284,7 +310,7 @@ test("a large grid and many scenarios keep to 26 lines of 100 columns", (t) => {
         lines.every((line) => line.length <= 100 || line.startsWith("outcome: ")),
       text,
     );
-    t.regex(text, /Not shown: \d+ (cases|scenarios)/);
+    t.regex(text, /Not shown: \d+ cases/);
   }
 });
 

@@ -48,6 +48,8 @@ export const topicNames: Readonly<Record<Topic, string>> = {
   other: "a metric missed its target",
 };
 
+export const overloadName = "the table cannot sustain the load";
+
 const measure = (value: number | undefined, unit: string, isLowerBound?: boolean) =>
   value ? { value, unit, ...(isLowerBound && { isLowerBound }) } : undefined;
 
@@ -91,8 +93,7 @@ export function listFindings(
       ...(metric && isHigherBetter(metric) && { isShortfall: true }),
     });
   }
-  if (facts.failsCapacity)
-    add({ name: "the table cannot sustain the load", topic: "availability", tone: "bad" });
+  if (facts.failsCapacity) add({ name: overloadName, topic: "availability", tone: "degraded" });
   if (tone === "unknown") add({ name: "result unknown", topic: "other", tone });
   if (tone !== "good" && findings.length === 0) {
     const name = describeSlowdown(result) ? "faults raised p99 latency" : topicNames.other;

@@ -4,6 +4,7 @@ import { isHigherBetter } from "../metrics/metric-labels.ts";
 import { capitalize } from "../outcome/findings.ts";
 import { countOf, countText, measureText } from "../outcome/number-text.ts";
 import { topicNames } from "./findings.ts";
+import { describeEffect } from "./study-effect.ts";
 import type { FindingCount, SampleFinding, Study, StudyPoint } from "./study-types.ts";
 import { formatPointName, isOnlyLatency, isSameFinding } from "./study-wording.ts";
 
@@ -92,6 +93,20 @@ export function summarizeOutcome(
     return hasChanged(median) && !hasChanged(name) ? [median, name] : name;
   });
   const leadMetrics = [...new Set([...first, ...others, ...withMedians])].filter(isRelevant);
+  // Several scenarios lead with the metrics that they share.
+  const countScenarios = (name: string) =>
+    new Set(all.flatMap((each) => (each.metrics[name] ? each.scenario : []))).size;
+  leadMetrics.sort((one, other) => countScenarios(other) - countScenarios(one));
+  const effect = describeEffect(subjects, points, leadMetrics);
+  const createOutcome = (text: string): Study["outcome"] => {
+    const tone = main?.tone ?? "good";
+    if (effect === undefined) return { tone, label: text };
+    // An effect on another metric must not displace a loss, a violation or an unknown result.
+    const isMinor = tone === "good" || tone === "degraded";
+    return effect.isAnswer && (isMinor || effect.metric === main?.metric)
+      ? { tone, label: effect.text, detail: text }
+      : { tone, label: text, detail: effect.text };
+  };
   if (main === undefined) {
     const [name = ""] = leadMetrics;
     const [worst] = sortByWorst(subjects, name);
@@ -101,10 +116,9 @@ export function summarizeOutcome(
     const seeds = countOf(Math.min(...subjects.map(({ runs }) => runs)), "seed");
     const scope = subjects.length < all.length ? ", apart from the control cases" : "";
     return {
-      outcome: {
-        tone: "good",
-        label: `No problem found on ${seeds}${scope}${only ? `. Case: ${only}` : ""}`,
-      },
+      outcome: createOutcome(
+        `No problem found on ${seeds}${scope}${only ? `. Case: ${only}` : ""}`,
+      ),
       leadMetrics,
       ...(worst && {
         worst: { point: points.indexOf(worst), seed: worst.metrics[name]!.worstSeed },
@@ -114,14 +128,14 @@ export function summarizeOutcome(
   const baseline = points[point.withoutFaults ?? -1];
   const usual = baseline?.findings?.find((each) => isSameFinding(each, main));
   const clauses = [
-    `${main.name} ${describeCount(main, point)}${baseline ? `, and ${describeCount(usual, baseline)} without faults` : ""}`,
-    ...(second ? [`${second.name} ${describeCount(second, point)}`] : []),
+    `${main.name}${describeCount(main, point)}${baseline ? `, and${baseline.runs > 1 ? "" : usual ? " also" : " not"}${describeCount(usual, baseline)} without faults` : ""}`,
+    ...(second ? [`${second.name}${describeCount(second, point)}`] : []),
   ];
   const name = formatPointName(point, all);
   const scope = name ? `. ${subjects.length > 1 ? "Worst case" : "Case"}: ${name}` : "";
   const bug = point.bug ? `. Deliberate bug: ${point.bug}` : "";
   return {
-    outcome: { tone: main.tone, label: capitalize(clauses.join("; ")) + scope + bug },
+    outcome: createOutcome(capitalize(clauses.join("; ")) + scope + bug),
     leadMetrics,
     worst: { point: points.indexOf(point), seed: main.worstSeed },
   };
@@ -138,7 +152,7 @@ export const sortByWorst = (points: readonly StudyPoint[], name: string): StudyP
 
 function describeCount(finding: FindingCount | undefined, point: StudyPoint): string {
   const { runs = 0, amount } = finding ?? {};
-  const seeds = `on ${countText(runs)} of ${countOf(point.runs, "seed")}`;
+  const seeds = point.runs > 1 ? ` on ${countText(runs)} of ${countOf(point.runs, "seed")}` : "";
   if (amount === undefined) return seeds;
   const extreme = finding?.isShortfall
     ? "as low as "
@@ -146,5 +160,7 @@ function describeCount(finding: FindingCount | undefined, point: StudyPoint): st
       ? "up to "
       : "at most ";
   const [exact, open] = runs > 1 ? [extreme, "worst: at least "] : ["", "at least "];
-  return `${seeds} (${amount.isLowerBound ? open : exact}${measureText({ value: amount.value, unit: amount.unit })})`;
+  const metric = point.metrics[finding?.metric ?? ""];
+  const isOpen = amount.isLowerBound || (runs > 1 && metric?.atLeast?.includes("max"));
+  return `${seeds} (${isOpen ? open : exact}${measureText({ value: amount.value, unit: amount.unit })})`;
 }

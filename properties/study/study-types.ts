@@ -135,7 +135,12 @@ export interface PointRuns {
 
 export interface Study {
   readonly vary: Variation;
-  readonly outcome: { readonly tone: OutcomeTone; readonly label: string };
+  /** If values or faults are compared, `label` and `detail` state the effect and the findings. */
+  readonly outcome: {
+    readonly tone: OutcomeTone;
+    readonly label: string;
+    readonly detail?: string;
+  };
   /** The metrics that answer the question, with the most important first. */
   readonly leadMetrics: readonly string[];
   /** The run to look at first. `point` is an index into `points`. */

@@ -3,6 +3,8 @@
 import { findMetricRecord, formatMetric, getMetricLabel } from "../metrics/metric-labels.ts";
 import { describeAssumedSettings } from "../outcome/lag-text.ts";
 import { countOf, countText, plainText, trimZeros } from "../outcome/number-text.ts";
+import { toneSymbols } from "../outcome/outcome.ts";
+import { overloadName } from "./findings.ts";
 import type { MeanEstimate, SampleFinding, Statistic, Study, StudyPoint } from "./study-types.ts";
 
 export const formatSeedRange = ({ first, last }: { first: number; last: number }): string =>
@@ -77,24 +79,26 @@ export function formatStatistic(point: StudyPoint, name: string, statistic: Stat
   return `${atLeast?.includes(statistic) ? "≥ " : ""}${formatMetric(name, { value, unit })}`;
 }
 
-/** For example, "+1.20 s ± 80 ms". Shares differ by percentage points (pp). */
-export function formatDifference(
-  name: string,
-  unit: string,
-  estimate: MeanEstimate,
-  isBrief = false,
-): string {
+export const formatStudyOutcome = ({ tone, label, detail }: Study["outcome"]): string =>
+  `${toneSymbols[tone]} ${label}${detail ? `. ${detail}` : ""}`;
+
+/** Shares differ by percentage points (pp). */
+export function formatChange(name: string, unit: string, change: number): string {
+  const [sign, value] = [change < 0 ? "−" : "+", Math.abs(change)];
+  if (unit.startsWith("share")) return `${sign}${trimZeros(plainText(100 * value))} pp`;
+  return (
+    sign + (unit === "count" ? trimZeros(plainText(value)) : formatMetric(name, { value, unit }))
+  );
+}
+
+/** For example, "+1.20 s ± 80 ms". */
+export function formatDifference(name: string, unit: string, estimate: MeanEstimate): string {
   const { mean, low, high, isUncertain } = estimate;
-  const format = (value: number): string => {
-    if (unit.startsWith("share")) return `${trimZeros(plainText(100 * value))} pp`;
-    return unit === "count" ? trimZeros(plainText(value)) : formatMetric(name, { value, unit });
-  };
-  if (isUncertain) return isBrief ? "uncertain" : "uncertain (lower bounds)";
+  if (isUncertain) return "uncertain (lower bounds)";
   if (low === 0 && high === 0) return "no change";
   const error = Math.max(high - mean, mean - low);
-  const margin = error < 1e-9 ? "on each seed" : `± ${format(error)}`;
-  const text = `${mean < 0 ? "−" : "+"}${format(Math.abs(mean))} ${margin}`;
-  return low <= 0 && high >= 0 ? `${isBrief ? "" : `${text}, `}within noise` : text;
+  const margin = error < 1e-9 ? "on each seed" : `± ${formatChange(name, unit, error).slice(1)}`;
+  return `${formatChange(name, unit, mean)} ${margin}${low * high <= 0 ? ", within noise" : ""}`;
 }
 
 /**
@@ -119,7 +123,7 @@ export function describeAnswer({ points, vary, worst }: Study, limit: number) {
     const cases = new Map<string, string[]>();
     for (const name of new Set(names)) {
       const text = describe(some.filter((_, index) => names[index] === name));
-      cases.set(text, [...(cases.get(text) ?? []), name]);
+      if (text) cases.set(text, [...(cases.get(text) ?? []), name]);
     }
     return abbreviate(
       [...cases].map(([text, same]) =>
@@ -137,9 +141,10 @@ export function describeAnswer({ points, vary, worst }: Study, limit: number) {
         group.filter((each) => !met.includes(each)),
         (each) => ` (${countMet(each)})`,
       );
-      if (met.length === 0) return `no value meets it on every seed: ${others}`;
+      if (met.length === 0)
+        return `no value meets it${group[0]!.runs > 1 ? " on every seed" : ""}: ${others}`;
       const values = list(met, ({ findings = [] }) => {
-        const serious = findings.find(({ tone }) => tone === "bad");
+        const serious = findings.find(({ tone, name }) => tone === "bad" || name === overloadName);
         return serious ? ` (but ${serious.name})` : "";
       });
       return `met on ${countSeeds(met)} ${withValues} ${values}${others && `, but not ${others}`}`;
@@ -154,7 +159,7 @@ export function describeAnswer({ points, vary, worst }: Study, limit: number) {
       const free = group.filter(({ findings = [] }) =>
         findings.every((each) => !isSameFinding(each, main) && each.tone !== "unknown"),
       );
-      if (free.length === 0) return `no value was shown to avoid "${main.name}" on every seed`;
+      if (free.length === 0) return "";
       const values = list(free, ({ findings: [other] = [] }) =>
         other ? ` (but ${other.name})` : "",
       );
@@ -167,8 +172,12 @@ export function describeAnswer({ points, vary, worst }: Study, limit: number) {
 /** A shard or an interrupted study covers only some of the planned seeds, so this gives their number. */
 function countSeeds(points: readonly StudyPoint[]): string {
   const [min, max] = [Math.min, Math.max].map((pick) => pick(...points.map(({ runs }) => runs)));
+  if (max === 1) return "one seed";
   return `the ${min === max ? "" : `${countText(min!)} to `}${countOf(max!, "seed")} that ran`;
 }
 
-const countMet = ({ expectation, runs }: StudyPoint): string =>
-  `met on ${countText(expectation!.holds)} of ${countOf(runs, "seed")}${expectation!.unknown > 0 ? `, unknown on ${countText(expectation!.unknown)}` : ""}`;
+export function countMet({ expectation, runs }: StudyPoint): string {
+  const { holds, unknown } = expectation!;
+  if (runs === 1) return holds ? "met" : unknown ? "unknown" : "not met";
+  return `met on ${countText(holds)} of ${countOf(runs, "seed")}${unknown > 0 ? `, unknown on ${countText(unknown)}` : ""}`;
+}

@@ -106,6 +106,8 @@ const drawRuns = (targets: readonly Target[], color: (target: Target) => string 
   ),
 ];
 
+const hasSpread = ({ spreads }: ChartMetric) => spreads.some((each) => each?.runs[1]);
+
 const describeRuns = (targets: readonly Target[]): string =>
   `Each dot is one run.${targets.some(({ isLowerBound }) => isLowerBound) ? " A triangle is a lower bound: the true value may be higher." : ""}`;
 
@@ -144,7 +146,7 @@ function createTrend(data: StudyData, metric: ChartMetric, width: number): Study
   ];
   const [x, y] = [createValueScale(varied, width - 92), createMetricScale(metric, 5)];
   const title = `${metric.label} by ${varied.name}`;
-  const caption = `${describeRuns(targets)} Lines join the medians and span the range. The values are evenly spaced.`;
+  const caption = `${describeRuns(targets)}${hasSpread(metric) ? " Lines join the medians and span the range." : ""} The values are evenly spaced.`;
   return [
     { kind: "trend", title, caption, legend: keys, targets, options: { ...frame, x, y, marks } },
   ];
@@ -182,7 +184,7 @@ function createHeatMaps(data: StudyData, metric: ChartMetric, width: number): St
     return {
       kind: "heat-map",
       title: `${metric.label} by ${columns.name} and ${rows.name}${name && `: ${name}`}`,
-      caption: `Each cell is a median, from ${low} (faintest) to ${high} (strongest).`,
+      caption: `Each cell is ${hasSpread(metric) ? "a median" : "one run"}, from ${low} (faintest) to ${high} (strongest).`,
       legend: [],
       targets: cells.flatMap(({ point, x, y }) =>
         worstRuns.filter((run) => run.point === point).map((run) => ({ ...run, x, y })),
@@ -212,7 +214,9 @@ function createDistribution(data: StudyData, metric: ChartMetric, width: number)
   const wraps = points.some(({ label }) => label.length * characterWidth > width - 150);
   const labels = points.map(({ label }, point) => {
     const spread = metric.spreads[point];
-    const value = spread ? `median ${spread.medianText}` : "not measured";
+    const value = spread
+      ? `${hasSpread(metric) ? "median " : ""}${spread.medianText}`
+      : "not measured";
     return `${shorten(label, Math.max(width - 20, 80))}:${wraps ? "\n" : " "}${value}`;
   });
   const marks = [
@@ -228,8 +232,8 @@ function createDistribution(data: StudyData, metric: ChartMetric, width: number)
   ];
   return {
     kind: "distribution",
-    title: `Distribution of ${metric.label}`,
-    caption: `${describeRuns(targets)} The vertical bar is the median.`,
+    title: metric.label,
+    caption: `${describeRuns(targets)}${hasSpread(metric) ? " The vertical bar is the median." : ""}`,
     legend: [],
     targets,
     options: {
@@ -266,17 +270,21 @@ function createTradeOff(data: StudyData, against: string | undefined, width: num
 }
 
 /** Lists the charts that apply to the study, with the most informative first. */
-export const listStudyCharts = (
+export function listStudyCharts(
   data: StudyData,
   metric: ChartMetric,
   width: number,
   against = data.tradeOff[1],
-): readonly StudyChart[] => [
-  ...createTrend(data, metric, width),
-  ...createHeatMaps(data, metric, width),
-  createDistribution(data, metric, width),
-  ...createTradeOff(data, against, width),
-];
+): readonly StudyChart[] {
+  // The trend and the distribution have the same dots.
+  const [trend] = createTrend(data, metric, width);
+  return [
+    ...(trend ? [trend] : []),
+    ...createHeatMaps(data, metric, width),
+    ...(trend ? [] : [createDistribution(data, metric, width)]),
+    ...createTradeOff(data, against, width),
+  ];
+}
 
 export function drawStudyChart({ title, options }: StudyChart, overrides: Plot.PlotOptions) {
   const svg = Plot.plot({ ...options, ...overrides, color: { type: "identity" } });

@@ -9,7 +9,6 @@ export interface Spread {
   readonly p50: number;
   readonly max: number;
   readonly medianText: string;
-  readonly rangeText: string;
   readonly worstSeed: number;
   readonly runs: readonly ChartRun[];
 }

@@ -101,7 +101,7 @@ export function selectStudyData(study: Study, formatReplay: FormatReplay) {
 }
 
 function createSpread(name: string, point: StudyPoint, column: PointRuns, limit: number): Spread {
-  const { min, p50, max, count, worstSeed } = point.metrics[name]!;
+  const { min, p50, max, worstSeed } = point.metrics[name]!;
   const values = column.metrics[name]!;
   const bounds = new Set(column.lowerBounds[name]);
   const extremes = [values.indexOf(min), values.indexOf(max), column.seeds.indexOf(worstSeed)];
@@ -110,9 +110,6 @@ function createSpread(name: string, point: StudyPoint, column: PointRuns, limit:
     if (!Number.isFinite(value) || (index >= limit && !extremes.includes(index))) return [];
     return [bounds.has(seed) ? [seed, value, 1] : [seed, value]];
   });
-  const [low, high] = [formatStatistic(point, name, "min"), formatStatistic(point, name, "max")];
-  const coverage = count < point.runs ? ` (${count} of ${countOf(point.runs, "run")})` : "";
-  const rangeText = (low === high ? "" : `${low} to ${high}`) + coverage;
   const medianText = formatStatistic(point, name, "p50");
-  return { min, p50, max, medianText, rangeText, worstSeed, runs };
+  return { min, p50, max, medianText, worstSeed, runs };
 }

@@ -36,10 +36,10 @@ function createStudy(vary: Variation, seeds: number, extraMetrics = 0): Study {
 }
 
 test("the table marks lower bounds, and does not show a missing metric as 0", (t) => {
-  const rows = render(createStudy({ lease: grid.lease }, 5)).match(/<tr><td>.*/g)!;
+  const rows = render(createStudy({ lease: grid.lease }, 5)).match(/<tr><th scope="row">.*/g)!;
   const [first, , third] = rows.map((row) => row.replace(/(<.*?>|\s)+/g, " ").trim());
-  t.is(first, "lease=1 5 3 s 1 s to ≥ 5 s");
-  t.is(third, "lease=3 5 not measured");
+  t.is(first, "lease=1 3 s 1 s to ≥ 5 s");
+  t.is(third, "lease=3 –");
 });
 
 test("a page of 10,000 runs stays under 2 MB, and keeps the extremes", (t) => {
@@ -57,7 +57,10 @@ test("a page of 10,000 runs stays under 2 MB, and keeps the extremes", (t) => {
 test("a chart file has a dot for each exact value, and escapes names", (t) => {
   const study = createStudy(grid, 5);
   t.is(renderStudyFile(study, { title: "Lag" }).match(/<circle/g)?.length, 16);
-  t.notRegex(renderStudyFile(study, { title: hostile, chart: "distribution" }), /<img|NaN/);
+  t.notRegex(
+    renderStudyFile(createStudy({}, 5), { title: hostile, chart: "distribution" }),
+    /<img|NaN/,
+  );
   t.throws(() => renderStudyFile(study, { title: "", metric: "lga" }), { message: /lga/ });
 });
 
@@ -69,7 +72,7 @@ test("the mouse and the keyboard select a run and a metric [needs chromium]", as
   );
   const getCommand = () => page.textContent("#study-replay");
   t.is(await page.locator("[data-chart=trend] .lower-bounds path").count(), 4);
-  await page.locator("[data-chart=distribution] circle").nth(7).click();
+  await page.locator("[data-chart=trend] circle").nth(7).click();
   t.is(await getCommand(), `run 😀 --seed 4 1,${hostile}`);
   await page.press("#study-run", "ArrowDown");
   t.is(await getCommand(), `run 😀 --seed 3 1,${hostile}`);
@@ -85,7 +88,8 @@ test("the mouse and the keyboard select a run and a metric [needs chromium]", as
   t.regex(await save("CSV"), /lease=2.*,lag,s,6,5,10,true\n/);
   t.is((await save("SVG")).match(/<circle/g)?.length, 16);
   await page.selectOption("#study-metric", "staleReads");
-  for (const chart of ["trend", "distribution", "trade-off"])
+  t.is(await page.locator("[data-chart=distribution]").count(), 0);
+  for (const chart of ["trend", "trade-off"])
     t.is(await page.locator(`[data-chart=${chart}] circle`).count(), 30);
   t.deepEqual([errors, requests, await page.locator("#injected").count()], [[], [], 0]);
 });

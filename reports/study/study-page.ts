@@ -25,7 +25,7 @@ export const renderStudyPage = (
 ): string =>
   renderPlainPage(
     view.title,
-    markup`${renderPageHeader({ command: "compare", subject: view.subject, question: view.title, answer: view.study.outcome })}${renderStudyWithScript(view)}
+    markup`${renderPageHeader({ command: "compare", subject: view.subject, question: view.title, answer: { ...view.study.outcome, details: [view.study.outcome.detail] } })}${renderStudyWithScript(view)}
 <section><h2>This study</h2>${view.notes?.map((note) => markup`<p class="small">${note}</p>`)}<p class="replay source"><code>${view.command}</code></p></section>`,
     `'${studyScript.digest}'`,
   ).markup;

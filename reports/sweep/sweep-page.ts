@@ -10,6 +10,7 @@ import { patternSheet } from "../drawing/patterns.ts";
 import { escapeScript, join, type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { renderPlainPage } from "../html-page.ts";
 import { studyScript, sweepScript } from "../page-scripts.generated.ts";
+import { renderDisclosure } from "../panels/collapsed-panel.ts";
 import { renderEvidenceList } from "../panels/evidence-list.ts";
 import { type PageAnswer, renderHeaderTag, renderPageHeader } from "../panels/page-header.ts";
 import { renderVerdictBadge } from "../panels/verdict-badge.ts";
@@ -38,6 +39,7 @@ function describeSweepAnswer(view: SweepView): PageAnswer {
   const { verdict, study: { study } = {} } = view;
   const [checks, confidence] = [summarizeSweep(view), describeSweepConfidence(view)];
   if (!study) return { tone: verdictTones[verdict], label: checks, details: [confidence] };
+  const { detail } = study.outcome;
   const assumed = describeAssumedDelay(study);
   const isAllowed = verdict === "holds" && study.outcome.tone === "bad";
   const details = [
@@ -46,7 +48,10 @@ function describeSweepAnswer(view: SweepView): PageAnswer {
     confidence,
     assumed && `The delay is ${assumed}.`,
   ];
-  return { ...study.outcome, details: [join(details.filter(Boolean), " ")] };
+  return {
+    ...study.outcome,
+    details: [detail && `${detail}.`, join(details.filter(Boolean), " ")],
+  };
 }
 
 export function renderSweepPage(view: SweepView): string {
@@ -55,19 +60,26 @@ export function renderSweepPage(view: SweepView): string {
   const name = names.length === 1 ? names[0] : countOf(names.length, "scenario");
   const subject = `${name}, ${formatSeedRange(seeds)}`;
   const question = view.question || `What happens in ${name} on ${formatSeedRange(seeds)}?`;
+  // Without a study, only the grid has the commands of single runs.
+  const hasGrid = !study || view.verdict !== "holds" || view.runs < view.planned;
   return renderPlainPage(
     question,
-    markup`<style>${trusted(style)}</style>${renderPageHeader({ command: "sweep", subject, question, answer: describeSweepAnswer(view) })}${view.study && renderStudyWithScript(view.study)}${patternSheet}${renderGridSection(view)}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
+    markup`<style>${trusted(style)}</style>${renderPageHeader({ command: "sweep", subject, question, answer: describeSweepAnswer(view) })}${view.study && renderStudyWithScript(view.study)}${hasGrid && [patternSheet, renderGridSection(view)]}${renderFailureSection(view)}${renderEvidenceSection(view)}${view.coverage && renderCoverageSection(view.coverage, view.runs)}
 <section><h2>This sweep</h2><p class="replay source"><code id="again">${command}</code><button type="button" data-copy="again" hidden>Copy</button></p>
 <p class="small soft source"><a href="results.jsonl">results.jsonl</a>, in the same folder as this page, has one line per run${study && markup`, and <a href="runs.csv">runs.csv</a> has their metrics`}. With ${version}, the same seeds and settings reproduce this page byte for byte.</p></section>
-<script>${trusted(sweepScript.text)}</script>`,
+${hasGrid && markup`<script>${trusted(sweepScript.text)}</script>`}`,
     `'${sweepScript.digest}' '${studyScript.digest}'`,
   ).markup;
 }
 
 const renderEvidenceSection = ({ evidence }: SweepView): Markup | undefined =>
   evidence &&
-  markup`<section id="evidence"><h2>What was tested</h2>${renderEvidenceList(describeSearchEvidence(evidence))}</section>`;
+  renderDisclosure(
+    "evidence",
+    "What was tested",
+    "Which faults and checks ran?",
+    renderEvidenceList(describeSearchEvidence(evidence)),
+  );
 
 function renderGridSection(view: SweepView): Markup {
   const { scenarios, seeds, failures } = view;

@@ -43,6 +43,7 @@ export function describeSweepConfidence({
   runs,
   planned,
   share,
+  seeds,
   variedScenarios,
 }: SweepView): string {
   const remaining = planned - runs;
@@ -51,7 +52,8 @@ export function describeSweepConfidence({
       ? "These runs are too few to estimate how many"
       : `With 95% confidence, ${share} of all`;
   // A study reports the failures of each variant instead.
-  const bound = variedScenarios ? "" : `${estimate} seeds fail a check.`;
+  const bound =
+    variedScenarios || seeds.first === seeds.last ? "" : `${estimate} seeds fail a check.`;
   return `${bound}${remaining > 0 ? ` ${countText(remaining)} of ${countText(planned)} planned runs were not completed.` : ""}`;
 }
 

@@ -95,7 +95,7 @@ test("a control run that never fails gives the verdict unknown", async (t) => {
     const one = await json(type, "two-cases", "--seeds", `${seed}..${seed}`);
     if (one.verdict === "holds") continue;
     t.is(one.verdict, "unknown");
-    t.is(one.sentence, "odd-seed was expected to fail, but did not fail on any of 1 seed.");
+    t.is(one.sentence, "odd-seed was expected to fail, but did not fail on the only seed.");
     return;
   }
   t.fail("on each of 20 seeds the first request was made at an even µs");

@@ -23,7 +23,7 @@ import type { SweepFormatter, SweepReport } from "../sweep/sweep-output.ts";
 import { addVariants, type SweepRequest } from "../sweep/sweep-request.ts";
 import { renderCheckSummary, renderFailureRate } from "../sweep/terminal-output.ts";
 import { summarizeCampaign } from "./campaign-summary.ts";
-import { renderRunHeader } from "./header.ts";
+import { renderRunHeader, renderShortHeader } from "./header.ts";
 import { canCopyWorkload, type RunRequest, warnAboutUnusedJobs } from "./run-request.ts";
 import { rowVerdict, type TallyRow } from "./tally.ts";
 
@@ -67,7 +67,7 @@ function createCampaignFormatter(io: Io, request: RunRequest): SweepFormatter {
   const paint = createPaint(io.out, io, color);
   const width = getOutputWidth(io.out);
   return {
-    renderHeader: () => renderRunHeader(request, paint, width),
+    renderHeader: () => (verbose ? renderRunHeader : renderShortHeader)(request, paint, width),
     renderFindings(report) {
       const { study, summary } = report;
       if (study !== undefined && !verbose) return renderCheckSummary(summary, report.lines, width);

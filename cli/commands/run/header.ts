@@ -1,4 +1,5 @@
 import { countOf } from "../../../properties/outcome/number-text.ts";
+import { formatSeedRange } from "../../../properties/study/study-wording.ts";
 import { listOverriddenSettings } from "../../../scenarios/engine/runner/evaluate/run-answer.ts";
 import { resolveScenario } from "../../../scenarios/engine/scenario.ts";
 import { getFileVariation } from "../../../scenarios/engine/study/variants.ts";
@@ -54,7 +55,8 @@ export function renderShortHeader(request: RunRequest, paint: Paint, width: numb
       ({ name, text }): Field => [name, text],
     ),
   ];
-  const title = `${scenario.name}, seed ${parameters.seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`;
+  const seed = `seed ${parameters.seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`;
+  const title = `${scenario.name}, ${request.seeds ? formatSeedRange(request.seeds) : seed}`;
   return [
     renderParagraph(title, width, paint.bold),
     scenario.question === "" ? "" : renderParagraph(scenario.question, width),

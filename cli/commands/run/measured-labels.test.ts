@@ -61,7 +61,9 @@ test("a failure rate counts each seed once", async (t) => {
   const files = [1, 2, 3, 4].map((number) => join(cli.directory, `file-${number}.yaml`));
   for (const file of files) writeFileSync(file, "{ systems: [dynamodb-partition], duration: 1s }");
   const { out } = await cli.type("sweep", ...files, "--seeds", "1..1", "--jobs", "1");
-  t.regex(out, /too few to estimate/);
+  const page = readFileSync(join(cli.directory, /\S+sweep\.html/.exec(out)![0]), "utf8");
+  for (const text of [out, page.replaceAll(/<script.*?<\/script>/gs, "")])
+    t.notRegex(text, /confidence|too few|median|worst seed|1 to 1|of 1 seed/i);
 });
 
 test("provisioned cost and utilization follow the table's capacity", async (t) => {

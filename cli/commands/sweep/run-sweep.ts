@@ -122,7 +122,7 @@ async function sweepInto(
     // A failure takes three lines when it is found, and two when it is shrunk.
     const maxLines = hasBriefOutput(request)
       ? screenLines - used - (summary.broken > 0 ? 5 : 0)
-      : undefined;
+      : screenLines;
     const screen = { paint: createPaint(io.out, io, flags.color), width: getOutputWidth(io.out) };
     io.out.write(renderSweepStudy(plan, study, { ...flags, ...screen, maxLines }) + findings);
   }

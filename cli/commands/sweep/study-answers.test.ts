@@ -19,7 +19,7 @@ async function sweep(t: ExecutionContext, file: string, metric: string, ...flags
   const [worst, median] = singles.map((each) => flatten(measureText(each)));
   const { out } = await type("sweep", "a.yaml", "--seeds", "1..3", "--jobs", "1", ...flags);
   const text = flatten(out);
-  t.true(text.includes(` ${median} ${worst} ${singles[0].seed} `), out);
+  t.true(text.includes(` ${median} (${worst}) `), out);
   t.true(text.includes(`run a.yaml --seed ${singles[0].seed} `), out);
   t.notRegex(text, /read back|fewer than 100/);
   const affected = singles.filter(({ value }) => value > 0).length;
@@ -53,8 +53,8 @@ workload: { rate: 20/s, requests: add-one, keys: 5 }
 faults: [{ at: 1s, isolate: eu-west-1, for: 6s }]
 duration: 8s`;
   const { text, count } = await sweep(t, file, "overwrittenUpdates", "--baseline");
-  t.true(text.includes(`outcome: ✖ Updates overwritten ${count}, and on 3 of 3 seeds`), text);
-  t.regex(text, /added by faults updates overwritten [\d ]+ \+\d/);
+  t.true(text.includes(`. Updates overwritten ${count}, and on 3 of 3 seeds`), text);
+  t.regex(text, /outcome: ✖ Updates overwritten rose from \d+ without faults to \d+ with them/);
 });
 
 test("a sweep of a GSI leads with its lag", async (t) => {
@@ -65,7 +65,7 @@ faults: [{ at: 1s, isolate: index-leader, for: 4s }]
 duration: 6s
 expect: { metrics: { indexLagMax: { max: 5s } } }`;
   const { text } = await sweep(t, file, "indexLagMax");
-  t.regex(text, /worst seed index lag max .* expect: met on 3 of 3 seeds/);
+  t.regex(text, /case index lag max .* expect: met on 3 of 3 seeds/);
 });
 
 test("a study reports an overload that burst capacity hides", async (t) => {
@@ -76,5 +76,5 @@ workload: { rate: 30/s, writes: 100% }
 duration: 2s`;
   writeFileSync(join(directory, "a.yaml"), file);
   const { out } = await type("run", "a.yaml", "--seeds", "1..2", "--jobs", "1", "--no-report");
-  t.regex(out, /outcome: ✖ The table cannot sustain the load on 2 of 2 seeds/);
+  t.regex(out, /outcome: ▲ The table cannot sustain the load on 2 of 2 seeds/);
 });

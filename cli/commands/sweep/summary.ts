@@ -138,23 +138,26 @@ function describeVerdict(
   crashes: readonly string[],
   noun: RunNoun,
 ): string {
-  const total = countOf(runs, noun);
   const among = (count: number | "any") =>
     `${noun === "run" ? "in" : "on"} ${count === "any" ? count : countText(count)}`;
+  const total = countOf(runs, noun);
+  const amongAll = (count: number | "any") =>
+    runs === 1
+      ? ` ${noun === "run" ? "in" : "on"} the only ${noun}`
+      : ` ${among(count)} of ${total}`;
   if (runs === 0) return "no runs were performed.";
-  if (broken > 0) return `a check failed ${among(broken)} of ${total}.`;
+  if (broken > 0) return `a check failed${amongAll(broken)}.`;
   const gaps = [
     blocked > 0 ? `; faults left nothing to check ${among(blocked)}` : "",
     overBudget > 0 ? `; the event budget ended the checks early ${among(overBudget)}` : "",
   ].join("");
-  if (verdict === "holds" && gaps !== "")
-    return `no check failed ${among("any")} of ${total}${gaps}.`;
+  if (verdict === "holds" && gaps !== "") return `no check failed${amongAll("any")}${gaps}.`;
   if (crashes.length > 0)
     return `${countText(crashes.length)} of ${total} threw an exception; the first was ${crashes[0]}`;
-  if (unknown > 0) return `a check was undecided ${among(unknown)} of ${total}.`;
-  if (unfailedControl === undefined) return `no check failed ${among("any")} of ${total}.`;
+  if (unknown > 0) return `a check was undecided${amongAll(unknown)}.`;
+  if (unfailedControl === undefined) return `no check failed${amongAll("any")}.`;
   const check = quoteCheckLabel(unfailedControl.property, unfailedControl.label);
   return noun === "run"
     ? `${check} was expected to fail in ${unfailedControl.scenario}, but did not fail on any seed.`
-    : `${check} was expected to fail, but did not fail on any of ${total}.`;
+    : `${check} was expected to fail, but did not fail${amongAll("any")}.`;
 }

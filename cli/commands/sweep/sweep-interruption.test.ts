@@ -160,7 +160,7 @@ test("run --seeds prints a failure at once, and a signal prints its summary", as
 });
 
 for (const [line, sentence] of [
-  ["run all-well --seeds 1..50", /interrupted; no check failed on any of 1 seed\./],
+  ["run all-well --seeds 1..50", /interrupted; no check failed on the only seed\./],
   [
     "bugs --system single-copy --no-shrink --no-explore --no-swarm",
     /interrupted after 1 of \d+ bugs/,

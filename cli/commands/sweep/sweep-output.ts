@@ -57,7 +57,7 @@ export function createSweepFormatter(io: Io, request: SweepRequest): SweepFormat
     renderHeader: () => renderHeader(io, request, paint),
     renderFindings({ summary, lines }) {
       return [
-        isBrief
+        isBrief || (!flags.verbose && request.requested.some(({ generate }) => !generate))
           ? renderCheckSummary(summary, lines, width)
           : renderScenarioTable(summary, paint, width),
         renderFailureGroups(summary, paint, isBrief),
@@ -99,7 +99,7 @@ function renderHeader(
       "seeds",
       isOpenEnded
         ? `from ${seeds.first}, for ${flags.timeBudget}`
-        : `${seeds.first} to ${seeds.last}, ${countOf(countPlannedRuns(plan), "run")}`,
+        : `${[...new Set([seeds.first, seeds.last])].join(" to ")}, ${countOf(countPlannedRuns(plan), "run")}`,
     ],
     ...(shard === undefined ? [] : [["shard", `${shard.index} of ${shard.of}`] as const]),
     ...Object.entries(changes).map(([name, value]) => ["setting", `${name}=${value}`] as const),

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
+import type { StudyPoint } from "../../../properties/study/study-types.ts";
 import type { StudyData } from "../../../reports/browser/study-protocol.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
@@ -27,4 +28,23 @@ test("the page leads with overwritten updates, and its commands replay its dots"
     const { cases } = JSON.parse((await type(...words, "--json", "--no-report")).out);
     t.is(cases[0].measures[name].value, value);
   }
+});
+
+test("a study's page and output have its question and its effect, in medians", async (t) => {
+  const { directory, type } = createTestCli(t);
+  const lease = readFileSync(new URL("../../../docs/example/study-lease.yaml", import.meta.url));
+  writeFileSync(join(directory, "a.yaml"), lease);
+  const command = "run a.yaml --seeds 1..5 --vary leaderLease=1s,4s --jobs 1 --out out";
+  const { out } = await type(...command.split(" "));
+  const read = (name: string) => readFileSync(join(directory, "out", name), "utf8");
+  const [short, long] = (JSON.parse(read("summary.json")).points as StudyPoint[]).map(
+    ({ metrics }) => `(≥ )?${(metrics.longestOutage!.p50 / 1_000).toFixed(2)} s`,
+  );
+  const page = read("sweep.html").replaceAll(/<script.*?<\/script>/gs, "");
+  for (const text of [out, page].map((each) => each.replaceAll(/\s+/g, " "))) {
+    t.regex(text, new RegExp(`outage rose from ${short} at leaderLease=1s to ${long} at 4s`));
+    t.notRegex(text, /±|no value was|✔|id="grid"/);
+  }
+  t.regex(page, /<title>(How does the lease length.*?)<.*<h1[^>]*>\1</s);
+  t.notRegex(out, /settings/);
 });

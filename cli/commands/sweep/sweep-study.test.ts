@@ -241,7 +241,7 @@ for (const command of ["run", "sweep"])
     const { code, out } = await run(`${command} a.yaml --baseline --jobs 1 --out out`);
     t.is(code, 1);
     t.true(out.trimEnd().split("\n").length <= 40, out);
-    t.regex(out, /\noutcome: ▲ Writes unavailable on 3 of 3 seeds/);
+    t.regex(out, /\noutcome: ▲ .*Writes unavailable on 3 of 3 seeds/);
     t.is(read("out/runs.csv").trimEnd().split("\n").length, 1 + 3 * 3 * 2);
     const points: StudyPoint[] = JSON.parse(read("out/summary.json")).points;
     const single = await json(`${/worst seed: npx quorate (.*)/.exec(out)![1]} --no-report`);

@@ -9,7 +9,6 @@ import { describeFailureRate, formatFailureRate } from "../../failure-rate.ts";
 import { printable } from "../../terminal/printable.ts";
 import { renderStudyOutcome } from "../../terminal/study-text.ts";
 import {
-  type Field,
   type Paint,
   renderFields,
   renderVerdict,
@@ -45,13 +44,13 @@ export function createNewFailureRenderer(paint: Paint): (line: SeedLine, replay:
   };
 }
 
-/** Counts the passed checks in one line, and names the checks that never ran. */
+/** Counts the passed checks and those that never ran. */
 export function renderCheckSummary(
   summary: Summary,
   seeds: readonly SeedLine[],
   width: number,
 ): string {
-  const { evidence, groups, idle, runs } = summary;
+  const { evidence, groups, idle } = summary;
   if (evidence === undefined) return "";
   const ran = new Set(evidence.checks.map(({ name }) => name));
   const unmet = new Set([...groups, ...idle].map(({ property }) => property));
@@ -59,20 +58,18 @@ export function renderCheckSummary(
   const unchecked = new Set(
     evidence.skipped.map(({ name }) => name).filter((name) => !ran.has(name)),
   );
-  // Naming the original scenario's predictions here would suggest that a guarantee went unchecked.
+  // Counting the original scenario's predictions here would suggest that a guarantee went unchecked.
   let dropped = 0;
   for (const { name, cause } of seeds[0]?.evidence?.skipped ?? [])
     if (cause === "modified-scenario" && unchecked.delete(name)) dropped += 1;
-  const note = dropped > 0 ? `; ${dropped} skipped because the scenario was modified` : "";
-  const faults = `${countOf(evidence.faults, "fault")} in ${countOf(runs, "run")}`;
-  const lines: Field[] = [
-    [
-      "checks",
-      `${countText(passed.length)} as expected, with ${faults}${note}; --verbose lists them`,
-    ],
+  const counts = [
+    `${countText(passed.length)} as expected`,
+    unchecked.size > 0 && `${unchecked.size} never ran`,
+    dropped > 0 && `${dropped} skipped because the scenario was modified`,
+    evidence.faults === 0 && "no fault was injected",
+    "--verbose lists them",
   ];
-  if (unchecked.size > 0) lines.push(["never checked", [...unchecked].join(", ")]);
-  return renderFields(lines, width);
+  return renderFields([["checks", counts.filter(Boolean).join("; ")]], width);
 }
 
 /** Renders one row per scenario, followed by the evidence. */
@@ -169,9 +166,10 @@ export function renderSweepVerdict(summary: Summary, paint: Paint, study?: Study
     .join("");
 }
 
-/** One run is no sample. A study reports the failures of each variant instead. */
-export const renderFailureRate = ({ points, runs, broken, failureShare }: Summary): string =>
-  runs === 1 || points?.some(({ values, baseline }) => baseline || Object.keys(values).length > 0)
+/** One seed is no sample. A study reports the failures of each variant instead. */
+export const renderFailureRate = ({ points, scenarios, broken, failureShare }: Summary): string =>
+  scenarios.every(({ runs }) => runs <= 1) ||
+  points?.some(({ values, baseline }) => baseline || Object.keys(values).length > 0)
     ? ""
     : `${printable(describeFailureRate(broken, failureShare))}\n`;
 

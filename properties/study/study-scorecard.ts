@@ -1,0 +1,91 @@
+/** The main table of a study: a row for each case and value, with medians over the seeds. */
+
+import { getMetricLabel } from "../metrics/metric-labels.ts";
+import { capitalize } from "../outcome/findings.ts";
+import { countOf } from "../outcome/number-text.ts";
+import type { Scorecard, ScorecardCell, ScorecardRow } from "../outcome/scorecard.ts";
+import { confirmsChange } from "./study-effect.ts";
+import { summarizeOutcome } from "./study-outcome.ts";
+import type { Study, StudyPoint } from "./study-types.ts";
+import {
+  countMet,
+  formatChange,
+  formatPointName,
+  formatStatistic,
+  formatStudyOutcome,
+  isOnlyLatency,
+} from "./study-wording.ts";
+
+export function createStudyScorecard(
+  { points }: Study,
+  shown: readonly StudyPoint[],
+  metrics: readonly string[],
+): Scorecard {
+  const hasGroups = points.some(({ scenario }) => scenario !== points[0]!.scenario);
+  const rows = shown.map((point, index): ScorecardRow => {
+    const { scenario: name, expectation } = point;
+    const answer =
+      hasGroups &&
+      name !== shown[index - 1]?.scenario &&
+      formatStudyOutcome(summarizeOutcome(points, name).outcome);
+    return {
+      name: formatRowName(
+        point,
+        points.filter(({ scenario }) => scenario === name),
+      ),
+      detail: expectation && `expect: ${countMet(point)}`,
+      ...(answer && { group: { name, question: "", answer } }),
+      cells: metrics.map((metric) => describeMetric(point, metric, points)),
+    };
+  });
+  const notes = [
+    shown.some(({ runs }) => runs > 1) && "Values are medians, and colors show the worst seed.",
+    shown.some((each) => metrics.some((name) => each.metrics[name]?.atLeast?.length)) &&
+      "≥ marks a lower bound.",
+  ].filter((note) => note !== false);
+  const columns = metrics.map((name) => capitalize(getMetricLabel(name, undefined, points)));
+  return { subject: "Case", columns, rows, notes };
+}
+
+export const formatRowName = (point: StudyPoint, points: readonly StudyPoint[]): string =>
+  (formatPointName(point, points) || (point.label ?? point.case)) +
+  (point.isControl ? " (control)" : "") +
+  (point.baseline ? ", no faults" : "");
+
+function describeMetric(
+  point: StudyPoint,
+  name: string,
+  points: readonly StudyPoint[],
+): ScorecardCell | undefined {
+  const metric = point.metrics[name];
+  if (metric === undefined) return undefined;
+  const [text = "", worst, min, max] = (["p50", "worst", "min", "max"] as const).map((statistic) =>
+    formatStatistic(point, name, statistic),
+  );
+  const isExact = (each: StudyPoint | undefined) =>
+    each?.metrics[name] &&
+    !each.metrics[name].atLeast?.includes("p50") &&
+    !isOnlyLatency(each, name, "p50");
+  const compare = (what: string, index = -1, estimate?: typeof metric.difference) => {
+    const other = points[index];
+    if (!isExact(point) || !isExact(other) || formatStatistic(other!, name, "p50") === text) return;
+    const change = metric.p50 - other!.metrics[name]!.p50;
+    if (point.runs > 1 && !confirmsChange(change, estimate)) return;
+    return `${formatChange(name, metric.unit, change)} ${what}`;
+  };
+  const isPartial = points.some(({ runs }) => metric.count < runs);
+  const coverage = isPartial && countOf(metric.count, "seed");
+  const spread = [worst !== text && worst, coverage].filter(Boolean).join(", ");
+  const details = [
+    min !== max && `${min} to ${max}`,
+    coverage,
+    compare("vs. first", point.reference, metric.difference),
+    compare("from faults", point.withoutFaults, metric.addedByFaults),
+  ];
+  return {
+    tone: point.findings?.find((each) => each.metric === name)?.tone,
+    text,
+    brief: spread ? `${text} (${spread})` : text,
+    detail: details.filter(Boolean).join("; "),
+  };
+}

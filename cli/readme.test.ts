@@ -74,20 +74,20 @@ test.serial("the README's animation shows the run that `npm start` produces", (t
 
 const leaseStudy = `$ npx quorate run docs/example/study-lease.yaml --vary leaderLease=1s,2s,3s,4s
 …
-      median    p95          worst     seed  vs. first row
-longest write outage, by leaderLease
-  1s  ≥ 1.09 s  ≥ 1.44 s     ≥ 1.47 s  8
-  2s  1.89 s    ≥ 2.34 s     ≥ 2.35 s  2     +731 ms ± 415 ms
-  3s  2.79 s    3.17 s       ≥ 3.18 s  12    +1.71 s ± 421 ms
-  4s  3.88 s    ≥ 4.01 s     ≥ 4.38 s  2     +2.70 s ± 408 ms
+  case            longest write outage  requests served  write p99
+▲ leaderLease=1s  ≥ 1.09 s (≥ 1.47 s)   100 % (97 %)     1.16 s (≥ 1.47 s)
+▲ leaderLease=2s  1.89 s (≥ 2.35 s)     94 % (85.4 %)    ≥ 1.55 s (≥ 1.94 s)
+▲ leaderLease=3s  2.79 s (≥ 3.18 s)     81.6 % (72.2 %)  ≥ 1.57 s (≥ 2.58 s)
+▲ leaderLease=4s  3.88 s (≥ 4.38 s)     67 % (52.3 %)    ≥ 1.57 s (≥ 3.10 s)
 …
 worst seed: npx quorate run docs/example/study-lease.yaml --seed 2 --set leaderLease=4s
 …`;
 
 const baselineStudy = `$ npx quorate run docs/example/isolated-region.yaml --baseline --seeds 1..5
 …
-                      median   worst    seed  no-fault median  added by faults
-updates overwritten   318      335      5     241              +83 ± 5.19
+  case                 updates overwritten  cross-Region lag max  requests served
+✖ dynamodb             318 (335)            20.9 s (21.4 s)       100 %
+✖ dynamodb, no faults  241 (247)            832 ms (994 ms)       100 %
 …`;
 
 /** Runs the study of an example file as docs/topics.md shows it, and checks any transcript. */

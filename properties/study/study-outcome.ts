@@ -3,7 +3,7 @@
 import { isHigherBetter } from "../metrics/metric-labels.ts";
 import { capitalize } from "../outcome/findings.ts";
 import { countOf, countText, measureText } from "../outcome/number-text.ts";
-import { topicNames } from "./findings.ts";
+import { overloadName, topicNames } from "./findings.ts";
 import { describeEffect } from "./study-effect.ts";
 import type { FindingCount, SampleFinding, Study, StudyPoint } from "./study-types.ts";
 import { formatPointName, isOnlyLatency, isSameFinding } from "./study-wording.ts";
@@ -16,10 +16,11 @@ export const getSeverity = ({ amount, isShortfall }: SampleFinding): number =>
 
 /** Among findings that are equally serious, those that the scenario asks about come first. */
 export function rankFindings(keyMetrics: readonly string[] = []) {
-  const rank = ({ tone, topic, metric = "" }: FindingCount): number =>
+  const rank = ({ name, tone, topic, metric = "" }: FindingCount): number =>
     100 * toneOrder.indexOf(tone) +
     (topic === "loss" || topic === "consistency" || keyMetrics.includes(metric) ? 0 : 10) +
-    topicOrder.indexOf(topic) +
+    // A load that cannot last matters more than its symptoms in a short run.
+    (name === overloadName ? -20 : topicOrder.indexOf(topic)) +
     // The other outages are defined relative to the main write outage, so they follow it.
     (topic === "outage" && metric !== "longestOutage" ? 0.5 : 0);
   const getUnit = ({ amount }: FindingCount) =>

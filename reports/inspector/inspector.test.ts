@@ -294,6 +294,6 @@ test("[needs chromium] a request can be filtered, found, selected and followed",
   const copy = new URL("Bo's run (1).html", page.url());
   writeFileSync(copy, html.replace("<main>", "<main><code>npx quorate replay report.html</code>"));
   await page.goto(copy.href);
-  t.is(await page.textContent("header code"), `npx quorate replay "Bo's run (1).html"`);
+  t.is(await page.textContent("main > code"), `npx quorate replay "Bo's run (1).html"`);
   t.deepEqual(errors, []);
 });

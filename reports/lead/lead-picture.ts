@@ -2,13 +2,12 @@
 
 import type { Incident } from "../../properties/facts/incident.ts";
 import { isControlRun } from "../../properties/outcome/expectations.ts";
-import { describeCaseOutcome } from "../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../properties/result.ts";
 import { getCaseLabel, type LeadPicture } from "../../properties/results/lead.ts";
 import type { CaseView } from "../case-view.ts";
 import { chartWidth } from "../drawing/frame.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
-import { controlRunTag, renderOutcomeBadge } from "../panels/verdict-badge.ts";
+import { controlRunTag } from "../panels/verdict-badge.ts";
 
 export interface LeadInput {
   readonly result: RunResult;
@@ -37,15 +36,14 @@ interface LeadFigure {
   readonly draw: (view: CaseView, width: number) => MarkupPart;
 }
 
-/** Renders the name and the outcome of a case. The page's headline covers a run's only case. */
+/** Renders the name of one of several cases. The scorecard has its outcome. */
 export function renderPaneHeading(
   { result: run, cases, leadCases }: LeadInput,
   { recording: { result } }: CaseView,
 ): Markup | undefined {
   if (cases.length < 2) return undefined;
-  const { tone, label } = describeCaseOutcome(result);
   const isControl = result !== leadCases[0]?.recording.result && isControlRun(run, result);
-  return markup`<div class="pane-heading${leadCases.length > 1 && " stacked"}"><h3>${getCaseLabel(run, result)} ${isControl && controlRunTag}</h3>${renderOutcomeBadge(tone, label)}</div>`;
+  return markup`<div class="pane-heading"><h3>${getCaseLabel(run, result)} ${isControl && controlRunTag}</h3></div>`;
 }
 
 /** Renders one picture for each shown case, side by side. */

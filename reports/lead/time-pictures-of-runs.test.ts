@@ -123,7 +123,8 @@ test("every label is readable and the pictures fit a screen [needs chromium]", a
     const { page } = await openPage(t, browser, html);
     const name = `${scenario.name}, ${picture}`;
     t.deepEqual(await findLabelProblems(page), [], name);
-    t.true((await page.locator("#lead .lead").boundingBox())!.height <= 800, name);
+    const { height } = (await page.locator("#lead .lead").first().boundingBox())!;
+    t.true(height <= 800, `${name}: ${height} px`);
     await page.setViewportSize({ width: 390, height: 800 });
     // A resize redraws only the charts that are in view.
     await page.reload();

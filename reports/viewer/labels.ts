@@ -99,15 +99,20 @@ export function drawLegend(entries: readonly LegendEntry[], frame: RowFrame): Dr
   const start = frame.width < 500 ? 0 : frame.left;
   let [x, y] = [start, frame.top + 9];
   const body = [...distinct.values()].map((entry) => {
-    const text = fitText(entry.name, frame.width - start - 20, textFont);
-    const width = 20 + measureText(text, textFont);
+    const lines = fitLines(entry.name, frame.width - start - 20, textFont);
+    const width = 20 + measureText(entry.name, textFont);
     if (x > start && x + width > frame.width) [x, y] = [start, y + 17];
     const left = x;
     x += width + 12;
     const line = entry.style === "area" ? markup`m0-5h14v10h-14z` : "h14";
     const path =
       entry.style === "points" ? tracePoint(left + 9, y, entry.tone) : markup`M${left} ${y}${line}`;
-    return markup`${drawPath(entry, path)}<text x="${left + 19}" y="${y + 4}">${text}</text>`;
+    const texts = lines.map(
+      (text, index) =>
+        markup`<text x="${left + 19}" y="${y + 4 + index * lineHeight}">${text}</text>`,
+    );
+    y += Math.max(0, lines.length - 1) * lineHeight;
+    return [drawPath(entry, path), texts];
   });
   return { body, height: body.length === 0 ? 0 : y + 9 - frame.top };
 }

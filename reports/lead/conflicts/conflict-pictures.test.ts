@@ -192,7 +192,7 @@ test("both pictures fit the first screen and a phone [needs chromium]", async (t
   for (const scenario of [lockTimeout, shoppingCart]) {
     const { page } = await openPage(t, browser, renderReport(record(scenario, 2)));
     t.is(await page.locator("#lead .conflict").count(), 2);
-    t.true((await page.locator("#lead .lead").boundingBox())!.height <= 580);
+    t.true((await page.locator("#lead .lead").first().boundingBox())!.height <= 580);
     await page.setViewportSize({ width: 390, height: 800 });
     t.is(await page.evaluate("document.documentElement.scrollWidth"), 390);
     t.deepEqual(await findAccessibilityViolations(page), []);

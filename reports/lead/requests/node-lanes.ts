@@ -43,6 +43,7 @@ export function buildNodeLanes({ postures }: CaseRecording): LaneRow[] {
     .map(([label, statuses], index) => ({
       kind: "lane",
       label,
+      height: 15,
       intervals: statuses.map(toInterval),
       isDetail: index >= maxLanes,
     }));

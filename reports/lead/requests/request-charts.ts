@@ -40,7 +40,9 @@ export function buildTimeline(
   const latencies = requestClasses
     .map((name, requestClass) => ({ requestClass, label: `Latency of ${name}`, height: 60 }))
     .filter(({ requestClass }) => view.allRequests.requestClass.includes(requestClass))
-    .map((row): Row => ({ kind: "latency", isDetail: firstRows.length > 2, ...row }));
+    .map(
+      (row, index): Row => ({ kind: "latency", isDetail: firstRows.length + index > 2, ...row }),
+    );
   const rows: readonly Row[] = [
     ...firstRows,
     ...buildNodeLanes(view.recording),

@@ -2,6 +2,7 @@
 
 import { applyDisplayNames } from "../../../../properties/outcome/display-names.ts";
 import { describeOutcome, formatHeadline } from "../../../../properties/outcome/outcome.ts";
+import { createRunScorecard } from "../../../../properties/outcome/run-scorecard.ts";
 import type { RunRecording } from "../../../../properties/result.ts";
 import { getCaseLabel, selectLeadCases } from "../../../../properties/results/lead.ts";
 import {
@@ -19,6 +20,7 @@ import { renderReport } from "../../../../reports/page.ts";
 import { renderAnnouncements } from "../../../../reports/panels/announcements.ts";
 import { describeRunAnswer } from "../../../../reports/panels/banner.ts";
 import { renderAnswer } from "../../../../reports/panels/page-header.ts";
+import { renderScorecard } from "../../../../reports/panels/scorecard-table.ts";
 import { renderStudySection } from "../../../../reports/study/study-section.ts";
 import { formatReplayCommand, runWithObservers } from "../../../../scenarios/engine/run.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/prepare/assemble.ts";
@@ -198,5 +200,5 @@ function renderResult({ result, cases }: RunRecording, hasQuestion: boolean): Ma
     renderRequestsPanel(view, result),
     !lead?.timelineCases.includes(view) && renderCaseTimeline(view),
   ]);
-  return markup`${hasQuestion && markup`<h2>${result.question}</h2>`}${renderAnswer(describeRunAnswer(result))}${lead?.content}${lead?.findings}<section id="details">${inspectors}</section>`;
+  return markup`${hasQuestion && markup`<h2>${result.question}</h2>`}${renderAnswer(describeRunAnswer(result))}${views.length > 1 && renderScorecard(createRunScorecard(result))}${lead?.content}${lead?.findings}<section id="details">${inspectors}</section>`;
 }

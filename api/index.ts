@@ -166,9 +166,12 @@ export {
   parseScenario,
 } from "../scenarios/inputs/scenario-file/scenario-file.ts";
 export type {
+  ExpectDescription,
   ExpectedBounds,
   ScenarioDescription,
+  TableDescription,
   TimelineEntry,
+  WorkloadDescription,
 } from "../scenarios/inputs/scenario-file/schema/description-type.ts";
 
 // Generators for fast-check

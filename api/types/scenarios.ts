@@ -34,12 +34,17 @@ export type { ScenarioOrigin } from "../../scenarios/engine/study/variants.ts";
 export type { TableNote } from "../../scenarios/engine/table-note.ts";
 export type { FailedCheck, FailedRun } from "../../scenarios/engine/testing/check-failure.ts";
 export type { TableReader } from "../../scenarios/inputs/scenario-file/deployment/table.ts";
+export type { CheckName } from "../../scenarios/inputs/scenario-file/schema/check-name.ts";
 export type {
+  CheckedNames,
   FaultAlias,
   FaultFieldName,
+  KnownNames,
   SchemaNames,
   SchemaValue,
+  Spelling,
 } from "../../scenarios/inputs/scenario-file/schema/description-type.ts";
+export type { SystemName } from "../../scenarios/systems/databases.ts";
 export type { RegionRouting } from "../../sim/client/client-state.ts";
 export type { Between as FaultLinks, Place as FaultLocation } from "../../sim/faults/field.ts";
 export type { FaultKindName } from "../../sim/faults/kinds.ts";

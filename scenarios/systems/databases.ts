@@ -117,6 +117,13 @@ export const listedSystems: readonly ListedSystem[] = databases;
 
 export type DatabaseName = (typeof databases)[number]["name"];
 
+/** The name or alias of a database. */
+export type SystemName = (typeof databases)[number] extends infer Each
+  ? Each extends { name: infer Name extends string; aliases?: infer Aliases }
+    ? Name | (keyof Aliases & string)
+    : never
+  : never;
+
 export const databaseNames: readonly DatabaseName[] = databases.map(({ name }) => name);
 
 /** The name of DynamoDB as one replication group, without tables, limits or replica replacement. */

@@ -13,7 +13,12 @@ import { buildScenario } from "./build-scenario.ts";
 import type { EntryError } from "./entry.ts";
 import { inconsistentFiles, malformedFiles } from "./files.test-helper.ts";
 import { parseScenario } from "./scenario-file.ts";
-import type { FaultAlias, ScenarioDescription } from "./schema/description-type.ts";
+import type {
+  FaultAlias,
+  ScenarioDescription,
+  TableDescription,
+  WorkloadDescription,
+} from "./schema/description-type.ts";
 
 const brief = { systems: "dynamodb-partition", workload: { rate: "10/s" }, duration: "4s" };
 
@@ -69,6 +74,54 @@ test("a misspelled key is a type error, and its message has the nearest name", (
   reject({ ...brief, workload: { rate: fc.nat() } }, /rate is a function or an arbitrary/);
   // @ts-expect-error
   reject({ ...brief, workload: { rate: () => 1 } }, /rate is a function or an arbitrary/);
+});
+
+test("a misspelled system or check is a type error if it is a literal", (t) => {
+  const misspelled = [
+    // @ts-expect-error
+    () => buildScenario({ systems: [{ system: "dynamdb" }] }),
+    // @ts-expect-error
+    () => buildScenario({ systems: "dynamdb" }),
+    // @ts-expect-error
+    () => buildScenario({ systems: ["dynamodb", "casandra:ONE"] }),
+    // @ts-expect-error
+    () => buildScenario({ ...brief, expect: { holds: "linearisable" } }),
+    // @ts-expect-error
+    () => buildScenario({ ...brief, expect: { holds: ["all-served", "linearisable"] } }),
+    // @ts-expect-error
+    () => buildScenario({ ...brief, workload: { rat: "1/s" } }),
+    // @ts-expect-error
+    () => buildScenario({ ...brief, expect: { hold: "linearizable" } }),
+    // @ts-expect-error
+    () => buildScenario({ systems: [{ system: "mongodb", lable: "a" }] }),
+    // @ts-expect-error
+    () => buildScenario({ ...brief, duraton: "1s" }),
+  ];
+  for (const build of misspelled) t.throws(build, { instanceOf: InputError });
+});
+
+test("strings, aliases, earlier names and the named parts of a description compile", (t) => {
+  const table: TableDescription = { wcu: 100 };
+  const workload: WorkloadDescription = { reads: "strong" };
+  const build = (system: string, check: string) => [
+    buildScenario({ systems: system, table, workload, expect: { holds: check } }),
+    buildScenario({ systems: [system, "mysql"], expect: { holds: [check, "all-served"] } }),
+    buildScenario({ systems: check ? system : ["mysql"] }),
+    buildScenario({ systems: check ? "DynamoDB" : [system], expect: { maxOutage: "1s" } }),
+    buildScenario({ systems: `${system}:strong` }),
+    buildScenario({ systems: ["DynamoDB", "cassandra:ONE", { system: "Postgres", label: "a" }] }),
+    buildScenario({ systems: "dynamodb", expect: { holds: ["linearizable", "groups-are-whole"] } }),
+    buildScenario({
+      systems: "dynamodb",
+      cases: [
+        { name: "a", system },
+        { name: "b", system: "mysql", duration: "1s" },
+      ],
+    }),
+  ];
+  const buildGeneric = <Name extends string>(systems: Name) => buildScenario({ systems });
+  t.notThrows(() => buildGeneric("mysql"));
+  t.notThrows(() => build("dynamodb", "linearizable"));
 });
 
 test("the type has every other name of a fault", (t) => {

@@ -15,7 +15,7 @@ import { type SystemFactories, toSystemModules } from "./deployment/systems.ts";
 import { type Path, parseScenarioDocument } from "./document.ts";
 import { finishScenario, parseOptionKeys } from "./scenario-file.ts";
 import { openSource, type ParseScenarioOptions, readScenarioSource } from "./scenario-reader.ts";
-import type { ScenarioDescription } from "./schema/description-type.ts";
+import type { CheckedNames, ScenarioDescription } from "./schema/description-type.ts";
 
 const factories: SystemFactories = { dynamodb, dynamo, cassandra, mongodb, relational };
 
@@ -25,8 +25,8 @@ const factories: SystemFactories = { dynamodb, dynamo, cassandra, mongodb, relat
  *
  * @throws InputError that starts with the path of the invalid value, such as "faults.0.for"
  */
-export function buildScenario(
-  description: ScenarioDescription,
+export function buildScenario<const Systems = string, const Checks = string>(
+  description: ScenarioDescription & CheckedNames<Systems, Checks>,
   options: ParseScenarioOptions = {},
 ): Scenario {
   validateOptions("buildScenario", options, parseOptionKeys);

@@ -3,17 +3,62 @@
 import type { MetricName, TimeMetricName } from "../../../../properties/metrics/metric-records.ts";
 import type { FaultKindName, faultKinds } from "../../../../sim/faults/kinds.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
+import type { SystemName } from "../../../systems/databases.ts";
 import type { MetricBounds } from "../expect/metric-within.ts";
+import type { CheckName } from "./check-name.ts";
 import type { expectSchema } from "./expect-schema.ts";
 import type { scenarioFileSchema } from "./schema.ts";
-import type { capacityChangeSchema, indexSchema } from "./table-schema.ts";
+import type { capacityChangeSchema, indexSchema, inlineTableSchema } from "./table-schema.ts";
 import type { zoneSchema } from "./topology-schema.ts";
-import type { tenantSchema } from "./workload-schema.ts";
+import type { tenantSchema, workloadSchema } from "./workload-schema.ts";
 
 /** An object with the keys of a scenario file, which docs/scenario-files.md describes. */
-export type ScenarioDescription = Omit<SchemaValue<typeof scenarioFileSchema>, "faults"> & {
+export type ScenarioDescription = Omit<
+  SchemaValue<typeof scenarioFileSchema>,
+  "faults" | "table" | "workload"
+> & {
+  readonly table?: string | TableDescription | undefined;
+  readonly workload?: WorkloadDescription | undefined;
   readonly faults?: readonly (TimelineEntry | FaultSpec)[] | undefined;
 } & ({ readonly systems: unknown } | { readonly cases: unknown });
+
+// `Omit` makes compiler errors show these two names instead of every key.
+
+/** The `table` of a scenario description, unless it is the path of a file. */
+export type TableDescription = Omit<SchemaValue<typeof inlineTableSchema>, never>;
+
+/** The `workload` of a scenario description. */
+export type WorkloadDescription = Omit<SchemaValue<typeof workloadSchema>, never>;
+
+/** The `expect` of a scenario description, or of one of its systems or cases. */
+export type ExpectDescription = SchemaNames["#/definitions/expect"];
+
+/** Finds a literal that is not `Known`. Any wider string is checked only at run time. */
+// biome-ignore format: one case per line
+export type Spelling<Given, Known> =
+  Given extends string
+    ? Record<never, never> extends Record<Given, true> ? "valid"
+    : Lowercase<Given> extends Known ? "valid"
+    : "misspelled"
+  : Given extends readonly (infer Each)[] ? "misspelled" extends Spelling<Each, Known> ? "misspelled" : "valid"
+  : Given extends { system: infer Name } ? Spelling<Name, Known>
+  : "valid";
+
+/**
+ * Accepts only `Known` names if `Given` has a misspelled one. The first member lets TypeScript infer
+ * `Given`. The second is a lookup, which unlike a conditional type accepts a caller's type parameter.
+ */
+export type KnownNames<Given, Known> =
+  | (Given extends never ? Given : never)
+  | { valid: unknown; misspelled: Known | readonly Known[] }[Spelling<Given, Known>];
+
+/** Checks the literal names in a description's own `systems` and `expect.holds`. */
+export interface CheckedNames<Systems, Checks> {
+  readonly systems?: KnownNames<Systems, SystemName | `${SystemName}:${string}`>;
+  readonly expect?:
+    | (Omit<ExpectDescription, "holds"> & { readonly holds?: KnownNames<Checks, CheckName> })
+    | undefined;
+}
 
 /** An entry of `faults`, such as `{ at: "10s", crash: "leader", for: "5s" }`. */
 export type TimelineEntry = {

@@ -45,6 +45,8 @@ function compileProject(t: ExecutionContext, files: Readonly<Record<string, stri
   mkdirSync(installed, { recursive: true });
   copyFileSync(join(root, "package.json"), join(installed, "package.json"));
   symlinkSync(join(root, "node_modules"), join(installed, "node_modules"));
+  for (const name of ["ava", "@fast-check"])
+    symlinkSync(join(root, "node_modules", name), join(directory, "node_modules", name));
   const typeRoots = [join(root, "node_modules/@types")];
   runCompiler(t, join(directory, "build.json"), {
     extends: join(root, "tsconfig.build.json"),
@@ -118,6 +120,7 @@ const at = { address: toAddress("a"), machine: "a", setup: {} };
 test("the protocol guide and the templates compile strictly, without casts or any", (t) => {
   const files = {
     ...readProtocolGuide().files,
+    "topics.ts": readFileSync(join(root, "docs/example/topics.ava.ts"), "utf8"),
     "store.ts": protocolTemplate("store", "ts"),
     "scenario.ts": scenarioTemplate("mine"),
   };

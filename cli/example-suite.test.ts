@@ -1,14 +1,16 @@
-/** Tests docs/example/topics.ava.js. `.ci/package` also runs it in AVA, against the packed package. */
+/** Tests docs/example/topics.ava.ts. `.ci/package` also runs it in AVA, against the packed package. */
 
-import { readFileSync, writeFileSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
+import { transformSync } from "esbuild";
 import { parse } from "yaml";
 import { consumer } from "../scenarios/engine/testing/consumer.test-helper.ts";
 import { createTestCli } from "./commands.test-helper.ts";
 
 const read = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
-const suite = read("docs/example/topics.ava.js");
+const suite = read("docs/example/topics.ava.ts");
 
 test("each topic has a true and a false property, each within 15 lines with its scenarios", (t) => {
   const topics = suite.split(/^\/\/ .*\n\n/m).slice(1);
@@ -36,9 +38,12 @@ testProp.failing = (_, arbitraries, body) => {
   assert.throws(() => fc.assert(property), ({ message }) => !console.log(message));
 };`;
 
+const toProgram = (source: string): string =>
+  transformSync(source.replace(/^import .*\/ava";/, printFailures), { loader: "ts" }).code;
+
 test("each false property shrinks to at most two faults, in a file on which run fails", async (t) => {
   const { directory, run } = consumer(t);
-  writeFileSync(join(directory, "suite.js"), suite.replace(/^import .*\/ava";/, printFailures));
+  writeFileSync(join(directory, "suite.js"), toProgram(suite));
   const { status, printed } = run("suite.js");
   t.is(status, 0, printed);
   const files = printed.match(/^# Save as .*?^seed: \d+\n/gms) ?? [];
@@ -70,14 +75,33 @@ test("an outage that never ends fails the taught property, and its file fails un
   const { directory, run } = consumer(t);
   const property = `const faults = [{ at: "20s", crash: ["storage-a", "storage-b"] }];
 const fixed = { systems: "dynamodb", duration: "22s", faults, expect: fourSeconds };
-testProp.failing("", [scenarios(fixed, {})], holds);`;
-  const start = suite.split("const oneSecond")[0]!.replace(/^import .*\/ava";/, printFailures);
-  writeFileSync(join(directory, "suite.js"), start + property);
+testProp.failing("", [scenarios(fixed, fc.constant({}))], holds);`;
+  const start = suite.split("const oneSecond")[0]!;
+  writeFileSync(join(directory, "suite.js"), toProgram(start + property));
   const { printed } = run("suite.js");
   const cli = createTestCli(t);
   const [file = ""] = /^# Save as .*?^seed: \d+\n/ms.exec(printed) ?? [];
   writeFileSync(join(cli.directory, "scenario.yaml"), file);
   t.is((await cli.type("run", "scenario.yaml", "--no-report")).code, 2, printed);
+});
+
+test("a copy of the example finds Quorate around it, and never on the npm registry", (t) => {
+  t.notRegex(read("docs/example/package.json"), /"quorate"/);
+  const findFrom = (parent: string) => {
+    const cwd = join(parent, "docs/example");
+    mkdirSync(cwd, { recursive: true });
+    for (const name of ["package.json", "find-quorate.js"])
+      cpSync(new URL(`../docs/example/${name}`, import.meta.url), join(cwd, name));
+    return spawnSync(process.execPath, ["find-quorate.js"], { cwd, encoding: "utf8" });
+  };
+  t.is(findFrom(consumer(t).directory).status, 0);
+  const { directory } = createTestCli(t);
+  const alone = findFrom(directory);
+  t.is(alone.status, 1);
+  t.regex(alone.stderr, /npm install \/path\/to\/quorate/);
+  writeFileSync(join(directory, "package.json"), read("package.json"));
+  t.is(findFrom(directory).status, 0);
+  t.is(realpathSync(join(directory, "docs/example/node_modules/quorate")), realpathSync(directory));
 });
 
 test("--seed overrides the seed of a file", async (t) => {

@@ -1,1 +1,1 @@
-export default { files: ["*.ava.js"], timeout: "5m" };
+export default { files: ["dist/*.ava.js"], timeout: "5m" };

@@ -1,32 +1,38 @@
 import { fc, testProp } from "@fast-check/ava";
+import type { ExecutionContext } from "ava";
+import type { ExpectDescription, Scenario, ScenarioDescription, TimelineEntry } from "quorate";
 import { buildScenario, simulate } from "quorate";
 
 fc.configureGlobal({ seed: 1, numRuns: 5 });
 
-/** Scenarios with the `fixed` keys of a scenario file, and a value from each of the `drawn` ones. */
-const scenarios = (fixed, drawn) =>
+type DrawnKeys = fc.Arbitrary<Pick<ScenarioDescription, "faults" | "workload">>;
+
+/** Scenarios with the `fixed` keys of a scenario file, the `drawn` ones and a seed. */
+const scenarios = (fixed: ScenarioDescription, drawn: DrawnKeys) =>
   fc
-    .record({ ...drawn, seed: fc.noShrink(fc.nat()) })
-    .map((keys) => buildScenario({ workload: { rate: "10/s" }, ...fixed, ...keys }));
+    .tuple(drawn, fc.noShrink(fc.nat()))
+    .map(([keys, seed]) => buildScenario({ workload: { rate: "10/s" }, ...fixed, ...keys, seed }));
 
 /** Up to four of these faults, one after another. Each lasts 1 to 3 s. */
-const timelines = (...faults) =>
+const timelines = (...faults: Omit<TimelineEntry, "at">[]): DrawnKeys =>
   fc
     .array(fc.tuple(fc.constantFrom(...faults), fc.integer({ min: 1, max: 3 })), { maxLength: 4 })
-    .map((list) => list.map(([fault, s], i) => ({ at: `${1 + 5 * i}s`, for: `${s}s`, ...fault })));
+    .map((list) => ({
+      faults: list.map(([fault, s], i) => ({ at: `${1 + 5 * i}s`, for: `${s}s`, ...fault })),
+    }));
 
 /** The verdict is "unknown" if a check had nothing to examine, so that is a failure too. */
-function holds(t, scenario) {
+function holds(t: ExecutionContext, scenario: Scenario) {
   const { verdict, sentence } = simulate(scenario);
   t.is(verdict, "holds", sentence);
 }
 
 // Leader election
 
-const failovers = (expect) =>
+const failovers = (expect: ExpectDescription) =>
   scenarios(
     { systems: "dynamodb", duration: "22s", expect },
-    { faults: timelines({ crash: "leader" }, { pause: "leader" }) },
+    timelines({ crash: "leader" }, { pause: "leader" }),
   );
 
 const fourSeconds = { metrics: { longestOutage: { max: "4s" } } };
@@ -37,10 +43,10 @@ testProp.failing("writes resume within 1 s", [failovers(oneSecond)], holds);
 
 // Quorum writes
 
-const replicaFailures = (systems) =>
+const replicaFailures = (systems: string) =>
   scenarios(
     { systems, duration: "22s", expect: { maxOutage: "1s", holds: "acknowledged-writes-survive" } },
-    { faults: timelines({ restart: "storage-a" }, { restart: "storage-b" }) },
+    timelines({ restart: "storage-a" }, { restart: "storage-b" }),
   );
 
 testProp("QUORUM writes need only two replicas", [replicaFailures("cassandra:QUORUM")], holds);
@@ -49,10 +55,10 @@ testProp.failing("ALL writes need only two replicas", [replicaFailures("cassandr
 
 // Network partitions
 
-const partitions = (expect) =>
+const partitions = (expect: ExpectDescription) =>
   scenarios(
     { systems: "dynamodb", duration: "22s", workload: { rate: "10/s", keys: 3 }, expect },
-    { faults: timelines({ isolate: "a" }, { isolate: "b" }, { isolate: "c" }) },
+    timelines({ isolate: "a" }, { isolate: "b" }, { isolate: "c" }),
   );
 
 testProp("strong reads stay linearizable", [partitions({ holds: "linearizable" })], holds);
@@ -64,10 +70,10 @@ testProp.failing("both sides stay available", [partitions(available)], holds);
 
 const table = { indexes: [{ partitionKey: "state" }] };
 const workload = { rate: "10/s", requests: "put", items: 0 };
-const gsiLag = (indexLagMax) =>
+const gsiLag = (indexLagMax: { max: string }) =>
   scenarios(
     { systems: "dynamodb", table, workload, duration: "22s", expect: { metrics: { indexLagMax } } },
-    { faults: timelines({ isolate: "index-leader" }, { crash: "index-leader" }) },
+    timelines({ isolate: "index-leader" }, { crash: "index-leader" }),
   );
 
 testProp("a GSI lags by at most 5 s", [gsiLag({ max: "5s" })], holds);
@@ -76,11 +82,11 @@ testProp.failing("a GSI lags by at most 500 ms", [gsiLag({ max: "500ms" })], hol
 
 // Hot-partition throttling
 
-const rate = fc.integer({ min: 10, max: 100 }).map((perSecond) => `${perSecond}/s`);
-const hotKey = (metrics) =>
+const rates = fc.integer({ min: 10, max: 100 }).map((perSecond) => `${perSecond}/s`);
+const hotKey = (metrics: Required<ExpectDescription>["metrics"]) =>
   scenarios(
     { systems: "dynamodb", table: { wcu: 10_000 }, duration: "6s", expect: { metrics } },
-    { workload: fc.record({ rate }).map((w) => ({ ...w, writes: 1, keys: 1, itemBytes: "50KB" })) },
+    rates.map((rate) => ({ workload: { rate, writes: 1, keys: 1, itemBytes: "50KB" } })),
   );
 
 // A partition serves 1,000 WCU, and up to twice as much in its first second.

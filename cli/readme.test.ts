@@ -12,7 +12,7 @@ import { renderAnimationFile } from "../reports/readme/animation-file.ts";
 import { renderCapacityFile } from "../reports/readme/capacity-file.ts";
 import { renderScorecardFile } from "../reports/readme/scorecard-file.ts";
 import { renderStudyFile } from "../reports/readme/study-file.ts";
-import leaderZoneOutage from "../scenarios/catalog/generated/leader-zone-outage.generated.ts";
+import leaderElection from "../scenarios/catalog/generated/leader-election.generated.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import { loadAllScenarios } from "./catalog/catalog.ts";
 import { readResults } from "./commands/sweep/results-file.ts";
@@ -63,7 +63,7 @@ test.serial("the README's scorecard shows the result of its command", async (t) 
 });
 
 test.serial("the README's animation shows the run that `npm start` produces", (t) => {
-  const { recording } = runScenario(leaderZoneOutage, {
+  const { recording } = runScenario(leaderElection, {
     seed: 7,
     changes: {},
     mode: "fast",

@@ -59,7 +59,11 @@ test("the manual shows the examples as they are, and its other files are valid",
     .map((name) => readFileSync(new URL(name, docs), "utf8"))
     .join("\n");
   const blocks = [...page.matchAll(/```yaml\n(?:# docs\/(\S+)\n)?([^`]+)```/g)];
-  t.is(blocks.filter(([, path]) => path !== undefined).length, 7);
+  t.is(blocks.filter(([, path]) => path !== undefined).length, 2);
+  const excerpts = [...page.matchAll(/```yaml\n# From (\S+)\n([^`]+)```/g)];
+  t.is(excerpts.length, 5);
+  for (const [, path, text = ""] of excerpts)
+    t.true(readFileSync(new URL(`../${path}`, docs), "utf8").includes(text), path);
   for (const [, path, text = ""] of blocks) {
     t.true(validate({ systems: "cassandra", ...parse(text) }), text);
     if (path !== undefined)

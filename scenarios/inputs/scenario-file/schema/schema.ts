@@ -96,7 +96,9 @@ export const demonstrationSchema = mapping("What compare asks and runs.", {
   },
 });
 
-const template = text("Text with placeholders, such as {longestOutage} or {lost of CASE}.");
+const template = text(
+  "Text with placeholders, such as {longestOutage}, {lost of CASE} or {cap} (CP or AP).",
+);
 const caseName = text("The name of a case.");
 
 export const answerPartSchema = {

@@ -74,7 +74,8 @@ expect: { metrics: { indexQueriesMissingItems: { max: 1% } } }`,
   t.is(verdict, "broken");
   t.is(metric("indexQueriesMissingItems"), 169 / 514);
   t.is(metric("indexReadYourWritesBroken"), 36);
-  t.regex(outcome.label, /32.9.% of index reads missed an item/);
+  t.is(outcome.label, "The table cannot sustain this load");
+  t.regex(outcome.detail!, /32.9.% of index reads missed an item/);
 });
 
 const indexed = (index: string, workload: string): string => `duration: 5s

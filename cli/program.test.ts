@@ -44,8 +44,8 @@ const usageErrors: readonly (readonly [line: string, sentence: string | RegExp])
     'invalid --seeds "2..1": expected the smaller seed first, as in 1..2',
   ],
   [
-    "run all-well crashes",
-    'unexpected argument "crashes": expected `quorate run [options] <scenario>`',
+    "compare all-well crashes",
+    'unexpected argument "crashes": expected `quorate compare [options] [scenario]`',
   ],
   [
     "run al-well",

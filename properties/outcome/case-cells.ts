@@ -2,6 +2,7 @@
 
 import { getCaseFacts } from "../facts/stored-facts.ts";
 import { areClose } from "../metrics/bounds.ts";
+import { getMetrics } from "../metrics/metric-aliases.ts";
 import { classifyCap } from "./cap.ts";
 import { describeCaseOutcome } from "./case-outcome.ts";
 import { describeConsistency, guaranteeNames } from "./consistency.ts";
@@ -13,6 +14,7 @@ import {
   describeUnsent,
   formatOutageLength,
   getOutageBounds,
+  groupFailures,
 } from "./fact-text.ts";
 import { capitalize, formatProblem, lowerFirst, type MeasuredCase } from "./findings.ts";
 import { isAssumed, listNotableLags } from "./lag-text.ts";
@@ -26,12 +28,15 @@ type Describe = ScorecardColumn<MeasuredCase>["describe"];
 const describeServed: Describe = (result) => {
   const facts = getCaseFacts(result);
   if (facts.requests === undefined) return undefined;
-  const { served, total } = facts.requests;
+  const { served, total, failures } = facts.requests;
+  const shares = groupFailures(failures, "cause").map(
+    ({ name, count }) => `${shareText(count / total)} ${name}`,
+  );
   const problems = [describeReadOutage(facts), describeUnsent(facts.requests)].filter(Boolean);
   return {
     tone: served < total || problems.length > 0 ? "degraded" : "good",
     text: shareText(served / total),
-    detail: [`of ${countText(total)}`, ...problems].join("; "),
+    detail: [`of ${countText(total)}`, ...shares, ...problems].join("; "),
   };
 };
 
@@ -104,15 +109,15 @@ const describeThrottling: Describe = (result) => {
   if (failsCapacity === "later")
     return { tone: "degraded", text: "Not yet", detail: "the table cannot sustain this load" };
   // Only a system with capacity units can throttle.
-  return "writeUnits" in result.measures ? { tone: "good", text: "None" } : undefined;
+  return "writeUnits" in getMetrics(result) ? { tone: "good", text: "None" } : undefined;
 };
 
 export const describeCap: Describe = (result) => {
   const facts = getCaseFacts(result);
   const { entry, guarantee } = describeConsistency(result, facts, listViolations(result));
   if (isProblem(entry) || facts.writes.losses.length > 0)
-    return classifyCap(result.measures, "broken");
-  return classifyCap(result.measures, guarantee === "linearizable" ? "holds" : "unknown");
+    return classifyCap(getMetrics(result), "broken");
+  return classifyCap(getMetrics(result), guarantee === "linearizable" ? "holds" : "unknown");
 };
 
 /** A column whose key is the name of a metric replaces that metric's column. */

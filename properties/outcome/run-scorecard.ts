@@ -17,6 +17,7 @@ import { capDefinition, withCapLabel } from "./cap.ts";
 import { describeCap, standardColumns } from "./case-cells.ts";
 import { describeVerdict, isControlRun } from "./expectations.ts";
 import { capitalize } from "./findings.ts";
+import { countOf } from "./number-text.ts";
 import {
   describeCaseOutcome,
   describeOutcome,
@@ -102,9 +103,10 @@ export function summarizeRuns(runs: readonly RunResult[]) {
       verdict === "broken"
         ? "bad"
         : ((["bad", "degraded", "unknown"] as const).find((it) => tones.includes(it)) ?? "good"),
-    headline: `Of ${cases.length} cases, ${joinWithAnd(counts) || "none had an outage, a stale read or a lost write"}`,
+    headline: `Of ${countOf(cases.length, "case")}, ${joinWithAnd(counts) || "none had an outage, a stale read or a lost write"}`,
     verdict: verdict ?? "holds",
-    sentence: failures.join(" ") || `No check failed unexpectedly in ${runs.length} scenarios.`,
+    sentence:
+      failures.join(" ") || `No check failed unexpectedly in ${countOf(runs.length, "scenario")}.`,
   } as const;
 }
 

@@ -19,6 +19,7 @@ import {
   plainText,
   shareText,
 } from "../../properties/outcome/number-text.ts";
+import { toShownFlag } from "../../sim/parts/text/flag-name.ts";
 import { findMax } from "../collections.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderChartPage } from "../html-page.ts";
@@ -180,7 +181,10 @@ function renderAssumptions(
       assumptions.length > 0 &&
         renderTable(assumptions, [
           { head: "Assumption", cell: ({ text }) => text },
-          { head: "Change it with", cell: ({ flag }) => markup`<code class="flag">${flag}</code>` },
+          {
+            head: "Change it with",
+            cell: ({ flag }) => markup`<code class="flag">${toShownFlag(flag)}</code>`,
+          },
         ]),
       opposites.length > 0 &&
         renderTable(opposites, [

@@ -24,5 +24,5 @@ test("the scorecard picture has one row per database, colored by its outcome", (
     systems: [createSystem("<one>", "holds"), createSystem("two", "broken")],
   });
   t.regex(picture, />&lt;one&gt;<.*"cell good".*>Linearizable</);
-  t.regex(picture, />two<.*"cell bad".*>✖ Not linearizable</);
+  t.regex(picture, />two<.*"cell bad".*>Not linearizable</);
 });

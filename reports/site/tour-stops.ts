@@ -134,7 +134,7 @@ export const tourStops: readonly TourStop[] = [
       "A simulated partition starts with a full token bucket, so it briefly serves more than its limit. This run shortens a split from minutes to seconds.",
     plan: {
       label: "Plan a hot key in the playground",
-      options: "--rate 1500/s --writes 1 --keys 1 --sort-keys 1 --length 1h",
+      options: "--rate 1500/s --writes 1 --keys 1 --sort-keys 1 --duration 1h",
     },
     paragraphs: [
       [

@@ -33,7 +33,7 @@ for (const flags of [
 test("an expectation that a system cannot evaluate is unknown", async (t) => {
   const file = "systems: [mongodb]\nexpect: { metrics: { failovers: { max: 0 } } }";
   const met = await compareFile(t, file, "--seed 1");
-  t.regex(met.text, /the file's expectations ✔ met/);
+  t.regex(met.text, /mongodb: meets the expectation/);
   t.is(met.code, 0);
   const { code, text } = await compareFile(t, file, "--seed 1 --systems dynamo");
   t.regex(text, /could not confirm .* does not apply to dynamo/);

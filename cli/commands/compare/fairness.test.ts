@@ -12,7 +12,7 @@ function runCompare(t: ExecutionContext, words: string, files: Record<string, un
   const cli = createTestCli(t).with({ scenarios });
   for (const [name, data] of Object.entries(files))
     writeFileSync(join(cli.directory, name), JSON.stringify(data));
-  return cli.type("compare", ...words.split(" "), "--seed", "7", "--no-report");
+  return cli.type("compare", ...words.split(" "), "--seed", "7", "--no-report", "--verbose");
 }
 
 async function compareAsJson(t: ExecutionContext, words: string, files?: Record<string, unknown>) {

@@ -16,7 +16,7 @@ import { renderComparison } from "../../../reports/comparison/page.ts";
 import { createScorecard } from "../../../reports/comparison/scorecard.ts";
 import { planComparison } from "../../../scenarios/comparison/compare.ts";
 import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
-import { describeUnusedFault } from "../../../scenarios/engine/runner/evaluate/fault-effects.ts";
+import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { chooseFolder, displayPath, linkLatest, writeFolder } from "../../run-store/store.ts";
@@ -113,12 +113,13 @@ function renderText(io: Io, { flags, seedFrom }: CompareRequest, comparison: Com
   ];
   const findings = systems.flatMap((system) =>
     [
-      ...(system.faultEffects ?? []).flatMap((each) =>
-        each.reason ? describeUnusedFault(each) : [],
-      ),
+      ...(flags.verbose ? [] : (system.setup?.notes ?? [])),
       ...system.broken.map((check) => `violates one of its own guarantees: ${getCheckName(check)}`),
       ...describeExpectations(system.expectations),
-    ].map((text) => `${system.name}: ${text}`),
+    ].map((text) => ({ name: system.name, text })),
+  );
+  const lines = [...groupBy(findings, ({ text }) => text)].map(
+    ([text, group]) => `${group.map(({ name }) => name).join(", ")}: ${text}`,
   );
   const title = `${scenario}, seed ${seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`;
   return [
@@ -132,7 +133,8 @@ function renderText(io: Io, { flags, seedFrom }: CompareRequest, comparison: Com
         ...(flags.verbose ? [] : ["Details: --verbose"]),
       ].join(" "),
     ]),
-    render(findings) + renderParagraph(scorecard.headline, width, paint.bold),
+    render(lines),
+    renderParagraph(scorecard.headline, width, paint.bold),
   ]
     .filter(Boolean)
     .join("\n");

@@ -23,7 +23,7 @@ duration: 6s`);
     ),
     [
       ["Became unavailable", "Available after failover", "Linearizable"],
-      ["Partly available", "Available", "▲ Not linearizable"],
+      ["Partly available", "Available", "Not linearizable"],
     ],
   );
 });

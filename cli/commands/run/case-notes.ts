@@ -63,7 +63,7 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
     if (isThrottlingShown && limits) add(`throttled (${limits})`, "degraded", noteRanks.limit);
     const shown = problems
       .filter(({ failure }) => !isThrottlingShown || failure !== "throttled")
-      .filter(({ tone, cause, failure }) => tone === "bad" || (cause && failure !== "failed"))
+      .filter(({ tone, cause, failure }) => tone === "bad" || cause)
       .slice(0, 2);
     if (shown.length > 0)
       add(
@@ -85,6 +85,8 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
     const outage = findEarlyStop(each) ? undefined : describeOutages(facts);
     const phases = each === leadCase && facts.outage && describePhases(facts.outage);
     if (outage && phases) add(`${outage} (${phases})`, "degraded", noteRanks.explainedOutage);
+    else if (outage && (facts.outage?.partitions || facts.outage?.isPartial))
+      add(outage, "degraded", noteRanks.failures);
     const readOutage =
       lead?.metrics === undefined && !findEarlyStop(each) && describeReadOutage(facts);
     if (readOutage) add(readOutage, "degraded", noteRanks.failures);

@@ -146,7 +146,7 @@ test("the terminal and the page use the same labels, and no raw units", async (t
   for (const label of result.cases.map((each) => getCaseLabel(result, each)))
     t.true(text.includes(label) && page.includes(label), label);
   t.notRegex(text, /\d 1\/s/);
-  t.regex(text, / case the consumer caught/);
+  t.regex(text, / case the .*consumer .*caught/);
 });
 
 test("the table of a question about p99 latency has that latency", (t) => {

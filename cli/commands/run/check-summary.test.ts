@@ -32,7 +32,7 @@ test("the summary counts each check of each case once", (t) => {
   ];
   t.regex(
     summarizeChecks(createResult(...cases)),
-    /^2 checks passed, 1 failed as predicted, 1 failed unexpectedly, 2 are inconclusive,/,
+    /^2 checks passed, 1 failed as predicted \("predicted"\), 1 failed unexpectedly, 2 are inconclusive,/,
   );
 });
 

@@ -39,7 +39,7 @@ test("a table that lives on burst capacity gets the answer of my-table", async (
   });
   const { code, out } = await run("run a.yaml --seed 1 --system dynamodb --out run");
   t.is(code, 0);
-  t.regex(out, /^outcome: ✖ .*\ncapacity answer: No\./m);
+  t.regex(out, /^capacity answer: No\..*^outcome: ✖ /ms);
   t.regex(readFileSync(join(directory, "run/report.html"), "utf8"), /Capacity answer: No\./);
   t.true((await json("run a.yaml --system dynamodb --rate 50/s")).capacity.isYes);
 });

@@ -128,7 +128,7 @@ function assertPercent(t: ExecutionContext, text: string, pattern: RegExp, share
 
 function readSummaryTable({ folder }: StoredRun): string {
   const html = readFileSync(join(folder, "report.html"), "utf8");
-  return extractText(/aria-label="Summary table">(.*?)<\/table>/s.exec(html)![1]!);
+  return extractText(/aria-label="Scorecard">(.*?)<\/table>/s.exec(html)![1]!);
 }
 
 function assertRequests(t: ExecutionContext, run: StoredRun, expected: RequestCounts): void {

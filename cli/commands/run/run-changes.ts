@@ -47,7 +47,7 @@ export function describeRunChanges(
     else
       add(
         "not shortened",
-        `the workload already ends after ${formatDuration(loadEnds as Duration)}; --length extends it`,
+        `the workload already ends after ${formatDuration(loadEnds as Duration)}; --duration extends it`,
       );
   }
   if (mainOnly) add("skipped", "any cases that are only control runs");

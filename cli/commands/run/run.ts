@@ -172,6 +172,10 @@ const examples = formatExamples(
     ],
   },
   {
+    command: "npx quorate run leader-election gsi-lag --seed 7",
+    output: ["…", "report  store/overview/…/overview.html", "…"],
+  },
+  {
     command: "npx quorate run leader-crash --seeds 1..3",
     output: ["…", "verdict: holds — no check failed on any of 3 seeds."],
   },

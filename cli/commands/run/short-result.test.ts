@@ -61,7 +61,7 @@ test("notes are cut to fit, and the rest are counted", (t) => {
   // The count of the hidden notes takes a line, too.
   t.is(countNotes(short), 5);
   t.regex(short, /… and 5 more/);
-  for (const name of names) t.regex(short, new RegExp(`^ {2}${name}\\b`, "m"));
+  for (const name of names) t.regex(short, new RegExp(`^✖ ${name}\\b`, "m"));
 });
 
 test("control characters in a user's text do not reach the terminal", (t) => {

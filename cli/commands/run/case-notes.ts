@@ -63,7 +63,7 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
     if (isThrottlingShown && limits) add(`throttled (${limits})`, "degraded", noteRanks.limit);
     const shown = problems
       .filter(({ failure }) => !isThrottlingShown || failure !== "throttled")
-      .filter(({ tone, cause, failure }) => tone === "bad" || cause)
+      .filter(({ tone, cause }) => tone === "bad" || cause)
       .slice(0, 2);
     if (shown.length > 0)
       add(

@@ -145,7 +145,12 @@ function assertRequests(t: ExecutionContext, run: StoredRun, expected: RequestCo
   const summary = readSummaryTable(run);
   for (const name of requestResults) {
     const count = expected[name];
-    assertPercent(t, summary, new RegExp(`([\\d.]+) % ${name}`), count / expected.total);
+    assertPercent(
+      t,
+      summary,
+      new RegExp(`([\\d.]+) % ?${name === "served" ? "of" : name}`),
+      count / expected.total,
+    );
     if (name === "served") continue;
     const matching = failures.filter(({ cause }) => cause === name);
     t.is(

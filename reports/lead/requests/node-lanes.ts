@@ -31,11 +31,8 @@ function toInterval(status: StatusInterval): Interval {
   };
 }
 
-/** A large table has dozens of lanes. The others appear when the reader zooms. */
-const maxLanes = 9;
-
-/** The replication groups with the most changes come first. */
-export function buildNodeLanes({ postures }: CaseRecording): LaneRow[] {
+/** The replication groups with the most changes come first. Further lanes appear after a zoom. */
+export function buildNodeLanes({ postures }: CaseRecording, maxLanes: number): LaneRow[] {
   const groups = groupBy(postures, ({ role }) => getGroup(role));
   const countChanges = (role: string) => groups.get(getGroup(role))!.length;
   return [...groupBy(postures, ({ role }) => role)]

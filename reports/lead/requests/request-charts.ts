@@ -45,8 +45,8 @@ export function buildTimeline(
     );
   const rows: readonly Row[] = [
     ...firstRows,
-    ...buildNodeLanes(view.recording),
-    ...buildConsumerRows(view),
+    ...buildNodeLanes(view.recording, firstRows.length > 2 ? 5 : 9),
+    ...buildConsumerRows(view).map((row) => ({ isDetail: !row.brackets?.length, ...row })),
     ...latencies,
     { kind: "messages", label: "Messages", note: messageLegend, isDetail: true },
   ];
@@ -198,7 +198,7 @@ function buildLossRows({ recording, span }: CaseView): Row[] {
   });
 }
 
-const timelineNote = markup`<p class="small soft">Bars count requests when they complete. Zoom in for every lane, latency and message.</p>`;
+const timelineNote = markup`<p class="small soft">Bars count requests when they complete. Zoom in for more rows and for single messages.</p>`;
 
 /** Renders the timeline of a case that the lead picture does not show. */
 export const renderCaseTimeline = (view: CaseView): Markup =>
@@ -237,9 +237,12 @@ export const renderPartitionLead = createRenderer(
   (view) => {
     const sides = listSides(view);
     if (sides.length === 0 || sides.length > maxSides) return [];
-    const height = sides.length < maxSides ? 42 : 26;
+    const rows = sides.flatMap((side) => buildOutcomeRows(view, 42, side));
+    // Six rows do not fit a screen, so the reads share one until the reader zooms.
+    const isCrowded = rows.length > 4;
     return [
-      ...sides.flatMap((side) => buildOutcomeRows(view, height, side)),
+      ...rows.map((row) => ({ isDetail: isCrowded && row.access === "read", ...row })),
+      ...(isCrowded ? buildOutcomeRows(view, 26).slice(1) : []),
       ...buildLossRows(view),
     ];
   },

@@ -1,7 +1,7 @@
 /** Chooses the scale of each group of bars. */
 
-import { scaleLog } from "d3-scale";
 import type { Measure } from "../../properties/property.ts";
+import { ln } from "../../sim/kernel/random/exact-math.ts";
 
 export interface BarScale {
   readonly isLog: boolean;
@@ -66,7 +66,9 @@ function createScale(
   const [min, max] = [Math.min(...positive), Math.max(...positive)];
   if (isShare) return createLinearScale(max >= minFullShare ? Math.max(max, 1) : max);
   if (positive.length >= 3 && max / min >= minLogRatio) {
-    return { isLog: true, getLength: scaleLog([min / 3, max], [0, 1]) };
+    // d3-scale would add 30 KB to the playground.
+    const project = (value: number) => ln(Math.max(1, (3 * value) / min));
+    return { isLog: true, getLength: (value) => project(value) / project(max) };
   }
   const reference = Math.max(0, ...emphasized);
   if (reference === 0 || emphasized.length < 2 || max <= maxOutlierRatio * reference)

@@ -9,6 +9,7 @@ import {
   listScoredCases,
   summarizeRuns,
 } from "../properties/outcome/run-scorecard.ts";
+import { isProblem } from "../properties/outcome/scorecard.ts";
 import type { CaseResult, RunResult } from "../properties/result.ts";
 import { type Markup, markup } from "./escape.ts";
 import { describeFaultBand } from "./fault-descriptions.ts";
@@ -42,6 +43,8 @@ export function renderOverview(
   );
   const rows = scorecard.rows.map((row, at) => ({
     ...row,
+    // The linked report explains each problem.
+    cells: row.cells.map((cell) => (isProblem(cell) ? { ...cell!, detail: undefined } : cell)),
     link: `${cases[at]!.report}${row.link ?? ""}`,
   }));
   const { tone, headline, verdict, sentence } = summarizeRuns(results);

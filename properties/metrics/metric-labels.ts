@@ -54,7 +54,10 @@ export const selectMetrics = (metrics: Measures, names: readonly string[]): Meas
   );
 
 /** The cases or study points that a label describes. */
-type Subjects = readonly { readonly deadline?: number | undefined }[];
+type Subjects = readonly {
+  readonly deadline?: number | undefined;
+  readonly hasMinority?: boolean;
+}[];
 
 /** Replaces "the deadline" with its length, or with its range if the subjects differ. */
 export function fillInDeadline(text: string, subjects: Subjects): string {
@@ -74,6 +77,8 @@ export function getMetricLabel(name: string, lead?: Lead, subjects: Subjects = [
     findLeadLabel(lead?.labels && { labels: withStandardNames(lead.labels) }, key);
   const ownLabel = findLabel(name);
   if (ownLabel !== undefined) return ownLabel;
+  if (name === "longestOutage" && subjects.some(({ hasMinority }) => hasMinority))
+    return "write outage, except on the minority side";
   const [tenant, metric] = splitMetricName(name);
   const label =
     findLabel(metric) ??

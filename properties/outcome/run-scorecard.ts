@@ -12,7 +12,7 @@ import {
   listKeyMetrics,
 } from "../metrics/metric-labels.ts";
 import type { CaseResult, RunResult } from "../result.ts";
-import { findLeadLabel, getCaseLabel, getCheckLabel } from "../results/lead.ts";
+import { getCaseLabel, getCheckLabel } from "../results/lead.ts";
 import { capDefinition, withCapLabel } from "./cap.ts";
 import { describeCap, standardColumns } from "./case-cells.ts";
 import { describeVerdict, isControlRun } from "./expectations.ts";
@@ -148,22 +148,19 @@ function listMetricColumns(
   { cases, lead }: Pick<RunResult, "cases" | "lead">,
   names: readonly string[],
 ): readonly Column[] {
+  const hasMinority = cases.some((each) => getCaseFacts(each).minorityOutage);
   const namesByLabel = new Map<string, string>();
   // Two systems may report the same quantity under different names.
   for (const name of names) {
-    const label = getMetricLabel(name, lead, cases);
+    const label = getMetricLabel(name, lead, [...cases, { hasMinority }]);
     namesByLabel.set(label, [namesByLabel.get(label) ?? [], name].flat().join("|"));
   }
   return [...namesByLabel].map(([label, name]): Column => {
-    const isOwnLabel = findLeadLabel(lead, name) !== undefined;
-    const isOneSide =
-      name === "longestOutage" && cases.some((each) => getCaseFacts(each).minorityOutage);
     const standard = new Map(Object.entries(standardColumns)).get(toStandardMetric(name));
-    if (standard && findMetricRecord(name) && !isOwnLabel && !isOneSide) return standard;
+    if (standard && label === findMetricRecord(name)?.label) return standard;
     const check = cases.flatMap(({ properties }) => properties).find((each) => each.name === name);
-    const heading = isOneSide && !isOwnLabel ? "write outage, outside the minority side" : label;
     return {
-      heading: capitalize(check ? getCheckLabel(check, lead) : heading),
+      heading: capitalize(check ? getCheckLabel(check, lead) : label),
       describe(result) {
         const text = formatValue(result, name, cases);
         return text === undefined

@@ -43,7 +43,8 @@ export function createStudyScorecard(
     shown.some((each) => metrics.some((name) => each.metrics[name]?.atLeast?.length)) &&
       "≥ marks a lower bound.",
   ].filter((note) => note !== false);
-  const columns = metrics.map((name) => capitalize(getMetricLabel(name, undefined, points)));
+  const subjects = [...points, { hasMinority: points.some((each) => each.metrics.minorityOutage) }];
+  const columns = metrics.map((name) => capitalize(getMetricLabel(name, undefined, subjects)));
   return { subject: "Case", columns, rows, notes };
 }
 

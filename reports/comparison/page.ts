@@ -129,7 +129,12 @@ function renderMetrics({ systems, deadline }: Comparison): Markup {
       .filter((name) => systems.some((system) => name in withStandardNames(system.figures)))
       .map(
         (name): MetricRow => [
-          getMetricLabel(name, undefined, [{ deadline: deadline * 1_000 }]),
+          getMetricLabel(name, undefined, [
+            {
+              deadline: deadline * 1_000,
+              hasMinority: systems.some(({ figures }) => figures.minorityOutage),
+            },
+          ]),
           (system) => formatSystemMetric(system, name) ?? "–",
         ],
       ),

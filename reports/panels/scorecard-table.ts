@@ -14,7 +14,7 @@ const style = `
 .scorecard tr>:first-child{padding-left:0}.scorecard thead th{white-space:normal}.scorecard tbody th{color:var(--ink);white-space:normal;overflow-wrap:anywhere;min-width:150px}.scorecard .under{font-weight:400}.scorecard thead th:first-child{width:19%}
 .scorecard td{border-radius:3px;background:var(--raised)}.scorecard .is-unknown{color:var(--soft)}.scorecard b{font-weight:650}
 .scorecard .is-good{background:var(--ok-tint);color:var(--ok)}.scorecard .is-degraded{background:var(--unknown-tint);color:var(--unknown-ink)}.scorecard .is-bad{background:var(--failed-tint);color:var(--failed)}
-.scorecard .group th{padding-top:10px;font-weight:400}.scorecard-notes{margin-top:4px}
+.scorecard .group th{padding-top:10px;font-weight:400}.wide .scorecard svg{width:130px;min-width:0;height:20px}.scorecard-notes{margin-top:4px}
 @media (max-width:700px){.scorecard,.scorecard tbody{display:block;width:auto;margin:0}.scorecard thead,.scorecard .is-absent{display:none}.scorecard tr{display:grid;grid-template-columns:repeat(2,minmax(0,1fr));gap:3px;margin-top:12px}.scorecard tbody th,.scorecard [colspan]{grid-column:1/-1}
 .scorecard td[data-heading]::before{content:attr(data-heading);display:block;font-size:12px;color:var(--soft)}}
 `;

@@ -8,11 +8,10 @@ h1.question{font-size:21px;max-width:none;overflow-wrap:anywhere}
 .result .finding{display:flex;flex-wrap:wrap;align-items:baseline;gap:0 14px;margin:0;font-size:14px}.result .also{font-size:15px;font-weight:600}.result .outcome{font-size:24px;line-height:1.3}.result .long .outcome{font-size:19px}
 .result .answer{margin-top:3px;font-size:15px;line-height:1.4}
 .result .unexpected{font-weight:650;color:var(--tone)}
-.question+.announced{margin:8px 0 -4px;padding:4px 20px;font-size:13px}.summary .announced{margin:10px 0 0;padding:6px 16px;font-size:13px}
+.question+.announced{margin:8px 0 -4px;padding:4px 20px;font-size:13px}#cases-figures .announced{margin:10px 0 0;padding:6px 16px;font-size:13px}
 .pane-heading{display:flex;flex-wrap:wrap;align-items:baseline;gap:0 14px;font-size:14px;line-height:1.45;overflow-wrap:anywhere}.pane-heading h3{font-size:14px}
 .control{margin-left:4px;padding:0 6px;border:1px solid var(--faint);border-radius:3px;font-size:12px;font-weight:400;color:var(--soft);white-space:nowrap}
-section#cases{margin-top:10px}.summary table{min-width:640px;margin-top:4px}.summary td{padding-top:6px;padding-bottom:6px}.summary th,.summary th.number{white-space:normal}.summary th.number{width:124px}
-.summary td:not(.number){min-width:150px;max-width:270px;overflow-wrap:break-word}.summary .badge{gap:6px}.summary .badge+.badge,.summary .under+.badge{display:flex}
+section#cases{margin-top:10px}
 #lead,#incidents{margin-top:14px}#lead section,.stage section{margin-top:16px}.pane figure{margin-top:4px}
 #incidents>h2{margin-bottom:2px}#incidents>details{margin-top:4px}
 .incident-list{margin:0;padding:0;list-style:none;font-size:13px;line-height:1.4;overflow-wrap:anywhere}

@@ -71,7 +71,11 @@ const createMetricRows = (systems: readonly ComparedSystem[], deadline: number):
     if (texts.every((text) => text === undefined)) return [];
     return [
       [
-        { text: getMetricLabel(name, undefined, [{ deadline }]) },
+        {
+          text: getMetricLabel(name, undefined, [
+            { deadline, hasMinority: systems.some(({ figures }) => figures.minorityOutage) },
+          ]),
+        },
         ...texts.map((text = "–") => ({ text })),
       ],
     ];

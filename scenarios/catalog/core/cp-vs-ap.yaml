@@ -3,9 +3,9 @@ source: Gilbert and Lynch 2002 (CAP); DynamoDB's paper (ATC '22), §3; Dynamo's 
 
 systems: [dynamodb]
 workload: { rate: 20/s, writes: 50%, keys: 20 }
-# Zone a keeps its clients and one of the three replicas. Cassandra needs about 20 s to detect that.
-faults: [{ at: 2s, partition: [a, [b, c]], for: 40s }]
-duration: 45s
+# Zone a keeps its clients and one of the three replicas. The partition outlasts every failure detector.
+faults: [{ at: 2s, partition: [a, [b, c]], for: 60s }]
+duration: 64s
 
 cases:
   - name: DynamoDB

@@ -45,7 +45,7 @@ export function buildTimeline(
     );
   const rows: readonly Row[] = [
     ...firstRows,
-    ...buildNodeLanes(view.recording, firstRows.length > 2 ? 5 : 9),
+    ...buildNodeLanes(view.recording, Math.max(3, 10 - firstRows.length)),
     ...buildConsumerRows(view).map((row) => ({ isDetail: !row.brackets?.length, ...row })),
     ...latencies,
     { kind: "messages", label: "Messages", note: messageLegend, isDetail: true },
@@ -243,7 +243,7 @@ export const renderPartitionLead = createRenderer(
     return [
       ...rows.map((row) => ({ isDetail: isCrowded && row.access === "read", ...row })),
       ...(isCrowded ? buildOutcomeRows(view, 26).slice(1) : []),
-      ...buildLossRows(view),
+      ...buildLossRows(view).map((row, index) => ({ isDetail: index > 0, ...row })),
     ];
   },
 );

@@ -43,8 +43,8 @@ test("an answer for assumed or partly rejected traffic says so, and has no check
   t.regex(assumed, /Can orders handle.*No traffic was given.*200 requests per second/s);
   const partial = readHeader(planOnDisk(t, { traffic: [log] }));
   t.regex(partial, /leaves out 1 of 3 lines; line 3/);
-  t.notRegex(assumed + partial, /✔/);
-  t.regex(readHeader(planOnDisk(t, { tables, options: "--rate 5/s:1min" })), /✔/);
+  t.notRegex(assumed + partial, /✔|●/);
+  t.regex(readHeader(planOnDisk(t, { tables, options: "--rate 5/s:1min" })), /●/);
 });
 
 test("auto scaling that was ignored is reported with the answer", (t) => {

@@ -223,6 +223,18 @@ async function* checkCases({ file, cases, rerun }: FileRun): Complaints {
   if (verdict === "holds" && sentence !== answer) yield `wrong answer: ${sentence}`;
 }
 
+/** The file's relative path counts as a second scenario. */
+async function* checkOverview({ file, cases, code, rerun }: FileRun): Complaints {
+  const overview = await rerun("run", file, "file.yaml");
+  if (overview.code !== code) return yield `exit code ${overview.code}: ${overview.err}`;
+  const harmed = cases.filter(
+    ({ facts: { requests, outage, writes, staleness } }) =>
+      requests?.failures.length || outage || writes.losses.length || staleness?.share,
+  );
+  const marked = overview.out.match(/^[▲✖] /gm)?.length ?? 0;
+  if (marked < 2 * harmed.length) yield `a row hides a problem: ${overview.out}`;
+}
+
 async function* checkReportReplay({ reportPath }: FileRun): Complaints {
   const origin = join(reportPath, "../..");
   if (expandPage(readFileSync(reportPath, "utf8")).includes(origin))
@@ -249,4 +261,5 @@ export const rerunOracles: Readonly<Record<string, (run: FileRun) => Complaints>
   outcome: checkOutcome,
   "equal-histories": checkEqualHistories,
   "cut-off": checkCutOff,
+  overview: checkOverview,
 };

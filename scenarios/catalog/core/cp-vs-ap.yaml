@@ -20,7 +20,9 @@ cases:
 
 answer:
   outcome: DynamoDB {cap of DynamoDB}, Dynamo {cap of Dynamo R1W1}, and Cassandra {cap of Cassandra ONE}
-  cause: A replica that cannot reach the others must either reject requests or risk stale results.
+  cause:
+    case: DynamoDB
+    text: A replica that cannot reach the others must either reject requests or risk stale results.
 headline: [DynamoDB, Dynamo R1W1]
 picture: partition
 metrics: [minorityWritesServed]

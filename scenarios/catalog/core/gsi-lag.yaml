@@ -19,7 +19,9 @@ answer:
   outcome: >-
     median GSI lag was {indexLagP50 of healthy GSI} with assumed delays, and lag reached
     {indexLagMax of GSI leader crash} when the GSI's leader crashed
-  cause: The table acknowledges a write before the GSI has it, so updates queue until the GSI has a leader again.
+  cause:
+    case: GSI leader crash
+    text: The table acknowledges a write before the GSI has it, so updates queue until the GSI has a leader again.
 headline: [GSI leader crash, healthy GSI]
 picture: lag
 metrics: [indexLagP50]

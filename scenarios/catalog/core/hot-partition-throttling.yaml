@@ -18,7 +18,9 @@ answer:
   outcome: >-
     the table served {writesServed of one hot key} of the writes to one key, and
     {writesServed of key in 50 shards} with the key in 50 shards
-  cause: One key lives in one partition, which serves at most 1,000 WCU whatever the table's capacity is.
+  cause:
+    case: one hot key
+    text: One key lives in one partition, which serves at most 1,000 WCU whatever the table's capacity is.
 picture: throttling
 metrics: [requestsServed]
 demonstration: true

@@ -16,7 +16,9 @@ cases:
 
 answer:
   outcome: a leader's crash left {outage of leader crash}, and a follower's crash left {outage of follower crash}
-  cause: The other replicas elect a leader, which must wait for the old leader's lease to expire.
+  cause:
+    case: leader crash
+    text: The other replicas elect a leader, which must wait for the old leader's lease to expire.
 metrics: [longestOutage, failovers]
 demonstration: true
 

@@ -21,7 +21,9 @@ answer:
   outcome: >-
     with DynamoDB's quorum of two, one failed replica left {outage of W=2, one down}, and two left
     {outage of W=2, two down}
-  cause: A write is acknowledged once W replicas have it on disk, so it tolerates 3 − W failed replicas.
+  cause:
+    case: W=2, two down
+    text: A write is acknowledged once W replicas have it on disk, so it tolerates 3 − W failed replicas.
 headline: ["W=2, two down", "W=2, one down"]
 metrics: [longestOutage, writeLatencyP50]
 demonstration: true

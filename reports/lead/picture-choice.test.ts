@@ -11,9 +11,9 @@ import { layOutChart } from "../viewer/draw-chart.ts";
 import { renderLeadSection } from "./lead-section.ts";
 import { buildTimeline } from "./requests/request-charts.ts";
 
-async function run(file: string): Promise<RunRecording> {
+async function run(file: string, seed = 1): Promise<RunRecording> {
   const scenario = await parseScenario(file);
-  return runScenario(scenario, { seed: 1, changes: {}, mode: "fast", record: true }).recording;
+  return runScenario(scenario, { seed, changes: {}, mode: "fast", record: true }).recording;
 }
 
 const renderLead = ({ result, cases }: RunRecording) =>
@@ -77,7 +77,15 @@ for (const [name, picture, index = 0] of [
 }
 
 test("a report has one open timeline, with node lanes and no served write in an outage", async (t) => {
-  const recording = await run(crash.replace("8s", "1min"));
+  const recording = await run(
+    `systems: [dynamodb]
+workload: { rate: 20/s }
+faults:
+  - { at: 10s, crash: leader }
+  - { at: 40s, crash: leader }
+duration: 1min`,
+    7,
+  );
   const page = renderReport(recording).replaceAll(/<script.*?<\/script>/gs, "");
   t.deepEqual(page.match(/(?<=data-chart=")(timeline|latency|message)/g), ["timeline"]);
   t.regex(page.split('id="details"')[0]!, /data-chart="timeline".*?>down<.*?<\/figure>/s);
@@ -90,7 +98,7 @@ test("a report has one open timeline, with node lanes and no served write in an 
       row === "Writes" &&
       /^(served|slow)/.test(String(name)) &&
       Number(end) * 1e6 > from + 10 &&
-      Number(start) * 1e6 < until - 10,
+      Number(start) * 1e6 < until - 100_000,
   );
   t.deepEqual([...new Set(bins.map((bin) => Number(bin[4])))], [0]);
   t.is(tone, "unknown", "an outage is amber");

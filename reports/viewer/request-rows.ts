@@ -62,9 +62,10 @@ export function listBinEdges(row: RequestRow, chart: Chart, count: number): numb
           edges.every((edge) => Math.abs(edge - time) >= width / 2),
       ),
     );
-  // An outage can start at the last acknowledgment before it.
+  // Some clients resume just before an outage ends, and their backlog would fill its bin.
   for (const { brackets = [] } of row.kind === "outcomes" ? [row, ...rows] : [])
-    for (const { from, until } of brackets) if (until - from > width / 10) add(from + 1, until);
+    for (const { from, until } of brackets)
+      if (until - from > width / 10) add(from + 1, until - Math.min(until - from, width) / 20);
   const bandEdges = [...bands.map(({ from }) => from), ...bands.map(({ until }) => until)];
   for (const time of [...bandEdges, ...listMultiples(span, width)]) add(time);
   return edges.sort((a, b) => a - b);

@@ -47,7 +47,7 @@ export function renderOverview(
     cells: row.cells.map((cell) => (isProblem(cell) ? { ...cell!, detail: undefined } : cell)),
     link: `${cases[at]!.report}${row.link ?? ""}`,
   }));
-  const { tone, headline, verdict, sentence } = summarizeRuns(results);
+  const { tone, headline, problems, verdict, sentence } = summarizeRuns(results);
   return renderPlainPage(question, [
     renderPageHeader({
       command: "run",
@@ -56,7 +56,7 @@ export function renderOverview(
       answer: {
         tone,
         label: headline,
-        details: [verdict !== "holds" && `Verdict: ${verdict}. ${sentence}`],
+        details: [problems, verdict !== "holds" && `Verdict: ${verdict}. ${sentence}`],
       },
     }),
     renderScorecard(

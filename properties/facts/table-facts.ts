@@ -117,6 +117,11 @@ export interface SideFacts {
   readonly places: { readonly kind: "region" | "zone"; readonly names: readonly string[] };
   readonly reads: ServedCount;
   readonly writes: ServedCount;
+  /**
+   * The lower of the shares of reads and of writes that were served, among those sent in the last
+   * quarter of the network partition. Absent if none was sent, apart from throttled or aborted ones.
+   */
+  readonly finalShare?: number;
   /** The requests served only after the heal, including those too fast to count as `sent`. */
   readonly servedAfterHeal?: number;
   readonly throttledWrites?: number;

@@ -1,26 +1,25 @@
 /** Names what one run gave up during a network partition, in the terms of the CAP theorem. */
 
-import { withStandardNames } from "../metrics/metric-aliases.ts";
-import type { Measures, Verdict } from "../property.ts";
+import type { SideFacts } from "../facts/table-facts.ts";
+import type { Verdict } from "../property.ts";
 import type { ScorecardCell } from "./scorecard.ts";
 
 export const minAvailableShare = 0.95;
 
 export const capDefinition =
-  "CP and AP describe this run. C means linearizable. A means that each side served 95 % of its reads and writes in time during the last quarter of the network partition.";
+  "CP and AP describe this run. C means linearizable. A means that each side served 95 % of its reads and writes in the last quarter of the network partition.";
 
 /**
  * The last quarter leaves out failure detection, which interrupts even an AP system.
- * Returns undefined unless both sides sent requests then, and the run shows a trade-off.
+ * Returns undefined unless every side sent requests then, and the run shows a trade-off.
  */
-export function classifyCap(metrics: Measures, consistency: Verdict): ScorecardCell | undefined {
-  const sides = ["Minority", "Majority"].map((side) =>
-    ["write", "read"].flatMap(
-      (kind) => withStandardNames(metrics)[`${kind}Availability${side}SteadyState`]?.value ?? [],
-    ),
-  );
-  if (sides.some(({ length }) => length === 0)) return undefined;
-  if (Math.min(...sides.flat()) >= minAvailableShare)
+export function classifyCap(
+  consistency: Verdict,
+  sides: readonly Pick<SideFacts, "finalShare">[] = [],
+): ScorecardCell | undefined {
+  const shares = sides.flatMap(({ finalShare }) => finalShare ?? []);
+  if (shares.length < Math.max(2, sides.length)) return undefined;
+  if (Math.min(...shares) >= minAvailableShare)
     return consistency === "broken" ? { text: "AP", detail: "gave up consistency" } : undefined;
   return {
     holds: { text: "CP", detail: "gave up availability" },

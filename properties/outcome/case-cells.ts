@@ -115,9 +115,8 @@ const describeThrottling: Describe = (result) => {
 export const describeCap: Describe = (result) => {
   const facts = getCaseFacts(result);
   const { entry, guarantee } = describeConsistency(result, facts, listViolations(result));
-  if (isProblem(entry) || facts.writes.losses.length > 0)
-    return classifyCap(getMetrics(result), "broken");
-  return classifyCap(getMetrics(result), guarantee === "linearizable" ? "holds" : "unknown");
+  if (isProblem(entry) || facts.writes.losses.length > 0) return classifyCap("broken", facts.sides);
+  return classifyCap(guarantee === "linearizable" ? "holds" : "unknown", facts.sides);
 };
 
 /** A column whose key is the name of a metric replaces that metric's column. */

@@ -15,6 +15,7 @@ import type { CaseResult, RunResult } from "../result.ts";
 import { getCaseLabel, getCheckLabel } from "../results/lead.ts";
 import { capDefinition, withCapLabel } from "./cap.ts";
 import { describeCap, standardColumns } from "./case-cells.ts";
+import { guaranteeNames } from "./consistency.ts";
 import { describeVerdict, isControlRun } from "./expectations.ts";
 import { capitalize } from "./findings.ts";
 import { countOf } from "./number-text.ts";
@@ -70,7 +71,9 @@ function describeGroup(run: RunResult) {
   const { scenario: name, question, capacity, subject, baseline, explanation, cases } = run;
   const outcome = describeOutcome(run);
   // The rows show the details of an outcome, but not a file's own answer.
+  const changes = run.changes?.map((each) => `${each.name} ${each.text}`).join("; ");
   const sentences = [
+    changes && `Overridden in every case, whatever its name: ${changes}.`,
     `${formatHeadline(subject ? outcome : { label: outcome.label, ...(outcome.caseLabel && { caseLabel: outcome.caseLabel }) })}.`,
     (baseline || !subject) && explanation,
     capacity &&
@@ -81,7 +84,7 @@ function describeGroup(run: RunResult) {
   return { name, question, answer: sentences.filter(Boolean).join(" ") };
 }
 
-/** The headline counts the cases with each problem. The sentence explains the verdict. */
+/** The headline names the cases without a problem. The sentence explains the verdict. */
 export function summarizeRuns(runs: readonly RunResult[]) {
   const cases = runs.flatMap((run) => run.cases);
   const finished = cases.filter((each) => !findEarlyStop(each));
@@ -95,6 +98,14 @@ export function summarizeRuns(runs: readonly RunResult[]) {
     runs.some((run) => run.verdict === it),
   );
   const tones = cases.map((each) => describeCaseOutcome(each).tone);
+  const isHealthy = (each: CaseResult): boolean =>
+    describeCaseOutcome(each).tone === "good" &&
+    !Object.values(standardColumns).some(({ describe }) => isProblem(describe(each)));
+  const healthy = runs.flatMap((run) =>
+    run.cases
+      .filter(isHealthy)
+      .map((each) => (run.cases.length > 1 ? getCaseLabel(run, each) : run.scenario)),
+  );
   const failures = runs
     .filter((run) => run.verdict !== "holds")
     .map((run) => `${run.scenario}: ${run.sentence}`);
@@ -103,7 +114,8 @@ export function summarizeRuns(runs: readonly RunResult[]) {
       verdict === "broken"
         ? "bad"
         : ((["bad", "degraded", "unknown"] as const).find((it) => tones.includes(it)) ?? "good"),
-    headline: `Of ${countOf(cases.length, "case")}, ${joinWithAnd(counts) || "none had an outage, a stale read or a lost write"}`,
+    headline: `${healthy.length} of ${countOf(cases.length, "case")} had no problem${healthy.length > 0 ? ": " : ""}${healthy.join("; ")}`,
+    problems: counts.length > 0 ? `Of the others, ${joinWithAnd(counts)}.` : "",
     verdict: verdict ?? "holds",
     sentence:
       failures.join(" ") || `No check failed unexpectedly in ${countOf(runs.length, "scenario")}.`,
@@ -119,9 +131,17 @@ function createScorecard(runs: readonly RunResult[], candidates: readonly Column
     subject: "Case",
     columns: columns.map(({ heading }) => heading),
     rows: runs.flatMap((run) => listScoredCases(run).map((each) => createRow(run, each, columns))),
-    notes: finished.some(describeCap) ? [capDefinition] : [],
+    notes: [
+      ...(finished.some(describeCap) ? [capDefinition] : []),
+      ...(finished.some(hasOnlyFreshReads)
+        ? ['"No stale reads" does not imply linearizability.']
+        : []),
+    ],
   };
 }
+
+const hasOnlyFreshReads = (result: CaseResult): boolean =>
+  describeCaseOutcome(result).consistency?.text === capitalize(guaranteeNames["fresh-reads"]);
 
 function createRow(run: RunResult, result: CaseResult, columns: readonly Column[]): ScorecardRow {
   const number = run.cases.indexOf(result) + 1;

@@ -1,6 +1,7 @@
 /** The results of several systems under the same requests and faults, as plain data for reports. */
 
 import type { CaseFacts, LeadershipFacts } from "../facts/case-facts.ts";
+import type { SideFacts } from "../facts/table-facts.ts";
 import type { SeedEvidence } from "../outcome/evidence.ts";
 import type { CheckAspect, Measures, Verdict } from "../property.ts";
 import type { FaultBand } from "../result.ts";
@@ -73,6 +74,7 @@ export interface ComparedSystem {
    */
   readonly broken: readonly string[];
   readonly expectations?: readonly ComparedExpectation[];
+  readonly sides?: readonly Pick<SideFacts, "finalShare">[];
   readonly faultEffects?: CaseFacts["faultEffects"];
   /** For a scenario file, this equals the fingerprint of the same case in `run`. */
   readonly fingerprint?: string;

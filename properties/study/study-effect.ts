@@ -35,7 +35,8 @@ export function describeEffect(
       })
       .sort((one, other) => Math.abs(other.size) - Math.abs(one.size)),
   );
-  const change = changes.find(({ isShown }) => isShown) ?? changes[0];
+  const change =
+    changes.find(({ isShown }) => isShown) ?? changes.find(({ size }) => size !== 0) ?? changes[0];
   if (change === undefined) return undefined;
   const { metric, from, to, start, end, size, isShown, seeds } = change;
   const first = Object.entries(from.values).map((each) => each.join("="));
@@ -45,9 +46,12 @@ export function describeEffect(
   const [before, after] = isVaried
     ? [`${start} at ${first.join(", ")}`, `${end} at ${last.join(", ")}`]
     : [`${start} without faults`, `${end} with them`];
+  const isConstant = isVaried && size === 0;
   const claim = isShown
     ? `${size > 0 ? "rose" : "fell"} from ${before} to ${after}`
-    : `was ${before} and ${after}`;
+    : isConstant
+      ? `did not change with ${Object.keys(to.values).join(" or ")}: it was ${end}`
+      : `was ${before} and ${after}`;
   const notes = [
     formatCaseName(to, subjects),
     to.runs > 1 && `medians of ${countOf(seeds, "seed")}`,
@@ -55,7 +59,7 @@ export function describeEffect(
   ].filter(Boolean);
   const label = capitalize(getMetricLabel(metric, undefined, subjects));
   const text = `${label} ${claim}${notes.length > 0 ? ` (${notes.join("; ")})` : ""}`;
-  return { metric, text, isAnswer: isShown || (to.runs === 1 && size !== 0) };
+  return { metric, text, isAnswer: isShown || isConstant || (to.runs === 1 && size !== 0) };
 }
 
 const listChangedValues = (from: StudyPoint, to: StudyPoint) =>

@@ -132,7 +132,10 @@ export function summarizeOutcome(
     `${main.name}${describeCount(main, point)}${baseline ? `, and${baseline.runs > 1 ? "" : usual ? " also" : " not"}${describeCount(usual, baseline)} without faults` : ""}`,
     ...(second ? [`${second.name}${describeCount(second, point)}`] : []),
   ];
-  const name = formatPointName(point, all);
+  const isTie =
+    subjects.length > 1 &&
+    subjects.every((each) => JSON.stringify(each.findings) === JSON.stringify(point.findings));
+  const name = !isTie && formatPointName(point, all);
   const scope = name ? `. ${subjects.length > 1 ? "Worst case" : "Case"}: ${name}` : "";
   const bug = point.bug ? `. Deliberate bug: ${point.bug}` : "";
   return {

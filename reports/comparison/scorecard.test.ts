@@ -201,11 +201,11 @@ test("the CAP label follows from the end of the partition and from the history",
   const getName = (minority: number | undefined, verdict: "holds" | "broken" | "unknown") =>
     score(
       createSystem(
+        {},
         {
-          writeAvailabilityMajorityLate: 1,
-          ...(minority !== undefined && { writeAvailabilityMinorityLate: minority }),
+          linearizable: { ...violated, verdict },
+          sides: [{ finalShare: 1 }, minority === undefined ? {} : { finalShare: minority }],
         },
-        { linearizable: { ...violated, verdict } },
       ),
     ).rows[0]!.name;
   t.is(getName(0, "holds"), "db (CP)");

@@ -95,10 +95,10 @@ export function createScorecard({
 
 const describeCap = (system: ComparedSystem) =>
   classifyCap(
-    system.figures,
     [describeConsistency(system), describeLoss(system)].some(isProblem)
       ? "broken"
       : system.linearizable.verdict,
+    system.sides,
   );
 
 function countCapLabels(systems: readonly ComparedSystem[]): string {

@@ -72,7 +72,7 @@ export function extendLeaderFault(
       expect: expect.filter(({ property }) => !("isNumeric" in property && property.isNumeric)),
     })),
     extendedBy,
-    note: `the fault on the leader lasts ${lengthText(needed)} instead of ${lengthText(end - fault.from)}${keepsLength ? "" : ", and the workload is extended with it"}, because the slowest database (${slowest.name}) needs up to ${lengthText(getFailoverTime(slowest))} to fail over`,
+    note: `the fault on the leader lasts ${lengthText(needed)} instead of ${lengthText(end - fault.from)}${keepsLength ? "" : ", and the workload is extended with it"}, because the slowest of all modeled databases (${slowest.name}) needs up to ${lengthText(getFailoverTime(slowest))} to fail over`,
   };
 }
 

@@ -52,7 +52,7 @@ export function summarizeSystemRun(
     operations: mergeRegions(details.history.operations, world),
   };
   const facts = getCaseFacts(result);
-  const { leadership } = facts;
+  const { leadership, sides } = facts;
   const load = history.operations.filter(({ phase }) => phase === "load");
   const requests = [...iterateRequests(load)];
   const unsupported = listUnsupportedKinds(requests);
@@ -89,6 +89,7 @@ export function summarizeSystemRun(
     ...(smallSamples.length > 0 && {
       smallSamples: withReleasedNames(Object.fromEntries(smallSamples)),
     }),
+    ...(sides && { sides }),
     ...(leadership && { leadership }),
   };
 }

@@ -109,3 +109,35 @@ test("a file's capacity answer precedes its conclusion", async (t) => {
   );
   t.regex(out, /^capacity answer: No.*\n\noutcome: .*\nverdict: .*\nreplay: .*\n$/m);
 });
+
+test("an even network partition has the same CAP label in a run and a comparison", async (t) => {
+  const { run } = withFiles(t, {
+    "a.yaml": `systems: [cassandra:LOCAL_QUORUM, cassandra:QUORUM]
+topology: { dataCenters: { east: { nodes: 3 }, west: { nodes: 3 } } }
+workload: { rate: 20/s, keys: 5 }
+faults: [{ at: 1s, partition: [east, west], for: 8s }]
+duration: 10s`,
+  });
+  for (const command of ["run", "compare"])
+    t.regex((await run(`${command} a.yaml --no-report`)).text, /LOCAL_QUORUM \(AP\)/);
+});
+
+test("an overview names an override, and a study says that a setting changed nothing", async (t) => {
+  const { run } = withFiles(t, { "a.yaml": healthy, "b.yaml": healthy });
+  t.regex(
+    (await run("run a.yaml b.yaml --set W=3 --no-report")).text,
+    /a\.yaml: Overridden [^.]*=3\./,
+  );
+  const { text } = await run("run leader-crash --vary electionTimeout=1s,3s --seed 1 --no-report");
+  t.regex(text, /outcome: ▲ [^;]* did not change with electionTimeout/);
+  t.notRegex(text, /Worst case/);
+});
+
+test("a misspelled system does not hide the errors that depend on it", async (t) => {
+  const file =
+    "systems: [dynamdb]\nfaults: [{ at: 1s, crash: leadr }]\nexpect: { holds: [linearisable] }";
+  t.regex(
+    (await withFiles(t, { "a.yaml": file }).run("run a.yaml")).err,
+    /dynamdb.*leadr.*linearisable/s,
+  );
+});

@@ -19,8 +19,9 @@ import {
   readScenarioSource,
   type ScenarioSource,
 } from "../../../../scenarios/inputs/scenario-file/scenario-reader.ts";
-import { databaseNames } from "../../../../scenarios/systems/databases.ts";
+import { databaseNames, systemNames } from "../../../../scenarios/systems/databases.ts";
 import { timelineActions } from "../../../../sim/faults/timeline-entry.ts";
+import { findNearestName } from "../../../../sim/parts/text/nearest.ts";
 import { correctFault, correctKey } from "./corrections.ts";
 import { Draft } from "./draft.ts";
 
@@ -121,6 +122,7 @@ function repair(file: Draft, { error, draft }: FoundError, removed: string[]): s
     removed.push("systems");
     return undefined;
   }
+  if (correctSystem(draft)) return undefined;
   const correction = error.schema && correctKey(draft.key, error.schema);
   const reason = correction && `unknown key "${draft.key}": ${correction.hint}`;
   if (correction?.steps && move(draft, correction.steps)) return reason;
@@ -138,6 +140,21 @@ function repair(file: Draft, { error, draft }: FoundError, removed: string[]): s
   // An unknown section may have been meant as any of those that other keys refer to.
   if (error.schema && unit.parent === file && unit.children.length > 0) removed.push("topology");
   return reason ?? (fault && !action ? correctFault(Object(fault.value)) : undefined);
+}
+
+/** Fault targets, settings and checks depend on the system, so a misspelled one is not removed. */
+function correctSystem(draft: Draft): boolean {
+  const { value, parent, source } = draft;
+  if (typeof value !== "string" || !/^systems?(\.\d+)?(\.system)?$/.test(formatPath(draft)))
+    return false;
+  const name = findNearestName(value.split(":")[0]!, systemNames);
+  if (name === undefined || name === value) return false;
+  const corrected = Object.assign(new Draft(name, source, parent), {
+    key: draft.key,
+    isIncomplete: true,
+  });
+  parent!.children[parent!.children.indexOf(draft)] = corrected;
+  return true;
 }
 
 /** Returns false if the file already has a value there. */

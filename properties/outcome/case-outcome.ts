@@ -120,7 +120,7 @@ function labelCapacityFailure(aspects: Aspects): Label | undefined {
   const { failsCapacity } = aspects.facts;
   if (!failsCapacity) return undefined;
   const label = failsCapacity === "now" ? labelServiceProblem(aspects) : undefined;
-  return { text: "the table cannot sustain this load", ...label, tone: "bad" };
+  return { text: "the table cannot sustain this load", tone: "degraded", ...label };
 }
 
 const toLabel = (problem: Problem | undefined): Label | undefined =>

@@ -26,8 +26,8 @@ export function explainVerdict(result: RunResult): string {
   const { verdict, sentence, cases, checkSummary = `${describeVerdict(result)}.` } = result;
   if (verdict !== "holds") return sentence;
   const { tone, caseName } = describeOutcome(result);
-  if (tone !== "bad") return checkSummary;
   const main = cases.find(({ name }) => name === caseName) ?? cases[0]!;
+  if (tone !== "bad" && !main?.facts?.failsCapacity) return checkSummary;
   return `${checkSummary} ${explainBadOutcome(result, main)}`;
 }
 

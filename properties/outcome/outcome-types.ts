@@ -1,7 +1,7 @@
 /** What a run meant for the application, as opposed to whether the scenario predicted it. */
 
 /**
- * "bad" is lost data, a violated guarantee or a load that the table cannot sustain.
+ * "bad" is lost data or a violated guarantee.
  * "degraded" is unavailability, throttling, aborts or stale reads.
  * "unknown" means that the run does not show the outcome.
  */

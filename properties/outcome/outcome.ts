@@ -112,7 +112,10 @@ export const listTableProblems = ({ problems }: CaseFindings) =>
 function labelCapacity(answer: RunCapacity, findings: CaseFindings): Headline {
   const problems = listTableProblems(findings);
   const word = getAnswerWord(answer);
-  const tone = answer.isYes ? (problems[0]?.tone ?? "good") : isNo(answer) ? "bad" : "unknown";
+  const tone =
+    answer.isYes || isNo(answer)
+      ? (problems[0]?.tone ?? (answer.isYes ? "good" : "degraded"))
+      : "unknown";
   if (problems.length === 0) return { label: word, tone };
   // The capacity answer names the limit.
   const text = problems

@@ -33,13 +33,13 @@ test("a table that lives on burst capacity gets the answer of my-table", async (
   // 30,000 saved units last for 150 s at a shortfall of 200 WCU.
   t.regex(capacity.sentence, /^No\..*starting after 2\.5\d?\smin/);
   t.like(outcome, {
-    tone: "bad",
+    tone: "degraded",
     label: "The table cannot sustain this load",
     caseName: "dynamodb",
   });
   const { code, out } = await run("run a.yaml --seed 1 --system dynamodb --out run");
   t.is(code, 0);
-  t.regex(out, /^capacity answer: No\..*^outcome: ✖ /ms);
+  t.regex(out, /^capacity answer: No\..*^outcome: ▲ /ms);
   t.regex(readFileSync(join(directory, "run/report.html"), "utf8"), /Capacity answer: No\./);
   t.true((await json("run a.yaml --system dynamodb --rate 50/s")).capacity.isYes);
 });
@@ -51,7 +51,7 @@ test("throttling is as severe as in my-table, and a fault is no lack of capacity
       `systems: dynamodb\nworkload: { rate: 20/s, writes: 1, keys: 20 }\nclient: { attempts: 1 }\nduration: 4s\n${rest}`,
     ).json("run a.yaml");
   const { outcome } = await run("table: { wcu: 5 }");
-  t.is(outcome.tone, "bad");
+  t.is(outcome.tone, "degraded");
   t.regex(outcome.label, /throttled/);
   t.like(await run("table: { wcu: 500 }\nfaults: [{ at: 1s, crash: leader }]"), {
     outcome: { tone: "degraded" },
@@ -143,11 +143,11 @@ for (const split of [
   test(`burst capacity hides no overload with ${split}`, async (t) => {
     const { run, json } = withFile(t, overloaded + split);
     const { outcome, capacity } = await json("run a.yaml");
-    t.like(outcome, { tone: "bad", label: "The table cannot sustain this load" });
+    t.like(outcome, { tone: "degraded", label: "The table cannot sustain this load" });
     const scenario = await parseScenario(overloaded + split);
     t.deepEqual(simulate(scenario).capacity, capacity);
-    t.like((await study(scenario, { seeds: 2 })).outcome, { tone: "bad" });
-    t.regex((await run("run a.yaml --seeds 1..2 --no-report")).out, /✖.*cannot sustain/);
+    t.like((await study(scenario, { seeds: 2 })).outcome, { tone: "degraded" });
+    t.regex((await run("run a.yaml --seeds 1..2 --no-report")).out, /▲.*cannot sustain/);
   });
 }
 
@@ -156,7 +156,7 @@ test("a comparison has the capacity answer of a run", async (t) => {
   const compare = async (flags: string) =>
     (await run(`compare a.yaml ${flags} --jobs 1 --no-report`)).out;
   t.regex(await compare("--seed 1"), /capacity\s+answer:\s+No\./);
-  t.regex(await compare("--seeds 1..2"), /✖.*cannot sustain/);
+  t.regex(await compare("--seeds 1..2"), /▲.*cannot sustain/);
 });
 
 test("a closed loop on burst capacity has an unknown outcome", async (t) => {

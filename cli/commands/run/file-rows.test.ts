@@ -168,7 +168,7 @@ settings: {leaderLease: 4s}`,
 table: {wcu: 2}
 workload: {rate: 20/s, writes: 1}
 faults: [{at: 1s, outage: a, for: 3s}]`,
-    /outcome: ✖ [\d.]+ % of requests throttled \(at the table's .* not sent/,
+    /outcome: ▲ [\d.]+ % of requests throttled \(at the table's .* not sent/,
   ],
   [
     "the share of index misses leaves out unchecked reads",

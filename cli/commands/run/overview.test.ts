@@ -113,7 +113,7 @@ test("a file's capacity answer precedes its conclusion", async (t) => {
 test("an even network partition has the same CAP label in a run and a comparison", async (t) => {
   const { run } = withFiles(t, {
     "a.yaml": `systems: [cassandra:LOCAL_QUORUM, cassandra:QUORUM]
-topology: { dataCenters: { east: { nodes: 3 }, west: { nodes: 3 } } }
+topology: { dataCenters: { east: { nodes: 3 }, west: { nodes: 3 } }, roundTrip: 70ms }
 workload: { rate: 20/s, keys: 5 }
 faults: [{ at: 1s, partition: [east, west], for: 8s }]
 duration: 10s`,

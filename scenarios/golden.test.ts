@@ -110,7 +110,7 @@ function requireShortTrueOutput({ answer, question }: Scenario, result: RunResul
     renderParts(parts, result.cases).texts.length < parts.length &&
       "a part of the answer is dropped",
     result.scenario === "hot-partition" &&
-      lines.filter((line) => line.includes("▲")).length !== 1 &&
+      lines.filter((line) => line.startsWith("  ▲")).length !== 1 &&
       "the limit is not named exactly once",
     lines.length + 5 > 40 && `the output has ${lines.length + 5} lines`,
     lines.some(({ length }) => length > 100) && "a line is too wide",

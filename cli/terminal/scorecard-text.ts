@@ -8,12 +8,14 @@ import {
 } from "../../properties/outcome/scorecard.ts";
 import { type Cell, indented, type Paint, renderColumns, renderParagraph } from "./terminal.ts";
 
-/** Names and cells wrap only if they are longer than these. */
-const [nameWidth, cellWidth] = [28, 17];
+/** A cell wraps only if it is longer than this. */
+const cellWidth = 17;
+/** Names wrap to leave this much room for the other columns. */
+const reservedWidth = 52;
 
 /**
  * Renders the columns that fit. If some do not, those with one value for all rows become a line
- * below the table, and so do the problems in any other omitted column.
+ * below the table, which also names any other omitted column that has a problem.
  */
 export function renderScorecardText(
   { subject, columns, rows }: Scorecard,
@@ -23,7 +25,7 @@ export function renderScorecardText(
   const names = measureColumn(
     subject,
     rows.map(({ name }) => name),
-    nameWidth,
+    Math.max(cellWidth, width - reservedWidth),
   );
   const all = columns.map((heading, index) => {
     const texts = rows.map(({ cells }) => formatCell(cells[index]));
@@ -58,21 +60,22 @@ export function renderScorecardText(
     if (absence) return heading + indented(renderParagraph(`${name}: ${absence}`, width - 2));
     return heading + getSymbol(cells) + render([{ text: name }, ...values]).slice(1);
   });
-  const omitted = all.filter((each) => !shown.includes(each) && !uniform.includes(each));
-  const notes = [
+  const omitted = all
+    .filter((each) => !shown.includes(each) && !uniform.includes(each))
+    .flatMap(({ index, heading }) =>
+      rows.some(({ cells }) => isProblem(cells[index])) ? heading : [],
+    );
+  const note = [
     uniform.length > 0 &&
       `In every row: ${uniform.map(({ heading, texts }) => `${heading} ${texts[0]}`).join("; ")}.`,
-    ...omitted.map(({ index, texts }) => {
-      const problems = rows.flatMap(({ name, cells }, row) =>
-        isProblem(cells[index]) ? `${texts[row]} (${name})` : [],
-      );
-      return problems.length > 0 && `${columns[index]}: ${problems.join("; ")}.`;
-    }),
-  ];
+    omitted.length > 0 && `Omitted columns with problems: ${omitted.join("; ")}.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
   return [
     render(sized.map(({ heading }) => ({ text: heading, paint: paint.dim }))),
     ...lines,
-    ...notes.map((text) => (text ? indented(renderParagraph(text, width - 2)) : "")),
+    note && indented(renderParagraph(note, width - 2)),
   ].join("");
 }
 

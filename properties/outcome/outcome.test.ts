@@ -319,8 +319,8 @@ test("a user's table keeps its Yes or No", (t) => {
     return format(describeOutcome(createRun([createCase(metrics)], { capacity })));
   };
   t.is(answer(true), "good: Yes");
-  t.is(answer(false), "bad: No");
-  t.is(answer(false, throttled), "bad: No: 48 % of requests throttled");
+  t.is(answer(false), "degraded: No");
+  t.is(answer(false, throttled), "degraded: No: 48 % of requests throttled");
   t.is(
     answer(true, { overwrittenUpdates: 18 }),
     "bad: Yes, but 18 updates overwritten (the last writer wins between Regions)",

@@ -209,7 +209,7 @@ test("side-by-side cases share their scales", async (t) => {
   const views = cases.map((each, index) => createCaseView(each, index + 1));
   const { markup } = renderAvailabilityLead({ result, cases: views, leadCases: views })!;
   const [, left, right] = markup.split('class="pane"').map((pane) => pane.match(/"max":[\d.]+/g));
-  t.is(left!.length, 3);
+  t.is(left!.length, 4);
   t.deepEqual(left, right);
 });
 

@@ -149,7 +149,9 @@ test("the header of a generated run shows the settings of its own seed", async (
     await readSettings("--seed", "1", "--no-report", "--verbose"),
     await readSettings("--seed", "2", "--no-report", "--verbose"),
   );
-  t.deepEqual(await readSettings("--seeds", "1..2", "--set", "chaining=off"), ["chaining=off"]);
+  t.deepEqual(await readSettings("--seeds", "1..2", "--set", "chaining=off", "--verbose"), [
+    "chaining=off",
+  ]);
 });
 
 test("an accessor that returns a bad value is the user's error", async (t) => {

@@ -50,5 +50,8 @@ test("no line exceeds the terminal width", (t) => {
 });
 
 test("a problem in a column that does not fit is stated below the table", (t) => {
-  t.regex(render(createResult(["hot", "c".repeat(54)], []), 60), /Lost writes: 2 \(hot\)/);
+  t.regex(
+    render(createResult(["hot", "c".repeat(54)], []), 60),
+    /^✖ hot.*with\s+problems:\s+lost\s+writes/ms,
+  );
 });

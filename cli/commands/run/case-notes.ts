@@ -61,9 +61,11 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
       facts.throttling?.map(({ hotKey: _, ...rest }) => rest),
     );
     if (isThrottlingShown && limits) add(`throttled (${limits})`, "degraded", noteRanks.limit);
+    // The scorecard shows every case, and a scenario that chooses its headline needs no more causes.
+    const explainsCase = lead?.cases?.includes(cases.indexOf(each)) !== false || !result.subject;
     const shown = problems
       .filter(({ failure }) => !isThrottlingShown || failure !== "throttled")
-      .filter(({ tone, cause }) => tone === "bad" || cause)
+      .filter(({ tone, cause }) => tone === "bad" || (cause && explainsCase))
       .slice(0, 2);
     if (shown.length > 0)
       add(
@@ -81,11 +83,11 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
         );
     }
     const unsent = facts.requests && describeUnsent(facts.requests);
-    if (unsent) add(unsent, "degraded", noteRanks.failures);
+    if (unsent && explainsCase) add(unsent, "degraded", noteRanks.failures);
     const outage = findEarlyStop(each) ? undefined : describeOutages(facts);
     const phases = each === leadCase && facts.outage && describePhases(facts.outage);
     if (outage && phases) add(`${outage} (${phases})`, "degraded", noteRanks.explainedOutage);
-    else if (outage && (facts.outage?.partitions || facts.outage?.isPartial))
+    else if (outage && explainsCase && (facts.outage?.partitions || facts.outage?.isPartial))
       add(outage, "degraded", noteRanks.failures);
     const readOutage =
       lead?.metrics === undefined && !findEarlyStop(each) && describeReadOutage(facts);

@@ -145,13 +145,10 @@ test("changed settings are shown before the run, and --verbose shows all setting
 });
 
 test("a setting shared by all cases is shown once, before case-specific settings", async (t) => {
-  const words = ["run", "two-cases", "--seeds", "7..7", "--set", "leaderLease=3s"];
+  const words = ["run", "two-cases", "--seeds", "7..7", "--set", "leaderLease=3s", "--verbose"];
   const { out } = await createTestCli(t).type(...words);
-  t.true(
-    out.includes(
-      "\nsettings  leaderLease=3s\n          dynamodb, slow heartbeat: leaderHeartbeatInterval=300ms\n",
-    ),
-  );
+  t.is(out.split("\n\n")[0]!.split("leaderLease=3s").length, 2);
+  t.regex(out, /leaderLease=3s\n.* {10}dynamodb, slow heartbeat: leaderHeartbeatInterval=300ms\n/s);
 });
 
 test("a changed setting changes the run and its hash", async (t) => {

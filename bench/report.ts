@@ -15,13 +15,13 @@ const timeUntilPaint = `(start) => new Promise((done) =>
 
 const zoomIn = `{
   const start = performance.now();
-  document.querySelector("#case-1-latency .tools button").click();
+  document.querySelector(".tools button").click();
   (${timeUntilPaint})(start);
 }`;
 
 async function measurePage(browser: Browser, file: string) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 930 } });
-  await page.goto(`${pathToFileURL(file)}#case-1-latency`);
+  await page.goto(pathToFileURL(file).href);
   const open = await page.evaluate<number>(`(${timeUntilPaint})(0)`);
   const zooms: number[] = [];
   for (let step = 0; step < 10; step++) zooms.push(await page.evaluate<number>(zoomIn));

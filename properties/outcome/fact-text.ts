@@ -139,7 +139,7 @@ function describeSideOutages(facts: CaseFacts): string | undefined {
   };
   const place = outage.isOutsidePartition
     ? ` in a separate outage at ${lengthText(outage.from)}`
-    : " on the majority side";
+    : ` on the ${facts.localOutage ? "whole " : ""}majority side`;
   const [first, second] = outage.isOutsidePartition
     ? [minorityOutage, outage]
     : [outage, minorityOutage];

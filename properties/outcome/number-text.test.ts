@@ -66,6 +66,10 @@ test("a fraction below 1 is never shown as 100 %, and one above 0 never as 0 %",
   ]);
 });
 
+test("a share is rounded only once", (t) => {
+  t.is(spaced(shareText(913 / 1_307)), "69.9 %");
+});
+
 test("a metric is formatted with its unit", (t) => {
   const text = (value: number, unit: string): string => spaced(measureText({ value, unit }));
   t.is(text(2_602.318, "ms"), "2.60 s");

@@ -58,7 +58,7 @@ export function shareText(share: number): string {
   if (share <= 0) return `0${noBreak}%`;
   const percent = Math.floor(share * 10_000 + epsilon) / 100;
   if (percent === 0) return `<${noBreak}0.01${noBreak}%`;
-  return `${percent >= 99 ? percent : Number(formatThreeDigits(percent))}${noBreak}%`;
+  return `${percent >= 99 ? percent : Number(formatThreeDigits(percent < 10 ? percent : 100 * share))}${noBreak}%`;
 }
 
 /** Offsets floating-point error: 0.29 times 10,000 is 2,899.99…, but must be shown as 29 %. */

@@ -202,7 +202,12 @@ export function levelChoice<Word extends string>(
   definition: Parameters<typeof choice<Word>>[0],
 ): Setting<Word> {
   const setting = choice(definition);
-  return { ...setting, parse: (input) => setting.parse(byCount[Number(input) - 1] ?? input) };
+  const expected = `a number up to ${byCount.length} or the name of a level; a file can give each system its own settings`;
+  const parse = (input: string) => setting.parse(byCount[Number(input) - 1] ?? input);
+  return {
+    ...setting,
+    parse: (input) => (Number(input) > byCount.length ? { expected } : parse(input)),
+  };
 }
 
 /** A value that is invalid whatever the other settings are. */

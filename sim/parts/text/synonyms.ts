@@ -26,6 +26,7 @@ latency|slow
 deploy|rolling,upgrade
 outage|incident
 transaction,acid
+relational|postgres,postgresql,mysql,patroni,standby
 lost-update|optimistic-locking,conditional`;
 
 /** Names of settings, keys, flags, faults and commands, which are too common to search for. */

@@ -136,7 +136,7 @@ test("a study of the GSI's delay shows its median, and calls a missed target ass
   };
   const writes = { ...indexed, workload: { rate: "50/s", requests: "put", keys: 50 } };
   const { out } = await study({ ...writes, settings: { gsiDelay: "3ms" } }, "gsiDelay=5ms,40ms");
-  t.regex(out, /^index lag p50, by gsiDelay/m);
+  t.regex(out, /^outcome: ● Index lag p50 rose from .* at gsiDelay=5ms/m);
   t.notRegex(out, /gsiDelay=3ms/);
   const expect = { metrics: { indexLagP50: { max: "5ms" } } };
   const missed = await study({ ...writes, expect }, "lagProfile=conservative,measured");

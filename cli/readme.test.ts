@@ -75,10 +75,10 @@ test.serial("the README's animation shows the run that `npm start` produces", (t
 const leaseStudy = `$ npx quorate run docs/example/study-lease.yaml --vary leaderLease=1s,2s,3s,4s
 …
   case            longest write outage  requests served  write p99
-▲ leaderLease=1s  ≥ 1.09 s (≥ 1.47 s)   100 % (97 %)     1.16 s (≥ 1.47 s)
+▲ leaderLease=1s  ≥ 1.09 s (≥ 1.47 s)   100 % (97.1 %)   1.16 s (≥ 1.47 s)
 ▲ leaderLease=2s  1.89 s (≥ 2.35 s)     94 % (85.4 %)    ≥ 1.55 s (≥ 1.94 s)
 ▲ leaderLease=3s  2.79 s (≥ 3.18 s)     81.6 % (72.2 %)  ≥ 1.57 s (≥ 2.58 s)
-▲ leaderLease=4s  3.88 s (≥ 4.38 s)     67 % (52.3 %)    ≥ 1.57 s (≥ 3.10 s)
+▲ leaderLease=4s  3.88 s (≥ 4.38 s)     67.1 % (52.3 %)  ≥ 1.57 s (≥ 3.10 s)
 …
 worst seed: npx quorate run docs/example/study-lease.yaml --seed 2 --set leaderLease=4s
 …`;

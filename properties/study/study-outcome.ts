@@ -102,8 +102,8 @@ export function summarizeOutcome(
   const createOutcome = (text: string): Study["outcome"] => {
     const tone = main?.tone ?? "good";
     if (effect === undefined) return { tone, label: text };
-    // An effect on another metric must not displace a loss, a violation or an unknown result.
-    const isMinor = tone === "good" || tone === "degraded";
+    // An effect on another metric must not displace a loss, violation, overload or unknown result.
+    const isMinor = tone === "good" || (tone === "degraded" && main!.name !== overloadName);
     return effect.isAnswer && (isMinor || effect.metric === main?.metric)
       ? { tone, label: effect.text, detail: text }
       : { tone, label: text, detail: effect.text };

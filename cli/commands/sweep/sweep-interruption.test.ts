@@ -114,7 +114,10 @@ for (const [signal, jobs] of [
       signal,
     });
     t.is(status, 1);
-    t.regex(out, /verdict: broken — the search was interrupted; a check failed in \d+ of \d+ run/);
+    t.regex(
+      out,
+      /verdict: broken — the search was interrupted; a check failed in (the only|\d+ of \d+) run/,
+    );
     t.true(existsSync(join(directory, "out/results.jsonl")));
   });
 }
@@ -155,7 +158,7 @@ test("run --seeds prints a failure at once, and a signal prints its summary", as
   t.is(status, 1);
   t.regex(
     out,
-    /verdict: broken — the search was interrupted; a check failed on \d+ of \d{1,4} seed/,
+    /verdict: broken — the search was interrupted; a check failed on (the only|\d+ of \d{1,4}) seed/,
   );
 });
 

@@ -8,12 +8,10 @@ import {
   findLastAcknowledgedBefore,
   indexAcknowledgedWrites,
 } from "../staleness/acknowledged-writes.ts";
-import { classifyFreshness } from "../staleness/freshness-by-value.ts";
+import { indexFreshness } from "../staleness/freshness-by-value.ts";
 import { checkQueries } from "../staleness/stale-queries.ts";
 import { listStaleReads } from "../staleness/stale-reads.ts";
 import { findItemsWithoutPositions } from "./positions.ts";
-import { groupWritesByItem } from "./possible-writes.ts";
-import { splitTransactions } from "./single-item-operations.ts";
 
 /**
  * Every get must reflect the writes acknowledged before it began. This is weaker than
@@ -110,15 +108,13 @@ export function findUndecidedReads(operations: readonly Operation[]): ReadonlySe
  */
 function createFreshnessClassifier(
   operations: readonly Operation[],
-): (read: Operation) => ReturnType<typeof classifyFreshness> {
+): ReturnType<typeof indexFreshness> {
   const itemsWithoutPositions = findItemsWithoutPositions(operations);
-  const writes =
-    itemsWithoutPositions.size === 0 ? undefined : groupWritesByItem(splitTransactions(operations));
+  const classifyByValue = indexFreshness(itemsWithoutPositions.size === 0 ? [] : operations);
   const acknowledgedWrites = indexAcknowledgedWrites(operations);
   const resolveVersion = createVersionResolver(operations);
   return (read) => {
-    if (itemsWithoutPositions.has(read.key))
-      return classifyFreshness(read, writes?.get(read.key) ?? []);
+    if (itemsWithoutPositions.has(read.key)) return classifyByValue(read);
     const last = findLastAcknowledgedBefore(acknowledgedWrites.get(read.key), getStart(read));
     return last !== undefined && last.newest > resolveVersion(read) ? "stale" : "fresh";
   };

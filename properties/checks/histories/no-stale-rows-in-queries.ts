@@ -2,9 +2,7 @@ import type { Operation } from "../../../sim/client/history.ts";
 import { itemName } from "../../../sim/client/item-key.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { defineHistoryCheck } from "../../property.ts";
-import { classifyFreshness } from "../staleness/freshness-by-value.ts";
-import { groupWritesByItem } from "./possible-writes.ts";
-import { splitTransactions } from "./single-item-operations.ts";
+import { indexFreshness } from "../staleness/freshness-by-value.ts";
 
 /**
  * Rows that a query omits are not checked, because the history does not record each item's indexed
@@ -20,11 +18,9 @@ export const noStaleRowsInQueries = defineHistoryCheck({
   source: "Cassandra's manual, secondary indexes; CASSANDRA-8272",
 
   check({ operations }) {
-    const writes = groupWritesByItem(splitTransactions(operations));
+    const classify = indexFreshness(operations);
     const returned = operations.filter(isIndexQuery).flatMap(toRowReads);
-    const stale = returned.filter(
-      (row) => classifyFreshness(row, writes.get(row.key) ?? []) === "stale",
-    );
+    const stale = returned.filter((row) => classify(row) === "stale");
     const checked = returned.length;
     if (checked === 0)
       return { verdict: "unknown", checked, reason: "no index query returned a row" };

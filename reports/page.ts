@@ -44,7 +44,7 @@ export function renderReport(
   const title = result.question || result.scenario;
   const content = [
     renderBanner(result, cases),
-    cases.length > 1 &&
+    (cases.length > 1 || result.baseline) &&
       markup`<section id="cases" aria-label="Summary">${renderCaseSummary(result, cases)}</section>`,
     lead?.content,
     recording.leastRun && renderFailureExplanation(recording.leastRun, result),
@@ -64,7 +64,7 @@ function renderDetails(
 ): Markup {
   const labels = recordings.map((each) => getCaseLabel(result, each.result));
   const { findings, timelineCases } = lead ?? {};
-  const isSingle = cases.length === 1;
+  const isSingle = cases.length === 1 && !result.baseline;
   const summary =
     (isSingle || findings?.markup) &&
     renderCollapsedPanel(

@@ -16,7 +16,14 @@ import {
   getOutageBounds,
   groupFailures,
 } from "./fact-text.ts";
-import { capitalize, formatProblem, lowerFirst, type MeasuredCase } from "./findings.ts";
+import {
+  capitalize,
+  formatProblem,
+  hasPassed,
+  lowerFirst,
+  type MeasuredCase,
+  readMetric,
+} from "./findings.ts";
 import { isAssumed, listNotableLags } from "./lag-text.ts";
 import { countOf, countText, lengthText, shareText } from "./number-text.ts";
 import { isProblem, type ScorecardColumn } from "./scorecard.ts";
@@ -114,9 +121,12 @@ const describeThrottling: Describe = (result) => {
 
 export const describeCap: Describe = (result) => {
   const facts = getCaseFacts(result);
-  const { entry, guarantee } = describeConsistency(result, facts, listViolations(result));
-  if (isProblem(entry) || facts.writes.losses.length > 0) return classifyCap("broken", facts.sides);
-  return classifyCap(guarantee === "linearizable" ? "holds" : "unknown", facts.sides);
+  const { entry, weakReads } = describeConsistency(result, facts, listViolations(result));
+  // A linearizable store can still apply a retry twice, or let clients overwrite each other.
+  if (hasPassed(result, "linearizable") && weakReads.length === 0 && !readMetric(result, "lost"))
+    return classifyCap(facts.staleness ? "unknown" : "holds", facts.sides);
+  const isViolated = isProblem(entry) || facts.writes.losses.length > 0;
+  return classifyCap(isViolated ? "broken" : "unknown", facts.sides);
 };
 
 /** A column whose key is the name of a metric replaces that metric's column. */

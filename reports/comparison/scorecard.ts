@@ -95,7 +95,8 @@ export function createScorecard({
 
 const describeCap = (system: ComparedSystem) =>
   classifyCap(
-    [describeConsistency(system), describeLoss(system)].some(isProblem)
+    (system.linearizable.verdict === "unknown" || system.figures.lost?.value) &&
+      [describeConsistency(system), describeLoss(system)].some(isProblem)
       ? "broken"
       : system.linearizable.verdict,
     system.sides,

@@ -11,7 +11,7 @@ import { type Markup, markup, trusted } from "../escape.ts";
 const style = `
 .scorecard{border-collapse:separate;border-spacing:3px 2px;margin:0 -3px;width:calc(100% + 6px);line-height:1.3}
 .scorecard :is(th,td){padding:3px 10px;border:0;vertical-align:middle;overflow-wrap:break-word;white-space:normal}
-.scorecard tr>:first-child{padding-left:0}.scorecard thead th{white-space:normal}.scorecard tbody th{color:var(--ink);white-space:normal;overflow-wrap:anywhere;min-width:150px}.scorecard .under{font-weight:400}.scorecard thead th:first-child{width:19%}
+.scorecard tr>:first-child{padding-left:0}.scorecard thead th{white-space:normal}.scorecard tbody th{color:var(--ink);white-space:normal;overflow-wrap:anywhere;min-width:150px}.scorecard .under{font-weight:400}.scorecard thead th:first-child{width:22%}
 .scorecard td{border-radius:3px;background:var(--raised)}.scorecard .is-unknown{color:var(--soft)}.scorecard b{font-weight:650}
 .scorecard .is-good{background:var(--ok-tint);color:var(--ok)}.scorecard .is-degraded{background:var(--unknown-tint);color:var(--unknown-ink)}.scorecard .is-bad{background:var(--failed-tint);color:var(--failed)}
 .scorecard .group th{padding-top:10px;font-weight:400}.wide .scorecard svg{width:130px;min-width:0;height:20px}.scorecard-notes{margin-top:4px}

@@ -55,7 +55,8 @@ function drawRow(
     const second = drawParagraph(lines, { x, y: first.bottom, width: maxWidth, style: "soft" });
     return { body: [first.body, second.body], bottom: second.bottom + 5 };
   };
-  const name = drawText(database, settings, 0, nameWidth - padding);
+  // The settings repeat the level, which would not fit beside the database.
+  const name = drawText(database.replace(/:\S+/, ""), settings, 0, nameWidth - padding);
   const texts = cells.map((cell, index) => {
     const x = nameWidth + index * width + padding;
     return drawText(cell?.text ?? "–", cell?.detail ?? "", x, width - padding - gap);

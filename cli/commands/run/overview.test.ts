@@ -141,3 +141,14 @@ test("a misspelled system does not hide the errors that depend on it", async (t)
     /dynamdb.*leadr.*linearisable/s,
   );
 });
+
+test("clients that overwrite each other do not change the label of a linearizable store", async (t) => {
+  const { run } = withFiles(t, {
+    "a.yaml": `systems: [dynamodb, dynamodb-partition]
+workload: { rate: 60/s, requests: read-then-put, reads: strong, keys: 1 }
+faults: [{ at: 1s, partition: [a, [b, c]], for: 4s }]
+duration: 6s`,
+  });
+  for (const command of ["run", "compare"])
+    t.regex((await run(`${command} a.yaml --no-report`)).text, /✖ dynamodb \(CP\)/);
+});

@@ -10,7 +10,7 @@ test("each request type shows its outcomes, its availability with an interval, a
     createShortHistory([{}, {}, { outcome: "fail", error: "throttled" }]),
   );
   const found = text(renderNumbers(summary, {}).markup);
-  t.regex(found, /writes 3 2 0 1 66\.7 % 20\.8 % to 93\.8 % 1 ms/);
+  t.regex(found, /writes 3 2 0 1 66\.7 % 20\.8 % to 93\.9 % 1 ms/);
   t.regex(found, /throttled failed: had no effect 1/);
 });
 

@@ -11,7 +11,6 @@ import type { PropagatedUpdate } from "../animation-checks.ts";
 import type { DrawnMessage, LeaseChange, ReplicaValueChange } from "../result.ts";
 import type { LogChange } from "../results/animation.ts";
 import { getSystemChecks, type SystemChecks } from "../system-checks.ts";
-import type { Span } from "./event-log.ts";
 import { createMessageFormatter } from "./message-display.ts";
 
 export interface AnimationRecorder {
@@ -31,9 +30,12 @@ export interface RecordedMessage extends DrawnMessage {
   readonly update?: PropagatedUpdate & { readonly attempt: number };
 }
 
-export interface AnimationScope {
+interface Span {
   readonly from: number;
   readonly until: number;
+}
+
+interface AnimationScope extends Span {
   readonly item?: ItemKey;
   /** The same item in other Regions. */
   readonly remoteItems?: readonly ItemKey[];
@@ -63,7 +65,7 @@ export const getMessageId = (
 const minRenewal = 1_000;
 
 /** Returns when the role's lease ends in simulation time, or undefined if it is not serving. */
-export function readLeaseEnd(
+function readLeaseEnd(
   { servesUntil, status }: SystemChecks,
   world: World,
   { address, role }: Placement,
@@ -75,7 +77,7 @@ export function readLeaseEnd(
   return end === undefined ? undefined : world.now + end - view.clock;
 }
 
-export function createLeaseRecorder() {
+function createLeaseRecorder() {
   const leases: LeaseChange[] = [];
   const leaseEnds = new Map<string, number>();
   const add = (at: number, role: string, until: number | undefined): void => {
@@ -90,7 +92,7 @@ export function createLeaseRecorder() {
 const tailLength = 4;
 
 /** A change is replaced by the role's next one unless some part of `shown` lies between them. */
-export function createLogRecorder({ readLog }: SystemChecks, shown?: readonly Span[]) {
+function createLogRecorder({ readLog }: SystemChecks, shown?: readonly Span[]) {
   const logs: LogChange[] = [];
   const latest = new Map<string, LogChange>();
   const read = (at: number, { address: role, role: type }: Placement, state: unknown): void => {
@@ -179,11 +181,16 @@ function sampleReplicas(
   const lastCopies = new Map<string, string>();
   const { leases, add: addLease } = createLeaseRecorder();
   const { logs, read: readLog } = createLogRecorder(checks, shown);
+  const appliedPositions = new Map<string, number | undefined>();
   let hasStarted = false;
   const sample = (world: World, placement: Placement): void => {
     const role = placement.address;
     addLease(world.now, role, readLeaseEnd(checks, world, placement));
-    readLog(world.now, placement, world.at(role)?.state);
+    const view = world.at(role);
+    readLog(world.now, placement, view?.state);
+    const position = view && checks.appliedPosition?.(view);
+    if (position !== undefined && position === appliedPositions.get(role)) return;
+    appliedPositions.set(role, position);
     let text = item && checks.copyAt?.(world, role, item);
     for (const remote of remoteItems) text ??= checks.copyAt?.(world, role, remote);
     if (text === undefined || text === lastCopies.get(role)) return;

@@ -27,15 +27,9 @@ export interface MessagePartitionTracker {
   ): Window["partitions"];
 }
 
-/**
- * @param member undefined if the system has no replication groups or does not describe them
- * @param known the partitions of replicas whose steps the tracker does not observe
- */
-export function trackMessagePartitions(
-  member: GroupMember | undefined,
-  known: ReadonlyMap<string, string> = new Map(),
-): MessagePartitionTracker {
-  const replicas = new Map(known);
+/** @param member undefined if the system has no replication groups or does not describe them */
+export function trackMessagePartitions(member: GroupMember | undefined): MessagePartitionTracker {
+  const replicas = new Map<string, string>();
   const partitionsByRequest = new Map<number, string>();
   const requests: (number | undefined)[] = [];
   return {

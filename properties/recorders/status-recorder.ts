@@ -34,11 +34,7 @@ const maxMarksPerName = 500;
 /** In a larger deployment, the leases of idle leaders are watched only from the first fault on. */
 const maxWatchedRoles = 500;
 
-export function recordStatuses(
-  system: System,
-  deployment: Deployment,
-  onChange?: (status: Omit<StatusInterval, "until">) => void,
-): StatusRecorder {
+export function recordStatuses(system: System, deployment: Deployment): StatusRecorder {
   const readStatus = createStatusReader(system);
   const selection =
     system.posture === undefined ? getStepSelection(getSystemChecks(system).status) : {};
@@ -56,7 +52,6 @@ export function recordStatuses(
     if (before !== undefined && next.from > before.from)
       finished.push({ ...before, until: next.from });
     current.set(next.role, next);
-    onChange?.(next);
   };
   const leases = watchLeases(
     system,

@@ -1,12 +1,13 @@
 /** A short interval of a run in which every message and every role's actions are recorded. */
 
-import type { Observer } from "../../sim/kernel/observer.ts";
+import type { MessageRecord, Observer } from "../../sim/kernel/observer.ts";
+import { listenPerInstance, type StepListener } from "../../sim/kernel/subscription.ts";
 import type { Deployment } from "../../sim/kernel/system.ts";
 import type { DrawnMark, DrawnMessage, Window } from "../result.ts";
 import type { SystemChecks } from "../system-checks.ts";
-import { createEventLog, type EventLog } from "./event-log.ts";
 import { createMessageFormatter } from "./message-display.ts";
-import { trackMessagePartitions } from "./message-partitions.ts";
+import { type MessagePartitionTracker, trackMessagePartitions } from "./message-partitions.ts";
+import { stripKeyHashes } from "./readable-keys.ts";
 
 export interface Interval {
   /** If not all messages fit, those nearest to this time are drawn. */
@@ -38,23 +39,64 @@ export interface DiagramOptions {
 }
 
 export function recordWindow(interval: Interval, drawing: DiagramOptions): WindowRecorder {
-  const log = createEventLog(drawing.placements, drawing.member);
-  log.keep(interval.from, interval.until);
-  return { observer: log.observer, window: () => drawWindow(log, interval, drawing) };
+  const { placements, member } = drawing;
+  const records: MessageRecord[] = [];
+  const marks: DrawnMark[] = [];
+  const partitionTracker = trackMessagePartitions(member);
+  const isShown = (time: number): boolean => time >= interval.from && time <= interval.until;
+  const addMark = (at: number, role: string, kind: DrawnMark["kind"], text: string): void => {
+    if (isShown(at)) marks.push({ at, role, kind, text });
+  };
+  const listeners = [...new Set(placements.map(({ role }) => role))].map(
+    (role): StepListener => ({
+      subscription: { role, events: ["timer", "persisted"] },
+      onStep(step, { now }) {
+        if (!isShown(now)) return;
+        const { event } = step.by(role)!;
+        const { address } = step.actor;
+        if (event === undefined) addMark(now, address, "start", "starts");
+        else if (event.kind === "timer") addMark(now, address, "timer", String(event.timer));
+        else if (event.kind === "persisted")
+          addMark(
+            now,
+            address,
+            "persisted",
+            stripKeyHashes(role.describe?.(event.record) ?? "record"),
+          );
+      },
+    }),
+  );
+  const observer: Observer = {
+    onMessage(record) {
+      if (!isShown(record.now) && !isShown(record.sentAt)) return;
+      records.push(record);
+      partitionTracker.onMessage(record);
+    },
+    onMark: (role, name, now) => addMark(now, role, "mark", name),
+    onMachine(machine, change, now) {
+      if (change !== "crash" && change !== "pause" && change !== "resume") return;
+      for (const each of placements)
+        if (each.machine === machine) addMark(now, each.address, change, change);
+    },
+    onStep: listenPerInstance((first) => {
+      partitionTracker.onStep(first);
+      return listeners.filter(({ subscription }) => first.by(subscription!.role) !== undefined);
+    }),
+  };
+  return {
+    observer,
+    window: () => drawWindow(records, marks, partitionTracker, interval, drawing),
+  };
 }
 
-/** @param arrivedBy omits the messages that were sent in the interval but arrived after this time */
-export function drawWindow(
-  log: EventLog,
+function drawWindow(
+  records: readonly MessageRecord[],
+  marks: readonly DrawnMark[],
+  partitionTracker: MessagePartitionTracker,
   interval: Interval,
   drawing: DiagramOptions,
-  arrivedBy = Number.POSITIVE_INFINITY,
 ): Window {
   const { from, until, why: reason } = interval;
-  const records = log.listMessages(interval, arrivedBy);
-  const marks = log.listMarks(interval);
-  const partitionTracker = trackMessagePartitions(drawing.member, log.replicas);
-  for (const record of records) partitionTracker.onMessage(record);
   const messages = records
     .slice(0, maxRecordedMessages)
     .map(createMessageFormatter(drawing.placements, drawing.messageGroup));

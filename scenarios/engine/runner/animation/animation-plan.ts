@@ -1,6 +1,6 @@
 /**
- * Chooses a storyline for a run and turns its steps into the animation (a `Animation`) that a report
- * draws. Its details come from the first run if that recorded them, and otherwise from a second run.
+ * Chooses a storyline for a run and turns its steps into the animation that a report
+ * draws. Its details come from a replay.
  *
  * In the recorded data, `copies` lists the changes to each replica's value of the item, and
  * `carried` lists the messages that propagate a write after it is acknowledged. A role's `part` is
@@ -26,7 +26,6 @@ import { describeFault } from "../../../../sim/faults/schedule.ts";
 import type { TraceRecord } from "../../../../sim/kernel/trace/trace.ts";
 import { describeFaultBands } from "../evaluate/fault-bands.ts";
 import type { Assembled } from "../prepare/assemble.ts";
-import type { FirstPass } from "../record/first-pass.ts";
 import { mergeHosts, selectAnimatedRoles } from "./animated-roles.ts";
 import { planFailoverStoryline } from "./failover-storyline.ts";
 import { addOperatorSteps } from "./fault-step.ts";
@@ -42,8 +41,6 @@ export interface AnimationPlan {
   /** The run must be repeated up to this time. */
   readonly until: number;
   film(): Animation;
-  /** Builds the animation without repeating the run. Returns undefined if details are missing. */
-  drawFrom?(firstPass: FirstPass): Animation | undefined;
 }
 
 /**
@@ -90,16 +87,7 @@ export function planAnimation(
     ...(propagation ? { after: Math.min(...writes.map(({ invoked }) => invoked)) } : { shown }),
   };
   const recorder = recordAnimation(scope, assembled.system, assembled.placements);
-  return {
-    recorder,
-    until,
-    film: () => buildAnimation(storyline, recorder, run, assembled),
-    drawFrom(firstPass) {
-      // The winner of a conflict is read from the replicas, whenever the updates arrive.
-      const details = firstPass.readAnimation(scope, writes.length > 1 ? [scope] : shown);
-      return details && buildAnimation(storyline, details, run, assembled);
-    },
-  };
+  return { recorder, until, film: () => buildAnimation(storyline, recorder, run, assembled) };
 }
 
 const getMessageKey = ({ event, time, peer = "", role = "", label, cause }: TraceRecord): string =>
@@ -107,7 +95,7 @@ const getMessageKey = ({ event, time, peer = "", role = "", label, cause }: Trac
 
 function buildAnimation(
   storyline: Storyline,
-  details: Omit<AnimationRecorder, "observer">,
+  details: AnimationRecorder,
   run: ObservedRun,
   assembled: Assembled,
 ): Animation {
@@ -158,7 +146,7 @@ function explainInitialValue(
 /** Returns the steps with their recorded messages, and the replication groups that take part. */
 function buildSteps(
   { steps: unsorted, propagation }: Storyline,
-  details: Omit<AnimationRecorder, "observer">,
+  details: AnimationRecorder,
   run: ObservedRun,
   { placements, system }: Assembled,
 ) {

@@ -149,7 +149,7 @@ function findLastWriteBefore(
   resumedWrite: Operation | undefined,
 ): TracedWrite | undefined {
   if (former === undefined || fault === undefined) return undefined;
-  // The first pass records only a short time before a later fault.
+  // An older write may show the effects of an earlier fault.
   const start = fault.from === run.faults[0]!.from ? 0 : fault.from - 350_000;
   const earlier = run.load
     .filter(

@@ -90,7 +90,7 @@ function findMissedPut(read: Operation, writes: readonly Operation[]): Operation
   );
 }
 
-/** A long run animates early requests, because its start is recorded in detail (`first-pass.ts`). */
+/** A long run animates early requests, so that the replay is short. */
 const earlyRecords = 45_000;
 
 /**

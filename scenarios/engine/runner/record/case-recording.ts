@@ -5,7 +5,6 @@ import { recordStatements } from "../../../../properties/examples/statement-reco
 import { listTransactionExamples } from "../../../../properties/examples/transaction-examples.ts";
 import { findVersionExample } from "../../../../properties/examples/version-example.ts";
 import { listWorkloadOperations } from "../../../../properties/metrics/workload-operations.ts";
-import type { InvariantMonitor } from "../../../../properties/recorders/invariant-monitor.ts";
 import { recordStatuses } from "../../../../properties/recorders/status-recorder.ts";
 import type {
   CaseRecording,
@@ -22,14 +21,15 @@ import { findGroupIndex } from "../../../../sim/faults/link.ts";
 import type { Observer } from "../../../../sim/kernel/observer.ts";
 import type { Scratch } from "../../../../sim/kernel/scratch.ts";
 import type { Simulation } from "../../../../sim/kernel/simulation.ts";
+import { listenPerInstance } from "../../../../sim/kernel/subscription.ts";
 import { at } from "../../../../sim/kernel/time.ts";
+import type { Placement } from "../../../../sim/kernel/topology.ts";
 import { planCaseAnimations } from "../animation/case-animations.ts";
 import { withConsumers } from "../animation/stream-consumers.ts";
 import { collectClientImpact } from "../evaluate/client-impact.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import type { Ending } from "../simulate/run-ending.ts";
 import { planCloseUps } from "./close-ups.ts";
-import { type FirstPass, recordFirstPass } from "./first-pass.ts";
 import { tagMessages } from "./message-tags.ts";
 import { extractRequestPaths } from "./request-paths.ts";
 import { rerunWithObservers } from "./rerun.ts";
@@ -50,20 +50,18 @@ export interface FinishedCase
 export interface RecordingOptions {
   readonly seed: number;
   readonly scratch: Scratch | undefined;
-  readonly skipsWindows?: boolean | undefined;
 }
 
 /** @param recorders the system's recorders, which every run has */
 export function startRecording(
   assembled: Assembled,
   recorders: readonly Recorder[],
-  monitor: InvariantMonitor,
-  { seed, scratch, skipsWindows }: RecordingOptions,
+  { seed, scratch }: RecordingOptions,
 ) {
   const { system, phases } = assembled;
   const checks = getSystemChecks(system);
-  const firstPass = recordFirstPass(assembled, monitor, !skipsWindows);
-  const statuses = recordStatuses(system, assembled.deployment, firstPass.onStatus);
+  const placements = [...assembled.placements];
+  const statuses = recordStatuses(system, assembled.deployment);
   const chartRecorders = checks.drawn?.(at(phases.loadEnds)) ?? [];
   const examples = recordExamples(assembled);
   const tags = tagMessages(scratch);
@@ -72,7 +70,7 @@ export function startRecording(
     statuses.observer,
     ...chartRecorders.map(({ observer }) => observer),
     ...(examples?.observers ?? []),
-    ...firstPass.observers,
+    watchNewReplicas(assembled, placements),
   ];
 
   function finish(finished: FinishedCase): CaseRecording {
@@ -89,7 +87,7 @@ export function startRecording(
     const propagatesWrites = lags.some(({ kind }) => kind === "index" || kind === "region");
     const { windows, animations } = drawPictures(assembled, finished, {
       seed,
-      firstPass,
+      placements,
       marks: statuses.marks,
       statuses: statuses.statuses(simulation.now, "all"),
       postures: statusHistory,
@@ -97,7 +95,7 @@ export function startRecording(
     });
     // Faults may leave the chosen interval without any activity.
     const films = animations.flatMap(({ id, film }) =>
-      film?.roles.length
+      film.roles.length > 0
         ? { id, film: withConsumers(film, systemCharts.consumers, assembled) }
         : [],
     );
@@ -122,30 +120,37 @@ export function startRecording(
     };
     return { ...recording, paths: extractRequestPaths(recording, assembled, simulation, tags) };
   }
-  function stop(): void {
-    firstPass.stop();
-    statuses.stop?.();
-  }
-  return { observers, stop, finish };
+  return { observers, stop: () => statuses.stop?.(), finish };
+}
+
+/** Adds the replicas that are created during the run to `placements`. */
+function watchNewReplicas({ system }: Assembled, placements: Placement[]): Observer {
+  const role = getSystemChecks(system).member?.role;
+  if (role === undefined) return {};
+  const known = new Set(placements.map(({ address }) => address));
+  const onStep = listenPerInstance(({ actor: { address, machine, state } }) => {
+    if (!known.has(address))
+      placements.push({ address, machine, role, setup: (state as Placement).setup });
+    known.add(address);
+    return [];
+  });
+  return { watches: [role], onStep };
 }
 
 interface PictureInputs {
   readonly seed: number;
-  readonly firstPass: FirstPass;
+  readonly placements: readonly Placement[];
   readonly marks: Parameters<typeof planCloseUps>[2]["marks"];
   readonly statuses: CaseRecording["postures"];
   readonly postures: CaseRecording["postures"];
   readonly propagatesWrites: boolean;
 }
 
-/**
- * Draws the close-ups (message diagrams of short intervals) and the animations. It repeats the run
- * only for those whose events the first run did not record, and never for a secondary animation.
- */
+/** Chooses the close-ups (message diagrams) and the animations, and records them in one replay. */
 function drawPictures(
   assembled: Assembled,
   { result, relatedWrites, incident, skipsWindows, history, simulation, ending }: FinishedCase,
-  { seed, firstPass, marks, statuses, postures, propagatesWrites }: PictureInputs,
+  { seed, placements, marks, statuses, postures, propagatesWrites }: PictureInputs,
 ) {
   const workloadOperations = listWorkloadOperations(history.operations);
   const closeUps = planCloseUps(
@@ -161,30 +166,13 @@ function drawPictures(
     system: assembled.system,
     propagatesWrites,
   };
-  const deployed = { ...assembled, placements: firstPass.placements };
+  const deployed = { ...assembled, placements };
   const plans = planCaseAnimations(run, { result, relatedWrites }, deployed, incident);
-  const [plan] = plans;
-  const arrivedBy = Math.max(plan?.until ?? 0, ...closeUps.map(({ until }) => until));
-  const windows = closeUps.map((closeUp) =>
-    skipsWindows ? closeUp.recorder.window() : closeUp.drawFrom?.(firstPass.log, arrivedBy),
-  );
-  const drawn = plans.map((each) => each.drawFrom?.(firstPass));
-  const missing = [
-    ...closeUps.filter((_, index) => windows[index] === undefined),
-    ...(plan !== undefined && drawn[0] === undefined ? [plan] : []),
-  ];
-  const end = Math.max(...missing.map(({ until }) => until));
-  const repeated = new Set([
-    ...missing,
-    ...plans.filter(({ until }, index) => !drawn[index] && until <= end),
-  ]);
-  if (repeated.size > 0) rerunWithObservers(assembled, seed, [...repeated], ending);
+  const pictures = skipsWindows ? plans : [...closeUps, ...plans];
+  if (pictures.length > 0) rerunWithObservers(assembled, seed, pictures, ending);
   return {
-    windows: closeUps.map(({ recorder }, index) => windows[index] ?? recorder.window()),
-    animations: plans.map((each, index) => ({
-      id: each.id,
-      film: repeated.has(each) ? each.film() : drawn[index],
-    })),
+    windows: closeUps.map(({ recorder }) => recorder.window()),
+    animations: plans.map(({ id, film }) => ({ id, film: film() })),
   };
 }
 

@@ -5,15 +5,13 @@
  */
 
 import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
-import type { EventLog } from "../../../../properties/recorders/event-log.ts";
 import {
   type DiagramOptions,
-  drawWindow,
   type Interval,
   recordWindow,
   type WindowRecorder,
 } from "../../../../properties/recorders/window-recorder.ts";
-import type { PropertyResult, StatusInterval, Window } from "../../../../properties/result.ts";
+import type { PropertyResult, StatusInterval } from "../../../../properties/result.ts";
 import { getSystemChecks } from "../../../../properties/system-checks.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import type { Assembled } from "../prepare/assemble.ts";
@@ -31,7 +29,7 @@ interface RoleActivity {
   readonly statuses: readonly Pick<StatusInterval, "role">[];
 }
 
-/** Creates a recorder for each chosen interval, to attach if the run must be repeated. */
+/** Creates a recorder for each chosen interval, to attach to a replay. */
 export function planCloseUps(
   assembled: Assembled,
   properties: readonly PropertyResult[],
@@ -42,8 +40,6 @@ export function planCloseUps(
   return chooseIntervals(assembled, properties, marks, load).map((interval) => ({
     recorder: recordWindow(interval, drawing),
     until: interval.until + arrivalTime,
-    drawFrom: (log, arrivedBy) =>
-      log.covers(interval) ? drawWindow(log, interval, drawing, arrivedBy) : undefined,
   }));
 }
 
@@ -51,9 +47,9 @@ export function planCloseUps(
 const arrivalTime = 5_000;
 
 /** The close-up of a typical request shows this much time before and after it is sent. */
-export const aroundRequest = { before: 100, after: 11_900 };
-export const aroundHighlight = { before: 3_000, after: 9_000 };
-export const aroundFailure = { before: 12_000, after: 4_000 };
+const aroundRequest = { before: 100, after: 11_900 };
+const aroundHighlight = { before: 3_000, after: 9_000 };
+const aroundFailure = { before: 12_000, after: 4_000 };
 
 function toDiagramOptions(
   { system, placements }: Assembled,
@@ -68,16 +64,10 @@ function toDiagramOptions(
   };
 }
 
-/** The middle of the part of the workload that has no faults. */
-export const findOrdinaryTime = ({ faults, phases }: Assembled): number =>
-  Math.floor(Math.min(faults[0]?.from ?? phases.loadEnds, phases.loadEnds) / 2);
-
 export interface CloseUp {
   readonly recorder: WindowRecorder;
   /** The run must be repeated up to this time. */
   readonly until: number;
-  /** Draws the close-up without repeating the run. Returns undefined if the log lacks its events. */
-  drawFrom?(log: EventLog, arrivedBy: number): Window | undefined;
 }
 
 const maxCloseUps = 3;
@@ -108,7 +98,7 @@ function chooseIntervals(
     const interval = intervalAround(reached.at, before, after, `${reached.role} ${words}`);
     chosen.push({ ...interval, role: reached.role });
   }
-  const ordinary = findOrdinaryTime(assembled);
+  const ordinary = Math.floor(Math.min(firstFault, phases.loadEnds) / 2);
   const sample = findSampleRequest(ordinary, load);
   const { before, after } = aroundRequest;
   if (sample === undefined)

@@ -1,6 +1,4 @@
-/**
- * Repeats a run with additional observers, to record the intervals that the first run missed.
- */
+/** Replays a run with observers for the intervals that were chosen after it. */
 
 import { InvariantViolation } from "../../../../sim/kernel/assert.ts";
 import type { Observer } from "../../../../sim/kernel/observer.ts";

@@ -45,9 +45,7 @@ export function observeCase(
   );
   const coverage = options.coverage ? recordCoverage(roles, checks.member) : undefined;
   const meter = options.usage ? checks.meter?.(loadEnds) : undefined;
-  const report = options.record
-    ? startRecording(assembled, recorders, monitor, options)
-    : undefined;
+  const report = options.record ? startRecording(assembled, recorders, options) : undefined;
   const unsent = recordUnsentRequests(assembled.clientGroups);
   const topology = recordTopologyFacts(assembled);
   const hashes = recordFingerprint();

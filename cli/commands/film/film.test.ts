@@ -51,10 +51,10 @@ test("--incident chooses the outage to animate, and rejects an unknown one", asy
 
 test("a report gives the command for an incident that it does not animate", async (t) => {
   const { type, directory } = createTestCli(t);
-  const faults = "[{ at: 3s, pause: leader, for: 4s }, { at: 12s, kill: leader, for: 3s }]";
+  const faults = [1, 6, 11, 16].map((second) => `{ at: ${second}s, crash: leader, for: 3s }`);
   writeFileSync(
     join(directory, "two.yaml"),
-    `systems: [dynamodb]\nworkload: { rate: 30/s, keys: 20, writes: 60% }\nfaults: ${faults}\nduration: 20s`,
+    `systems: [dynamodb]\nworkload: { rate: 30/s, keys: 20, writes: 60% }\nfaults: [${faults.join(", ")}]\nduration: 20s`,
   );
   await type("run", "two.yaml", "--seed", "54", "--out", "run");
   const report = readFileSync(join(directory, "run/report.html"), "utf8");

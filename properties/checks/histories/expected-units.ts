@@ -10,7 +10,6 @@ import {
   type Operation,
   type PartOperation,
 } from "../../../sim/client/history.ts";
-import { appendTo } from "../../../sim/parts/collections/group-by.ts";
 import { readUnits, writeUnits } from "../rules/capacity-units.ts";
 import {
   findPossibleWrites,
@@ -101,18 +100,19 @@ interface ItemWrites {
    * is unknown.
    */
   readonly sizes: readonly (number | undefined)[];
-  /** The writes, keyed by resulting value. Updates with an unknown result are under `anyNumber`. */
-  readonly writesByValue: ReadonlyMap<unknown, readonly Operation[]>;
+  /** The sizes, keyed by resulting value. Updates with an unknown result are under `anyNumber`. */
+  readonly sizesByValue: ReadonlyMap<unknown, readonly (number | undefined)[]>;
 }
 
 function indexWrites(writes: readonly Operation[]): ItemWrites {
-  const writesByValue = new Map<unknown, Operation[]>();
+  const sizesByValue = new Map<unknown, (number | undefined)[]>();
   for (const write of writes) {
     if (write.outcome === "fail" || write.kind === "delete") continue;
     const value = write.kind === "put" ? write.argument : getUpdateResult(write);
-    appendTo(writesByValue, value, write);
+    const sizes = sizesByValue.get(value) ?? [];
+    if (!sizes.includes(write.bytes)) sizesByValue.set(value, [...sizes, write.bytes]);
   }
-  return { writes, sizes: [...new Set([0, ...writes.map(getSizeAfter)])], writesByValue };
+  return { writes, sizes: [...new Set([0, ...writes.map(getSizeAfter)])], sizesByValue };
 }
 
 const getUpdateResult = ({ outcome, result }: Operation): unknown =>
@@ -133,14 +133,14 @@ const anyNumber = Symbol("any number");
  */
 function estimateGet(
   { result, consistency }: Operation,
-  { writesByValue }: ItemWrites,
+  { sizesByValue }: ItemWrites,
 ): readonly number[] {
   if (result === undefined) return [readUnits(0, consistency ?? "strong")];
-  const exact = writesByValue.get(result) ?? [];
-  const unknown = typeof result === "number" ? writesByValue.get(anyNumber) : undefined;
-  const producers = unknown === undefined ? exact : [...exact, ...unknown];
-  if (producers.some(({ bytes }) => bytes === undefined)) return [];
-  return distinct(producers.map(({ bytes }) => readUnits(bytes ?? 0, consistency ?? "strong")));
+  const exact = sizesByValue.get(result) ?? [];
+  const unknown = typeof result === "number" ? sizesByValue.get(anyNumber) : undefined;
+  const sizes = unknown === undefined ? exact : [...exact, ...unknown];
+  if (sizes.includes(undefined)) return [];
+  return distinct(sizes.map((bytes) => readUnits(bytes ?? 0, consistency ?? "strong")));
 }
 
 /**

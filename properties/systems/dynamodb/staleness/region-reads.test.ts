@@ -54,3 +54,30 @@ test("a newer local write makes a read fresh, and other tables are ignored", (t)
   read("orders", 2_000);
   t.deepEqual(reads.curve()?.behind, [1]);
 });
+
+test("missed versions are counted by timestamp, not by commit order", (t) => {
+  const { reads, commit, read } = globalTable();
+  for (const [now, stamp] of [30, 10, 40, 5].entries()) commit("us", "us", stamp, now);
+  commit("eu", "eu", 20, 10);
+  read("eu:orders", 20);
+  t.deepEqual(reads.curve()?.behind, [0, 0, 1]);
+});
+
+test("a read examines few of its item's writes", (t) => {
+  const { reads, commit, read } = globalTable();
+  commit("eu", "eu", 0, 0);
+  let accesses = 0;
+  for (let stamp = 1; stamp <= 5_000; stamp += 1) {
+    reads.committed({ region: "us", of: "orders", regions }, "us:orders", itemKey("k"), {
+      version: { stamp, region: "us" },
+      get committed() {
+        accesses += 1;
+        return (stamp * 1_000) as SimTime;
+      },
+    });
+  }
+  read("eu:orders", 5e6);
+  t.is(reads.curve()?.items, 1);
+  // One binary search for each of at most 41 age intervals.
+  t.true(accesses <= 41 * 14, `${accesses}`);
+});

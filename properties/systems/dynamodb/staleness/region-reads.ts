@@ -6,6 +6,7 @@
 
 import type { Invoked } from "../../../../sim/client/facts.ts";
 import type { SimTime } from "../../../../sim/kernel/time.ts";
+import { countLeading } from "../../../../sim/parts/collections/binary-search.ts";
 import { readKeySalt } from "../../../../sim/parts/items/key-hash.ts";
 import { itemKey } from "../../../../sim/parts/items/primary-key.ts";
 import type { Version } from "../../../../sim/systems/dynamodb/global-tables/versions.ts";
@@ -19,12 +20,14 @@ interface Write {
   readonly committed: SimTime;
 }
 
-/** One item of a global table, across all Regions. */
+/** One item of a global table, in one Region. */
 interface Item {
-  /** In order of first commit. */
-  readonly writes: Write[];
-  /** The newest version committed in each Region. */
-  readonly newest: Map<string, Version>;
+  /** The writes of other Regions, in order of first commit. */
+  readonly remoteWrites: Write[];
+  /** Their versions, oldest first. Clocks differ, so this is another order. */
+  readonly remoteVersions: Version[];
+  /** The newest version committed in this Region. */
+  newest?: Version;
 }
 
 export interface RegionReads {
@@ -45,41 +48,38 @@ export function watchRegionReads(): RegionReads {
     committed(replica, table, key, write) {
       regions.set(table, replica);
       salt = readKeySalt(key);
-      const name = `${replica.of} ${key}`;
-      const item = items.get(name) ?? createItem();
-      items.set(name, item);
       const { version } = write;
-      if (version.region === replica.region) item.writes.push(write);
-      const localNewest = item.newest.get(replica.region);
-      if (localNewest === undefined || isLater(version, localNewest))
-        item.newest.set(replica.region, version);
+      for (const region of replica.regions) {
+        const name = `${region} ${replica.of} ${key}`;
+        const item: Item = items.get(name) ?? { remoteWrites: [], remoteVersions: [] };
+        items.set(name, item);
+        if (region === replica.region) {
+          if (isMissing(item, version)) item.newest = version;
+        } else if (version.region === replica.region) {
+          item.remoteWrites.push(write);
+          const position = countLeading(item.remoteVersions, (each) => isLater(version, each));
+          item.remoteVersions.splice(position, 0, version);
+        }
+      }
     },
     invoked({ request }, now) {
       const replica = regions.get(request.table ?? "");
       if (replica === undefined || request.kind !== "get") return;
-      const item = items.get(`${replica.of} ${itemKey(request.key, request.sort, salt)}`);
-      if (item !== undefined) recordRead(tally, item, replica.region, now);
+      const key = itemKey(request.key, request.sort, salt);
+      const item = items.get(`${replica.region} ${replica.of} ${key}`);
+      if (item?.remoteWrites.length) recordRead(tally, item, now);
     },
   };
 }
 
-const createItem = (): Item => ({ writes: [], newest: new Map() });
+const isMissing = ({ newest }: Item, version: Version): boolean =>
+  newest === undefined || isLater(version, newest);
 
-function recordRead(
-  tally: StalenessTally,
-  { writes, newest }: Item,
-  region: string,
-  now: SimTime,
-): void {
-  const remoteWrites = writes.filter(({ version }) => version.region !== region);
-  if (remoteWrites.length === 0) return;
-  const localVersion = newest.get(region);
-  const isMissing = ({ version }: Write): boolean =>
-    localVersion === undefined || isLater(version, localVersion);
-  tally.noteRead(remoteWrites.filter(isMissing).length);
-  let nextAge = 0;
-  for (const write of remoteWrites.toReversed()) {
-    const writeAge = now - write.committed;
-    if (writeAge >= nextAge) nextAge = tally.noteWrite(writeAge, !isMissing(write));
+function recordRead(tally: StalenessTally, item: Item, now: SimTime): void {
+  const { remoteWrites: writes, remoteVersions: versions } = item;
+  tally.noteRead(versions.length - countLeading(versions, (each) => !isMissing(item, each)));
+  for (let write = writes.at(-1); write !== undefined; ) {
+    const nextAge = tally.noteWrite(now - write.committed, !isMissing(item, write.version));
+    write = writes[countLeading(writes, ({ committed }) => now - committed >= nextAge) - 1];
   }
 }

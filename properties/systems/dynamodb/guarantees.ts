@@ -65,15 +65,15 @@ const hasRequest =
   ({ history }: RunConditions): boolean =>
     kinds.some((kind) => listRequestKinds(history).has(kind));
 
-/** Many guarantees depend on the kinds of request, so each finished history is scanned only once. */
-const requestKinds = new WeakMap<RunConditions["history"], ReadonlySet<string>>();
+/** Guarantees are polled while the history grows, so it is scanned again only if it has grown. */
+const requestKinds = new WeakMap<object, { length: number; kinds: ReadonlySet<string> }>();
 
-function listRequestKinds(history: RunConditions["history"]): ReadonlySet<string> {
-  const cached = requestKinds.get(history);
-  if (cached !== undefined) return cached;
+function listRequestKinds({ operations }: RunConditions["history"]): ReadonlySet<string> {
+  const cached = requestKinds.get(operations);
+  if (cached?.length === operations.length) return cached.kinds;
   const kinds = new Set<string>();
-  for (const { kind } of history.operations) kinds.add(kind);
-  requestKinds.set(history, kinds);
+  for (const { kind } of operations) kinds.add(kind);
+  requestKinds.set(operations, { length: operations.length, kinds });
   return kinds;
 }
 

@@ -74,3 +74,17 @@ test("a conditional write knows the value of a preloaded item", (t) => {
     t.is(measures.overwrittenUpdates === undefined, !("everywhere" in table));
   }
 });
+
+test("preloaded items that no request reaches cost no events, but are still checked", (t) => {
+  const [few, many] = [500, 2_000].map((items) => {
+    const load = {
+      rate: [{ from: 20, to: 20 }],
+      keys: uniformKeys({ keys: 1e9 }),
+      length: 1e6 as never,
+    };
+    return simulate(applyWorkloadOverrides(myTable, { ...load, items })).cases[0]!;
+  });
+  t.is(many!.events, few!.events);
+  const { reason } = many!.properties.find(({ name }) => name === "acknowledged-writes-survive")!;
+  t.regex(reason, /2,?000 preloaded items/);
+});

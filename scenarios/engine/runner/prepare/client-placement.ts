@@ -152,7 +152,8 @@ export function placeClients(
 ): Placement[] {
   const clients = clientGroups.reduce((sum, each) => sum + each.clients.length, 0);
   // The values of the preloaded items, by name.
-  const found = new Map(stored.map((item) => [itemName(item), item.value]));
+  const isNeeded = clientGroups.some(({ workload }) => needsLastSeenValues(workload));
+  const found = new Map((isNeeded ? stored : []).map((item) => [itemName(item), item.value]));
   let index = 0;
   return clientGroups.flatMap(({ tenant, workload, settings, from, until, clients: locations }) => {
     const keys = listFinalReadKeys(workload, clientGroups.length);

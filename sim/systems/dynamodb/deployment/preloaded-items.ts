@@ -42,7 +42,7 @@ export function selectPreloadedItems(
     const globalTableName = replica?.of ?? name;
     const seen = seenKeys.get(globalTableName) ?? new Set();
     seenKeys.set(globalTableName, seen);
-    const key = itemKey(item.key, item.sort);
+    const key = JSON.stringify([item.key, item.sort]);
     if (seen.has(key)) return [];
     seen.add(key);
     if (replica === undefined) return [item];

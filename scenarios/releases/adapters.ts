@@ -1,5 +1,6 @@
 /** What `replay` changes to run a stored file as the release that wrote it did. */
 
+import { poisson } from "../../sim/client/workload/arrivals.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import { mapWorkloads } from "../engine/overrides/map-workloads.ts";
 import type { RunOptions } from "../engine/run.ts";
@@ -73,12 +74,28 @@ function withEarlierSettings(
   return { ...scenario, cases };
 }
 
+/** In `hot-partition`, the cases with a `settling` phase sent many small writes during the split. */
+function withSplitBurst(scenario: Scenario): Scenario {
+  if (scenario.name !== "hot-partition" || scenario.topic === undefined) return scenario;
+  const burst = { arrivals: poisson({ perSecond: 1_500 }), valueBytes: 1_000 };
+  const cases = scenario.cases.map((each) => {
+    const tenants = (each.tenants ?? scenario.tenants)?.map((it) =>
+      it.name === "splitting" ? { ...it, workload: { ...it.workload, ...burst } as Workload } : it,
+    );
+    return tenants?.some(({ name }) => name === "settling") ? { ...each, tenants } : each;
+  });
+  return { ...scenario, cases };
+}
+
 // Each adapter extends that of the next release, so a new difference is added only to the newest.
 
 const release040: ReleaseAdapter = {
   ...current,
   adaptScenario: (scenario) => ({
-    ...withEarlierSettings(scenario, { preVoteAsksSuccessor: "off", leavesLongSyncCycles: "off" }),
+    ...withEarlierSettings(withSplitBurst(scenario), {
+      preVoteAsksSuccessor: "off",
+      leavesLongSyncCycles: "off",
+    }),
     // Each case drew its own random faults, and drew again until it had one.
     faultPeers: [],
     ...(scenario.swarm && { swarm: { ...scenario.swarm, isRate: false } }),

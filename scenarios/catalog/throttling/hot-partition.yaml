@@ -17,12 +17,11 @@ table: { name: orders, partitions: 1 }
 topology: { zones: { a: 1, b: 1, c: 1 }, warmStart: false, placement: fixed }
 client: { maxConnections: 0 }
 workload: { clients: 12, rate: 300/s, writes: 100%, keys: 20000, valueBytes: 5000, items: 0, retries: false }
-# A full token bucket lasts 2 s on average, so the first 3 s are not measured. Some bugs need a write in flight when the
-# split is logged, so many small writes arrive then.
+# A full token bucket lasts 2 s on average, so the first 3 s are not measured.
 tenants:
   warming: { until: 3s }
   before: { from: 3s, until: 6s }
-  splitting: { from: 6s, until: 9.5s, rate: 1500/s, valueBytes: 1000 }
+  splitting: { from: 6s, until: 9.5s }
   after: { from: 11.5s, until: 15s }
   settling: { from: 9.5s, until: 11.5s }
 duration: 15s

@@ -41,6 +41,8 @@ export interface CompareOptions {
   readonly keepsFaults?: boolean;
   /** Extends the fault only if it then still ends before the workload does. */
   readonly keepsLength?: boolean;
+  /** An extended workload keeps its number of requests. By default, it keeps its rate. */
+  readonly lowersRate?: boolean;
   /**
    * Systems that the fault must outlast even if they are not compared, so that a column's results
    * do not depend on the other columns.
@@ -90,6 +92,7 @@ export function compare(
     seed: true,
     keepsFaults: true,
     keepsLength: true,
+    lowersRate: true,
     references: true,
     deadline: true,
     onProgress: true,

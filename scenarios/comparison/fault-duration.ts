@@ -44,7 +44,7 @@ export interface ExtendedScenario {
 export function extendLeaderFault(
   scenario: Scenario,
   systems: readonly System[],
-  { seed, keepsLength = false }: { readonly seed: number; readonly keepsLength?: boolean },
+  { seed, keepsLength, lowersRate }: { seed: number; keepsLength?: boolean; lowersRate?: boolean },
 ): ExtendedScenario | undefined {
   const base = findBaseCase(scenario);
   const { faults = scenario.faults, duration = scenario.duration, expect } = base;
@@ -63,16 +63,35 @@ export function extendLeaderFault(
     ...("until" in spec && spec.until !== endOfWorkload && { until: shift(spec.until) }),
   }));
   const slowest = findSlowest(systems);
+  const slower = lowersRate && !keepsLength && lowerRate(scenario, duration / shift(duration));
   return {
     scenario: mapBaseCase(scenario, () => ({
       ...base,
+      ...(slower && { workload: slower.workload }),
       faults: extended,
       duration: keepsLength ? duration : shift(duration),
       // A numeric expectation refers to the original times.
       expect: expect.filter(({ property }) => !("isNumeric" in property && property.isNumeric)),
     })),
     extendedBy,
-    note: `the fault on the leader lasts ${lengthText(needed)} instead of ${lengthText(end - fault.from)}${keepsLength ? "" : ", and the workload is extended with it"}, because the slowest of all modeled databases (${slowest.name}) needs up to ${lengthText(getFailoverTime(slowest))} to fail over`,
+    note: `the fault on the leader lasts ${lengthText(needed)} instead of ${lengthText(end - fault.from)}${keepsLength ? "" : ", and the workload is extended with it"}, because the slowest of all modeled databases (${slowest.name}) needs up to ${lengthText(getFailoverTime(slowest))} to fail over${slower ? slower.note : ""}`,
+  };
+}
+
+/**
+ * Scales a constant rate, so that a longer run has about as many requests. Tenants, rate steps and
+ * a case that was chosen for comparisons keep their rates, which are part of the question.
+ */
+function lowerRate(scenario: Scenario, factor: number) {
+  const { workload = scenario.workload, tenants = scenario.tenants } = findBaseCase(scenario);
+  if (scenario.compared || tenants?.length || !workload || isRecorded(workload)) return undefined;
+  const { arrivals } = workload;
+  if (arrivals.kind !== "open" || arrivals.rates) return undefined;
+  const perSecond = Math.ceil(arrivals.perSecond * factor);
+  if (perSecond >= arrivals.perSecond) return undefined;
+  return {
+    workload: { ...workload, arrivals: { ...arrivals, perSecond } },
+    note: `; the rate is ${perSecond}/s, to send about as many requests (--rate ${arrivals.perSecond}/s keeps the scenario's rate)`,
   };
 }
 

@@ -234,3 +234,17 @@ test("the columns of a scenario file are its systems, each at its own level", as
   t.true(systems["cassandra:ALL"].writeLatencyP50 > systems["cassandra:ONE"].writeLatencyP50);
   t.is(systems.dynamodb.lost, 0);
 });
+
+test("an extended comparison keeps its number of requests, and names its rate", async (t) => {
+  const words = "leader-crash --systems postgres:on";
+  const { requests, faults, notes } = await compareAsJson(t, words);
+  t.like(faults, [{ from: 5e6, until: 65e6 }]);
+  // The scenario sends 100 requests per second for 15 s.
+  t.true(Math.abs(requests.count - 1_500) < 150, `${requests.count}`);
+  t.regex(notes[0], /the rate is 22\/s.*--rate 100\/s/);
+  for (const flag of ["--rate 22/s", "--set workload.rate=22/s"]) {
+    const given = await compareAsJson(t, `${words} ${flag}`);
+    t.deepEqual(given.requests, requests, flag);
+    t.notRegex(given.notes[0], /the rate is/);
+  }
+});

@@ -120,6 +120,7 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
   const options = {
     keepsFaults: flags.faults !== undefined,
     keepsLength: withUsageErrors(() => hasFixedLength(parseWorkloadFlags(load.load ?? {}).load)),
+    lowersRate: flags.rate === undefined && !flags.set?.some((each) => /\brate\b/.test(each)),
     references: await Promise.all(listedSystems.map((each) => each.load([]))),
     ...(deadline === undefined ? {} : { deadline }),
   };

@@ -148,3 +148,23 @@ test("the cost of a transaction canceled by a conflict is not predicted", (t) =>
   const operations = [asked({ ...about, ...cancelledBy("TransactionConflict"), units: 3 })];
   t.is(unitsAgree.check({ operations }).verdict, "unknown");
 });
+
+test("a read's cost does not examine every write of the same value", (t) => {
+  const [put, get] = history(
+    ["a put k=1 0..1 ok", 100, 1],
+    ["a get k -> 1 2..3 ok", 0, 1],
+  ).operations;
+  const countAccesses = (length: number) => {
+    let accesses = 0;
+    const operations = Array.from({ length }, () => ({
+      ...put!,
+      get bytes() {
+        accesses += 1;
+        return 100;
+      },
+    })).flatMap((write) => [write, { ...get! }]);
+    t.is(unitsAgree.check({ operations }).verdict, "holds");
+    return accesses;
+  };
+  t.true(countAccesses(200) <= 10 * countAccesses(20));
+});

@@ -2163,7 +2163,7 @@ sim/kernel/labels:
 sim/kernel/link:
   sim/kernel/hardware/link.ts: Link
 sim/kernel/link-delays:
-  sim/kernel/hardware/network.ts: LinkDelays
+  sim/kernel/hardware/link.ts: LinkDelays
 sim/kernel/local-clock:
   sim/kernel/hardware/local-clock.ts: LocalClock
 sim/kernel/machine:

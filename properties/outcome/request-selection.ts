@@ -19,7 +19,11 @@ function sampleEvenly<Item>(items: readonly Item[], count: number): Item[] {
  * Returns the attempts of each chosen request, by priority: the examples of checks and incidents,
  * which are always included, then affected requests, then the others.
  */
-export function selectRequests(source: CaseRecording, maxAttempts: number): Operation[][] {
+export function selectRequests(
+  source: CaseRecording,
+  maxAttempts: number,
+  maxOthers = maxAttempts,
+): Operation[][] {
   const { result, operations, incidentRequests = {}, relatedWrites } = source;
   const withRelated = (ids: readonly number[]) =>
     ids.flatMap((id) => [id, relatedWrites?.missed[id] ?? relatedWrites?.replacedBy[id] ?? id]);
@@ -36,7 +40,7 @@ export function selectRequests(source: CaseRecording, maxAttempts: number): Oper
   const affected = Object.values(incidentRequests)
     .flatMap((ids) => sampleEvenly(ids, maxAttempts).map((id, turn) => ({ id, turn })))
     .sort((one, other) => one.turn - other.turn);
-  const others = [troubled, workload].flatMap((list) => sampleEvenly(list, maxAttempts));
+  const others = [...sampleEvenly(troubled, maxAttempts), ...sampleEvenly(workload, maxOthers)];
   const ids = new Set([
     ...examples,
     ...withRelated(affected.slice(0, maxAttempts).map(({ id }) => id)),

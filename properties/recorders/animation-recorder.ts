@@ -24,7 +24,7 @@ export interface AnimationRecorder {
   readonly carried: readonly RecordedMessage[];
 }
 
-export interface RecordedMessage extends DrawnMessage {
+export interface RecordedMessage extends DrawnMessage, Pick<MessageRecord, "fault"> {
   /** The system's own description of the message. */
   readonly action?: string | undefined;
   readonly update?: PropagatedUpdate & { readonly attempt: number };
@@ -141,7 +141,7 @@ export function recordAnimation(
     // A throttled update can be retried for many minutes. Only its first and last attempts are shown.
     if (carried.length >= maxCarried) carried.splice(maxCarried / 2, maxCarried / 4);
     const update = { attempt, id: String(attempt), ...readUpdate?.(record.message) };
-    carried.push({ update, ...formatMessage(record) });
+    carried.push({ update, fault: record.fault, ...formatMessage(record) });
   };
   return {
     copies,

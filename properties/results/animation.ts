@@ -67,6 +67,8 @@ export interface AnimationStep {
   readonly events?: readonly { readonly at: number; readonly text: string }[];
   /** The first attempts and retries that the step shows. */
   readonly requests: readonly number[];
+  /** The write whose update the step follows to an index or another Region. */
+  readonly propagatedWrite?: number;
   /** Set if the step shows the violation. */
   readonly isWrong?: true;
   /** Set on the step that best explains the result. The animation opens with it. */

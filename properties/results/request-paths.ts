@@ -13,7 +13,7 @@ export interface Hop {
   readonly group?: MessageGroup;
   /** The step starts at the end of the step this many places earlier, or else with its attempt. */
   readonly back: number;
-  /** The index in the case's `faults` of the fault that dropped or delayed the message. */
+  /** The index in the case's `faults` of the fault that dropped or held the (awaited) message. */
   readonly fault?: number;
 }
 

@@ -67,7 +67,7 @@ for (const system of ["dynamodb", "dynamo", "cassandra", "mongodb", "postgres"])
       for (const { kind, from, to, end, label, fault } of steps) {
         if (kind === "message" && !label.startsWith("connection-"))
           t.true(events.has(`${(end / 1_000).toFixed(3)} ${to} ${from}`));
-        if (fault !== undefined) t.not(/-a\b/.test(from), /-a\b/.test(to));
+        if (fault !== undefined && kind !== "wait") t.not(/-a\b/.test(from), /-a\b/.test(to));
       }
     }
   });

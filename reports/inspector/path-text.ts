@@ -48,7 +48,7 @@ export function describeBlocked(
 ): string[] {
   const byCause = new Map<string, Set<string>>();
   for (const { kind, fault, label, from, to } of steps) {
-    if (kind !== "dropped" && fault === undefined) continue;
+    if (kind === "wait" || (kind !== "dropped" && fault === undefined)) continue;
     const cause = `${subject} were ${kind === "dropped" ? "dropped" : "held up"}${fault === undefined ? "" : ` because ${faults[fault]!.text}`}`;
     byCause.set(
       cause,
@@ -56,6 +56,18 @@ export function describeBlocked(
     );
   }
   return [...byCause].map(([cause, messages]) => `${cause}: ${[...messages].join("; ")}.`);
+}
+
+/** Says what a role awaited, if one wait took most of the request's time. */
+export function describeLongWait({ faults }: RequestDetails, request: InspectedRequest) {
+  const wait = request.attempts
+    .flatMap(({ criticalPath }) => criticalPath)
+    .find(
+      ({ kind, start, end }) => kind === "wait" && 2 * (end - start) > request.end - request.start,
+    );
+  const reason =
+    wait?.fault === undefined ? "" : `, which was held up because ${faults[wait.fault]!.text}`;
+  return wait && `${wait.to} was waiting for ${wait.label.replace(" expires", "")}${reason}.`;
 }
 
 /** Finds the last role that the critical path reached, and those that sent the same response before it. */

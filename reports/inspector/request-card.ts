@@ -5,6 +5,7 @@ import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { fromDeltas, requestFlags } from "../viewer/request-table.ts";
 import {
   describeBlocked,
+  describeLongWait,
   describeResponse,
   describeStep,
   splitLatency,
@@ -55,13 +56,20 @@ function renderReasons(data: CaseRequests, request: InspectedRequest): MarkupPar
     fromDeltas(rowDeltas).includes(row),
   );
   const faults = details.faults.filter(({ from, until }) => from <= end && start < until);
+  // A message that took under a tenth of an attempt's time does not explain its result.
+  const obstacles = attempts.flatMap((attempt) =>
+    attempt.steps
+      .filter((step) => step.start <= attempt.end)
+      .filter(
+        ({ kind, start: sent, end: arrived }) =>
+          kind === "dropped" || 10 * (arrived - sent) >= attempt.end - attempt.start,
+      ),
+  );
   const paragraphs = [
     reasons.length === 0 ? ["This request was served on its first attempt."] : reasons,
+    [flags & (requestFlags.slow | requestFlags.failed) ? describeLongWait(details, request) : ""],
     describeResponse(data, request),
-    describeBlocked(
-      details,
-      attempts.flatMap((attempt) => attempt.steps.filter((step) => step.start <= attempt.end)),
-    ),
+    flags > requestFlags.write || attempts.length > 1 ? describeBlocked(details, obstacles) : [],
     ...incidents.map(({ text }) => [markup`<b>Incident:</b>`, text]),
     ...faults.map(({ text, from, until }) => [
       markup`<b>Active fault:</b>`,

@@ -78,6 +78,10 @@ export function buildRequestDetails(
     recording.operations.filter(({ kind, retryOf }) => kind === "put" && retryOf === undefined),
     ({ argument }) => `${argument}`,
   );
+  const updates = groupBy(
+    Object.values(recording.films ?? {}).flatMap(({ steps }) => steps),
+    ({ propagatedWrite }) => `${propagatedWrite}`,
+  );
   const getId = (row: number): number => table.id[row] ?? rows[row]![0]!.request;
   return {
     others: others.map(([first]) => ({
@@ -103,6 +107,7 @@ export function buildRequestDetails(
       listReasons(attempts, byRow[row]!, result, {
         isStale: ((table.flags[row] ?? 0) & requestFlags.stale) !== 0,
         sources: puts.get(`${attempts.at(-1)!.result}`) ?? [],
+        updates: updates.get(`${attempts.at(-1)!.request}`)?.map(({ text }) => text) ?? [],
         isRetryDenied: denied.has(attempts.at(-1)!.request),
       }).map(texts.add),
     ),

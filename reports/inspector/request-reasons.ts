@@ -50,6 +50,8 @@ const lossReasons: Readonly<Record<NonNullable<Incident["scope"]["loss"]>, strin
   "lost-additions": "the final set lacks its element",
 };
 
+const lagTargets = { index: "the GSI", region: "the other Region", stream: "the stream consumer" };
+
 export function describeResult(attempt: Operation): string {
   const failure = classifyFailure(attempt);
   if (failure === undefined)
@@ -127,7 +129,12 @@ export function listReasons(
   attempts: readonly Operation[],
   incidents: readonly Incident[],
   result: CaseResult,
-  { isStale = false, isRetryDenied = false, sources = [] as readonly Operation[] },
+  {
+    isStale = false,
+    isRetryDenied = false,
+    sources = [] as readonly Operation[],
+    updates = [] as readonly string[],
+  },
 ): string[] {
   const last = attempts.at(-1)!;
   const reasons = [
@@ -137,6 +144,12 @@ export function listReasons(
     ...(isStale ? [explainStaleRead(last, incidents)] : []),
     ...explainFailure(attempts),
     ...incidents.flatMap((incident) => explainLimit(incident, result)),
+    ...incidents.flatMap(({ scope: { lag } }) =>
+      lag
+        ? `A write is acknowledged without waiting for ${lagTargets[lag.kind]}, which was lagging.`
+        : [],
+    ),
+    ...updates,
   ];
   if (
     isStale &&

@@ -69,6 +69,7 @@ export interface PingRun {
 
 interface PingOptions {
   readonly until?: Duration;
+  readonly usesTcp?: boolean;
   readonly seed?: number;
   readonly mode?: "fast" | "check";
 }
@@ -76,7 +77,7 @@ interface PingOptions {
 /** Runs the cluster with these faults, by default for one second in fast mode with seed 1. */
 export function runPingCluster(
   faults: readonly FaultSpec[],
-  { until = seconds(1), seed = 1, mode = "fast" }: PingOptions = {},
+  { until = seconds(1), seed = 1, mode = "fast", usesTcp }: PingOptions = {},
 ): PingRun {
   const messages: MessageRecord[] = [];
   const notes: Note[] = [];
@@ -85,7 +86,7 @@ export function runPingCluster(
   const simulation = createSimulation({
     seed,
     machines,
-    network: { withinZone: delay, acrossZones: delay },
+    network: { withinZone: delay, acrossZones: delay, ...(usesTcp && { connections: {} }) },
     placements: addresses.map((address) => {
       const setup = { peers: addresses.filter((other) => other !== address) };
       return place({ address, machine: address, role: ping, setup });

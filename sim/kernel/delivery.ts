@@ -59,7 +59,7 @@ export class Delivery {
     const { machine } = link.to;
     if (pending.flags[slot]! & acrossRestartsFlag && link.to.present)
       pending.epoch[slot] = link.epoch;
-    if (this.isLost(slot, link)) return this.lose(slot, link);
+    if (this.isLost(slot, link)) return this.lose(slot);
     if (machine.pauses > 0) return this.hold(slot, machine);
     const flags = pending.flags[slot]!;
     const serviceTime =
@@ -84,12 +84,13 @@ export class Delivery {
   onServed(slot: number, link: Link): void {
     const { pending, now } = this.run;
     const { machine } = link.to;
-    if (this.isLost(slot, link)) return this.lose(slot, link);
+    if (this.isLost(slot, link)) return this.lose(slot);
     const { stalled: totalPausedTime } = machine;
     const pausedFor = totalPausedTime - pending.stalled[slot]!;
     if (pausedFor > 0) {
       // A pause interrupted the work, so it finishes later by the length of the pause.
       pending.stalled[slot] = totalPausedTime;
+      this.network.recordHold(slot, machine.pausedBy[0], pausedFor);
       pending.queue.requeue(now + pausedFor, slot);
       return;
     }
@@ -153,7 +154,7 @@ export class Delivery {
       this.starter.instance(link.to, pending.cause[slot]!);
       this.network.heldCount = 0;
       // The role may have stopped itself immediately.
-      if (!link.to.started) return this.lose(slot, link);
+      if (!link.to.started) return this.lose(slot);
     }
     const message = pending.what[slot] as AnyMessage;
     const isDuplicate = (pending.flags[slot]! & duplicateFlag) !== 0;
@@ -162,7 +163,17 @@ export class Delivery {
     run.begin(kind, link.to.index, link.from.index, label, pending.cause[slot]!);
     this.network.delivered++;
     if (run.observers.messages.length > 0) {
-      this.notifyObservers(link, message, pending.value[slot]!, isDuplicate ? "copy" : "delivered");
+      const sentAt = pending.value[slot] as SimTime;
+      run.observers.message({
+        sentAt,
+        now,
+        from: link.from.address,
+        to: link.to.address,
+        message,
+        fate: isDuplicate ? "copy" : "delivered",
+        event: run.current,
+        fault: this.network.holds.size > 0 ? this.network.takeHold(slot, now - sentAt) : undefined,
+      });
     }
     pending.release(slot);
     this.messageEvent.at = link.to.machine.clock.read(now);
@@ -185,25 +196,6 @@ export class Delivery {
     run.begin(traceCodes.message, to.index, from.index, label, cause);
     const at = to.machine.clock.read(run.now);
     this.dispatcher.handle(to, { kind: "disconnect", at, peer: from.address, reason });
-  }
-
-  private notifyObservers(
-    link: Link,
-    message: AnyMessage,
-    sentAt: number,
-    outcome: "copy" | "delivered",
-  ): void {
-    const { observers, now, current } = this.run;
-    const [from, to] = [link.from.address, link.to.address];
-    observers.message({
-      sentAt: sentAt as SimTime,
-      now,
-      from,
-      to,
-      message,
-      fate: outcome,
-      event: current,
-    });
   }
 
   /**
@@ -230,12 +222,9 @@ export class Delivery {
     return true;
   }
 
-  private lose(slot: number, link: Link): void {
-    const { pending } = this.run;
-    const message = pending.what[slot] as AnyMessage;
-    const [sentAt, cause] = [pending.value[slot]!, pending.cause[slot]!];
-    this.network.drop(link.from, link.to.address, message, sentAt, cause);
-    pending.release(slot);
+  private lose(slot: number): void {
+    this.network.dropQueued(slot);
+    this.run.pending.release(slot);
   }
 
   private hold(slot: number, machine: Machine): void {

@@ -115,7 +115,9 @@ export class FaultDriver {
         .filter(({ name, zone }) => machines.includes(name) || zones.includes(zone))
         .map((machine) => createEffectMeter(affects, machine, this.options.isLeader));
     } else if (fault.begin && !fault.filter && !fault.judge) scheduled.affected = 1;
+    this.machineFaults.acting = fault;
     fault.begin?.(this.machineFaults);
+    this.machineFaults.acting = undefined;
     this.readMeters();
   }
 
@@ -130,6 +132,9 @@ export class FaultDriver {
     this.run.observers.fault(fault, "end", this.run.now);
     this.chooseFilters();
     fault.end?.(this.machineFaults);
+    for (const { stoppedBy, pausedBy } of this.machines)
+      for (const faults of [stoppedBy, pausedBy])
+        while (faults.length > 1 && faults.includes(fault)) faults.splice(faults.indexOf(fault), 1);
   }
 
   /**

@@ -114,6 +114,8 @@ export interface MessageRecord {
   readonly event: number | undefined;
   /** For a dropped message, the number of the event that sent it. */
   readonly cause?: number;
+  /** The fault that dropped the message, or that held it for most of its time in transit. */
+  readonly fault?: Fault | undefined;
 }
 
 export type MachineChange = "crash" | "restart" | "pause" | "resume" | "wipe";

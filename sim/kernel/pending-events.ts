@@ -73,6 +73,13 @@ export class PendingEvents {
     return slot;
   }
 
+  /** A notice does not count as a message. */
+  isMessage(slot: number): boolean {
+    const kind = this.kind[slot];
+    const isSent = kind === eventKinds.message || kind === eventKinds.served;
+    return isSent && this.flags[slot] !== noticeFlag;
+  }
+
   release(slot: number): void {
     this.what[slot] = undefined;
     this.queue.release(slot);

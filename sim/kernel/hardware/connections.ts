@@ -10,7 +10,7 @@
  * without faults has the same events as with datagrams.
  */
 
-import type { DeliveryVerdict } from "../fault.ts";
+import type { DeliveryVerdict, Fault } from "../fault.ts";
 import { eventKinds, noticeFlag } from "../pending-events.ts";
 import type { AnyMessage, DisconnectReason } from "../role.ts";
 import type { Run } from "../run.ts";
@@ -36,6 +36,7 @@ export interface Wire {
   /** Schedules a message's arrival and returns the event's slot. */
   queue(link: Link, arrival: number, message: unknown, flags: number): number;
   dropSegment(link: Link, segment: Segment): void;
+  recordHold(slot: number, fault: Fault | undefined, length: number): void;
 }
 
 export class Connections {
@@ -128,22 +129,23 @@ export class Connections {
    * Closes one end. Messages that have left it still arrive, and those on their way to it are lost.
    * If `isSilent`, the peer finds out only when the two next exchange a packet.
    */
-  close(socket: Socket, isSilent: boolean): void {
+  close(socket: Socket, isSilent: boolean, fault?: Fault): void {
     const { peer } = socket;
     this.discardBacklog(socket);
     // The role that closes a connection needs no notice of its earlier breaks.
     socket.lastBreakNoticed = socket.lastBreakSent = socket.lastBreak;
     peer.link.resets++;
-    if (socket.isEstablished) markBroken(peer, "reset");
+    peer.link.brokenBy = fault;
+    if (socket.isEstablished) markBroken(peer, "reset", fault);
     socket.isClosing = !isSilent;
     if (!isSilent) this.sendNotice(peer, 0);
     this.refresh(socket);
   }
 
   /** Closes the connections of a machine whose processes have stopped. */
-  closeAll({ instances }: Machine, isSilent: boolean): void {
+  closeAll({ instances, stoppedBy: [fault] }: Machine, isSilent: boolean): void {
     for (const { links } of instances) {
-      for (const { socket } of links.values()) if (socket) this.close(socket, isSilent);
+      for (const { socket } of links.values()) if (socket) this.close(socket, isSilent, fault);
     }
   }
 
@@ -160,7 +162,10 @@ export class Connections {
   private transmit(socket: Socket, segment: Segment, sendAfter: number): boolean {
     const { link } = socket;
     const { machine } = link.to;
-    if (!machine.hasPower || !link.to.present) return false;
+    if (!machine.hasPower || !link.to.present) {
+      link.blockedBy = machine.hasPower ? undefined : machine.stoppedBy[0];
+      return false;
+    }
     const { drop, reset, delay } = this.wire.applyFaults(link, segment.message.kind);
     if (drop) return false;
     if (reset) {
@@ -168,8 +173,10 @@ export class Connections {
       return false;
     }
     const transit = sendAfter + segment.delay + delay;
-    if (!socket.hasUnnoticedBreak && !machine.isListening) markBroken(socket, "refused");
+    if (!socket.hasUnnoticedBreak && !machine.isListening)
+      markBroken(socket, "refused", machine.stoppedBy[0]);
     if (socket.hasUnnoticedBreak) {
+      link.blockedBy = link.brokenBy;
       this.sendNotice(socket, transit);
       return false;
     }
@@ -208,6 +215,10 @@ export class Connections {
       const { value: sendTimes, cause: causes } = this.run.pending;
       sendTimes[slot] = sentAt;
       causes[slot] = cause;
+      const { blockedBy, delayedBy, delayedUntil } = socket.link;
+      const { now } = this.run;
+      if (now > sentAt) this.wire.recordHold(slot, blockedBy, now - sentAt);
+      if (delayedUntil > now) this.wire.recordHold(slot, delayedBy, delayedUntil - now);
     }
     this.stopTimer(socket);
   }
@@ -217,7 +228,7 @@ export class Connections {
     const { isEstablished } = socket;
     for (const endpoint of isEstablished ? [socket, socket.peer] : [socket]) {
       if (isEstablished) endpoint.link.resets++;
-      markBroken(endpoint, "reset");
+      markBroken(endpoint, "reset", socket.link.blockedBy);
       this.queueNotice(endpoint, this.run.now + socket.oneWayDelay);
     }
   }
@@ -225,8 +236,8 @@ export class Connections {
   private timeOut(socket: Socket): void {
     socket.isClosing = false;
     if (socket.backlog.length === 0) return this.refresh(socket);
-    this.close(socket, true);
-    markBroken(socket, "timeout");
+    this.close(socket, true, socket.link.blockedBy);
+    markBroken(socket, "timeout", socket.link.blockedBy);
     this.queueNotice(socket, this.run.now, false);
     this.refresh(socket);
   }
@@ -305,7 +316,8 @@ export class Connections {
 const poolsConnections = ({ role: { poolsConnections: pools }, setup, address }: Link["to"]) =>
   typeof pools === "function" ? pools(setup, address) : pools;
 
-function markBroken(socket: Socket, reason: DisconnectReason): void {
+function markBroken(socket: Socket, reason: DisconnectReason, fault: Fault | undefined): void {
+  socket.link.brokenBy = fault;
   socket.lastBreak++;
   socket.reason = reason;
   socket.isEstablished = socket.peer.isEstablished = false;

@@ -1,7 +1,31 @@
-import type { Sampler } from "../random/distribution.ts";
+import type { Fault } from "../fault.ts";
+import { type Sampler, sampler } from "../random/distribution.ts";
 import type { RandomStream, Streams } from "../random/random.ts";
 import type { RoleInstance } from "../role-instance.ts";
+import type { NetworkSpec } from "../topology.ts";
 import type { Socket } from "./socket.ts";
+
+/** The delay samplers between zones. Each is compiled when a link first needs it. */
+export class LinkDelays {
+  private readonly spec: NetworkSpec;
+  /** Keyed by source zone, then by destination zone. */
+  private readonly samplers = new Map<string, Map<string, Sampler>>();
+
+  constructor(spec: NetworkSpec) {
+    this.spec = spec;
+  }
+
+  between(from: string, to: string): Sampler {
+    let compiled = this.samplers.get(from)?.get(to);
+    if (compiled === undefined) {
+      const fallback = from === to ? this.spec.withinZone : this.spec.acrossZones;
+      compiled = sampler(this.spec.pairs?.[`${from}>${to}`] ?? fallback);
+      const byDestination = this.samplers.get(from) ?? new Map<string, Sampler>();
+      this.samplers.set(from, byDestination.set(to, compiled));
+    }
+    return compiled;
+  }
+}
 
 /**
  * A one-way path between two roles. It is reused if a role is unhosted and its address is
@@ -32,6 +56,12 @@ export class Link {
   isHealthy = false;
   /** The number of times that the messages in flight were lost with their connection. */
   resets = 0;
+  /** The faults, if any, behind the latest lost packet and the latest broken connection. */
+  blockedBy: Fault | undefined;
+  brokenBy: Fault | undefined;
+  /** The fault whose delay ends last, at `delayedUntil`. Later messages queue behind that delay. */
+  delayedBy: Fault | undefined;
+  delayedUntil = 0;
   private readonly streams: Streams;
   // The streams are created on first use, because most links of a large table are loopback links
   // and never need them.

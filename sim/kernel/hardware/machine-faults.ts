@@ -1,8 +1,8 @@
 import { assert } from "../assert.ts";
-import type { FaultActions } from "../fault.ts";
+import type { Fault, FaultActions } from "../fault.ts";
 import type { MachineChange } from "../observer.ts";
-import { eventKinds, noticeFlag } from "../pending-events.ts";
-import { type AnyMessage, shutdownSignal, stepDownSignal } from "../role.ts";
+import { eventKinds } from "../pending-events.ts";
+import { shutdownSignal, stepDownSignal } from "../role.ts";
 import type { RoleInstance } from "../role-instance.ts";
 import type { Run } from "../run.ts";
 import type { Duration, SimTime } from "../time.ts";
@@ -21,6 +21,8 @@ import type { Network } from "./network.ts";
  * on.
  */
 export class MachineFaults implements FaultActions {
+  /** The fault that is beginning. */
+  acting: Fault | undefined;
   private readonly run: Run;
   private readonly network: Network;
   private readonly machines: ReadonlyMap<string, Machine>;
@@ -98,6 +100,7 @@ export class MachineFaults implements FaultActions {
   shutDown(name: string): void {
     const machine = this.getMachine(name);
     const shutdown = this.shutdowns.get(machine);
+    machine.recordStop(this.acting);
     if (shutdown !== undefined) {
       shutdown.faults++;
       return;
@@ -147,6 +150,7 @@ export class MachineFaults implements FaultActions {
 
   pause(name: string): void {
     const machine = this.getMachine(name);
+    machine.recordPause(this.acting);
     if (machine.pauses++ > 0) return;
     machine.pausedSince = this.run.now;
     this.reportChange(machine, "pause");
@@ -206,6 +210,7 @@ export class MachineFaults implements FaultActions {
 
   /** Stops a machine's processes. Its operating system keeps running unless it loses power. */
   private stop(machine: Machine, losesPower: boolean): void {
+    machine.recordStop(this.acting);
     if (!losesPower) machine.kills++;
     if (machine.downs++ === 0) this.stopProcesses(machine, losesPower);
     else if (losesPower) machine.pageCacheLosses++;
@@ -279,16 +284,9 @@ export class MachineFaults implements FaultActions {
   private dropHeld(machine: Machine): void {
     const { pending } = this.run;
     for (const { slot } of machine.held) {
-      const kind = pending.kind[slot];
-      const isMessage = kind === eventKinds.message || kind === eventKinds.served;
-      if (isMessage && pending.flags[slot] !== noticeFlag) {
-        const { from, to } = this.network.links[pending.target[slot]!]!;
-        const message = pending.what[slot] as AnyMessage;
-        const [sentAt, cause] = [pending.value[slot]!, pending.cause[slot]!];
-        this.network.drop(from, to.address, message, sentAt, cause);
-      } else if (kind === eventKinds.timer) {
+      if (pending.isMessage(slot)) this.network.dropQueued(slot);
+      else if (pending.kind[slot] === eventKinds.timer)
         for (const { timers } of machine.instances) removeTimerBySlot(timers, slot);
-      }
       pending.release(slot);
     }
     machine.held = [];
@@ -301,6 +299,7 @@ export class MachineFaults implements FaultActions {
   private resumeEvent(machine: Machine, { slot, since }: DeferredEvent): void {
     const { pending, now } = this.run;
     const remaining = pending.kind[slot] === eventKinds.served ? since - machine.pausedSince : 0;
+    if (pending.isMessage(slot)) this.network.recordHold(slot, machine.pausedBy[0], now - since);
     pending.stalled[slot] = machine.stalled;
     pending.queue.requeue(now + remaining, slot);
   }

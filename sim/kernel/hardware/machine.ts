@@ -1,4 +1,4 @@
-import type { Endpoint } from "../fault.ts";
+import type { Endpoint, Fault } from "../fault.ts";
 import type { Streams } from "../random/random.ts";
 import type { RoleInstance } from "../role-instance.ts";
 import type { SimTime } from "../time.ts";
@@ -42,6 +42,9 @@ export class Machine {
   kills = 0;
   /** The number of active faults that keep the machine paused. */
   pauses = 0;
+  /** The faults behind the latest stop and pause, oldest first. The last one stays after its end. */
+  stoppedBy: Fault[] = [];
+  pausedBy: Fault[] = [];
   /** The number of times that the machine has lost its page cache. */
   pageCacheLosses = 0;
   /** The number of times that the machine has stopped so far, for any reason. */
@@ -67,6 +70,14 @@ export class Machine {
     this.endpoint = { machine: spec.name, zone: spec.zone };
     this.processor = new Processor(spec.cores ?? 1);
     this.disk = new Disk(spec, streams);
+  }
+
+  recordStop(fault: Fault | undefined): void {
+    if (fault) this.stoppedBy = this.downs > 0 ? [...this.stoppedBy, fault] : [fault];
+  }
+
+  recordPause(fault: Fault | undefined): void {
+    if (fault) this.pausedBy = this.pauses > 0 ? [...this.pausedBy, fault] : [fault];
   }
 
   get hasPower(): boolean {

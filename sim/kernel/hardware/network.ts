@@ -9,14 +9,7 @@
 
 import { InvariantViolation } from "../assert.ts";
 import type { DeliveryVerdict, Fault } from "../fault.ts";
-import {
-  acrossRestartsFlag,
-  duplicateFlag,
-  eventKinds,
-  noticeFlag,
-  unorderedFlag,
-} from "../pending-events.ts";
-import { type Sampler, sampler } from "../random/distribution.ts";
+import { acrossRestartsFlag, duplicateFlag, eventKinds, unorderedFlag } from "../pending-events.ts";
 import type { RandomStream } from "../random/random.ts";
 import type { Address, AnyMessage } from "../role.ts";
 import type { RoleInstance } from "../role-instance.ts";
@@ -26,31 +19,9 @@ import type { Duration, SimTime } from "../time.ts";
 import type { NetworkSpec } from "../topology.ts";
 import { traceCodes } from "../trace/trace.ts";
 import { Connections, type Wire } from "./connections.ts";
-import { Link } from "./link.ts";
+import { Link, LinkDelays } from "./link.ts";
 import type { Machine } from "./machine.ts";
 import type { Segment } from "./socket.ts";
-
-/** The delay samplers between zones. Each is compiled when a link first needs it. */
-export class LinkDelays {
-  private readonly spec: NetworkSpec;
-  /** Keyed by source zone, then by destination zone. */
-  private readonly samplers = new Map<string, Map<string, Sampler>>();
-
-  constructor(spec: NetworkSpec) {
-    this.spec = spec;
-  }
-
-  between(from: string, to: string): Sampler {
-    let compiled = this.samplers.get(from)?.get(to);
-    if (compiled === undefined) {
-      const fallback = from === to ? this.spec.withinZone : this.spec.acrossZones;
-      compiled = sampler(this.spec.pairs?.[`${from}>${to}`] ?? fallback);
-      const byDestination = this.samplers.get(from) ?? new Map<string, Sampler>();
-      this.samplers.set(from, byDestination.set(to, compiled));
-    }
-    return compiled;
-  }
-}
 
 /** A fault that filters messages, and its random stream. */
 export interface FilteringFault {
@@ -88,6 +59,8 @@ export class Network implements Wire {
   private readonly mayMiss: boolean;
   private readonly delays: LinkDelays;
   private readonly bandwidth: number;
+  /** By slot, the fault that has held each message in flight the longest. Only observers need it. */
+  readonly holds = new Map<number, { fault: Fault; length: number }>();
   /** The faults' decision about the message being sent. The object is reused for every message. */
   private readonly verdict: DeliveryVerdict = {
     drop: false,
@@ -141,27 +114,54 @@ export class Network implements Wire {
     return to.links.get(from.address) ?? this.connect(to, from.address)!;
   }
 
-  dropSegment({ from, to }: Link, { message, sentAt, cause }: Segment): void {
-    this.drop(from, to.address, message, sentAt, cause);
+  dropSegment({ from, to, blockedBy }: Link, { message, sentAt, cause }: Segment): void {
+    this.drop(from, to.address, message, blockedBy, sentAt, cause);
   }
 
-  drop(from: RoleInstance, to: Address, message: AnyMessage, sent: number, cause: number): void {
+  /** Drops a queued message whose receiver has stopped or whose connection has broken. */
+  dropQueued(slot: number): void {
+    const { target, what, value, cause } = this.run.pending;
+    const { from, to, socket, brokenBy } = this.links[target[slot]!]!;
+    const { running, stoppedBy } = to.machine;
+    const fault = running && !to.present ? undefined : running && socket ? brokenBy : stoppedBy[0];
+    this.holds.delete(slot);
+    this.drop(from, to.address, what[slot] as AnyMessage, fault, value[slot], cause[slot]);
+  }
+
+  recordHold(slot: number, fault: Fault | undefined, length: number): void {
+    if (fault === undefined || this.run.observers.messages.length === 0) return;
+    if (length > (this.holds.get(slot)?.length ?? 0)) this.holds.set(slot, { fault, length });
+  }
+
+  /** Returns the fault that held an arriving message for most of its time in transit. */
+  takeHold(slot: number, transit: number): Fault | undefined {
+    const hold = this.holds.get(slot);
+    return hold && this.holds.delete(slot) && 2 * hold.length > transit ? hold.fault : undefined;
+  }
+
+  private drop(
+    from: RoleInstance,
+    to: Address,
+    message: AnyMessage,
+    fault?: Fault,
+    sentAt: number = this.run.now,
+    cause = this.run.current,
+  ): void {
     this.dropped++;
     const { recorder, observers, now } = this.run;
     const label = recorder.labels.of(message.kind);
     recorder.record(now, traceCodes.dropped, this.registry.indexOf(to), from.index, label, cause);
     if (observers.messages.length === 0) return;
-    const sentAt = sent as SimTime;
-    const { address } = from;
     observers.message({
-      sentAt,
+      sentAt: sentAt as SimTime,
       now,
-      from: address,
+      from: from.address,
       to,
       message,
       fate: "dropped",
       event: undefined,
       cause,
+      fault,
     });
   }
 
@@ -186,15 +186,14 @@ export class Network implements Wire {
 
   /** Counts the messages that are in transit or waiting for a retransmission or a processor. */
   inFlight(): number {
-    const { kind, flags, queue } = this.run.pending;
+    const { pending } = this.run;
     let count = this.heldCount;
     const countIfMessage = (slot: number): void => {
-      const isMessage = kind[slot] === eventKinds.message || kind[slot] === eventKinds.served;
-      if (isMessage && flags[slot] !== noticeFlag) count++;
+      if (pending.isMessage(slot)) count++;
     };
     for (const { socket } of this.links)
       count += (socket?.backlog.length ?? 0) + (socket?.stream.backlog.length ?? 0);
-    queue.forEach(countIfMessage);
+    pending.queue.forEach(countIfMessage);
     for (const { held } of this.registry.machines.values())
       for (const { slot } of held) countIfMessage(slot);
     return count;
@@ -210,21 +209,21 @@ export class Network implements Wire {
   /** Sends a datagram after applying the active faults to it. */
   private sendFiltered(link: Link, baseArrival: number, message: AnyMessage): void {
     const verdict = this.applyFaults(link, message.kind);
-    if (verdict.drop || verdict.reset) {
-      this.drop(link.from, link.to.address, message, this.run.now, this.run.current);
-      return;
-    }
+    if (verdict.drop || verdict.reset)
+      return this.drop(link.from, link.to.address, message, link.blockedBy);
     let arrival = baseArrival + verdict.delay;
     if (!verdict.unordered) {
       arrival = Math.max(arrival, link.lastArrival);
       link.lastArrival = arrival;
     }
     const flags = (verdict.unordered ? unorderedFlag : 0) | this.getRestartFlag();
-    this.queue(link, arrival, message, flags);
+    const heldFor = Math.min(arrival - baseArrival, link.delayedUntil - this.run.now);
+    this.recordHold(this.queue(link, arrival, message, flags), link.delayedBy, heldFor);
     for (let copy = 0; copy < verdict.copies; copy++) this.copy(link, arrival, message);
   }
 
-  applyFaults({ from, to }: Link, message?: string): DeliveryVerdict {
+  applyFaults(link: Link, message?: string): DeliveryVerdict {
+    const { from, to } = link;
     const { verdict } = this;
     verdict.drop = false;
     verdict.delay = 0 as Duration;
@@ -248,6 +247,12 @@ export class Network implements Wire {
       const isCopied = verdict.copies > copies && this.connections === undefined;
       const isChanged = verdict.drop || verdict.reset || verdict.delay > delay || isCopied;
       if (isChanged && to.machine.hasPower) scheduled.affected++;
+      if (!wasDropped && (verdict.drop || verdict.reset)) link.blockedBy = fault;
+      const delayedUntil = this.run.now + verdict.delay - delay;
+      if (verdict.delay > delay && delayedUntil > link.delayedUntil) {
+        link.delayedBy = fault;
+        link.delayedUntil = delayedUntil;
+      }
       verdict.drop ||= wasDropped;
       verdict.reset ||= wasReset;
     }
@@ -293,7 +298,7 @@ export class Network implements Wire {
         `${from.address} sent a message to "${to}", but no role has that address`,
       );
     }
-    this.drop(from, to, message, this.run.now, this.run.current);
+    this.drop(from, to, message);
   }
 
   /** Creates a link, or returns undefined if no role has the destination address. */

@@ -9,7 +9,7 @@ import type { StatusInterval } from "../../../../properties/result.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import { createFaultStep } from "./fault-step.ts";
 import { buildElectionSteps, findLeaderChange, type LeaderChange } from "./leader-change.ts";
-import { type RequestPath, traceLostRequestPath, traceRequestPath } from "./request-path.ts";
+import { type RequestPath, traceLostRequestPaths, traceRequestPath } from "./request-path.ts";
 import { createStepFromPath } from "./request-step.ts";
 import {
   getOperationItem,
@@ -184,10 +184,10 @@ function buildFaultSteps(
     ` A first election attempt by ${run.getMachine(early.role)} after ${lengthText(early.from - fault.from)} does not restore service.`;
   const delay = `${attempt ?? ""} It takes ${lengthText(end - fault.from)} until ${run.getMachine(successor.role)} starts to take over.`;
   const duringOutage = run.load.filter(({ invoked }) => invoked >= fault.from && invoked < end);
-  for (const operation of duringOutage.slice(0, maxCandidates)) {
-    if (operation.outcome === "ok") continue;
-    const path = traceLostRequestPath(operation, run);
-    if (path?.messages.some(({ kind }) => kind === "dropped") !== true) continue;
+  const failed = duringOutage.slice(0, maxCandidates).filter(({ outcome }) => outcome !== "ok");
+  for (const [index, path] of traceLostRequestPaths(failed, run).entries()) {
+    if (!path.messages.some(({ kind }) => kind === "dropped")) continue;
+    const operation = failed[index]!;
     const text = `${step.text} ${operation.process} sends a request for ${operation.key}, but this attempt is not served.${delay}`;
     return [{ ...step, ...path, text, client: operation.process, requests: [operation.request] }];
   }

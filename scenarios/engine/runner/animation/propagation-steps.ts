@@ -56,6 +56,7 @@ export function buildPropagationSteps(
         until: Math.max(...ends) + after,
         messages,
         requests: [],
+        propagatedWrite: write.request,
       };
     };
     const steps: AnimationStep[] = [];
@@ -63,7 +64,7 @@ export function buildPropagationSteps(
       .filter(({ fate }) => fate === "dropped")
       .sort((one, other) => one.sentAt - other.sentAt);
     if (lost[0] !== undefined && rival === undefined) {
-      const text = `The update cannot reach ${run.getMachine(lost[0].to)}, so it must be sent again.`;
+      const text = `The update cannot reach ${run.getMachine(lost[0].to)}${explainFault(lost[0], run)}, so it must be sent again.`;
       steps.push({ name: "update is blocked", text, ...show(lost[0], 500) });
     }
     // A replicator does not send a write if another Region's write follows it in the same batch.
@@ -91,7 +92,12 @@ export function buildPropagationSteps(
           ? "item no longer exists, so its deletion"
           : "write";
       const text = `The ${subject} propagates to ${target}. ${receiver} receives it ${delay} after the client sent ${subject === "write" ? "it" : "the write"}.${last.update!.version === undefined ? describeLaterWrites(write, last.sentAt, run) : ""}`;
-      return [...steps, { name: `write reaches ${target}`, text, ...shown }];
+      const held = shown.messages.find(
+        ({ fault, fate, sentAt, arrivedAt }) =>
+          fault && fate !== "dropped" && 2 * (arrivedAt - sentAt) > last.arrivedAt - write.invoked,
+      );
+      const reason = held ? ` The update was held up${explainFault(held, run)}.` : "";
+      return [...steps, { name: `write reaches ${target}`, text: text + reason, ...shown }];
     }
     const value = String(last.update!.value ?? "nothing");
     const before = copies.findLast(
@@ -117,6 +123,13 @@ export function buildPropagationSteps(
   arrivals.sort((one, other) => one.from - other.from);
   const decision = arrivals.find(({ isWrong }) => isWrong);
   return arrivals.filter(({ from }) => decision === undefined || from <= decision.until);
+}
+
+function explainFault({ fault }: RecordedMessage, { faults }: ObservedRun): string {
+  const band = faults.find(
+    ({ name, about, from }) => name === fault?.name && about === fault.about && from === fault.from,
+  );
+  return band ? ` because ${band.summary}` : "";
 }
 
 const isApplied = (

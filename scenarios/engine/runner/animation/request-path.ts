@@ -1,11 +1,9 @@
-/** The path of one request through a system, taken from the run's trace. */
+/** Chooses the messages of a request's path that an animation draws. */
 
-import { getMessageGroup } from "../../../../properties/recorders/message-display.ts";
-import { getSystemChecks } from "../../../../properties/system-checks.ts";
 import type { Operation } from "../../../../sim/client/history.ts";
-import { type TraceRecord, traceCodes } from "../../../../sim/kernel/trace/trace.ts";
-import type { ObservedRun } from "./storyline.ts";
-import { findCausalPath, findCausedMessages, readTraceSlice } from "./trace-slice.ts";
+import type { TraceRecord } from "../../../../sim/kernel/trace/trace.ts";
+import { PathTracer, type TracedRun, type TracedStep } from "../record/path-tracer.ts";
+import { findCausalPath, readTraceSlice } from "./trace-slice.ts";
 
 export interface RequestPath {
   /** In trace order. */
@@ -20,130 +18,72 @@ export interface RequestPath {
 const trailingTime = 1_500;
 /** More messages would make the drawing unreadable. */
 const maxMessages = 16;
-/** How far to follow the messages that branch off the critical path. */
-const maxSideHops = 2;
-/** A request without a timely response is followed for this many hops and µs. */
-const maxLostRequestHops = 4;
+/** A request without a timely response is drawn for this long, in µs. */
 const lostRequestWindow = 15_000;
 /** A message that its connection drops much later is drawn as lasting this long, in µs. */
 const stalledMessageTime = 500;
+/** How far ahead to look for the timeout of a connection, in µs. */
+const maxStall = 5_000_000;
 
-/**
- * Traces a request to its response. Returns undefined if there was no response or the trace lacks
- * it.
- */
-export function traceRequestPath(
-  operation: Operation,
-  { trace, system }: ObservedRun,
-): RequestPath | undefined {
+/** Returns undefined if there was no response or the trace lacks it. */
+export function traceRequestPath(operation: Operation, run: TracedRun): RequestPath | undefined {
   const { invoked, completed, process } = operation;
   if (completed === undefined) return undefined;
-  const slice = readTraceSlice(trace, invoked, completed + trailingTime);
+  const slice = readTraceSlice(run.trace, invoked, completed);
   const response = slice.records.findLast(
     ({ kind, role, time }) => kind === "message" && role === process && time === completed,
   );
   if (response === undefined) return undefined;
-  const path = findCausalPath(response, slice);
-  const { messageGroup } = getSystemChecks(system);
-  const kinds = new Set(path.map(({ label }) => label));
-  // One event can release several waiting requests, whose messages share a hop with this one.
-  const isOtherRequest = (label: string, role?: string, peer?: string): boolean =>
-    getMessageGroup(label, messageGroup) === "request" &&
-    path.some(
-      (each) =>
-        each.label === label &&
-        (each.role === role || (label === response.label && each.peer === peer)),
+  // The response may follow from another request's messages, as in a group commit.
+  const causes = findCausalPath(response, slice);
+  const { paths, groups } = new PathTracer(run, [operation]).read(
+    invoked,
+    completed + trailingTime,
+  );
+  const kinds = new Set(causes.map(({ label }) => label));
+  const branches = toMessages(paths[0]!.steps, run)
+    .filter(({ event }) => !causes.some((each) => each.event === event))
+    .filter(
+      ({ label }) => kinds.has(label) || groups[run.trace.labels.indexOf(label)] === "replication",
     );
-  const related = findCausedMessages(path, slice, maxSideHops).filter(
-    ({ label, role, peer }) =>
-      role !== process &&
-      !isOtherRequest(label, role, peer) &&
-      (kinds.has(label) || getMessageGroup(label, messageGroup) === "replication"),
-  );
-  const criticalPath = new Set(path);
-  const chosen = new Set(
-    [...path, ...related.filter((each) => !criticalPath.has(each))].slice(0, maxMessages),
-  );
-  const messages = slice.records.filter(
-    (each) => chosen.has(each) && isMessage(each) && each.time > invoked,
-  );
-  return {
-    messages,
-    through: new Set(path.flatMap(({ role }) => role ?? [])),
-    until: Math.max(completed, ...messages.map(({ time }) => time)),
-  };
+  const messages = [...causes, ...branches]
+    .slice(0, maxMessages)
+    .filter((each) => isMessage(each) && each.time > invoked)
+    .sort((one, other) => one.time - other.time || one.cause! - other.cause!);
+  const until = Math.max(completed, ...messages.map(({ time }) => time));
+  return { messages, through: new Set(causes.flatMap(({ role }) => role ?? [])), until };
 }
 
-/**
- * Traces a request whose response was late or missing, up to the point where a role had to wait.
- */
-export function traceLostRequestPath(
-  { invoked, process }: Operation,
-  { trace }: ObservedRun,
-): RequestPath | undefined {
-  const slice = readTraceSlice(trace, invoked, invoked + lostRequestWindow);
-  const invocation = slice.records.find(
-    ({ time, role, event }) => time === invoked && role === process && event !== undefined,
+/** Returns the first messages of requests whose responses were late or missing. */
+export function traceLostRequestPaths(operations: readonly Operation[], run: TracedRun) {
+  if (operations.length === 0) return [];
+  const times = operations.map(({ invoked }) => invoked);
+  const tracer = new PathTracer(run, operations).read(
+    Math.min(...times),
+    Math.max(...times) + maxStall,
   );
-  if (invocation === undefined) return undefined;
-  const earlyMessages = findCausedMessages([invocation], slice, maxLostRequestHops).slice(
-    0,
-    maxMessages,
-  );
-  const stalled = findStalledMessage(
-    [invocation, ...earlyMessages],
-    trace,
-    invoked + lostRequestWindow,
-  );
-  const messages = [...earlyMessages, ...stalled];
-  const lastArrival = Math.max(invoked, ...earlyMessages.map(({ time }) => time));
-  return {
-    messages,
-    through: new Set(messages.flatMap(({ role }) => role ?? [])),
-    until: lastArrival + stalled.length * stalledMessageTime,
-  };
-}
-
-/** How far ahead to look for the timeout of a connection, in µs. */
-const maxStall = 5_000_000;
-
-/** The positions of a trace's dropped messages, which are listed once for all candidate requests. */
-const dropsByTrace = new WeakMap<ObservedRun["trace"], readonly StoredDrop[]>();
-
-interface StoredDrop {
-  readonly index: number;
-  readonly time: number;
-  readonly cause: number;
-}
-
-function listDrops(trace: ObservedRun["trace"]): readonly StoredDrop[] {
-  const known = dropsByTrace.get(trace);
-  if (known !== undefined) return known;
-  const drops: StoredDrop[] = [];
-  let index = 0;
-  trace.forEachRow((time, kind, _role, _peer, _label, cause) => {
-    if (kind === traceCodes.dropped) drops.push({ index, time, cause });
-    index++;
+  return tracer.paths.map(({ steps, attempt: { invoked } }): RequestPath => {
+    const limit = invoked + lostRequestWindow;
+    const sent = steps.filter(({ start }) => start <= limit);
+    const all = toMessages(sent, run);
+    const early = all.filter(({ time }) => time <= limit).slice(0, maxMessages);
+    const stalled = all.filter(({ kind, time }) => kind === "dropped" && time > limit);
+    const messages = [...early, ...stalled];
+    const lastArrival = early.at(-1)?.time ?? invoked;
+    const until = lastArrival + (stalled.length > 0 ? stalledMessageTime : 0);
+    return { messages, through: new Set(messages.map(({ role }) => role!)), until };
   });
-  dropsByTrace.set(trace, drops);
-  return drops;
 }
 
-/** Finds a message that these events sent and that its connection dropped only after `from`. */
-function findStalledMessage(
-  causes: readonly TraceRecord[],
-  trace: ObservedRun["trace"],
-  from: number,
-): readonly TraceRecord[] {
-  if (causes.some(({ kind }) => kind === "dropped")) return [];
-  const events = new Set(causes.map(({ event }) => event));
-  const drop = listDrops(trace).find(
-    ({ time, cause }) => time > from && time <= from + maxStall && events.has(cause),
+export const traceLostRequestPath = (operation: Operation, run: TracedRun) =>
+  traceLostRequestPaths([operation], run)[0];
+
+const toMessages = (steps: readonly TracedStep[], { trace: { roles, labels } }: TracedRun) =>
+  steps.flatMap(({ kind, from, to, label, end: time, event, cause }): TraceRecord[] =>
+    kind === "message" || kind === "dropped"
+      ? [{ kind, time, event, cause, peer: roles[from], role: roles[to], label: labels[+label]! }]
+      : [],
   );
-  if (drop === undefined) return [];
-  const [record] = trace.records(drop.index);
-  return [record!];
-}
 
 export const isMessage = ({ kind }: TraceRecord): boolean =>
   kind === "message" || kind === "copy" || kind === "dropped";

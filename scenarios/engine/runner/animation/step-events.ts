@@ -64,7 +64,9 @@ export function addEvents(
   return {
     ...step,
     text: step.text + (lateResponses[0] ?? ""),
-    messages: step.messages.map(({ action: _, update: __, ...drawn }: RecordedMessage) => drawn),
+    messages: step.messages.map(
+      ({ action: _, update: __, fault: ___, ...drawn }: RecordedMessage) => drawn,
+    ),
     events: [...captions]
       .map(([at, text]) => ({ at, text }))
       .sort((one, other) => one.at - other.at),

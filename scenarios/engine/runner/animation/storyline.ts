@@ -8,13 +8,12 @@ import type {
 } from "../../../../properties/result.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import { type ItemKey, itemName } from "../../../../sim/client/item-key.ts";
-import type { System } from "../../../../sim/kernel/system.ts";
-import type { Trace, TraceRecord } from "../../../../sim/kernel/trace/trace.ts";
+import type { TraceRecord } from "../../../../sim/kernel/trace/trace.ts";
 import type { TimelineEntry } from "../../timeline.ts";
+import type { TracedRun } from "../record/path-tracer.ts";
 
 /** The data of a finished run from which an animation is chosen. */
-export interface ObservedRun {
-  readonly trace: Trace;
+export interface ObservedRun extends TracedRun {
   readonly faults: readonly DescribedFault[];
   /** The joins, Region switches and other steps of an operator that happened, in order of time. */
   readonly operatorSteps: readonly TimelineEntry[];
@@ -22,7 +21,6 @@ export interface ObservedRun {
   readonly statuses: readonly StatusInterval[];
   /** The workload's operations, in order of invocation. */
   readonly load: readonly Operation[];
-  readonly system: System;
   /** False if no write reached an index or another Region. */
   readonly propagatesWrites?: boolean;
   /** Returns the name of a role's machine, which is shorter than a replica's address. */

@@ -40,13 +40,7 @@ export function describeFaultBands(
   const zones = new Set(deployment.machines.map(({ zone }) => zone));
   return schedule.flatMap((spec, index) => {
     const origin = origins?.get(spec);
-    // Siblings come from the same fault of the scenario. Only the first of them gets a band.
-    const siblings = schedule.filter(
-      (other) =>
-        origin !== undefined &&
-        origins?.get(other) === origin &&
-        getFaultEnd(other) === getFaultEnd(spec),
-    );
+    const siblings = listSiblings(assembled, spec);
     if (spec.disabled || siblings.indexOf(spec) > 0) return [];
     const { create, summarize, label, pluralLabel, family } = getFaultKind(spec);
     const targets = origin?.targets ?? [];
@@ -77,6 +71,24 @@ export function describeFaultBands(
       ...describeActualRestart(band, summary, Math.min(Math.max(...endTimes), phases.loadEnds)),
     }));
   });
+}
+
+/** Siblings come from the same fault of the scenario. Only the first of them gets a band. */
+function listSiblings(
+  { schedule, origins }: Pick<Assembled, "schedule" | "origins">,
+  spec: FaultSpec,
+) {
+  const [origin, end] = [origins?.get(spec), getFaultEnd(spec)];
+  return schedule.filter(
+    (each) => origin && origins!.get(each) === origin && getFaultEnd(each) === end,
+  );
+}
+
+/** Returns the index of the band of each fault of the schedule, or -1 if it has none. */
+export function listBandIndexes(assembled: Assembled): readonly number[] {
+  const firsts = assembled.schedule.map((spec) => listSiblings(assembled, spec)[0] ?? spec);
+  const drawn = [...new Set(firsts)].filter(({ from }) => from < assembled.phases.loadEnds);
+  return firsts.map((spec) => drawn.indexOf(spec));
 }
 
 /**

@@ -30,7 +30,7 @@ import { collectClientImpact } from "../evaluate/client-impact.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import type { Ending } from "../simulate/run-ending.ts";
 import { planCloseUps } from "./close-ups.ts";
-import { tagMessages } from "./message-tags.ts";
+import { type MessageTags, tagMessages } from "./message-tags.ts";
 import { extractRequestPaths } from "./request-paths.ts";
 import { rerunWithObservers } from "./rerun.ts";
 
@@ -92,6 +92,7 @@ export function startRecording(
       statuses: statuses.statuses(simulation.now, "all"),
       postures: statusHistory,
       propagatesWrites,
+      tags,
     });
     // Faults may leave the chosen interval without any activity.
     const films = animations.flatMap(({ id, film }) =>
@@ -144,13 +145,14 @@ interface PictureInputs {
   readonly statuses: CaseRecording["postures"];
   readonly postures: CaseRecording["postures"];
   readonly propagatesWrites: boolean;
+  readonly tags: MessageTags;
 }
 
 /** Chooses the close-ups (message diagrams) and the animations, and records them in one replay. */
 function drawPictures(
   assembled: Assembled,
   { result, relatedWrites, incident, skipsWindows, history, simulation, ending }: FinishedCase,
-  { seed, placements, marks, statuses, postures, propagatesWrites }: PictureInputs,
+  { seed, placements, marks, statuses, postures, propagatesWrites, tags }: PictureInputs,
 ) {
   const workloadOperations = listWorkloadOperations(history.operations);
   const closeUps = planCloseUps(
@@ -161,6 +163,7 @@ function drawPictures(
   );
   const run = {
     trace: simulation.trace!,
+    tags,
     statuses,
     load: workloadOperations,
     system: assembled.system,

@@ -1,14 +1,9 @@
 /** Adds what the trace lacks about a message: its request, and the fault that affected it. */
 
-import type { FaultBand } from "../../../../properties/result.ts";
 import type { Completed } from "../../../../sim/client/facts.ts";
-import type { Endpoint, Fault } from "../../../../sim/kernel/fault.ts";
-import type { Observer, World } from "../../../../sim/kernel/observer.ts";
-import { createStreams } from "../../../../sim/kernel/random/random.ts";
-import type { Address } from "../../../../sim/kernel/role.ts";
+import type { Fault } from "../../../../sim/kernel/fault.ts";
+import type { Observer } from "../../../../sim/kernel/observer.ts";
 import type { Scratch } from "../../../../sim/kernel/scratch.ts";
-import { type SimTime, us } from "../../../../sim/kernel/time.ts";
-import type { Assembled } from "../prepare/assemble.ts";
 
 interface TaggedMessage {
   /** An ID, or a forwarded request. */
@@ -21,14 +16,15 @@ export type MessageTags = ReturnType<typeof tagMessages>;
 
 const chunkLength = 65_536;
 
-/** Records the request ID that each message carries, or -1. A long run spills the IDs to `scratch`. */
+/** A message that arrives sooner than this, in µs, is not shown as delayed. */
+const minFaultDelay = 20_000;
+
+/** Records each message's request ID and the index of its fault in `faults`. Either can be -1. */
 export function tagMessages(scratch?: Scratch) {
-  /** A spilled chunk is replaced by its offset in `scratch`. */
-  const chunks: (Int32Array | number | undefined)[] = [];
-  let last = new Int32Array(0);
-  let fetched: { readonly offset: number; readonly ids: Int32Array } | undefined;
+  const [requests, holds] = [createEventColumn(scratch), createEventColumn(scratch)];
+  const faults: Fault[] = [];
   /** In the order of the trace. */
-  const dropped: number[] = [];
+  const dropped = { times: [] as number[], requests: [] as number[], faults: [] as number[] };
   /** Each statement of an interactive transaction has its own ID, which the history lacks. */
   const transactions = new Map<number, number>();
   const retriesDenied: number[] = [];
@@ -38,25 +34,42 @@ export function tagMessages(scratch?: Scratch) {
       if (fact.kind === "completed") lastCompleted = (fact as Completed).request;
       else if (fact.kind === "retry-denied") retriesDenied.push(lastCompleted);
     },
-    onMessage({ message, event, from }) {
+    onFault: (fault, phase) => void (phase === "begin" && faults.push(fault)),
+    onMessage({ message, event, from, fault, sentAt, now }) {
       const { response, request = response, transaction } = message as TaggedMessage;
       const carried = typeof request === "object" ? request?.request : request;
       let id = typeof carried === "number" ? carried : -1;
       if (typeof transaction === "number" && from.startsWith("client"))
         transactions.set(id, transaction);
       if (transactions.size > 0) id = transactions.get(id) ?? id;
-      if (event === undefined) dropped.push(id);
-      else if (id >= 0) {
-        if (event >= chunks.length * chunkLength) startChunk(Math.floor(event / chunkLength));
-        last[event % chunkLength] = id;
+      const faultIndex = fault ? faults.lastIndexOf(fault) : -1;
+      if (event === undefined) {
+        dropped.times.push(now);
+        dropped.requests.push(id);
+        dropped.faults.push(faultIndex);
+        return;
       }
+      if (id >= 0) requests.write(event, id);
+      if (fault && now - sentAt >= minFaultDelay) holds.write(event, faultIndex);
     },
   };
-  function startChunk(index: number): void {
-    if (scratch !== undefined && chunks.length * chunkLength > scratch.held)
-      chunks[chunks.length - 1] = scratch.append(new Uint8Array(last.buffer));
-    else last = new Int32Array(chunkLength);
-    chunks[index] = last.fill(-1);
+  return { observer, faults, dropped, retriesDenied, read: requests.read, readFault: holds.read };
+}
+
+/** Stores a number for each event, by default -1. A long run spills the numbers to `scratch`. */
+function createEventColumn(scratch: Scratch | undefined) {
+  /** A spilled chunk is replaced by its offset in `scratch`. */
+  const chunks: (Int32Array | number | undefined)[] = [];
+  let last = new Int32Array(0);
+  let fetched: { readonly offset: number; readonly ids: Int32Array } | undefined;
+  function write(event: number, value: number): void {
+    if (event >= chunks.length * chunkLength) {
+      if (scratch !== undefined && chunks.length * chunkLength > scratch.held)
+        chunks[chunks.length - 1] = scratch.append(new Uint8Array(last.buffer));
+      else last = new Int32Array(chunkLength);
+      chunks[Math.floor(event / chunkLength)] = last.fill(-1);
+    }
+    last[event % chunkLength] = value;
   }
   function read(event: number): number {
     const chunk = chunks[Math.floor(event / chunkLength)];
@@ -67,52 +80,5 @@ export function tagMessages(scratch?: Scratch) {
     }
     return fetched.ids[event % chunkLength]!;
   }
-  return { observer, dropped, retriesDenied, read };
-}
-
-export type FaultFinder = (
-  from: string,
-  to: string,
-  kind: string,
-  sentAt: number,
-  at: number,
-) => number;
-
-/** A fault that affects only some packets fails one of these trials, and is not blamed. */
-const trials = 16;
-
-/** Finds the band of the fault that blocked a message's link or stopped its receiver, or -1. */
-export function createFaultFinder(
-  { faults, placements, deployment }: Assembled,
-  bands: readonly FaultBand[],
-  world: World,
-): FaultFinder {
-  const zones = new Map(deployment.machines.map(({ name, zone }) => [name, zone]));
-  const places = new Map<string, Endpoint>(
-    placements.map(({ address, machine }) => [address, { machine, zone: zones.get(machine)! }]),
-  );
-  const random = createStreams(0)("fault attribution");
-  function blocks(fault: Fault, from: Endpoint, to: Endpoint, kind: string, now: number): boolean {
-    for (let trial = 0; trial < trials; trial++) {
-      const verdict = { drop: false, delay: us(0), copies: 0, unordered: false };
-      fault.filter?.(from, to, verdict, random, now as SimTime, kind);
-      if (!verdict.drop && verdict.delay === 0) return false;
-    }
-    return true;
-  }
-  const candidates = faults.flatMap((fault) => {
-    const similar = bands.filter(({ name, from }) => name === fault.name && from === fault.from);
-    const band = similar.find(({ about }) => about === fault.about) ?? similar[0];
-    return band === undefined ? [] : [{ fault, band }];
-  });
-  return (sender, receiver, kind, sentAt, at) => {
-    const [from, to] = [sender, receiver].map((id) => places.get(id) ?? world.at(id as Address));
-    const found = candidates.find(({ fault, band }) => {
-      if (!from || !to || at < band.from || sentAt >= band.until) return false;
-      if (band.family === "kill" || band.family === "pause")
-        return fault.machines.includes(to.machine) || fault.zones.includes(to.zone);
-      return sentAt >= band.from && blocks(fault, from, to, kind, sentAt);
-    });
-    return found === undefined ? -1 : bands.indexOf(found.band);
-  };
+  return { read, write };
 }

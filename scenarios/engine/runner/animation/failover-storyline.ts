@@ -188,7 +188,7 @@ function buildFaultSteps(
   for (const [index, path] of traceLostRequestPaths(failed, run).entries()) {
     if (!path.messages.some(({ kind }) => kind === "dropped")) continue;
     const operation = failed[index]!;
-    const text = `${step.text} ${operation.process} sends a request for ${operation.key}, but this attempt is not served.${delay}`;
+    const text = `${step.text} ${operation.process} sends a request${operation.key && ` for ${operation.key}`}, but this attempt is not served.${delay}`;
     return [{ ...step, ...path, text, client: operation.process, requests: [operation.request] }];
   }
   return [{ ...step, text: `${step.text}${delay}` }];

@@ -60,11 +60,11 @@ export function traceLostRequestPaths(operations: readonly Operation[], run: Tra
   const times = operations.map(({ invoked }) => invoked);
   const tracer = new PathTracer(run, operations).read(
     Math.min(...times),
-    Math.max(...times) + maxStall,
+    Math.max(...times) + lostRequestWindow + maxStall,
   );
   return tracer.paths.map(({ steps, attempt: { invoked } }): RequestPath => {
     const limit = invoked + lostRequestWindow;
-    const sent = steps.filter(({ start }) => start <= limit);
+    const sent = steps.filter(({ start, end }) => start <= limit && end <= limit + maxStall);
     const all = toMessages(sent, run);
     const early = all.filter(({ time }) => time <= limit).slice(0, maxMessages);
     const stalled = all.filter(({ kind, time }) => kind === "dropped" && time > limit);

@@ -35,6 +35,8 @@ export interface Effort {
   readonly share: number;
   /** The path of another Node.js executable, with which whole commands are measured too. */
   readonly otherNode?: string | undefined;
+  /** The CLI of an earlier build, with which whole commands are compared. */
+  readonly baseline?: string | undefined;
 }
 
 /**

@@ -38,6 +38,7 @@ function listCommands(effort: Effort): readonly MeasuredCommand[] {
     { ...named("run leader-zone-outage --seed 7"), atMost: 30 },
     { ...named(`run ${coreScenarios.join(" ")} --seed 7`), name: "npm start", atMost: 90 },
     { ...named(runLargeScenario(effort)), atMost: 100 },
+    named(`compare leader-crash --seed 1${effort.share < 1 ? " --rate 5/s" : ""}`),
     { name: "15 s at 5,000 requests per second", args: busyTable(15, effort), atMost: 140 },
     { name: "a 5 TB table", args: toArguments(`run my-table --seed 1 ${largeTable}`), atMost: 70 },
     { ...named(`run my-table --seed 1 --rate 1/s --length ${scaled(30, effort)}min`), atMost: 50 },
@@ -45,22 +46,31 @@ function listCommands(effort: Effort): readonly MeasuredCommand[] {
   ];
 }
 
+const readVersion = (node: string, ...script: readonly string[]): string =>
+  execFileSync(node, [...script, "--version"], { encoding: "utf8" }).trim();
+
 function measureCommand(
   { name, args, atMost }: MeasuredCommand,
-  { repetitions, otherNode }: Pick<Effort, "repetitions" | "otherNode">,
+  { repetitions, otherNode, baseline }: Omit<Effort, "share">,
 ): BenchmarkResult {
+  const earlierArgs = baseline && args[0] === program ? args.with(0, baseline) : undefined;
   const rounds = Array.from({ length: repetitions }, () => ({
     ...measureInEmptyFolder(args),
+    earlier: earlierArgs && measureInEmptyFolder(earlierArgs),
     emptyMs: measureEmptyProcess(),
     other: otherNode === undefined ? undefined : measureInEmptyFolder(args, otherNode),
   }));
   const getMedian = (read: (round: (typeof rounds)[number]) => number) => median(rounds.map(read));
   const notes = [`peak memory ${Math.round(getMedian(({ megabytes }) => megabytes))} MB`];
+  if (earlierArgs !== undefined) {
+    const share = getMedian(({ cpuMs, earlier }) => cpuMs / earlier!.cpuMs).toFixed(2);
+    const megabytes = Math.round(getMedian(({ earlier }) => earlier!.megabytes));
+    notes.push(`${share} × ${readVersion(process.execPath, baseline!)} (${megabytes} MB)`);
+  }
   if (otherNode !== undefined) {
-    const version = execFileSync(otherNode, ["--version"], { encoding: "utf8" }).trim();
     const share = getMedian(({ cpuMs, other }) => other!.cpuMs / cpuMs).toFixed(2);
     const megabytes = Math.round(getMedian(({ other }) => other!.megabytes));
-    notes.push(`Node ${version}: ${share} of the time, ${megabytes} MB`);
+    notes.push(`Node ${readVersion(otherNode)}: ${share} of the time, ${megabytes} MB`);
   }
   return {
     name,
@@ -89,7 +99,7 @@ export const searches: Benchmark = {
         (database) => `fuzz ${database} --seeds 1..${scaled(40, effort)} --jobs 1`,
       ),
       `sweep leader-crash --seeds 1..${scaled(40, effort)} --jobs 1`,
-    ].map((line) => measureCommand(named(line), { repetitions: effort.repetitions })),
+    ].map((line) => measureCommand(named(line), { ...effort, otherNode: undefined })),
 };
 
 export const jobs: Benchmark = {

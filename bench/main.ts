@@ -6,6 +6,7 @@
 
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { createPaint, getOutputWidth } from "../cli/terminal/terminal.ts";
 import { didYouMean } from "../sim/parts/text/nearest.ts";
@@ -26,6 +27,7 @@ Options:
   --full               include the benchmarks that take minutes
   --repetitions <n>    number of times to repeat each measurement; default 7
   --node <path>        also run the whole commands with this Node.js, and compare
+  --baseline <folder>  also run the whole commands with this built checkout, and compare
   --json               print only one JSON document on standard output
   --page               replace the figures in docs/performance.md
   -h, --help           show this help
@@ -43,6 +45,7 @@ if (values.help) {
     repetitions: parseRepetitions(values.repetitions),
     share: 1,
     otherNode: values.node,
+    baseline: values.baseline === undefined ? undefined : findProgram(values.baseline),
   };
   if (values.node !== undefined && !existsSync(values.node))
     fail(`invalid --node "${values.node}": there is no such file`);
@@ -63,12 +66,17 @@ if (values.help) {
   );
 }
 
+function findProgram(checkout: string): string {
+  const path = resolve(checkout, "dist/cli/main.js");
+  return existsSync(path) ? path : fail(`invalid --baseline "${checkout}": there is no ${path}`);
+}
+
 function writePage(runs: readonly BenchmarkRun[]): void {
   const path = "docs/performance.md";
   const options = process.argv
     .slice(2)
     .join(" ")
-    .replace(/(?<=--node[ =])\S+/, "PATH");
+    .replace(/(?<=--(?:node|baseline)[ =])\S+/g, "PATH");
   writeFileSync(path, replaceFigures(readFileSync(path, "utf8"), readMachineInfo(), options, runs));
 }
 
@@ -80,6 +88,7 @@ function parseOptions() {
         full: { type: "boolean", default: false },
         repetitions: { type: "string", default: "7" },
         node: { type: "string" },
+        baseline: { type: "string" },
         json: { type: "boolean", default: false },
         page: { type: "boolean", default: false },
         help: { type: "boolean", short: "h", default: false },
@@ -140,6 +149,7 @@ function measureInChildProcess(
   const main = process.argv[1]!;
   const options = ["--only", name, "--repetitions", `${repetitions}`, "--json"];
   if (otherNode !== undefined) options.push("--node", otherNode);
+  if (values.baseline !== undefined) options.push("--baseline", values.baseline);
   const { stdout, status, signal, error } = spawnSync(
     process.execPath,
     [...process.execArgv, main, ...options],

@@ -73,7 +73,7 @@ export function shrink(
   budget: number,
   onTrial?: (runs: number) => void,
 ): ShrinkResult | undefined {
-  const trials = createTrials(target, budget, onTrial);
+  const trials = createTrials(target, budget, onTrial, true);
   const { scenario, chosen, seed, changes } = target;
   const { assembled } = prepare(selectCase(scenario, chosen), { seed, changes })[0]!;
   const causes = listPossibleCauses(target);
@@ -99,7 +99,9 @@ export function shrink(
     recorded.cause !== "bug" &&
     failsWithout("bug", search.best.script, trials);
   return {
-    ...search.best,
+    // Only the final script is run with metrics.
+    ...(createTrials(target, budget).findFailure(search.best.script, { ignoresBudget: true }) ??
+      search.best),
     before: measureRunSize({ script: original }),
     runs: trials.runs,
     isMinimal,

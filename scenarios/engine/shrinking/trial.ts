@@ -3,6 +3,7 @@
 import type { CaseResult, PropertyResult } from "../../../properties/result.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import type { RunOptions } from "../run.ts";
+import { checksMetrics } from "../runner/evaluate/select-checks.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
 import { resultOnly, runCase } from "../runner/run-case.ts";
 import type { Case, Scenario } from "../scenario.ts";
@@ -61,11 +62,14 @@ export interface Trials {
  * @param budget in events; a trial that has started runs to its end
  *
  * @param onTrial receives the number of runs so far
+ *
+ * @param skipsMetrics records metrics only if a check reads them
  */
 export function createTrials(
   target: ShrinkTarget,
   budget: number,
   onTrial?: (runs: number) => void,
+  skipsMetrics = false,
 ): Trials {
   let maxEvents = Number.POSITIVE_INFINITY;
   const trials = {
@@ -79,6 +83,7 @@ export function createTrials(
         script,
         options,
         options.recorder ? undefined : maxEvents,
+        skipsMetrics,
       );
       // Limit later trials to about ten times the events of the original run. A change can set off
       // a message storm, which must not run forever.
@@ -116,6 +121,7 @@ function runScript(
   script: Script,
   options: TrialOptions,
   maxEvents: number | undefined,
+  maySkipMetrics: boolean,
 ): CaseResult | undefined {
   const { scenario, property, seed, changes } = target;
   const { stopAt = Number.POSITIVE_INFINITY, recorder } = options;
@@ -126,7 +132,8 @@ function runScript(
     const system = Number.isFinite(stopAt)
       ? withSingleCheck(assembled.system, property)
       : assembled.system;
-    const caseOptions = { ...resultOnly, seed, maxEvents };
+    const skipsMetrics = maySkipMetrics && !checksMetrics(chosen, assembled);
+    const caseOptions = { ...resultOnly, seed, maxEvents, skipsMetrics };
     return runCase(chosen, name, { ...assembled, system, phases }, caseOptions).recording.result;
   } catch (error) {
     // A changed script may be invalid, or may crash the protocol. Neither is the failure being shrunk.

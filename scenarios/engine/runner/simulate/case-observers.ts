@@ -53,10 +53,11 @@ export function observeCase(
   const faults = options.skipsMetrics ? undefined : recordFaultBands(assembled, getWorld);
   /** The time at which a role last reported each named event (mark). */
   const lastMarked = new Map<string, number>();
+  const measuring = options.skipsMetrics ? [] : [topology, leaders];
   const all: readonly Observer[] = [
     monitor.observer,
     { onMark: (_from, name, now) => void lastMarked.set(name, now) },
-    ...[history, unsent, topology, leaders, hashes, faults, ...recorders, coverage, meter].flatMap(
+    ...[history, unsent, ...measuring, hashes, faults, ...recorders, coverage, meter].flatMap(
       (each) => each?.observer ?? [],
     ),
     ...(assembled.lateTargets ? [assembled.lateTargets.observer] : []),

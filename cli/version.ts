@@ -48,9 +48,7 @@ function readCommit(root: string): string | undefined {
   // repository.
   if (!existsSync(join(root, ".git"))) return undefined;
   try {
-    const commit = git(root, "rev-parse", "--short=12", "HEAD");
-    const modified = git(root, "status", "--porcelain", "--untracked-files=no") !== "";
-    return modified ? `${commit}, modified` : commit;
+    return git(root, "describe", "--always", "--exclude=*", "--abbrev=12", "--dirty=, modified");
   } catch {
     return undefined; // Git is not installed, or the repository has no commits.
   }

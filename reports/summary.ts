@@ -1,5 +1,6 @@
 /** Summary statistics of client requests and their outcomes. */
 
+import { listWorkloadOperations } from "../properties/metrics/workload-operations.ts";
 import type { Operation, Outcome } from "../sim/client/history.ts";
 import {
   classifyRequest,
@@ -41,13 +42,6 @@ export interface Summary {
   readonly finalReads: number;
 }
 
-/**
- * Returns the workload's operations, excluding the final reads that the simulator adds for
- * verification.
- */
-export const filterWorkloadOperations = (operations: readonly Operation[]): readonly Operation[] =>
-  operations.filter(({ phase }) => phase === "load");
-
 /** Returns the classes that have operations, in the order of `requestClasses`. */
 function groupByClass(
   operations: readonly Operation[],
@@ -58,7 +52,7 @@ function groupByClass(
 }
 
 export function summarizeOperations(operations: readonly Operation[]): Summary {
-  const workload = filterWorkloadOperations(operations);
+  const workload = listWorkloadOperations(operations);
   return {
     classes: groupByClass(workload).map(([name, members]) => summarizeClass(name, members)),
     retries: workload.filter(({ retryOf }) => retryOf !== undefined).length,

@@ -94,9 +94,11 @@ export const toReleasedMetric = createMetricTranslator(
   metricAliases.filter(([, to]) => to !== "acknowledgedRolledBack").map(([from, to]) => [to, from]),
 );
 
+const firstAliases = new Map(metricAliases.map(([from, to]) => [to, from] as const).reverse());
+
 export const listMetricAliases = (names: readonly string[]) =>
   names.flatMap((name) => {
-    const alias = metricAliases.find(([, to]) => to === name)?.[0] ?? toReleasedMetric(name);
+    const alias = firstAliases.get(name) ?? toReleasedMetric(name);
     return alias === name ? [] : [[alias, name] as const];
   });
 

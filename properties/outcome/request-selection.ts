@@ -1,6 +1,7 @@
 /** Chooses the requests that a report describes if it cannot describe them all. */
 
 import type { Operation } from "../../sim/client/history.ts";
+import { listWorkloadOperations } from "../metrics/workload-operations.ts";
 import type { CaseRecording } from "../result.ts";
 
 const maxWitnesses = 12;
@@ -31,7 +32,7 @@ export function selectRequests(
     ...result.properties.flatMap((check) => check.operations.slice(0, maxWitnesses)),
     ...(result.facts?.incidents ?? []).flatMap((incident) => incident.examples),
   ]);
-  const workload = operations.filter(({ phase }) => phase === "load");
+  const workload = listWorkloadOperations(operations);
   const troubled = workload.filter(
     ({ outcome, invoked, completed = invoked }) =>
       outcome !== "ok" || completed - invoked > minSlowLatency,

@@ -133,6 +133,8 @@ export function recordAnimation(
   });
   const { copies, leases, logs, onStep } = sampleReplicas(scope, checks, placements);
   const messages = new Map<string, RecordedMessage>();
+  // Looking up a number is much cheaper than building the ID of every delivered message.
+  const events = new Set([...scope.messages].map((id) => Number(id.replace("event ", ""))));
   const carried: RecordedMessage[] = [];
   const trackPropagation = (record: MessageRecord): void => {
     if (item === undefined || record.sentAt < after) return;
@@ -152,17 +154,13 @@ export function recordAnimation(
     observer: {
       onMessage(record: MessageRecord) {
         if (record.now < from || record.now > until) return;
-        const getId = (cause?: number): string =>
-          getMessageId(
-            record.event,
-            record.now,
-            record.from,
-            record.to,
-            record.message.kind,
-            cause,
-          );
-        const id = [getId(record.cause), getId()].find((each) => scope.messages.has(each));
-        if (id !== undefined) messages.set(id, formatMessage(record));
+        const { event, now, message, cause } = record;
+        if (event === undefined || events.has(event)) {
+          const id = [cause, undefined]
+            .map((each) => getMessageId(event, now, record.from, record.to, message.kind, each))
+            .find((each) => scope.messages.has(each));
+          if (id !== undefined) messages.set(id, formatMessage(record));
+        }
         trackPropagation(record);
       },
       onStep,

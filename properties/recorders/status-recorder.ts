@@ -27,6 +27,13 @@ export interface StatusRecorder {
 /** `as` is the status name, `look` its drawing style, and `ballot` the leader's term. */
 type CurrentStatus = Omit<StatusInterval, "until">;
 
+interface Host {
+  readonly view: Step["actor"];
+  lastStepAt: number;
+  /** The recorded status, if it depends on no lease and no fault has replaced it. */
+  settled: Status | undefined;
+}
+
 /** Marks that occur with every request are useless as highlights. */
 const frequentMarks = new Set(["write-acknowledged", "request-refused", "records-sent-again"]);
 /** The limit is per name, so that thousands of throttling marks cannot hide a split's mark. */
@@ -41,7 +48,7 @@ export function recordStatuses(system: System, deployment: Deployment): StatusRe
   const roles = [...new Set(deployment.placements.map(({ role }) => role))].filter(
     (role) => selection.watches?.includes(role) ?? true,
   );
-  const hosts = new Map<string, { readonly view: Step["actor"]; lastStepAt: number }>();
+  const hosts = new Map<string, Host>();
   const finished: StatusInterval[] = [];
   const current = new Map<string, CurrentStatus>();
   const marks: { name: string; at: number; role: string }[] = [];
@@ -61,9 +68,10 @@ export function recordStatuses(system: System, deployment: Deployment): StatusRe
   );
   const withoutStatus = [{ onStep: leases.update }];
   const setMachineStatus = (name: string, statusName: "down" | "paused", from: number): void => {
-    for (const [role, { view }] of hosts) {
+    for (const [role, host] of hosts) {
+      host.settled = undefined;
       const before = current.get(role);
-      if (view.machine === name && before !== undefined)
+      if (host.view.machine === name && before !== undefined)
         setStatus({ ...withoutLegend(before), as: statusName, look: statusName, from });
     }
   };
@@ -73,7 +81,7 @@ export function recordStatuses(system: System, deployment: Deployment): StatusRe
       onStep: listenPerInstance((firstStep) => {
         const role = roles.find((each) => firstStep.by(each) !== undefined);
         if (role === undefined) return withoutStatus;
-        const host = { view: firstStep.actor, lastStepAt: 0 };
+        const host: Host = { view: firstStep.actor, lastStepAt: 0, settled: undefined };
         hosts.set(host.view.address, host);
         const subscription = findSubscription(selection.subscriptions, firstStep);
         let status: Status | undefined;
@@ -84,7 +92,9 @@ export function recordStatuses(system: System, deployment: Deployment): StatusRe
         const record = (step: Step, world: World): void => {
           host.lastStepAt = world.now;
           leases.update(step, world);
-          if (status !== undefined) leases.record(status, step.actor, world);
+          if (status === undefined || status === host.settled) return;
+          leases.record(status, step.actor, world);
+          host.settled = status.look === "serving" ? undefined : status;
         };
         return [{ subscription, onStep: refresh }, { onStep: record }];
       }),
@@ -202,11 +212,11 @@ function watchLeases(
         machines.get(actor.machine)?.leaders.delete(actor.address);
         return showStatus(actor.address, status, world.now);
       }
-      const leader = {
-        status,
-        actor,
-        until: servesUntil(actor, world) ?? Number.NEGATIVE_INFINITY,
-      };
+      const until = servesUntil(actor, world) ?? Number.NEGATIVE_INFINITY;
+      const known = machines.get(actor.machine)?.leaders.get(actor.address);
+      const isKnown = known?.until === until && known.status === status && known.actor === actor;
+      if (isKnown && until > actor.clock && current.get(actor.address)?.as === status.as) return;
+      const leader = { status, actor, until };
       if (!machines.has(actor.machine)) machines.set(actor.machine, { leaders: new Map(), due: 0 });
       machines.get(actor.machine)!.leaders.set(actor.address, leader);
       showStatus(actor.address, status, world.now, leader.until <= actor.clock);

@@ -1,3 +1,4 @@
+import { listWorkloadOperations } from "../../properties/metrics/workload-operations.ts";
 import { countOf, countText, lengthText, shareText } from "../../properties/outcome/number-text.ts";
 import type { BucketLevels, TurningPoint } from "../../properties/result.ts";
 import type { Operation } from "../../sim/client/history.ts";
@@ -6,7 +7,6 @@ import type { CaseView } from "../case-view.ts";
 import { findMax, groupBy } from "../collections.ts";
 import type { Markup } from "../escape.ts";
 import { minHotKeyShare } from "../lead/throttling/row-content.ts";
-import { filterWorkloadOperations } from "../summary.ts";
 import type { Chart, SeriesRow } from "../viewer/chart.ts";
 import { buildFaultBands, renderChart } from "../viewer/figure.ts";
 import { chooseScaleMax, seriesLooks, thinSamples, toSteps } from "../viewer/series.ts";
@@ -40,7 +40,7 @@ export function renderAdmissionPanel(view: CaseView): Markup {
         renderChart({ ...tokenChart, rows: tokens.buckets.map(buildTokenRow) }, view, {
           caption: `Available capacity units. Requests that exceed them are throttled. Each partition shows its replica with the fewest units${tokens.hidden > 0 ? `. Only the most depleted partitions are drawn, omitting ${countOf(tokens.hidden, "other")}` : ""}.`,
         }),
-      renderBusiestKeys(filterWorkloadOperations(operations)),
+      renderBusiestKeys(listWorkloadOperations(operations)),
     ],
   );
 }
@@ -71,7 +71,7 @@ function findWorkloadPhases(workload: readonly Operation[]): readonly TurningPoi
 /** Returns one row for each tenant, all on the same scale. */
 export function buildAdmissionChart(view: CaseView): Chart {
   const { operations, turningPoints = [], result } = view.recording;
-  const workload = filterWorkloadOperations(operations);
+  const workload = listWorkloadOperations(operations);
   const phases = findWorkloadPhases(workload);
   const binCount = Math.max(20, Math.min(150, workload.length / 30));
   const width = roundDuration(Math.max(view.span.until / binCount, result.virtualTime / 2_000));

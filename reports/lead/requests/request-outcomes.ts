@@ -1,11 +1,11 @@
 /** Lists the requests as their callers saw them. */
 
 import { quantile } from "../../../properties/metrics/quantile.ts";
+import { listWorkloadOperations } from "../../../properties/metrics/workload-operations.ts";
 import type { CaseRecording } from "../../../properties/result.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { isServed as isAttemptServed, mayWrite } from "../../../sim/client/request-classes.ts";
 import { groupAttemptsByRequest } from "../../../sim/client/request-latency.ts";
-import { filterWorkloadOperations } from "../../summary.ts";
 
 /** One request, including its retries. */
 export interface ClientRequest {
@@ -22,7 +22,7 @@ export function listClientRequests({
   impact,
 }: CaseRecording): readonly ClientRequest[] {
   const stale = new Set(impact?.staleReads);
-  return groupAttemptsByRequest(filterWorkloadOperations(operations)).map((request) => {
+  return groupAttemptsByRequest(listWorkloadOperations(operations)).map((request) => {
     const { invoked, completed = invoked, attempts } = request;
     // A request with one attempt is that attempt.
     const last = attempts?.at(-1) ?? (request as Operation);

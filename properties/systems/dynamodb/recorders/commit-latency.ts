@@ -47,9 +47,8 @@ export function createCommitLatencyGauge(): Gauge {
         leadership.appendTimes.push(now);
       const newlyCommittedCount = committed - leadership.firstPosition + 1;
       if (newlyCommittedCount <= 0) return;
-      for (const appendedAt of leadership.appendTimes.slice(0, newlyCommittedCount))
+      for (const appendedAt of leadership.appendTimes.splice(0, newlyCommittedCount))
         latencies.add(now - appendedAt);
-      leadership.appendTimes = leadership.appendTimes.slice(newlyCommittedCount);
       leadership.firstPosition += newlyCommittedCount;
     },
     measures: () => computeMetrics(latencies),

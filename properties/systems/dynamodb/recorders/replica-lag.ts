@@ -52,9 +52,8 @@ export function createReplicaLagGauge(
         group.commitTimes.push(now);
       const fullyAppliedCount = findMinApplied(group, state) - group.firstPosition + 1;
       if (fullyAppliedCount <= 0) return;
-      for (const committed of group.commitTimes.slice(0, fullyAppliedCount))
+      for (const committed of group.commitTimes.splice(0, fullyAppliedCount))
         lags.add(committed, now);
-      group.commitTimes = group.commitTimes.slice(fullyAppliedCount);
       group.firstPosition += fullyAppliedCount;
     },
     measures: () => lags.measure("replicaLag"),

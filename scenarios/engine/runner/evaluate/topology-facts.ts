@@ -13,12 +13,13 @@ export function recordTopologyFacts({ deployment, regions, phases: { loadEnds } 
   const voters: Record<string, number> = {};
   if (regions || hasVoterOnlyZone(deployment))
     for (const { zone } of listVoters(deployment)) voters[zone] = (voters[zone] ?? 0) + 1;
+  const onMark: Observer["onMark"] = (from, name, now) => {
+    const change = planned.find(({ machine, mark }) => machine === from && mark === name);
+    if (change && now < loadEnds && !completions.has(change))
+      completions.set(change, { completedAt: now });
+  };
   const observer: Observer = {
-    onMark(from, name, now) {
-      const change = planned.find(({ machine, mark }) => machine === from && mark === name);
-      if (change && now < loadEnds && !completions.has(change))
-        completions.set(change, { completedAt: now });
-    },
+    ...(planned.length > 0 && { onMark }),
     onNote(_from, fact, now) {
       if (fact.kind !== "region-switched" || now >= loadEnds) return;
       const { region } = fact as RegionSwitched;

@@ -52,9 +52,12 @@ export const boundsDefinitions = Object.fromEntries(
   ]),
 );
 
+const allAliases = listMetricAliases(Object.keys(boundedMetrics));
+const errorCount = new RegExp(errorCountPattern);
+
 /** A pattern accepts the released names without offering them for completion. */
 function describeAliases(unit: string) {
-  const aliases = listMetricAliases(Object.keys(boundedMetrics))
+  const aliases = allAliases
     .filter(([, name]) => boundedMetrics[name]!.unit === unit && !boundedMetrics[name]!.isPerRegion)
     .map(([alias]) => alias);
   const schema = { description: "A deprecated name.", ...reference(`${unit}Bounds`) };
@@ -66,9 +69,7 @@ export const metricsSchema = {
     "Inclusive bounds on metrics.",
     Object.fromEntries(
       Object.entries(boundedMetrics)
-        .filter(
-          ([name, { isPerRegion }]) => !isPerRegion && !new RegExp(errorCountPattern).test(name),
-        )
+        .filter(([name, { isPerRegion }]) => !isPerRegion && !errorCount.test(name))
         .map(([name, record]) => [
           name,
           { description: describeMetric(name, record), ...reference(`${record.unit}Bounds`) },

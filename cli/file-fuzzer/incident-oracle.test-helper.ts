@@ -85,6 +85,11 @@ function* checkCause({ id, cause, from, until, outage, count, examples }: Incide
   for (const [index, fault] of cause.fault === undefined ? [] : run.faults.entries())
     if (fault.from < until && from < fault.until && !named.includes(index))
       yield `cause: ${id} omits fault ${index}`;
+  // A fault cannot change the past, but it can destroy earlier writes.
+  for (const index of /^(loss|violation)/.test(id) || run.facts.writes.losses.length > 0
+    ? []
+    : (cause.test?.faults ?? []))
+    if (run.faults[index]!.from > until) yield `cause: fault ${index} began after ${id}`;
   if (!outage || count !== 1 || run.facts.writes.losses.length > 0) return;
   const hung = run.attempts.find(({ request }) => request === examples[0]);
   if (hung === undefined) return;

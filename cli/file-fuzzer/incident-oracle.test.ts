@@ -12,7 +12,10 @@ test("two outages are listed as two, and the oracle notices a miscount", async (
   };
   const run = (await runFile(createTestCli(t), file, 1)) as FileRun;
   t.deepEqual([...checkIncidents(run)], []);
-  t.regex(run.out, /incidents +write outages: [^,]+ at 1[\d.]*\ss, [^,]+ at 7[\d.]*\ss/);
+  t.regex(
+    run.out,
+    /incidents +writes unavailable [^(]+ at 1[\d.]*\ss [^,]+ at 7[\d.]*\ss \(without/,
+  );
   const { incidents = [], outage } = run.cases[0]!.facts;
   t.deepEqual(
     incidents.map(({ id, cause }) => [id, cause.fault]),

@@ -25,6 +25,6 @@ test("many faults share one period, which still counts the requests during them"
 });
 
 test("only harm before the first fault shows that the fault is not its only cause", (t) => {
-  t.deepEqual(draft([2, 3], [2])[0]!.cause, { fault: 0 });
-  t.deepEqual(draft([1, 2], [2])[1]!.cause, { fault: 0, isAlsoOutsideFaults: true });
+  t.deepEqual(draft([2, 3], [2])[0]!.cause, {});
+  t.deepEqual(draft([1, 2], [2])[0]!.cause, { isAlsoOutsideFaults: true });
 });

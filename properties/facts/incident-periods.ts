@@ -1,7 +1,6 @@
-/** Divides the requests that suffered the same harm into periods, and relates them to the faults. */
+/** Divides the requests that suffered the same harm into periods. */
 
-import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import type { Incident } from "./incident.ts";
+import type { CauseTest, Incident } from "./incident.ts";
 
 export type Period = Pick<Incident, "from" | "until">;
 
@@ -19,25 +18,11 @@ export type IncidentDraft = Omit<Incident, "id" | "examples"> & {
 
 export const maxPeriods = 8;
 
-/** In µs. Failures that begin this soon after a fault has ended are attributed to it. */
-export const maxAftermath = 5_000_000;
-
 /** A period ends at a pause of at least this time in µs, and this many median gaps. */
 const minPause = { time: 5_000_000, medianGaps: 20 };
 
 export const overlaps = (one: Period, other: Period): boolean =>
   one.from < other.until && other.from < one.until;
-
-/** Returns the index of the latest fault that overlaps the period. */
-export function findFault(faults: readonly Period[], { from, until }: Period): number | undefined {
-  let latest: number | undefined;
-  for (let index = 0; index < faults.length; index += 1) {
-    const fault = faults[index]!;
-    if (fault.from > until || fault.until < from) continue;
-    if (latest === undefined || fault.from > faults[latest]!.from) latest = index;
-  }
-  return latest;
-}
 
 export const spanPeriods = (periods: readonly Period[]): Period => ({
   from: periods.reduce((min, { from }) => Math.min(min, from), Number.POSITIVE_INFINITY),
@@ -60,7 +45,7 @@ export function draftIncident(
     count: affected.length,
     ...(isAboutService && { unserved: count(({ isUnserved }) => isUnserved) }),
     ...(faults.length > 0 && {
-      duringFaults: count((each) => findFault(faults, each) !== undefined),
+      duringFaults: count((each) => faults.some((fault) => overlaps(fault, each))),
     }),
     requests: (subject.kind === "throttling"
       ? affected.toSorted((one, other) => Number(other.isUnserved) - Number(one.isUnserved))
@@ -68,9 +53,6 @@ export function draftIncident(
     ).map(({ request }) => request),
   };
 }
-
-export const withFault = (draft: IncidentDraft, fault: number | undefined): IncidentDraft =>
-  fault === undefined ? draft : { ...draft, cause: { ...draft.cause, fault } };
 
 /** Splits at the longest pauses, into at most `max` groups. */
 export function splitAtPauses<Member extends Period>(
@@ -94,40 +76,41 @@ export function splitAtPauses<Member extends Period>(
   return groups;
 }
 
-/** Separates the time of each fault from the times before and after it, unless there are too many. */
+/** The faults do not divide the periods. They only make the requests during them the first examples. */
 export function draftPeriods(
   subject: IncidentSubject,
   affected: readonly AffectedRequest[],
   faults: readonly Period[],
 ): readonly IncidentDraft[] {
-  // A negative key stands for a time between faults.
-  const groups = groupBy(
-    affected,
-    (each) => findFault(faults, each) ?? -1 - faults.filter(({ from }) => from < each.from).length,
-  );
-  if (groups.size > maxPeriods)
-    return splitAtPauses(affected).map((each) => draftIncident(subject, each, faults));
-  // What happens after a fault may be its aftermath, so only the time before the first one counts.
-  const outside = groups.has(-1) && { isAlsoOutsideFaults: true as const };
-  const parts = [...groups].flatMap(([key, all]) =>
-    splitAtPauses(all, Math.floor(maxPeriods / groups.size)).map((members) => ({
-      key,
-      members,
-      ...spanPeriods(members),
-    })),
-  );
-  const outer: typeof parts = [];
-  for (const part of parts.sort((one, other) => one.from - other.from)) {
-    const last = outer.at(-1);
-    if (last && part.until <= last.until) last.members = last.members.concat(part.members);
-    else outer.push(part);
-  }
-  return outer.map(({ key, members, from }) => {
-    const cause = { ...subject.cause, ...(key >= 0 && { fault: key, ...outside }) };
-    const draft = draftIncident({ ...subject, cause }, members, faults);
-    const isAftermath = key < 0 && !outside && subject.scope.failure === "failed";
-    return isAftermath
-      ? withFault(draft, findFault(faults, { from: from - maxAftermath, until: from }))
-      : draft;
+  const isEarly = ({ until }: Period): boolean => faults.every(({ from }) => until < from);
+  // A fault also destroys writes that were acknowledged before it began.
+  const isDestroyed = subject.scope.loss === "rolled-back" || subject.scope.loss === "missing";
+  const early = !isDestroyed && affected.some(isEarly) && ({ isAlsoOutsideFaults: true } as const);
+  return splitAtPauses(affected).map((members) => {
+    const during = members.filter((each) => faults.some((fault) => overlaps(fault, each)));
+    if (during.length === 0) return draftIncident(subject, members, faults);
+    const cause = { ...subject.cause, ...early };
+    return draftIncident({ ...subject, cause }, [...new Set(during.concat(members))], faults);
   });
+}
+
+/** Names the faults of an incident: its tested causes first, and then those that were active. */
+export function relateToFaults(
+  incident: Incident,
+  faults: readonly Period[],
+  test?: CauseTest,
+): Incident {
+  const { fault: _, otherFaults: __, ...cause } = incident.cause;
+  const active = [...faults.keys()].filter((index) => overlaps(faults[index]!, incident));
+  const [fault] = test?.faults ?? (incident.isUnidentified ? [] : active);
+  const otherFaults = active.filter((index) => index !== (fault ?? index));
+  return {
+    ...incident,
+    cause: {
+      ...cause,
+      ...(test && { test }),
+      ...(fault !== undefined && { fault }),
+      ...(otherFaults.length > 0 && { otherFaults }),
+    },
+  };
 }

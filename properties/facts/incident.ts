@@ -58,7 +58,9 @@ export interface IncidentScope {
 }
 
 export interface IncidentCause {
-  /** The index in the case's `faults` of the fault that was active or had just ended. */
+  /** Absent if no rerun showed the cause. */
+  readonly test?: CauseTest;
+  /** An index in the case's `faults`: the first cause or, without a `test`, the first active fault. */
   readonly fault?: number;
   /** The other faults that were active during the incident. */
   readonly otherFaults?: readonly number[];
@@ -68,6 +70,23 @@ export interface IncidentCause {
   readonly limit?: number;
   /** The level or setting that permits the incident. */
   readonly mechanism?: string;
+}
+
+/** The result of repeating the run with faults disabled. */
+export interface CauseTest {
+  /** "joint" faults are all needed, each "redundant" one suffices, and with "none" no fault is needed. */
+  readonly relation: "single" | "joint" | "redundant" | "none";
+  /** The causes, as indexes in the case's `faults`. */
+  readonly faults: readonly number[];
+  /** What remains without each needed fault, without all redundant ones, or else without any fault. */
+  readonly without: readonly Harm[];
+}
+
+export interface Harm {
+  /** Of the similar incidents at that time: the longest outage or lag in µs, or else their total count. */
+  readonly size: number;
+  /** There are similar incidents at other times. */
+  readonly isElsewhere: boolean;
 }
 
 /** By incident ID, the attempt of each affected request that shows the incident. It may be a retry. */
@@ -138,6 +157,8 @@ export interface OutageFacts {
 export interface FailoverPhases {
   /** Until a replica suspected the leader. */
   readonly detection: number;
+  /** The part of `detection` after the old leader had stepped down. */
+  readonly leaderless?: number;
   /** While at least half of the replicas were down. Absent if a majority was up. */
   readonly withoutMajority?: number;
   readonly election: number;

@@ -21,15 +21,13 @@ import {
   type AffectedRequest,
   draftIncident,
   draftPeriods,
-  findFault,
   type IncidentDraft,
   type IncidentSubject,
   maxPeriods,
   overlaps,
   type Period,
+  relateToFaults,
   spanPeriods,
-  splitAtPauses,
-  withFault,
 } from "./incident-periods.ts";
 import type { ScopedOutage } from "./outages.ts";
 import { listServiceIncidents } from "./service-incidents.ts";
@@ -43,6 +41,8 @@ interface IncidentInputs extends IncidentEvidence {
   readonly stale: readonly StaleRequest[];
   /** Explains the stale gets whose missed write was not rolled back. */
   readonly staleCause: string | undefined;
+  /** A rerun needs this, because a lag can be notable only during a fault. */
+  readonly listsEveryLag: boolean;
   findTimeline(lag: LagFacts): LagTimeline | undefined;
 }
 
@@ -56,7 +56,9 @@ export function findIncidents(inputs: IncidentInputs) {
     ...facts.writes.losses.flatMap((loss, index) => draftLosses(loss, lost[index]!, inputs)),
     ...draftViolations(inputs),
     ...listServiceIncidents(history, facts, faults, outages, limits),
-    ...listNotableLags(facts).flatMap((lag) => draftLags(lag, inputs)),
+    ...(inputs.listsEveryLag ? (facts.lags ?? []) : listNotableLags(facts)).flatMap((lag) =>
+      draftLags(lag, inputs),
+    ),
     ...draftStaleReads(inputs),
   ].sort((one, other) => one.from - other.from);
   const numbers = new Map<string, number>();
@@ -64,11 +66,10 @@ export function findIncidents(inputs: IncidentInputs) {
     numbers.set(draft.kind, (numbers.get(draft.kind) ?? 0) + 1);
     const step = Math.ceil(requests.length / maxExamples);
     const examples = [...new Set(requests.filter((_, index) => index % step === 0))];
-    const otherFaults = [...faults.keys()].filter(
-      (index) => index !== (draft.cause.fault ?? index) && overlaps(faults[index]!, draft),
+    return relateToFaults(
+      { id: `${draft.kind}-${numbers.get(draft.kind)}`, ...draft, examples },
+      faults,
     );
-    const cause = { ...draft.cause, ...(otherFaults.length > 0 && { otherFaults }) };
-    return { id: `${draft.kind}-${numbers.get(draft.kind)}`, ...draft, cause, examples };
   });
   const toRecord = (pairs: (number | undefined)[][]): Record<number, number> =>
     Object.fromEntries(pairs.filter(([, write]) => write !== undefined));
@@ -143,15 +144,7 @@ function draftLosses(
     writes.map(({ request }) => request),
   );
   if (affected.length !== count) return [draftUnidentified(subject, count, affected, history)];
-  if (kind !== "rolled-back" && kind !== "missing") return draftPeriods(subject, affected, faults);
-  // A fault also destroys writes that were acknowledged before it began.
-  return splitAtPauses(affected).map((group) => {
-    const draft = draftIncident(subject, group, faults);
-    const next = Math.min(...faults.map(({ from }) => from).filter((at) => at > draft.until));
-    const following =
-      kind === "rolled-back" ? findFault(faults, { from: next, until: next }) : undefined;
-    return withFault(draft, findFault(faults, draft) ?? following);
-  });
+  return draftPeriods(subject, affected, faults);
 }
 
 /** A check names only the requests that prove its violation. */
@@ -169,7 +162,7 @@ function draftViolations({ history, result }: IncidentInputs): readonly Incident
       const times = at === undefined ? affected : [...affected, { from: at, until: at }];
       if (times.length === 0) return draftUnidentified(subject, count, [], history);
       const draft = draftIncident(subject, affected, faults, spanPeriods(times));
-      return withFault({ ...draft, isLowerBound: true }, findFault(faults, draft));
+      return { ...draft, isLowerBound: true as const };
     });
   const repeats = { kind: "violation", scope: {}, cause: {}, isLowerBound: true } as const;
   return appliedTwice ? [...drafts, draftUnidentified(repeats, appliedTwice, [], history)] : drafts;
@@ -220,12 +213,7 @@ function draftLags(lag: LagFacts, { history, result, findTimeline }: IncidentInp
     );
     const cause = limit < 0 ? {} : { limit };
     const draft = draftIncident({ kind: "lag", scope, cause }, affected, faults, period);
-    // A fault does not explain a lag that was already long when it began.
-    const onset = { from: period.from, until: period.from + Math.min(max, getNotableLag(lag)) };
-    return {
-      ...withFault(draft, findFault(faults, onset)),
-      ...(isLowerBound && max === lag.max && { isLowerBound }),
-    };
+    return { ...draft, ...(isLowerBound && max === lag.max && { isLowerBound }) };
   });
 }
 

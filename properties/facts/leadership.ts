@@ -29,7 +29,7 @@ export interface LeadershipRecorder {
   ): FailoverPhases | undefined;
 }
 
-type Leader = { readonly machine: string; readonly epoch: number };
+type Leader = { readonly machine: string; readonly epoch: number; steppedDownAt?: number };
 
 interface Group {
   readonly name: string;
@@ -56,6 +56,7 @@ interface Takeover {
   readonly isFailover: boolean;
   readonly electionStarts: readonly number[];
   readonly majorityReturned: number | undefined;
+  readonly steppedDownAt: number | undefined;
   readonly elected: Replica["elected"];
   /** The times at which the leader stopped waiting for other replicas. */
   readonly replicatedAt: number[];
@@ -99,6 +100,10 @@ export function recordLeadership(
     const group = groups.get(name) ?? createGroup(name, status.epoch.number);
     groups.set(name, group);
     group.machines.add(actor.machine);
+    if (actor.machine === group.leader?.machine) {
+      if (status.state === "serving") delete group.leader.steppedDownAt;
+      else group.leader.steppedDownAt ??= now;
+    }
     if (status.state === "serving") {
       title = status.text;
       recordLeader(
@@ -162,7 +167,12 @@ function recordLeader(
   const hadUnseenLeader = faultStarts.length > 0 && firstEpoch > 0 && epoch > firstEpoch;
   if (previous === undefined && !hadUnseenLeader) return void first.add(machine);
   const isFailover = previous?.machine !== machine;
-  const election = { electionStarts, majorityReturned, elected };
+  const election = {
+    electionStarts,
+    majorityReturned,
+    elected,
+    steppedDownAt: previous?.steppedDownAt,
+  };
   takeovers.push({ group: name, machine, at, isFailover, ...election, replicatedAt: [] });
 }
 
@@ -212,7 +222,14 @@ const isSameStatus = (one: RoleStatus | undefined, other: RoleStatus): boolean =
     one.epoch?.number === other.epoch?.number);
 
 function divideOutage(
-  { at: servedAt, electionStarts, elected, majorityReturned = 0, replicatedAt }: Takeover,
+  {
+    at: servedAt,
+    electionStarts,
+    elected,
+    majorityReturned = 0,
+    replicatedAt,
+    steppedDownAt,
+  }: Takeover,
   from: number,
   until: number,
 ): FailoverPhases {
@@ -223,8 +240,10 @@ function divideOutage(
   const withoutMajority =
     majorityReturned > wonAt ? 0 : Math.max(0, clip(majorityReturned) - detectedAt);
   const replication = (replicatedAt.findLast((time) => time <= until) ?? at) - at;
+  const leaderless = detectedAt - Math.max(from, steppedDownAt ?? detectedAt);
   return {
     detection: detectedAt - from,
+    ...(leaderless > 0 && { leaderless }),
     ...(withoutMajority > 0 && { withoutMajority }),
     election: electedAt - detectedAt - withoutMajority,
     takeover: at - electedAt,

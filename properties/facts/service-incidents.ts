@@ -10,12 +10,9 @@ import {
   type AffectedRequest,
   draftIncident,
   draftPeriods,
-  findFault,
   type IncidentDraft,
   type IncidentSubject,
-  maxAftermath,
   type Period,
-  withFault,
 } from "./incident-periods.ts";
 import type { ScopedOutage } from "./outages.ts";
 import type { ThrottlingFacts } from "./table-facts.ts";
@@ -72,16 +69,7 @@ export function listServiceIncidents(
       const draft = draftIncident({ kind: "outage", scope, cause: {} }, affected, faults, period);
       const reads = scope.access === "write" && affected.filter(({ isWrite }) => !isWrite).length;
       const isLowerBound = outage.isLowerBound ?? outage.isUnfinished;
-      const { from, until } = draft;
-      const fault =
-        findFault(faults, { from, until: from + minOutage }) ??
-        findFault(faults, { from: from - maxAftermath, until });
-      return {
-        ...withFault(draft, outage.series ? undefined : fault),
-        ...(isLowerBound && { isLowerBound }),
-        ...(reads && { reads }),
-        outage,
-      };
+      return { ...draft, ...(isLowerBound && { isLowerBound }), ...(reads && { reads }), outage };
     }),
     ...[...subjects.values()].flatMap((each) =>
       draftPeriods(each, groups.get(each) ?? [], faults)

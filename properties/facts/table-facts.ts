@@ -21,7 +21,7 @@ export interface LagFacts {
   readonly isLowerBound?: true;
   /** The percentiles that may therefore be much higher too. */
   readonly atLeast?: readonly ("p50" | "p99")[];
-  /** The latest fault that was active while the write with the maximum lag was waiting. */
+  /** The fault, or the "faults", that were active while the write with the maximum lag was waiting. */
   readonly fault?: { readonly label: string; readonly from: number };
   /** If the run has faults but `max` is outside them, the highest lag that overlapped one. */
   readonly maxDuringFaults?: number;

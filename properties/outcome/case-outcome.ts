@@ -12,6 +12,7 @@ import {
   describeSlowdown,
   hasThrottling,
 } from "./availability.ts";
+import { describeCauseTest } from "./cause-text.ts";
 import {
   type ConsistencyFindings,
   describeConsistency,
@@ -26,6 +27,7 @@ import {
   type Problem,
   summarizeProblems,
 } from "./findings.ts";
+import { selectIncidents } from "./incident-selection.ts";
 import { findAssumedLag, listLagProblems } from "./lag-text.ts";
 import { describeSurvival, listLosses, summarizeLosses } from "./loss.ts";
 import { countOf } from "./number-text.ts";
@@ -79,7 +81,11 @@ export function examineCase(result: MeasuredCase): CaseFindings {
   const aspects = { facts, availability, consistency, losses, lags, otherViolations };
 
   const label = chooseLabel(result, aspects, earlyStop);
-  const detail = earlyStop ? "" : describeOtherAspects(label, aspects);
+  const [incident] = label.statedProblems?.flatMap((each) => selectIncidents(each, facts)) ?? [];
+  const test = incident && describeCauseTest(incident, result.faults ?? []);
+  const detail = earlyStop
+    ? ""
+    : [describeOtherAspects(label, aspects), test].filter(Boolean).join("; ");
   const loss =
     summarizeLosses(losses, facts.writes) ??
     (earlyStop ? undefined : describeSurvival(facts.writes));

@@ -170,12 +170,13 @@ function describeKeys({ partitions, isPartial }: OutageFacts, { leadership }: Ca
 /** For example, "1.09 s of failure detection, 4 ms of election, …". Empty phases are left out. */
 export function describePhases({ phases, hasRolledBackWrites }: OutageFacts): string | undefined {
   if (phases === undefined) return undefined;
-  const { detection, election, takeover, takeoverActivity, retries } = phases;
+  const { detection, leaderless = 0, election, takeover, takeoverActivity, retries } = phases;
   const parts = [
     [
-      detection,
+      detection - leaderless,
       hasRolledBackWrites ? "rolled-back writes or failure detection" : "failure detection",
     ],
+    [leaderless, "waiting for an election after the leader stepped down"],
     [phases.withoutMajority ?? 0, "waiting for a majority of the replicas"],
     [election, "election"],
     [takeover, takeoverActivity],

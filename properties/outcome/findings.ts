@@ -10,7 +10,7 @@ export type MeasuredCase = Pick<
   CaseResult,
   "verdict" | "properties" | "measures" | "evidence" | "staleness" | "facts"
 > &
-  Partial<Pick<CaseResult, "settings">>;
+  Partial<Pick<CaseResult, "settings" | "faults">>;
 
 /** Something that went wrong. The text starts in lower case. */
 export interface Problem {

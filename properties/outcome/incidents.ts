@@ -1,11 +1,11 @@
 /** Ranks and words the incidents of a case. The order follows the findings of its outcome. */
 
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import type { CaseFacts } from "../facts/case-facts.ts";
 import type { Incident, IncidentKind } from "../facts/incident.ts";
 import type { CaseResult, RunResult } from "../result.ts";
 import { type LeadPicture, selectLeadCases } from "../results/lead.ts";
 import { examineCase } from "./case-outcome.ts";
+import { describeCauseTest, describeFaults, staleNouns } from "./cause-text.ts";
 import {
   describeLoss,
   describePhases,
@@ -16,53 +16,11 @@ import {
   lossWordings,
 } from "./fact-text.ts";
 import { capitalize, type Problem } from "./findings.ts";
-import { getLossTone } from "./loss.ts";
+import { selectIncidents } from "./incident-selection.ts";
 import { countOf, countText, lengthText } from "./number-text.ts";
 import { findHeadlineAnswer, listTableProblems } from "./outcome.ts";
 import { nameLimit, summarizeThrottling } from "./throttling-text.ts";
-import { listViolations, type Violation } from "./violations.ts";
-
-/** Lists the incidents that a finding states, in the order of its wording and then by size. */
-function selectIncidents(
-  problem: Problem,
-  { incidents = [], writes }: CaseFacts,
-): readonly Incident[] {
-  const { aspect, failure, tone, check } = problem as Problem & Partial<Pick<Violation, "check">>;
-  const select = (test: (each: Incident) => unknown) => incidents.filter(test).sort(bySize);
-  const ofKind = (kind: IncidentKind) => select((each) => each.kind === kind);
-  if (check !== undefined) return select(({ scope }) => scope.check === check.name);
-  if (failure !== undefined)
-    return select(({ scope, unserved }) => unserved && (scope.failure ?? "failed") === failure);
-  switch (aspect) {
-    case "loss":
-      return [
-        ...writes.losses
-          .filter(({ kind }) => getLossTone(kind) === tone)
-          .flatMap(({ kind }) => select(({ scope }) => scope.loss === kind)),
-        ...ofKind("violation").filter(({ scope }) => scope.check === undefined),
-      ];
-    case "outage":
-      return ofKind("outage").sort((one, other) => rankOutage(one) - rankOutage(other));
-    case "availability":
-      return ofKind("throttling");
-    case "lag":
-      return ofKind("lag");
-    case "staleness":
-      return ofKind("stale-reads").sort(
-        (one, other) => Number("source" in one.scope) - Number("source" in other.scope),
-      );
-    default:
-      return [];
-  }
-}
-
-const rankOutage = ({ scope: { side, access }, outage }: Incident): number =>
-  access === "read" ? 4 : side ? 2 : outage!.isOutsidePartition ? 3 : 1;
-
-const getSize = ({ outage, scope, count }: Incident): number =>
-  outage?.series ? 0 : outage ? outage.until - outage.from : (scope.lag?.max ?? count);
-
-const bySize = (one: Incident, other: Incident): number => getSize(other) - getSize(one);
+import { listViolations } from "./violations.ts";
 
 /** The incident that the case's outcome is about comes first. */
 export function rankIncidents(result: CaseResult): Incident[] {
@@ -106,39 +64,22 @@ export function describeIncident(
   incident: Incident,
   result: CaseResult,
 ): { readonly label: string; readonly cause?: string } {
-  const { fault, otherFaults = [], limit, mechanism, isAlsoOutsideFaults } = incident.cause;
-  const band = result.faults[fault ?? -1];
+  const { limit, mechanism } = incident.cause;
   const throttling = result.facts!.throttling?.[limit ?? -1];
-  const isCausedByFault = incident.outage !== undefined || incident.scope.loss === "rolled-back";
-  const during =
-    band &&
-    `${band.until < incident.from ? "after" : "during"} the ${band.label ?? band.name}${isAlsoOutsideFaults ? ", but a similar incident preceded the first fault" : ""}`;
-  const others = otherFaults.slice(0, maxTimes).map((index) => {
-    const { name, summary = name, from } = result.faults[index]!;
-    return `${summary} at ${lengthText(from)}`;
-  });
-  if (otherFaults.length > maxTimes) others.push(`and ${otherFaults.length - maxTimes} more`);
   const cause = [
     throttling && incident.kind === "lag"
       ? `its updates were throttled at ${nameLimit(throttling)}`
       : throttling
         ? summarizeThrottling(throttling)
         : mechanism,
-    isCausedByFault ? band?.summary : during,
-    others.length > 0 && `also in effect: ${others.join(", ")}`,
+    describeFaults(incident, result.faults),
     incident.outage && describePhases(incident.outage),
+    describeCauseTest(incident, result.faults),
   ]
     .filter(Boolean)
     .join("; ");
   return { label: capitalize(labelIncident(incident, result)), ...(cause && { cause }) };
 }
-
-const staleNouns = {
-  get: "read",
-  index: "index read",
-  table: "range read",
-  transaction: "read transaction",
-};
 
 function labelIncident(incident: Incident, result: CaseResult): string {
   const { kind, scope, count, unserved = 0, isLowerBound } = incident;
@@ -185,7 +126,7 @@ function labelOutage({ scope, outage }: Incident): string {
 
 const [maxSubjects, maxTimes] = [2, 3];
 
-/** Says when the problems with several incidents occurred. Other rows have their totals and causes. */
+/** Lists the incidents with different causes, or else says when the problems occurred. */
 export function describeRecurrences(result: CaseResult): readonly string[] {
   const groups = groupBy(rankIncidents(result), ({ kind, scope }) => {
     const { access, side, loss, source = "get", failure, places } = scope;
@@ -210,9 +151,14 @@ export function describeRecurrences(result: CaseResult): readonly string[] {
     const isAftermath = incidents.every(({ from }) =>
       result.faults.some((each) => each.from <= from),
     );
-    return incidents.length < 2 || during === 0 || outside === 0
+    return during === 0 || outside === 0
       ? []
       : `${subject}: ${countText(during)} during faults, ${countText(outside)} ${isAftermath ? "after them" : "at other times"}`;
   });
-  return texts.slice(0, maxSubjects);
+  const tested = rankIncidents(result).filter(({ cause }) => cause.test?.faults.length);
+  const causes = [...groupBy(tested, ({ cause }) => cause.test!.faults.join()).values()].map(
+    ([first]) =>
+      `${labelIncident(first!, result)} at ${lengthText(first!.from)} (${describeCauseTest(first!, result.faults)})`,
+  );
+  return causes.length > 1 ? causes.slice(0, maxTimes) : texts.slice(0, maxSubjects);
 }

@@ -32,7 +32,7 @@ export const isCountedAsLoss = (check: string, losses: WriteFacts["losses"]): bo
 /** A loss that also occurs outside the faults must not read as if they caused all of it. */
 function explainLoss({ kind, cause }: Loss, { facts }: MeasuredCase): string | undefined {
   const incidents = facts?.incidents?.filter(({ scope }) => scope.loss === kind) ?? [];
-  if (!incidents.some((each) => each.cause.isAlsoOutsideFaults)) return cause;
+  if (!incidents.some((each) => each.cause.isAlsoOutsideFaults && !each.cause.test)) return cause;
   const outside = incidents.reduce(
     (sum, { count, duringFaults = count }) => sum + count - duringFaults,
     0,

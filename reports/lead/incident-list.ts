@@ -48,10 +48,7 @@ function renderEntry(
   const { result } = view.recording;
   const { mechanism, ...otherCauses } = incident.cause;
   const unstated = mechanism === headlineCause ? { ...incident, cause: otherCauses } : incident;
-  const { label, cause = incident.duringFaults === 0 && "outside the faults" } = describeIncident(
-    unstated,
-    result,
-  );
+  const { label, cause } = describeIncident(unstated, result);
   const link = `case=${view.number}&incident=${id}`;
   const margin = Math.max(1_000_000, Math.round((until - from) / 2));
   const [start, end] = [Math.max(0, from - margin), Math.min(view.span.until, until + margin)];

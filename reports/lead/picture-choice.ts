@@ -18,9 +18,10 @@ const picturesByKind: Readonly<Record<IncidentKind, readonly Picture[]>> = {
 };
 
 export function listIncidentPictures(
-  { kind, scope, cause, isUnidentified }: Incident,
+  { kind, scope, cause, isUnidentified, count, duringFaults = 0 }: Incident,
   { examples, result }: CaseRecording,
 ): readonly Picture[] {
+  const faults = cause.test?.faults ?? [cause.fault ?? [], cause.otherFaults ?? []].flat();
   const applies: Partial<Record<Picture, boolean>> = {
     // Without a fault or Regions, an example explains a loss better than its times do.
     loss:
@@ -28,9 +29,11 @@ export function listIncidentPictures(
       (result.faults.length > 0 || scope.loss === "overwritten" || scope.loss === "conflicts"),
     transactions: examples?.transactions[0]?.isAnomaly === true,
     versions: examples?.versions?.isAnomaly === true,
-    partition: result.faults[cause.fault ?? -1]?.family === "cut",
+    partition: faults.some((index) => result.faults[index]?.family === "cut"),
   };
-  const isLag = kind === "stale-reads" && (scope.source === "index" || cause.fault === undefined);
+  const isLag =
+    kind === "stale-reads" &&
+    (scope.source === "index" || (cause.test ? faults.length === 0 : 2 * duringFaults < count));
   const pictures = picturesByKind[isLag && !scope.missesRolledBackWrites ? "lag" : kind];
   return [...pictures.filter((picture) => applies[picture] ?? true), "availability"];
 }

@@ -98,7 +98,15 @@ function failedForOtherReasons(table: DeployedTable, result: CaseResult, run: Ru
   return hasTimeline && (run.throttled > 0 ? !isAtLimit(result) : run.failed > 0);
 }
 
-const isAtLimit = (result: CaseResult): boolean => listCapacityLimits(result).length > 0;
+/** The retries after a failover can reach a limit that the workload itself does not. */
+function isAtLimit(result: CaseResult): boolean {
+  const isDueToFaults = result.facts?.incidents?.some(
+    ({ kind, cause }) =>
+      kind === "throttling" &&
+      cause.test?.without.some(({ size, isElsewhere }) => size === 0 && !isElsewhere),
+  );
+  return listCapacityLimits(result).length > 0 && !isDueToFaults;
+}
 
 function listCapacityLimits(result: CaseResult) {
   const { throttling = [] } = getCaseFacts(result);

@@ -13,6 +13,7 @@ import type { Scratch } from "../../sim/kernel/scratch.ts";
 import { combineFingerprints } from "../../sim/kernel/trace/fingerprint.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
+import { testCauses } from "./runner/cause-reruns.ts";
 import { chooseDeadline } from "./runner/evaluate/availability-metrics.ts";
 import { describeCaseInputs } from "./runner/evaluate/case-inputs.ts";
 import { worstVerdict } from "./runner/evaluate/case-verdict.ts";
@@ -44,6 +45,8 @@ export interface RunOptions {
   readonly record: boolean;
   /** With `record`, animates only the incident with this ID, such as "outage-2". */
   readonly incident?: string | undefined;
+  /** Tests the causes of incidents, by rerunning with faults disabled. Defaults to `record`. */
+  readonly testsCauses?: boolean;
   /** Replaces the scenario's workload. */
   readonly workload?: Workload;
   onProgress?(done: Progress): void;
@@ -72,6 +75,7 @@ const optionKeys: OptionKeys<RunOptions> = {
   mode: true,
   record: true,
   incident: true,
+  testsCauses: true,
   workload: true,
   onProgress: true,
   scratch: true,
@@ -198,6 +202,10 @@ export function planRun(
         skipsMetrics,
         scratch: options.scratch,
         onlyOnce: true,
+        testCauses:
+          (options.testsCauses ?? options.record)
+            ? (result) => testCauses(cases[index]!, result, options)
+            : undefined,
         deadline: chooseDeadline(scenario, chosen, input.changes),
         observers: observe(assembled),
         onProgress: (virtualTime, until, events) =>

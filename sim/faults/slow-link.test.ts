@@ -44,6 +44,6 @@ test("two delays on the same link add up", (t) => {
 test("a jitter that exceeds the delay is rejected", (t) => {
   t.throws(() => slowLink({ delay: ms(5), jitter: ms(6), ...faultWindow }), {
     instanceOf: RangeError,
-    message: 'slow-link: "jitter" is 6000; expected at most "delay", which is 5000.',
+    message: 'slow-link: "jitter" is 6 ms; expected at most "delay", which is 5 ms.',
   });
 });

@@ -25,7 +25,7 @@ const jepsenSource = "Jepsen, which draws from a normal distribution";
 const checkJitter = ({ delay, jitter }: SlowLink): string | undefined =>
   jitter <= delay
     ? undefined
-    : `"jitter" is ${jitter}; expected at most "delay", which is ${delay}`;
+    : `"jitter" is ${formatExactDuration(jitter)}; expected at most "delay", which is ${formatExactDuration(delay)}`;
 
 /**
  * Adds a delay (default 50 ms ± 10 ms) to links from `from` to `until`.

@@ -60,7 +60,12 @@ function planSeed(request: RunRequest, { seed, record, scratch, onProgress }: Se
   const { options: baseOptions, replay } = createRunOptions(request, seed, record);
   // Only the determinism check reads the hash of the roles' states, which is slow for large tables.
   const hashStates = flags.checkDeterminism === true;
-  const options = { ...baseOptions, hashStates, ...(scratch === undefined ? {} : { scratch }) };
+  const options = {
+    ...baseOptions,
+    hashStates,
+    testsCauses: true,
+    ...(scratch === undefined ? {} : { scratch }),
+  };
   function complete(output: RunOutput): SeedRunResult {
     const difference = flags.checkDeterminism
       ? findDifference(scenario, options, output)

@@ -1,6 +1,7 @@
 /** A whole run of one prepared case: it is simulated, evaluated and, for a report, recorded. */
 
 import { assessDurability } from "../../../properties/checks/histories/durability.ts";
+import type { Incident } from "../../../properties/facts/incident.ts";
 import type { Measures } from "../../../properties/property.ts";
 import type { CaseRecording, CaseResult } from "../../../properties/result.ts";
 import type { History } from "../../../sim/client/history.ts";
@@ -54,6 +55,10 @@ export interface CaseOptions {
   readonly deadline?: number;
   /** Receives what the metrics were computed from, which the result does not keep. */
   onMeasured?(details: CaseDetails): void;
+  /** Returns the incidents with their tested causes. */
+  readonly testCauses?: ((result: CaseResult) => readonly Incident[]) | undefined;
+  /** Lists even a short lag as an incident, for the comparison with another run. */
+  readonly listsEveryLag?: boolean;
   /** Metrics of the scenario's earlier cases, by case name. */
   readonly others: ReadonlyMap<string, Measures>;
   readonly onProgress: OnProgress | undefined;
@@ -187,7 +192,16 @@ export function* startCase(
     { ...scenarioCase, expect },
     { ...evidence, measures, facts, others },
   );
-  const { result, listRequests } = buildCaseResult(run, inspection, measured, verdict, identity);
+  const { result, listRequests } = buildCaseResult(
+    run,
+    inspection,
+    measured,
+    verdict,
+    identity,
+    options.listsEveryLag,
+  );
+  if (options.testCauses && result.facts.incidents)
+    result.facts = { ...result.facts, incidents: options.testCauses(result) };
   const finished = { result, history: checkInputs.history, simulation, ending, sides };
   return toCaseRun(
     report?.finish({

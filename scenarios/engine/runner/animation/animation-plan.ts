@@ -24,7 +24,7 @@ import type {
 import { getSystemChecks } from "../../../../properties/system-checks.ts";
 import { describeFault } from "../../../../sim/faults/schedule.ts";
 import type { TraceRecord } from "../../../../sim/kernel/trace/trace.ts";
-import { describeFaultBands } from "../evaluate/fault-bands.ts";
+import { describeFaultBands, groupByBand } from "../evaluate/fault-bands.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import { mergeHosts, selectAnimatedRoles } from "./animated-roles.ts";
 import { planFailoverStoryline } from "./failover-storyline.ts";
@@ -51,7 +51,7 @@ const leadTime = 100_000;
 
 /** Returns undefined if the subject, or without one the whole run, has nothing to animate. */
 export function planAnimation(
-  observed: Omit<ObservedRun, "faults" | "operatorSteps" | "getMachine">,
+  observed: Omit<ObservedRun, "faults" | "allFaults" | "operatorSteps" | "getMachine">,
   properties: readonly PropertyResult[],
   assembled: Assembled,
   subject?: AnimationSubject,
@@ -61,7 +61,12 @@ export function planAnimation(
   );
   const getMachine = (role: string): string => machines.get(role) ?? role;
   const operatorSteps = (assembled.steps ?? []).filter(({ isDisabled }) => !isDisabled);
-  const run = { ...observed, faults: listDescribedFaults(assembled), operatorSteps, getMachine };
+  const [bands, test] = [groupByBand(assembled), subject?.incident.cause.test];
+  const allFaults = describeFaults(bands, assembled);
+  const causes = bands.length > 1 && test?.faults.map((band) => bands[band]!);
+  const faults = causes ? describeFaults(causes, assembled) : allFaults;
+  const isCauseOpen = test === undefined && bands.length > 1;
+  const run = { ...observed, faults, allFaults, isCauseOpen, operatorSteps, getMachine };
   const violationAt = properties.find(({ verdict, at }) => verdict === "broken" && at)?.at;
   const chosen = subject
     ? planIncidentStoryline(run, properties, subject)
@@ -213,13 +218,18 @@ function numberRepeatedNames(steps: readonly AnimationStep[]): readonly Animatio
 }
 
 /** Lists the run's faults with their descriptions, in order of start time. */
-function listDescribedFaults(assembled: Assembled): readonly DescribedFault[] {
-  return assembled.schedule
-    .flatMap((spec) =>
-      describeFaultBands({ ...assembled, schedule: [spec] }).map((band) => ({
-        ...band,
-        words: describeFault(spec),
-      })),
+/** A fault on several machines is one step, which its band describes. */
+function describeFaults(
+  groups: ReturnType<typeof groupByBand>,
+  assembled: Assembled,
+): readonly DescribedFault[] {
+  return groups
+    .flatMap((schedule) =>
+      describeFaultBands({ ...assembled, schedule }).map((band) =>
+        schedule.length > 1
+          ? { ...band, words: band.summary!, isShared: true }
+          : { ...band, words: describeFault(schedule[0]!) },
+      ),
     )
     .sort((one, other) => one.from - other.from);
 }

@@ -71,7 +71,10 @@ export function planLeaderChange(
   };
 }
 
-function formatTitle(run: ObservedRun, { former, fault, successor }: LeaderChange): string {
+function formatTitle(
+  run: ObservedRun,
+  { former, faults: [fault, other], successor }: LeaderChange,
+): string {
   const { role, as: leader } = successor;
   const earlierStatus = run.statuses.findLast(
     ({ role: other, from, look }) =>
@@ -81,11 +84,12 @@ function formatTitle(run: ObservedRun, { former, fault, successor }: LeaderChang
   const subject = isSameNode
     ? `the ${leader} resumed`
     : `a ${earlierStatus?.as ?? "replica"} took over`;
-  const isLeaderHit = former !== undefined && fault?.about === run.getMachine(former.role);
+  if (fault === undefined || other !== undefined) return `How ${subject}`;
+  const isLeaderHit = former !== undefined && fault.about === run.getMachine(former.role);
   const cause =
     isLeaderHit && fault.name === "crash" && !isSameNode
       ? `the ${leader} crashed`
-      : `a ${fault?.label ?? "fault"}`;
+      : `a ${fault.label ?? "fault"}`;
   return `How ${subject} after ${cause}`;
 }
 
@@ -145,16 +149,12 @@ function findFirstWriteAfter(
  */
 function findLastWriteBefore(
   run: ObservedRun,
-  { former, fault }: LeaderChange,
+  { former, faults: [fault] }: LeaderChange,
   resumedWrite: Operation | undefined,
 ): TracedWrite | undefined {
   if (former === undefined || fault === undefined) return undefined;
-  // An older write may show the effects of an earlier fault.
-  const start = fault.from === run.faults[0]!.from ? 0 : fault.from - 350_000;
   const earlier = run.load
-    .filter(
-      (each) => isAcknowledgedWrite(each) && each.invoked >= start && each.completed! < fault.from,
-    )
+    .filter((each) => isAcknowledgedWrite(each) && each.completed! < fault.from)
     .reverse();
   const sameItem = earlier.filter(targetsItem(getOperationItem(resumedWrite)));
   return (
@@ -162,17 +162,22 @@ function findLastWriteBefore(
   );
 }
 
-const describeTimeSinceFault = ({ fault }: LeaderChange, { operation }: TracedWrite): string =>
-  fault === undefined
+const describeTimeSinceFault = (
+  { faults: [fault, other] }: LeaderChange,
+  { operation }: TracedWrite,
+): string =>
+  fault === undefined || other !== undefined
     ? ""
     : ` This is ${lengthText(operation.completed! - fault.from)} after the fault began.`;
 
 /** Builds the step for the fault, including the first request that it causes to be lost. */
 function buildFaultSteps(
   run: ObservedRun,
-  { fault, standing: candidateStatuses, successor }: LeaderChange,
+  { faults, standing: candidateStatuses, successor }: LeaderChange,
 ): readonly PlannedStep[] {
-  if (fault === undefined) return [];
+  const [fault, other] = faults;
+  if (fault === undefined || other !== undefined)
+    return faults.map((each) => createFaultStep(each, run));
   const end = candidateStatuses[0]?.from ?? successor.from;
   const step = createFaultStep(fault, run);
   // An outage's election phase begins with the first suspicion, whichever replica has it.

@@ -37,9 +37,8 @@ export function addOperatorSteps(storyline: Storyline, { operatorSteps }: Observ
   return { ...storyline, steps: [...added, ...storyline.steps] };
 }
 
-/** Returns the last two faults that are active at this time. */
 export const listActiveFaults = ({ faults }: ObservedRun, at: number): readonly DescribedFault[] =>
-  faults.filter(({ from, until }) => from <= at && until > at).slice(-2);
+  faults.filter(({ from, until }) => from <= at && until > at);
 
 /** Returns a word such as "leader", if the fault hits a machine that has exactly one replica. */
 function findTargetRole(
@@ -55,12 +54,12 @@ function findTargetRole(
 }
 
 function describeFaultStart(
-  { name, about: target, words: description }: DescribedFault,
+  { name, about: target, words: description, isShared }: DescribedFault,
   role: string | undefined,
 ): Pick<PlannedStep, "name" | "text"> {
   const subject = role === undefined ? target : `The ${role} ${target}`;
   const noun = role ?? "node";
-  switch (name) {
+  switch (isShared || name) {
     case "crash":
       return { name: `${noun} crashes`, text: `${subject} crashes.` };
     case "kill":

@@ -137,7 +137,7 @@ duration: 40s`;
     file,
     54,
     {},
-    "stale-reads-2",
+    "stale-reads-1",
   );
   const facts = result.facts!;
   const stale = facts.incidents!.filter(({ kind }) => kind === "stale-reads");

@@ -131,12 +131,19 @@ function planFailure(run: ObservedRun, subject: Operation, cause?: string): Stor
     : storyline;
 }
 
-function describeWait({ faults }: ObservedRun, { invoked, completed, outcome }: Operation): string {
-  const [fault] = faults
-    .filter(({ until }) => outcome === "ok" && until > invoked && until <= completed!)
-    .sort((one, other) => other.until - one.until);
-  if (fault === undefined) return "";
-  return ` The request waits ${lengthText(fault.until - invoked)} for the ${fault.label ?? fault.name} to end, and completes ${lengthText(completed! - fault.until)} later.`;
+function describeWait(
+  { faults, isCauseOpen }: ObservedRun,
+  { invoked, completed, outcome }: Operation,
+): string {
+  return faults
+    .filter(
+      ({ until }) => !isCauseOpen && outcome === "ok" && until > invoked && until <= completed!,
+    )
+    .map(
+      ({ name, label = name, until }) =>
+        ` The ${label} ends after the request has waited ${lengthText(until - invoked)}, and the request completes ${lengthText(completed! - until)} later.`,
+    )
+    .join("");
 }
 
 /** Without a fault, an update is awaited for this long. */
@@ -179,7 +186,7 @@ function planLoss(
     title: "How writes in two Regions conflicted",
   });
   const sentAt = Math.max(lost.invoked, rival.invoked);
-  const faults = run.faults.filter(({ from }) => from < sentAt + usualRegionLag);
+  const faults = run.allFaults.filter(({ from }) => from < sentAt + usualRegionLag);
   const until = Math.max(sentAt, ...faults.map((fault) => fault.until)) + usualRegionLag;
   return storyline && { ...storyline, propagation: { writes, until, isKey: true } };
 }
@@ -201,10 +208,7 @@ function planLag(run: ObservedRun, write: Operation, incident: Incident, label: 
   if (storyline === undefined) return undefined;
   const until = (write.completed ?? write.invoked) + lag!.max;
   const isMeanwhile = ({ from }: { from: number }) => from > write.invoked && from < until;
-  const faults = run.faults
-    .filter(isMeanwhile)
-    .slice(0, 2)
-    .map((each) => createFaultStep(each, run));
+  const faults = run.faults.filter(isMeanwhile).map((each) => createFaultStep(each, run));
   const elections = Array.from({ length: maxElections }, (_, index) =>
     findLeaderChange(run, (all) => all.filter(isMeanwhile)[index]),
   ).flatMap((change) => (change ? buildElectionSteps(run, change) : []));

@@ -14,7 +14,8 @@ import { findCausalPath, findCausedMessages, readTraceSlice } from "./trace-slic
 export interface LeaderChange {
   /** The interval in which the old leader served, if it can be identified. */
   readonly former: StatusInterval | undefined;
-  readonly fault: DescribedFault | undefined;
+  /** The causes that preceded the election, or else all faults that were active while it came about. */
+  readonly faults: readonly DescribedFault[];
   /** The new leader's states before it started serving, in order. */
   readonly standing: readonly StatusInterval[];
   /** The interval in which the new leader serves. */
@@ -23,15 +24,12 @@ export interface LeaderChange {
 
 const maxElectionSteps = 4;
 
-/** The fault families that can disconnect a leader from its followers. */
-const disruptiveFamilies: readonly (string | undefined)[] = ["kill", "pause", "cut"];
-
 /**
  * Finds a change of leader after a fault, by default the first. Returns undefined if there was
  * none.
  */
 export function findLeaderChange(
-  { statuses, faults, getMachine }: ObservedRun,
+  { statuses, faults, isCauseOpen }: ObservedRun,
   choose = (successors: readonly StatusInterval[]): StatusInterval | undefined => successors[0],
 ): LeaderChange | undefined {
   const allLeaders = statuses.filter(({ look, ballot }) => look === "serving" && ballot > 0);
@@ -41,19 +39,14 @@ export function findLeaderChange(
   const leaderStatuses = allLeaders.filter(({ group }) => group === successor.group);
   const candidateStatuses = listElectionStatuses(statuses, successor);
   const electionStart = candidateStatuses[0]?.from ?? successor.from;
-  const earlier = faults.filter(({ from }) => from <= electionStart);
-  // An unrelated fault can start between the cause and the election.
-  const previous = leaderStatuses.findLast(({ until }) => until <= successor.from);
-  const likelyCauses = earlier.filter(
-    ({ family, from }) =>
-      previous !== undefined && from >= previous.from && disruptiveFamilies.includes(family),
-  );
-  const fault =
-    likelyCauses.findLast(({ about: target }) => target === getMachine(previous!.role)) ??
-    likelyCauses.at(-1) ??
-    earlier.at(-1);
-  const former = leaderStatuses.findLast(({ from }) => from < (fault?.from ?? electionStart));
-  return { former, fault, standing: candidateStatuses.slice(-maxElectionSteps), successor };
+  const former = leaderStatuses.findLast(({ from }) => from < electionStart);
+  const since = isCauseOpen ? Math.min(former?.until ?? 0, electionStart) : 0;
+  return {
+    former,
+    faults: faults.filter(({ from, until }) => from <= electionStart && until >= since),
+    standing: candidateStatuses.slice(-maxElectionSteps),
+    successor,
+  };
 }
 
 function listNewLeaders(leaderStatuses: readonly StatusInterval[], firstFaultAt: number) {

@@ -23,10 +23,7 @@ export function planLostWriteSteps(
     narrowToGroups(run, [request]),
     (successors) => successors.find(({ from }) => from > write.invoked) ?? successors.at(-1),
   );
-  const faults = new Set([
-    ...listActiveFaults(run, write.invoked),
-    ...(change?.fault ? [change.fault] : []),
-  ]);
+  const faults = new Set([...listActiveFaults(run, write.invoked), ...(change?.faults ?? [])]);
   const before = [
     ...[...faults].map((fault) => createFaultStep(fault, run)),
     request,

@@ -14,7 +14,11 @@ import type { TracedRun } from "../record/path-tracer.ts";
 
 /** The data of a finished run from which an animation is chosen. */
 export interface ObservedRun extends TracedRun {
+  /** Of several faults, only the causes of the incident, if reruns have found them. */
   readonly faults: readonly DescribedFault[];
+  readonly allFaults: readonly DescribedFault[];
+  /** There are several faults, and no rerun has shown which of them matter. */
+  readonly isCauseOpen?: boolean;
   /** The joins, Region switches and other steps of an operator that happened, in order of time. */
   readonly operatorSteps: readonly TimelineEntry[];
   /** Sorted by start time. */
@@ -30,6 +34,7 @@ export interface ObservedRun extends TracedRun {
 export interface DescribedFault extends FaultBand {
   /** A description such as "the clock of storage-a 15 % slow from 1 s to 20 s". */
   readonly words: string;
+  readonly isShared?: boolean;
 }
 
 export interface Storyline extends Pick<Animation, "about"> {

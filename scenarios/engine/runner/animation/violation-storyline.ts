@@ -160,12 +160,9 @@ export function buildContextSteps(
     faults: run.faults.filter(({ from }) => from < cutoff),
     statuses: run.statuses.filter(({ from }) => from < cutoff),
   };
-  const activeFaults = past.faults.filter(({ until }) => until > last.invoked).slice(-2);
+  const activeFaults = past.faults.filter(({ until }) => until > last.invoked);
   const leaderChange = findLeaderChange(past, (successors) => successors.at(-1));
-  const faults = new Set([
-    ...activeFaults,
-    ...(leaderChange?.fault === undefined ? [] : [leaderChange.fault]),
-  ]);
+  const faults = new Set([...activeFaults, ...(leaderChange?.faults ?? [])]);
   return [
     ...[...faults].map((fault) => createFaultStep(fault, run)),
     ...(leaderChange === undefined ? [] : buildElectionSteps(run, leaderChange)),

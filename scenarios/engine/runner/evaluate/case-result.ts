@@ -161,6 +161,7 @@ export function buildCaseResult(
   }: ReturnType<typeof measureHistory>,
   caseVerdict: CaseVerdict,
   { name, fingerprint }: Pick<CaseResult, "name" | "fingerprint">,
+  listsEveryLag = false,
 ) {
   const { system, clientSettings, schedule, network, faultWarnings = [] } = assembled;
   const { verdict } = caseVerdict;
@@ -241,6 +242,7 @@ export function buildCaseResult(
     history,
     result,
     outages,
+    listsEveryLag,
     stale: [...staleness.reads.stale, ...staleness.staleQueries],
     findTimeline: (lag) => findTimeline(recorders, lag),
   });

@@ -12,6 +12,7 @@ import { listFaultTargets } from "../../../../sim/faults/unknown-targets.ts";
 import type { Fault } from "../../../../sim/kernel/fault.ts";
 import type { Observer, World } from "../../../../sim/kernel/observer.ts";
 import { seconds } from "../../../../sim/kernel/time.ts";
+import { groupBy } from "../../../../sim/parts/collections/group-by.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import type { NamedPlaces } from "../prepare/role-finder.ts";
 import { createPlaceNamer, type MachineTitles } from "./place-names.ts";
@@ -27,10 +28,19 @@ export const toFaultBands = (faults: readonly Fault[], loadEnds: number): FaultB
       until: Math.min(until, loadEnds),
     }));
 
-/**
- * Like `toFaultBands`, with the wording of each fault. The faults on the machines of a group, or on
- * the zones of a Region, share one band.
- */
+/** The faults on the machines of a group, or on the zones of a Region, share one band. */
+export function groupByBand({
+  schedule,
+  origins,
+  phases,
+}: Pick<Assembled, "schedule" | "origins" | "phases">) {
+  const started = schedule.filter(({ disabled, from }) => !disabled && from < phases.loadEnds);
+  const getKey = (spec: FaultSpec) =>
+    origins?.has(spec) ? `${origins.get(spec)!.index} ${getFaultEnd(spec)}` : spec;
+  return [...groupBy(started, getKey).values()];
+}
+
+/** Like `toFaultBands`, with the wording of each fault. */
 export function describeFaultBands(
   assembled: Pick<Assembled, "schedule" | "deployment" | "phases" | "origins" | "regions">,
   titlesByFault: readonly (MachineTitles | undefined)[] = [],
@@ -38,15 +48,14 @@ export function describeFaultBands(
 ): FaultBand[] {
   const { schedule, deployment, phases, origins, regions } = assembled;
   const zones = new Set(deployment.machines.map(({ zone }) => zone));
-  return schedule.flatMap((spec, index) => {
-    const origin = origins?.get(spec);
-    const siblings = listSiblings(assembled, spec);
-    if (spec.disabled || siblings.indexOf(spec) > 0) return [];
+  return groupByBand(assembled).flatMap((siblings) => {
+    const spec = siblings[0]!;
+    const [index, origin] = [schedule.indexOf(spec), origins?.get(spec)];
     const { create, summarize, label, pluralLabel, family } = getFaultKind(spec);
     const targets = origin?.targets ?? [];
     const name = createPlaceNamer({ zones, regions, targets, titles: titlesByFault[index] });
     const isShared = origin !== undefined && siblings.length > 1;
-    const places = (isShared ? siblings : [spec]).flatMap(listFaultTargets);
+    const places = siblings.flatMap(listFaultTargets);
     const summary = summarize(
       spec,
       isShared
@@ -61,9 +70,7 @@ export function describeFaultBands(
       : { label, pluralLabel };
     const wording = { summary, ...labels, family };
     const sharedTarget = isShared && { about: create(origin.written).about };
-    const endTimes = (isShared ? siblings : [spec]).map(
-      (each) => restartTimes.get(each) ?? getFaultEnd(each),
-    );
+    const endTimes = siblings.map((each) => restartTimes.get(each) ?? getFaultEnd(each));
     return toFaultBands([create(spec)], phases.loadEnds).map((band) => ({
       ...band,
       ...sharedTarget,
@@ -73,22 +80,10 @@ export function describeFaultBands(
   });
 }
 
-/** Siblings come from the same fault of the scenario. Only the first of them gets a band. */
-function listSiblings(
-  { schedule, origins }: Pick<Assembled, "schedule" | "origins">,
-  spec: FaultSpec,
-) {
-  const [origin, end] = [origins?.get(spec), getFaultEnd(spec)];
-  return schedule.filter(
-    (each) => origin && origins!.get(each) === origin && getFaultEnd(each) === end,
-  );
-}
-
 /** Returns the index of the band of each fault of the schedule, or -1 if it has none. */
 export function listBandIndexes(assembled: Assembled): readonly number[] {
-  const firsts = assembled.schedule.map((spec) => listSiblings(assembled, spec)[0] ?? spec);
-  const drawn = [...new Set(firsts)].filter(({ from }) => from < assembled.phases.loadEnds);
-  return firsts.map((spec) => drawn.indexOf(spec));
+  const bands = groupByBand(assembled);
+  return assembled.schedule.map((spec) => bands.findIndex((each) => each.includes(spec)));
 }
 
 /**

@@ -46,7 +46,7 @@ const overlaps = ({ from, until }: FaultBand, start: number, end: number): boole
   from <= end && start <= until;
 
 /**
- * Names the latest fault that overlaps the maximum lag. If there is none, adds the highest lag
+ * Names the faults that overlap the maximum lag. If there is none, adds the highest lag
  * during any fault instead. The timeline has the maximum lag (`ages`) in each interval.
  */
 function relateToFaults(
@@ -54,11 +54,9 @@ function relateToFaults(
   faults: readonly FaultBand[],
   timeline?: LagTimeline,
 ): LagFacts {
-  const [fault] = faults
-    .filter((each) => overlaps(each, lag.maxFrom, lag.maxFrom + lag.max))
-    .sort((one, other) => other.from - one.from);
-  if (fault !== undefined)
-    return { ...lag, fault: { label: fault.label ?? fault.name, from: fault.from } };
+  const active = faults.filter((each) => overlaps(each, lag.maxFrom, lag.maxFrom + lag.max));
+  const label = active.length > 1 ? "faults" : (active[0]?.label ?? active[0]?.name);
+  if (label) return { ...lag, fault: { label, from: Math.min(...active.map(({ from }) => from)) } };
   const { ages = [], interval = 0 } = timeline ?? {};
   const lagsDuringFaults = ages.filter((age, index) =>
     faults.some((each) => overlaps(each, index * interval - age, (index + 1) * interval)),

@@ -118,6 +118,8 @@ export interface AssemblyOptions {
   readonly roles?: RoleResolution | undefined;
   /** The cases that are compared with this one, including itself. */
   readonly peers?: readonly FaultPeer[];
+  /** Replaces the planned and the random faults, and changes nothing else. */
+  readonly faults?: readonly FaultSpec[];
 }
 
 /** @throws RangeError with a user-facing message if the workloads are incompatible */
@@ -183,6 +185,7 @@ export function assemble(
   validateExpectations(scenarioCase.expect);
 
   const simulation = toSimulationOptions({ deployment, network, placements, faults: [], draws });
+  const { swarm: _, priorities: __, ...withoutRandomFaults } = scenario;
   const zoneNames = zones.map(({ name }) => name);
   const faultContext = {
     system,
@@ -209,7 +212,14 @@ export function assemble(
     eventBudget,
     labelsEachFault: options.roles !== "as-released",
     isLeader: status && ((role, state) => status(role, state)?.state === "serving"),
-    ...planFaults(scenario, scenarioCase, faultContext, servers, options.peers),
+    ...(options.faults
+      ? planFaults(
+          withoutRandomFaults,
+          { ...scenarioCase, faults: options.faults },
+          faultContext,
+          servers,
+        )
+      : planFaults(scenario, scenarioCase, faultContext, servers, options.peers)),
   };
 }
 

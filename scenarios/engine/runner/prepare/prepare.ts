@@ -5,6 +5,7 @@
 
 import { mergeClientChanges } from "../../../../sim/client/sdk.ts";
 import type { Workload } from "../../../../sim/client/workload/workload.ts";
+import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { applyTopologyChanges } from "../../overrides/topology-changes.ts";
@@ -31,6 +32,8 @@ export interface PreparedCase {
   readonly chosen: Case;
   readonly name: string;
   readonly assembled: Assembled;
+  /** Assembles the case again without some faults, given by the `index` of their origins. */
+  assembleWithout(disabled: readonly number[]): Assembled;
 }
 
 /** Returns every case, ready to run. */
@@ -65,7 +68,16 @@ export function prepare(
     );
     const options = { seed, system, clientSettings, workload, roles, peers };
     const name = formatCaseName({ ...chosen, system });
-    return { chosen, name, assembled: assemble(scenario, chosen, options) };
+    const assembled = assemble(scenario, chosen, options);
+    function assembleWithout(disabled: readonly number[]): Assembled {
+      const all = [...(chosen.faults ?? scenario.faults)];
+      for (const { index, written } of assembled.origins!.values()) all[index] = written;
+      const faults = all.flatMap(
+        (spec, at): FaultSpec => (disabled.includes(at) ? { ...spec, disabled: true } : spec),
+      );
+      return assemble(scenario, chosen, { ...options, faults });
+    }
+    return { chosen, name, assembled, assembleWithout };
   });
 }
 

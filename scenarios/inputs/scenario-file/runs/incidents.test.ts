@@ -38,9 +38,10 @@ test("overwritten updates are identified, and not all blamed on the fault", asyn
   for (const { request, key } of lost) t.not(find(replacedBy[request]).key, key);
   const count = lost.filter((it) => it.completed! >= 2e6 && it.invoked <= 5e6).length;
   t.like(incident, {
-    count,
+    count: lost.length,
+    duringFaults: count,
     scope: { loss: "overwritten" },
-    cause: { fault: 0, isAlsoOutsideFaults: true },
+    cause: { test: { relation: "none" }, isAlsoOutsideFaults: true },
   });
   t.true(count < lost.length);
 });
@@ -84,7 +85,7 @@ test("an outage names both faults that cost the majority", async (t) => {
     "faults: [{ at: 1s, crash: follower, for: 4s }, { at: 2s, crash: leader, for: 3s }]",
     "duration: 7s",
   );
-  t.deepEqual(incident.cause, { fault: 1, otherFaults: [0] });
+  t.like(incident.cause, { fault: 0, otherFaults: [1], test: { relation: "joint" } });
 });
 
 test("the example of a failed invariant is the request that violated it", async (t) => {

@@ -1,0 +1,97 @@
+/** Finds the faults that cause an incident, by comparing runs in which some faults are disabled. */
+
+import type { CauseTest, Harm, Incident } from "./incident.ts";
+import { overlaps } from "./incident-periods.ts";
+
+const getIncidentSize = ({ kind, outage, scope, count, from, until }: Incident): number =>
+  kind === "violation"
+    ? 1
+    : (outage?.series?.total ?? (outage ? until - from : (scope.lag?.max ?? count)));
+
+/** Sides are ignored, because a run without the network partition has none. */
+function isSameHarm({ kind, scope }: Incident, other: Incident): boolean {
+  if (other.kind !== "outage")
+    return (
+      kind === other.kind &&
+      scope.lag?.kind === other.scope.lag?.kind &&
+      scope.lag?.name === other.scope.lag?.name &&
+      (["failure", "source", "loss", "check"] as const).every(
+        (key) => scope[key] === other.scope[key],
+      )
+    );
+  const { access, places } = other.scope;
+  return (
+    (scope.failure === "failed" ||
+      (kind === "outage" && (scope.access === access || other.reads !== undefined))) &&
+    (scope.places?.some((name) => places?.includes(name) ?? true) ?? true)
+  );
+}
+
+function measureHarm(incident: Incident, others: readonly Incident[]): Harm {
+  const same = others.filter((each) => isSameHarm(incident, each));
+  // A check names only its first violation, whose time says nothing about the others.
+  if (incident.kind === "violation") return { size: Math.min(1, same.length), isElsewhere: false };
+  const during = same.filter((each) => overlaps(each, incident));
+  const size =
+    incident.outage || incident.scope.lag
+      ? Math.max(0, ...during.map(getIncidentSize))
+      : during.reduce((sum, each) => sum + (each.outage ? each.unserved! : each.count), 0);
+  return { size, isElsewhere: during.length < same.length };
+}
+
+/**
+ * Returns the incidents of the run without these faults, or undefined if it gives no result.
+ * A `variation` above 0 also draws other requests, delays and timeouts.
+ */
+export type Rerun = (
+  disabled: readonly number[],
+  variation: number,
+) => readonly Incident[] | undefined;
+
+const variations = [0, 1, 2];
+
+/** A smaller count often halves by chance. */
+const minCertainCount = 20;
+
+const occurs = ({ size, isElsewhere }: Harm): boolean => size > 0 || isElsewhere;
+
+/** An incident recurs if half of it remains. Returns undefined if the reruns leave the cause open. */
+export function testCause(
+  incident: Incident,
+  faults: readonly number[],
+  rerun: Rerun,
+): CauseTest | undefined {
+  let isComplete = true;
+  const measure = (disabled: readonly number[], variation = 0): Harm => {
+    const incidents = rerun(disabled, variation);
+    isComplete &&= incidents !== undefined;
+    return measureHarm(incident, incidents ?? []);
+  };
+  const recurs = ({ size }: Harm): boolean => 2 * size >= getIncidentSize(incident);
+  const conclude = (
+    relation: CauseTest["relation"],
+    causes: readonly number[],
+    without: readonly Harm[],
+  ) => (isComplete ? { relation, faults: causes, without } : undefined);
+
+  const suspects = faults.filter((fault) => !recurs(measure([fault])));
+  // Any fault shifts the later events, and so can decide an incident that depends on chance.
+  const isRare = !incident.outage && !incident.scope.lag && incident.count < minCertainCount;
+  const isChance = (fault: number, variation: number): boolean =>
+    (suspects.length > 1 && recurs(measure([fault], variation))) ||
+    (isRare && occurs(measure(faults, variation)));
+  const needed = suspects.filter((fault) => !variations.some((each) => isChance(fault, each)));
+  if (needed.length > 0)
+    return conclude(
+      needed.length > 1 ? "joint" : "single",
+      needed,
+      needed.map((fault) => measure([fault])),
+    );
+  if (recurs(measure(faults))) return conclude("none", [], [measure(faults)]);
+  const sufficient = faults.filter((fault) =>
+    recurs(measure(faults.filter((each) => each !== fault))),
+  );
+  return sufficient.length > 1 && !recurs(measure(sufficient))
+    ? conclude("redundant", sufficient, [measure(sufficient)])
+    : undefined;
+}

@@ -1,0 +1,65 @@
+/** Words how an incident relates to the faults. Only a rerun justifies more than "during". */
+
+import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
+import type { Harm, Incident } from "../facts/incident.ts";
+import type { FaultBand } from "../result.ts";
+import { lossWordings } from "./fact-text.ts";
+import { countOf, lengthText } from "./number-text.ts";
+
+export const staleNouns = {
+  get: "read",
+  index: "index read",
+  table: "range read",
+  transaction: "read transaction",
+};
+
+/** Adds the time, and then the target, if another fault would have the same name. */
+function nameFault(index: number, faults: readonly FaultBand[]): string {
+  const { name, label = name, from, about } = faults[index]!;
+  const others = faults.filter((each, at) => at !== index && (each.label ?? each.name) === label);
+  if (others.length === 0) return `the ${label}`;
+  return `the ${label}${others.some((each) => each.from === from) ? ` of ${about}` : ""} at ${lengthText(from)}`;
+}
+
+const maxNames = 3;
+
+export function describeFaults({ cause }: Incident, faults: readonly FaultBand[]) {
+  const { test, fault, otherFaults = [], isAlsoOutsideFaults } = cause;
+  if (test) return test.faults.map((index) => faults[index]!.summary).join(", and ");
+  if (fault === undefined) return undefined;
+  const names = [fault, ...otherFaults].map((index) => nameFault(index, faults));
+  return `during ${names.length > maxNames ? `${names.length} faults` : joinWithAnd(names)}${isAlsoOutsideFaults ? ", but also before any fault" : ""}`;
+}
+
+/** For example, "without the network partition: no writes lost". */
+export function describeCauseTest(incident: Incident, faults: readonly FaultBand[]) {
+  const { test } = incident.cause;
+  if (test === undefined) return undefined;
+  const names = test.faults.map((index) => nameFault(index, faults));
+  const results = test.without.map((harm) => describeHarm(incident, harm));
+  if (test.relation === "none") return `even without faults: ${results[0]}`;
+  if (test.relation === "redundant")
+    return `${joinWithAnd(names)} each suffice; without them: ${results[0]}`;
+  const clauses = names.map((name, at) => `without ${name}: ${results[at]}`).join("; ");
+  return test.relation === "joint"
+    ? `this needs ${names.length} faults together; ${clauses}`
+    : clauses;
+}
+
+function describeHarm({ kind, scope }: Incident, { size, isElsewhere }: Harm): string {
+  const count = (noun: string): string => (size > 0 ? countOf(size, noun) : `no ${noun}s`);
+  const [lost, fate] = lossWordings[scope.loss ?? "missing"];
+  const texts = {
+    loss: `${count(lost)} ${fate}`,
+    violation: size > 0 ? "the same violation" : "no such violation",
+    outage:
+      size > 0
+        ? `an outage of ${lengthText(size)}`
+        : `no ${scope.access} outage${scope.places ? " there" : ""}`,
+    throttling: `${count("request")} throttled${size > 0 ? " at least once" : ""}`,
+    failures: `${count("request")} ${scope.failure}`,
+    lag: size > 0 ? `a lag of up to ${lengthText(size)}` : "no long lag",
+    "stale-reads": count(`stale ${staleNouns[scope.source ?? "get"]}`),
+  };
+  return texts[kind] + (isElsewhere ? " at that time" : "");
+}

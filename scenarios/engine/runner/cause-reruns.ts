@@ -1,0 +1,66 @@
+/** Repeats a case with faults disabled, to test the causes of its incidents. */
+
+import { type Rerun, testCause } from "../../../properties/facts/causes.ts";
+import type { Incident } from "../../../properties/facts/incident.ts";
+import { relateToFaults } from "../../../properties/facts/incident-periods.ts";
+import { findEarlyStop } from "../../../properties/outcome/case-outcome.ts";
+import { rankIncidents } from "../../../properties/outcome/incidents.ts";
+import type { CaseResult } from "../../../properties/result.ts";
+import { FaultError } from "../../../sim/faults/fault-error.ts";
+import { groupByBand } from "./evaluate/fault-bands.ts";
+import type { PreparedCase } from "./prepare/prepare.ts";
+import { type CaseOptions, resultOnly, runCase } from "./run-case.ts";
+
+/** The events of all reruns of one case. */
+const eventBudget = 1_000_000;
+
+export function testCauses(
+  { chosen, name, assembled, assembleWithout }: PreparedCase,
+  result: CaseResult,
+  { seed, endsAsPlanned }: Pick<CaseOptions, "seed" | "endsAsPlanned">,
+): readonly Incident[] {
+  const incidents = result.facts!.incidents!;
+  const origins = groupByBand(assembled).map(([spec]) => assembled.origins!.get(spec!)!.index);
+  const faults = [...origins.keys()].filter((band) => origins.indexOf(origins[band]!) === band);
+  // One fault is worth a second run only for serious harm that healthy systems have too.
+  const minFaults = incidents.some(({ kind }) => kind === "loss" || kind === "throttling") ? 1 : 2;
+  if (
+    faults.length < minFaults ||
+    faults.length * result.events > eventBudget ||
+    findEarlyStop(result)
+  )
+    return incidents;
+
+  let events = 0;
+  const runWithout: Rerun = (disabled, variation) => {
+    if (events + result.events > eventBudget) return undefined;
+    const options = {
+      ...resultOnly,
+      seed: (seed ^ variation) >>> 0,
+      endsAsPlanned,
+      maxEvents: eventBudget,
+      listsEveryLag: true,
+    };
+    try {
+      const changed = assembleWithout(disabled.map((band) => origins[band]!));
+      const other = runCase(chosen, name, changed, options).recording.result;
+      events += other.events;
+      return findEarlyStop(other) ? undefined : (other.facts!.incidents ?? []);
+    } catch (error) {
+      // The target of a fault may exist only after another fault.
+      if (error instanceof FaultError) return undefined;
+      throw error;
+    }
+  };
+  const reruns = new Map<string, ReturnType<Rerun>>([["/0", incidents]]);
+  const rerun: Rerun = (...input) => {
+    const key = input.join("/");
+    if (!reruns.has(key)) reruns.set(key, runWithout(...input));
+    return reruns.get(key);
+  };
+  // The headline's incident gets the budget first.
+  const tests = new Map(
+    rankIncidents(result).map((each) => [each, testCause(each, faults, rerun)]),
+  );
+  return incidents.map((each) => relateToFaults(each, result.faults, tests.get(each)));
+}

@@ -26,8 +26,7 @@ function listV8Flags(command: string, version: string): readonly string[] {
   return [
     // Otherwise a long run discards the bytecode of the startup code before the cache is saved.
     "--no-flush-bytecode",
-    // A recorded run retains its first messages, after which V8 would allocate all later ones in the
-    // old generation.
+    // Allocating directly in the old generation makes a long recorded run about 5% slower.
     ...(recordingCommands.includes(command) ? ["--no-allocation-site-pretenuring"] : []),
     "--max-inlined-bytecode-size-cumulative=100",
     ...(version.startsWith("11.3.")

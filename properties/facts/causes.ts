@@ -53,8 +53,6 @@ const variations = [0, 1, 2];
 /** A smaller count often halves by chance. */
 const minCertainCount = 20;
 
-const occurs = ({ size, isElsewhere }: Harm): boolean => size > 0 || isElsewhere;
-
 /** An incident recurs if half of it remains. Returns undefined if the reruns leave the cause open. */
 export function testCause(
   incident: Incident,
@@ -62,10 +60,10 @@ export function testCause(
   rerun: Rerun,
 ): CauseTest | undefined {
   let isComplete = true;
-  const measure = (disabled: readonly number[], variation = 0): Harm => {
+  const measure = (disabled: readonly number[], variation = 0, subject = incident): Harm => {
     const incidents = rerun(disabled, variation);
     isComplete &&= incidents !== undefined;
-    return measureHarm(incident, incidents ?? []);
+    return measureHarm(subject, incidents ?? []);
   };
   const recurs = ({ size }: Harm): boolean => 2 * size >= getIncidentSize(incident);
   const conclude = (
@@ -74,23 +72,24 @@ export function testCause(
     without: readonly Harm[],
   ) => (isComplete ? { relation, faults: causes, without } : undefined);
 
+  const suffice = (kept: readonly number[]): boolean =>
+    recurs(measure(faults.filter((each) => !kept.includes(each))));
+
   const suspects = faults.filter((fault) => !recurs(measure([fault])));
   // Any fault shifts the later events, and so can decide an incident that depends on chance.
   const isRare = !incident.outage && !incident.scope.lag && incident.count < minCertainCount;
   const isChance = (fault: number, variation: number): boolean =>
     (suspects.length > 1 && recurs(measure([fault], variation))) ||
-    (isRare && occurs(measure(faults, variation)));
+    (isRare && recurs(measure(faults, variation, { ...incident, from: 0, until: Infinity })));
   const needed = suspects.filter((fault) => !variations.some((each) => isChance(fault, each)));
   if (needed.length > 0)
     return conclude(
-      needed.length > 1 ? "joint" : "single",
+      !suffice(needed) ? "partial" : needed.length > 1 ? "joint" : "single",
       needed,
       needed.map((fault) => measure([fault])),
     );
-  if (recurs(measure(faults))) return conclude("none", [], [measure(faults)]);
-  const sufficient = faults.filter((fault) =>
-    recurs(measure(faults.filter((each) => each !== fault))),
-  );
+  if (suffice([])) return conclude("none", [], [measure(faults)]);
+  const sufficient = faults.filter((fault) => suffice([fault]));
   return sufficient.length > 1 && !recurs(measure(sufficient))
     ? conclude("redundant", sufficient, [measure(sufficient)])
     : undefined;

@@ -74,8 +74,11 @@ export interface IncidentCause {
 
 /** The result of repeating the run with faults disabled. */
 export interface CauseTest {
-  /** "joint" faults are all needed, each "redundant" one suffices, and with "none" no fault is needed. */
-  readonly relation: "single" | "joint" | "redundant" | "none";
+  /**
+   * "joint" faults are all needed, "partial" ones are needed but do not suffice, each "redundant"
+   * one suffices, and with "none" no fault is needed.
+   */
+  readonly relation: "single" | "joint" | "partial" | "redundant" | "none";
   /** The causes, as indexes in the case's `faults`. */
   readonly faults: readonly number[];
   /** What remains without each needed fault, without all redundant ones, or else without any fault. */

@@ -23,12 +23,15 @@ function nameFault(index: number, faults: readonly FaultBand[]): string {
 
 const maxNames = 3;
 
-export function describeFaults({ cause }: Incident, faults: readonly FaultBand[]) {
+export function describeFaults({ kind, cause }: Incident, faults: readonly FaultBand[]) {
   const { test, fault, otherFaults = [], isAlsoOutsideFaults } = cause;
-  if (test) return test.faults.map((index) => faults[index]!.summary).join(", and ");
   if (fault === undefined) return undefined;
+  // A fault can destroy an earlier write.
+  const early =
+    isAlsoOutsideFaults && kind !== "loss" ? ", but some of this preceded any fault" : "";
+  if (test) return test.faults.map((index) => faults[index]!.summary).join(", and ") + early;
   const names = [fault, ...otherFaults].map((index) => nameFault(index, faults));
-  return `during ${names.length > maxNames ? `${names.length} faults` : joinWithAnd(names)}${isAlsoOutsideFaults ? ", but also before any fault" : ""}`;
+  return `during ${names.length > maxNames ? `${names.length} faults` : joinWithAnd(names)}${early}`;
 }
 
 /** For example, "without the network partition: no writes lost". */
@@ -38,12 +41,17 @@ export function describeCauseTest(incident: Incident, faults: readonly FaultBand
   const names = test.faults.map((index) => nameFault(index, faults));
   const results = test.without.map((harm) => describeHarm(incident, harm));
   if (test.relation === "none") return `even without faults: ${results[0]}`;
+  const subject = `the ${incident.kind.replace("-", " ")}`;
   if (test.relation === "redundant")
-    return `${joinWithAnd(names)} each suffice; without them: ${results[0]}`;
-  const clauses = names.map((name, at) => `without ${name}: ${results[at]}`).join("; ");
-  return test.relation === "joint"
-    ? `this needs ${names.length} faults together; ${clauses}`
-    : clauses;
+    return `${joinWithAnd(names)} would each cause most of ${subject} alone; without them: ${results[0]}`;
+  const prefixes = {
+    single: "",
+    joint: `${names.length} faults caused ${subject} together; `,
+    partial: `${joinWithAnd(names)} caused ${subject} only together with other faults; `,
+  };
+  return (
+    prefixes[test.relation] + names.map((name, at) => `without ${name}: ${results[at]}`).join("; ")
+  );
 }
 
 function describeHarm({ kind, scope }: Incident, { size, isElsewhere }: Harm): string {

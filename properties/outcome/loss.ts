@@ -37,7 +37,7 @@ function explainLoss({ kind, cause }: Loss, { facts }: MeasuredCase): string | u
     (sum, { count, duringFaults = count }) => sum + count - duringFaults,
     0,
   );
-  return [cause ?? [], `${countText(outside)} occurred while no fault was active`]
+  return [cause ?? [], `${countText(outside)} of them written while no fault was active`]
     .flat()
     .join("; ");
 }

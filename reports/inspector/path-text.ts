@@ -67,7 +67,7 @@ export function describeLongWait({ faults }: RequestDetails, request: InspectedR
     );
   const reason =
     wait?.fault === undefined ? "" : `, which was held up because ${faults[wait.fault]!.text}`;
-  return wait && `${wait.to} was waiting for ${wait.label.replace(" expires", "")}${reason}.`;
+  return wait && `${wait.to} waited until ${wait.label.replace(" expires", "")}${reason}.`;
 }
 
 /** Finds the last role that the critical path reached, and those that sent the same response before it. */

@@ -114,7 +114,10 @@ function listAvailability(facts: CaseFacts, { conditionsFailed }: Measures): rea
     ["requests", describeRequests(requests) + retries + conditions],
     retryTexts.length > 0 && ["retries", retryTexts.join("; ")],
     outages !== undefined && ["outage", outages],
-    phases !== undefined && ["cause", phases],
+    phases !== undefined && [
+      "cause",
+      facts.localOutage && facts.outage ? `for all clients: ${phases}` : phases,
+    ],
     readOutage !== undefined && ["read outage", readOutage],
     failovers > 0 && ["failovers", countText(failovers)],
   ];

@@ -183,7 +183,7 @@ function buildLossRows({ recording, span }: CaseView): Row[] {
       unit: "running total",
       height: 64,
       ...(result.faults.length > 0 && {
-        note: `${countText(during)} written during ${result.faults.length === 1 ? "the fault" : countOf(result.faults.length, "fault")}, ${countText(ids.length - during)} at other times`,
+        note: `${countText(during)} written during ${result.faults.length === 1 ? "the fault" : "a fault"}, ${countText(ids.length - during)} at other times`,
       }),
       series: [
         {

@@ -58,7 +58,10 @@ test("two pauses break a quorum together, and a slow disk has no part in it", (t
     cassandra("QUORUM", `${pause("storage-a-1")}, ${pause("storage-b-1")}, ${slowDisk}`),
   );
   t.like(tests[0], { relation: "joint", faults: [0, 1] });
-  t.regex(headline, /needs 2 faults together; without the pause of storage-a-1 at 3\ss: /);
+  t.regex(
+    headline,
+    /2 faults caused the outage together; without the pause of storage-a-1 at 3\ss: /,
+  );
   t.notRegex(texts.join(), /disk/);
 });
 
@@ -67,7 +70,32 @@ test("each of two pauses suffices to stop writes to all replicas", (t) => {
     cassandra("ALL", `${pause("storage-a-1")}, ${pause("storage-b-1")}, ${slowDisk}`),
   );
   t.like(tests[0], { relation: "redundant", faults: [0, 1], without: [{ size: 0 }] });
-  t.regex(headline, /each suffice; without them: no write outage$/);
+  t.regex(headline, /would each cause most of the outage alone; without them: no write outage$/);
+});
+
+test("a fault that needs either of two others is not called the only cause", (t) => {
+  const others = "{ at: 3s, pause: storage-b-1, for: 5s }, { at: 3s, pause: storage-c-1, for: 5s }";
+  const { tests } = run(cassandra("QUORUM", `${pause("storage-a-1")}, ${others}`));
+  t.is(tests[0], undefined, "any two of three pauses suffice");
+  const { headline } = run(`
+systems: [cassandra:QUORUM]
+faults:
+  - { at: 2s, crash: storage-a, until: 18s }
+  - { at: 5s, crash: storage-b, until: 10s }
+  - { at: 10s, crash: storage-c, until: 15s }
+duration: 22s`);
+  t.regex(headline, /the crash at 2\ss caused the outage only together with other faults/);
+});
+
+test("a rare conflict without faults does not hide the cause of many", (t) => {
+  const { tests, texts } = run(`
+systems: [dynamodb]
+table: { regions: [us-east-1, eu-west-1] }
+workload: { rate: 20/s, keys: 200, requests: { get: 1, add-one: 1 } }
+faults: [{ at: 3s, crash: follower, for: 14s }, { at: 5s, partition: [us-east-1, eu-west-1], for: 10s }]
+duration: 20s`);
+  t.like(tests[0], { relation: "single", faults: [1] });
+  t.regex(texts.join(), /a follower that leads another partition/);
 });
 
 test("each crash of the current leader causes its own outage", (t) => {

@@ -12,7 +12,7 @@ import { computeConfigHash } from "./config-hash.ts";
 import type { RoleResolution } from "./fault-roles.ts";
 import { prepare } from "./prepare.ts";
 
-const options = { seed: 3, changes: {}, mode: "fast", record: true } as const;
+const options = { seed: 3, changes: {}, mode: "fast", record: true, testsCauses: false } as const;
 
 const needsProbe = (source: Scenario): boolean =>
   planRun(source, options).cases[0]!.assembled.lateTargets === undefined;

@@ -152,7 +152,11 @@ export class RoleFinder {
     const chosen =
       role.kind === "follower" ? followers.slice(role.number - 1, role.number) : followers;
     if (chosen.length === 0) fail(`; the number of followers is ${followers.length}`);
-    if (role.kind === "follower") return { places: chosen, ...titleIfTracked("a follower") };
+    const leads = this.tracker
+      ?.listPartitions({ table: this.table })
+      .some((each) => each.leader === chosen[0]);
+    const title = leads ? "a follower that leads another partition" : "a follower";
+    if (role.kind === "follower") return { places: chosen, ...titleIfTracked(title) };
     return { places: chosen };
   }
 

@@ -64,7 +64,10 @@ test("a delayed write says what it waited for", async (t) => {
   const faults = [{ at: "1s", pause: "leader", for: "3s" }];
   const file = { systems: ["mysql"], workload: { rate: "15/s" }, faults, duration: "5s" };
   const { films } = (await recordCases({ file, seed: 5 }))[0]!;
-  t.regex(films!["outage-1"]!.steps.at(-1)!.text, /waits 2\.\d+\ss for the .*pause.* to end/);
+  t.regex(
+    films!["outage-1"]!.steps.at(-1)!.text,
+    /pause ends after the request has waited 2\.\d+\ss/,
+  );
 });
 
 test("a lag follows a transaction's item, and an item that expires on the way", async (t) => {

@@ -3,10 +3,10 @@
 import type { CauseTest, Harm, Incident } from "./incident.ts";
 import { overlaps } from "./incident-periods.ts";
 
-const getIncidentSize = ({ kind, outage, scope, count, from, until }: Incident): number =>
+const getIncidentSize = ({ kind, outage, scope, count }: Incident): number =>
   kind === "violation"
     ? 1
-    : (outage?.series?.total ?? (outage ? until - from : (scope.lag?.max ?? count)));
+    : (outage?.series?.total ?? (outage ? outage.until - outage.from : (scope.lag?.max ?? count)));
 
 /** Sides are ignored, because a run without the network partition has none. */
 function isSameHarm({ kind, scope }: Incident, other: Incident): boolean {

@@ -173,7 +173,7 @@ const describeTimeSinceFault = (
 /** Builds the step for the fault, including the first request that it causes to be lost. */
 function buildFaultSteps(
   run: ObservedRun,
-  { faults, standing: candidateStatuses, successor }: LeaderChange,
+  { former, faults, standing: candidateStatuses, successor }: LeaderChange,
 ): readonly PlannedStep[] {
   const [fault, other] = faults;
   if (fault === undefined || other !== undefined)
@@ -187,7 +187,7 @@ function buildFaultSteps(
   const attempt =
     early &&
     ` A first election attempt by ${run.getMachine(early.role)} after ${lengthText(early.from - fault.from)} does not restore service.`;
-  const delay = `${attempt ?? ""} It takes ${lengthText(end - fault.from)} until ${run.getMachine(successor.role)} starts to take over.`;
+  const delay = `${attempt ?? ""} It takes ${lengthText(end - fault.from)} until ${run.getMachine(successor.role)} ${former?.role === successor.role ? "is back and starts to resume" : "starts to take over"}.`;
   const duringOutage = run.load.filter(({ invoked }) => invoked >= fault.from && invoked < end);
   const failed = duringOutage.slice(0, maxCandidates).filter(({ outcome }) => outcome !== "ok");
   for (const [index, path] of traceLostRequestPaths(failed, run).entries()) {

@@ -5,11 +5,18 @@
  */
 
 import type { Driver } from "../../sim/client/driver.ts";
+import {
+  type EntryUser,
+  type HealthMessage,
+  recordEntryResponse,
+  selectEntry,
+} from "../../sim/client/entry-failover.ts";
 import { createCompletedFact, toAttemptOutcome } from "../../sim/client/fact-builders.ts";
 import type { Invoked } from "../../sim/client/facts.ts";
 import type { RequestId, Response } from "../../sim/client/operation.ts";
 import { type ConnectionHistory, recordDisconnect } from "../../sim/client/socket-errors.ts";
 import type { Address, Effects, Role } from "../../sim/kernel/role.ts";
+import type { EntryFailover } from "../../sim/kernel/system.ts";
 import { after, between, type Duration, type LocalTime } from "../../sim/kernel/time.ts";
 import type { RegionRequest } from "../operations/region-request.ts";
 import type { StreamRequest } from "../region.ts";
@@ -27,6 +34,7 @@ export interface CallerSetup {
   readonly clients: number;
   /** The address to which the caller sends its requests. */
   readonly entry: Address;
+  readonly entryFailover?: EntryFailover | undefined;
   /** The stream servers. Empty if no table has a stream. */
   readonly streams: readonly Address[];
   readonly driver: Driver;
@@ -58,9 +66,10 @@ export const restartNote = { kind: "is-back" } as const;
 interface Attempt {
   readonly call: number;
   readonly deadline: LocalTime;
+  readonly sentTo: Address;
 }
 
-interface CallerState extends ConnectionHistory {
+interface CallerState extends ConnectionHistory, EntryUser {
   readonly setup: CallerSetup;
   nextAttempt: number;
   /** The attempts in flight, in deadline order because they all have the same timeout. */
@@ -70,7 +79,13 @@ interface CallerState extends ConnectionHistory {
   readonly reads: StreamReads;
 }
 
-type Message = CallerCommand | Invoked["request"] | Response | StreamRequest | StreamReply;
+type Message =
+  | CallerCommand
+  | Invoked["request"]
+  | Response
+  | StreamRequest
+  | StreamReply
+  | HealthMessage;
 type CallerEffects = Effects<Message, never>;
 
 export const caller: Role<CallerState, Message, never, CallerSetup> = {
@@ -92,6 +107,7 @@ export const caller: Role<CallerState, Message, never, CallerSetup> = {
   handle(state, event, effects) {
     if (event.kind === "timer") return onTimer(state, event.timer, event.at, effects);
     if (event.kind !== "message") return;
+    recordEntryResponse(state, event.from);
     const { message } = event;
     switch (message.kind) {
       case "ask":
@@ -122,8 +138,8 @@ export const caller: Role<CallerState, Message, never, CallerSetup> = {
   },
 
   onDisconnect(state, { peer, reason }, effects) {
-    if (peer !== state.setup.entry) return;
-    for (const error of recordDisconnect(state, reason, [...state.pending.keys()]))
+    const inFlight = [...state.pending].flatMap(([id, { sentTo }]) => (sentTo === peer ? id : []));
+    for (const error of recordDisconnect(state, reason, inFlight, peer))
       onResponse(state, error, effects);
   },
   poolsConnections: true,
@@ -142,11 +158,12 @@ function sendRequest(
   state.nextAttempt += 1;
   const request = { request: id, ...payload } as Invoked["request"];
   if (state.pending.size === 0) effects.setTimer("time-out", timeout, timeout);
-  state.pending.set(id, { call, deadline: after(at, timeout) });
+  const sentTo = selectEntry(state, entry, at, effects);
+  state.pending.set(id, { call, sentTo, deadline: after(at, timeout) });
   const first = { attempt: 0, retryOf: undefined, phase: "load" } as const;
   const invoked: Invoked = { kind: "invoked", client, request, ...first };
   effects.note(invoked);
-  effects.send(entry, request, "bytes" in request ? request.bytes : request.key.length);
+  effects.send(sentTo, request, "bytes" in request ? request.bytes : request.key.length);
 }
 
 function onResponse(state: CallerState, response: Response, effects: CallerEffects): void {

@@ -191,8 +191,12 @@ function placeCallers(
   };
   const callers = names.map((name, index) => {
     const zone = zones[index % zones.length]!;
-    const entry = deployment.entry[zone]!;
-    const setup = { index, clients: names.length, entry, streams, driver: dynamodbDriver, timeout };
+    const route = {
+      entry: deployment.entry[zone]!,
+      entryFailover: deployment.entryFailover,
+      streams,
+    };
+    const setup = { index, clients: names.length, driver: dynamodbDriver, timeout, ...route };
     const machine = { name: getMachineName(name), zone };
     return { name, machine, address: `caller-${name}` as Address, setup };
   });

@@ -93,6 +93,7 @@ const release040: ReleaseAdapter = {
   ...current,
   adaptScenario: (scenario) => ({
     ...withEarlierSettings(withSplitBurst(scenario), {
+      healthChecks: "off",
       preVoteAsksSuccessor: "off",
       leavesLongSyncCycles: "off",
     }),

@@ -57,7 +57,7 @@ export function startRequest(
   if (call.kind === "transaction") return beginTransaction(state, call, worker, effects);
   if (call.kind === "batch") {
     rememberWrittenItems(state, call);
-    return startBatch(state, call, worker, effects);
+    return startBatch(state, call, worker, at, effects);
   }
   const step = planFirstStep(call, state.setup.driver);
   const request: LogicalRequest =

@@ -12,6 +12,7 @@ import {
   nextRequestId,
   type PendingBatch,
 } from "./client-state.ts";
+import { selectEntry } from "./entry-failover.ts";
 import { createCompletedFact, createInvokedFact, toAttemptOutcome } from "./fact-builders.ts";
 import type { RetryDenied } from "./facts.ts";
 import { mayRetryAt } from "./final-reads.ts";
@@ -28,14 +29,20 @@ export function startBatch(
   state: ClientState,
   { calls }: BatchCall,
   worker: number | undefined,
+  at: LocalTime,
   effects: ClientEffects,
 ): void {
-  sendBatch(state, { calls, worker, attempt: 0, round: 1 }, effects);
+  sendBatch(state, { calls, worker, attempt: 0, round: 1 }, at, effects);
 }
 
 type BatchToSend = Omit<PendingBatch, "id" | "requests" | "phase">;
 
-function sendBatch(state: ClientState, toSend: BatchToSend, effects: ClientEffects): void {
+function sendBatch(
+  state: ClientState,
+  toSend: BatchToSend,
+  at: LocalTime,
+  effects: ClientEffects,
+): void {
   const { settings } = state.setup;
   const id = nextRequestId(state, toSend.worker);
   const requests: Batched[] = [];
@@ -53,10 +60,11 @@ function sendBatch(state: ClientState, toSend: BatchToSend, effects: ClientEffec
   });
   state.batches ??= new Map();
   const requestIds = requests.map(({ request }) => request);
-  state.batches.set(id, { ...toSend, id, calls, requests: requestIds, phase: "sent" });
+  const sentTo = selectEntry(state, getEntry(state), at, effects);
+  state.batches.set(id, { ...toSend, id, sentTo, calls, requests: requestIds, phase: "sent" });
   const kind = requests[0]?.kind === "get" ? "batch-get" : "batch-write";
   const bytes = calls.reduce((sum, { call }) => sum + call.bytes, 0);
-  effects.send(getEntry(state), { kind, request: id, key: "", requests }, bytes);
+  effects.send(sentTo, { kind, request: id, key: "", requests }, bytes);
   effects.setTimer(batchTimerName(id), settings.timeout, settings.timeout);
 }
 
@@ -70,7 +78,7 @@ export function onBatchTimer(
   const batch = state.batches?.get(Number(timer.slice("batch-".length)) as RequestId);
   if (batch === undefined) return;
   state.batches?.delete(batch.id);
-  if (batch.phase === "waiting") return sendBatch(state, batch, effects);
+  if (batch.phase === "waiting") return sendBatch(state, batch, at, effects);
   for (const request of batch.requests) {
     effects.note(createCompletedFact(state, request, { outcome: "info", error: "time-out" }));
   }

@@ -1,11 +1,13 @@
 /** The setup and state of a client, as plain data. */
 
 import type { Address, Effects } from "../kernel/role.ts";
+import type { EntryFailover } from "../kernel/system.ts";
 import type { Duration, LocalTime } from "../kernel/time.ts";
 import type { BucketMap } from "../parts/collections/bucket-map.ts";
 import type { Value } from "../parts/items/condition.ts";
 import type { BatchedCall, Call, InteractiveCall, WriteCall } from "./call.ts";
 import type { Driver, ReportedOutcome } from "./driver.ts";
+import type { EntryUser, HealthMessage } from "./entry-failover.ts";
 import type { PartOperation } from "./history.ts";
 import type { ItemKey } from "./item-key.ts";
 import type { Batch, Request, RequestId, Response, SessionRequest } from "./operation.ts";
@@ -55,6 +57,7 @@ export interface ClientSetup {
   /** The client's tenant, if the scenario has tenants. */
   readonly tenant?: string;
   readonly entry: Address;
+  readonly entryFailover?: EntryFailover;
   /** Replaces `entry` for a client that can switch Regions. */
   readonly routing?: ClientRouting;
   readonly driver: Driver;
@@ -128,6 +131,7 @@ export interface Attempt {
   readonly logicalRequest: LogicalRequest;
   readonly request: RequestId;
   readonly deadline: LocalTime;
+  readonly sentTo: Address;
 }
 
 /** An attempt that is waiting for a connection. */
@@ -164,6 +168,7 @@ export interface PendingBatch {
   /** The request IDs of `calls`, in the same order. Empty while the batch is waiting. */
   readonly requests: readonly RequestId[];
   readonly phase: "sent" | "waiting";
+  readonly sentTo?: Address;
   readonly worker: number | undefined;
   /** The SDK's zero-based attempt number. */
   readonly attempt: number;
@@ -173,7 +178,7 @@ export interface PendingBatch {
   readonly retryTokens?: number;
 }
 
-export interface ClientState extends ConnectionHistory {
+export interface ClientState extends ConnectionHistory, EntryUser {
   readonly setup: ClientSetup;
   /** The counter from which the next request ID is derived. */
   count: number;
@@ -217,7 +222,7 @@ export interface FinalReadsCommand {
   readonly kind: "postpone-final-reads" | "start-final-reads";
 }
 
-export type ClientMessage = Request | SessionRequest | Batch | Response;
+export type ClientMessage = Request | SessionRequest | Batch | Response | HealthMessage;
 export type ClientEffects = Effects<ClientMessage, never>;
 
 /** Returns a request ID that is unique within the run. */

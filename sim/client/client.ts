@@ -23,6 +23,7 @@ import type {
 } from "./client-state.ts";
 import { describeOperation } from "./describe.ts";
 import { onDisconnect } from "./disconnect.ts";
+import { recordEntryResponse } from "./entry-failover.ts";
 import { isBusy } from "./final-reads.ts";
 import { isSessionTimer, onSessionTimer } from "./interactive.ts";
 import { onWorkloadTimer, startWorkload } from "./load.ts";
@@ -67,8 +68,10 @@ export const client: Role<ClientState, ClientMessage, never, ClientSetup> = {
 
   handle(state, event, effects) {
     updateRoute(state, event.at, effects);
-    if (event.kind === "message") onMessage(state, event.message, event.at, effects);
-    else if (event.kind === "timer") onTimer(state, event.timer, event.at, effects);
+    if (event.kind === "message") {
+      recordEntryResponse(state, event.from);
+      onMessage(state, event.message, event.at, effects);
+    } else if (event.kind === "timer") onTimer(state, event.timer, event.at, effects);
   },
 
   onDisconnect,

@@ -1,6 +1,6 @@
 /** The client's reaction to the end of its connection to the entry point. */
 
-import type { Disconnect } from "../kernel/role.ts";
+import type { Address, Disconnect } from "../kernel/role.ts";
 import { onResponse } from "./attempts.ts";
 import type { ClientEffects, ClientState } from "./client-state.ts";
 import { abortUncommittedSessions } from "./interactive.ts";
@@ -13,16 +13,20 @@ export function onDisconnect(
   { peer, reason, at }: Disconnect,
   effects: ClientEffects,
 ): void {
-  if (peer !== getEntry(state)) return;
+  if (peer !== getEntry(state) && state.entry === undefined) return;
   if (reason === "reset") abortUncommittedSessions(state, "connection-reset", effects);
-  const inFlight = listRequestsInFlight(state).filter((id) => isOnCurrentRoute(state, id));
-  for (const error of recordDisconnect(state, reason, inFlight))
+  const inFlight = listRequestsInFlight(state, peer).filter((id) => isOnCurrentRoute(state, id));
+  for (const error of recordDisconnect(state, reason, inFlight, peer))
     onResponse(state, error, at, effects);
 }
 
-function listRequestsInFlight({ pending, batches, sessions }: ClientState): RequestId[] {
-  const requests = [...pending.keys()];
-  for (const { id, phase } of batches?.values() ?? []) if (phase === "sent") requests.push(id);
+function listRequestsInFlight(
+  { pending, batches, sessions }: ClientState,
+  peer: Address,
+): RequestId[] {
+  const requests = [...pending.keys()].filter((id) => pending.get(id)!.sentTo === peer);
+  for (const { id, phase, sentTo } of batches?.values() ?? [])
+    if (phase === "sent" && sentTo === peer) requests.push(id);
   for (const { waitsFor } of sessions?.values() ?? [])
     if (waitsFor !== undefined) requests.push(waitsFor);
   return requests;

@@ -3,6 +3,7 @@
 import { after, type Duration, type LocalTime } from "../kernel/time.ts";
 import type { ClientEffects, ClientState, QueuedAttempt } from "./client-state.ts";
 import type { ReportingRequest } from "./driver.ts";
+import { selectEntry } from "./entry-failover.ts";
 import type { Request } from "./operation.ts";
 import { getEntry } from "./region-routing.ts";
 import { adaptSendingRate, takeToken } from "./sending-rate.ts";
@@ -65,12 +66,14 @@ function send(
 ): void {
   const { settings } = state.setup;
   const deadline = after(at, settings.timeout);
+  const sentTo = selectEntry(state, entry, at, effects);
   state.pending.set(request.request, {
     logicalRequest,
     request: request.request,
     deadline,
+    sentTo,
   });
-  effects.send(entry, attachReport(state, request, at), logicalRequest.call.bytes);
+  effects.send(sentTo, attachReport(state, request, at), logicalRequest.call.bytes);
   ensureTimeoutTimer(state, settings.timeout, effects);
 }
 

@@ -8,10 +8,10 @@ import type { Failed, Rejected, RequestId } from "./operation.ts";
 
 export interface ConnectionHistory {
   /**
-   * The requests that were in flight when the connection last timed out. A refusal of the next
-   * connection says nothing about them.
+   * By peer, the requests that were in flight when the connection last timed out. A refusal of the
+   * next connection says nothing about them.
    */
-  possiblyDelivered?: Set<RequestId>;
+  possiblyDelivered?: Record<string, Set<RequestId>>;
 }
 
 /** Returns an error for each request that the disconnect ends. */
@@ -19,17 +19,19 @@ export function recordDisconnect(
   history: ConnectionHistory,
   reason: DisconnectReason,
   inFlight: readonly RequestId[],
+  peer: string,
 ): readonly (Failed | Rejected)[] {
   switch (reason) {
     case "reset":
       return inFlight.map((request) => ({ kind: "failed", request, reason: "connection-reset" }));
     case "refused":
       return inFlight
-        .filter((request) => !history.possiblyDelivered?.has(request))
+        .filter((request) => !history.possiblyDelivered?.[peer]?.has(request))
         .map((request) => ({ kind: "rejected", request, reason: "connection-refused" }));
     case "timeout":
       // Each request has its own deadline, and may still get a response until then.
-      history.possiblyDelivered = new Set(inFlight);
+      history.possiblyDelivered ??= {};
+      history.possiblyDelivered[peer] = new Set(inFlight);
       return [];
   }
 }

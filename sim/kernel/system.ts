@@ -81,6 +81,17 @@ export interface Deployment {
   readonly warnings?: readonly string[];
   /** The address to which clients send requests, by zone. */
   readonly entry: Readonly<Record<string, Address>>;
+  /** If omitted, clients never use another zone's entry point. */
+  readonly entryFailover?: EntryFailover;
+}
+
+export interface EntryFailover {
+  /** The entry points that can replace each one, in order of preference. */
+  readonly alternatives: Readonly<Record<string, readonly Address[]>>;
+  /** A client leaves an entry point that has not responded for this long. */
+  readonly after: Duration;
+  /** The minimum time between its health checks of the entry point that it usually uses. */
+  readonly checkInterval: Duration;
 }
 
 /**

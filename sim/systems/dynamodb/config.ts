@@ -251,6 +251,18 @@ export const settings = {
     source:
       "assumption: a round trip from client to router through it takes 0.4 ms, almost all in the network",
   }),
+  healthChecks: onOff({
+    default: true,
+    meaning:
+      "Whether health checks keep failed load balancers and routers out of a Region's fleet.",
+    source: "AWS's 2025 post-event summary; off when a run of 0.4.0 or earlier is replayed",
+  }),
+  loadBalancerFailoverTime: duration({
+    default: seconds(3),
+    min: ms(10),
+    meaning: "Time without any response after which a client uses another zone's load balancer.",
+    source: "assumption: DNS drops it within seconds; longer than `routerDeadline`",
+  }),
   routerHealthTimeout: duration({
     default: ms(1_200),
     meaning:
@@ -261,7 +273,7 @@ export const settings = {
   routerEjectionTime: duration({
     default: seconds(5),
     meaning:
-      "How long a load balancer skips an unresponsive request router before it tries it again.",
+      "How long a load balancer skips an unresponsive request router before each health check.",
     source: "assumption: the shortest health check interval of public load balancers",
   }),
   connectionTimeout: duration({

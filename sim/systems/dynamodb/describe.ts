@@ -196,6 +196,9 @@ export function describe(
       return `pass-route ${describeRoute(message.route)}`;
     case "route-passed":
       return `route-passed ${message.partition} version ${message.version}`;
+    case "health-check":
+    case "healthy":
+      return message.kind;
     case "ask-routes":
       return "request for all routes";
     case "all-routes":

@@ -3,6 +3,7 @@
  * (`client/operation.ts`).
  */
 
+import type { HealthMessage } from "../../client/entry-failover.ts";
 import type { Batch, Request, Response } from "../../client/operation.ts";
 import type { Effects } from "../../kernel/role.ts";
 import type { GroupMessage } from "../../parts/consensus/messages.ts";
@@ -90,6 +91,7 @@ export type DynamoMessage =
   | InternalRequest
   | TransactionMessage
   | Response
+  | HealthMessage
   | Forward
   | NotLeader
   | WrongPartition

@@ -143,7 +143,7 @@ export function createClientMachines(clientGroups: readonly ClientGroup[]): Mach
 
 export function placeClients(
   clientGroups: readonly ClientGroup[],
-  { entry, stored = [] }: Deployment,
+  { entry, entryFailover, stored = [] }: Deployment,
   { auditAt, drainEnds, recoveredAt }: Phases,
   driver: Driver,
   readsBackWrites = false,
@@ -165,6 +165,7 @@ export function placeClients(
         peers: locations.length,
         ...(tenant === undefined ? {} : { tenant }),
         entry: entry[zone]!,
+        ...(entryFailover && { entryFailover }),
         ...(routing && { routing: routeClient(routing, regions, entry, zone, index) }),
         driver,
         workload,

@@ -3,10 +3,11 @@
  * admission server.
  */
 
-import type { Zone } from "../../../kernel/system.ts";
+import type { EntryFailover, Zone } from "../../../kernel/system.ts";
+import { seconds } from "../../../kernel/time.ts";
 import { type MachineSpec, type Placement, place } from "../../../kernel/topology.ts";
 import { globalAdmissionControl } from "../admission/global-admission-control.ts";
-import { parseZoneRegion } from "../global-tables/regions.ts";
+import { parseZoneRegion, type RegionZones } from "../global-tables/regions.ts";
 import type { Layout } from "../layout.ts";
 import { loadBalancer } from "../request-path/load-balancer.ts";
 import { metadataServer } from "../request-path/metadata-service.ts";
@@ -41,18 +42,49 @@ export function frontMachines(
   ];
 }
 
+const spansRegions = ({ tables }: DeploymentOptions) =>
+  tables.some(({ strong }) => strong !== undefined);
+
+/** Lists the other zones of a zone's Region. Client sites are not among them. */
+function listOtherZones(name: string, zones: readonly Zone[], options: DeploymentOptions) {
+  const isRegional = !spansRegions(options);
+  return zones.filter(
+    (zone) =>
+      zone.name !== name &&
+      zone.machines > 0 &&
+      (isRegional || parseZoneRegion(zone.name) === parseZoneRegion(name)),
+  );
+}
+
+/** The load balancers of a Region share one DNS name (AWS's 2025 post-event summary). */
+export function describeEntryFailover(
+  regions: readonly RegionZones[],
+  options: DeploymentOptions,
+): EntryFailover {
+  const getBalancer = ({ name }: Zone) => getZonalAddress("balancer", name);
+  const alternatives = regions.flatMap(({ zones }) =>
+    zones.map((zone) => [
+      getBalancer(zone),
+      listOtherZones(zone.name, zones, options).map(getBalancer),
+    ]),
+  );
+  const after = options.config.loadBalancerFailoverTime;
+  return { alternatives: Object.fromEntries(alternatives), after, checkInterval: seconds(1) };
+}
+
 export function frontPlacements(
-  { name }: Zone,
+  { name, machines }: Zone,
   zones: readonly Zone[],
   layout: Layout,
   options: DeploymentOptions,
 ): Placement[] {
   const { config, tables } = options;
-  const hasStrongGlobalTable = tables.some(({ strong }) => strong !== undefined);
-  const region = hasStrongGlobalTable ? { region: parseZoneRegion(name) } : {};
+  const region = spansRegions(options) ? { region: parseZoneRegion(name) } : {};
   const routerConfig = { ...region, ...routerSetup(zones, layout, options) };
   const control = options.changingTables ? { control: controlAddress(options) } : {};
-  const { near, far } = listRoutersByProximity(name, zones, options);
+  const otherZones = config.healthChecks ? listOtherZones(name, zones, options) : zones;
+  const site = config.healthChecks && machines === 0 && { clientSite: name };
+  const { near, far } = listRoutersByProximity(name, otherZones, options);
   const coordinators = listCoordinators(name, zones, options);
   const locate = (kind: string) => ({
     address: getZonalAddress(kind, name),
@@ -60,7 +92,7 @@ export function frontPlacements(
   });
   const peers = layout.metadata.filter((server) => server !== getZonalAddress("metadata", name));
   return [
-    place({ ...locate("balancer"), role: loadBalancer, setup: { config, near, far } }),
+    place({ ...locate("balancer"), role: loadBalancer, setup: { config, near, far, ...site } }),
     place({
       ...locate("metadata"),
       role: metadataServer,

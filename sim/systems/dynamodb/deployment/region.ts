@@ -24,7 +24,7 @@ import { findShardServer } from "../streams/shard-placement.ts";
 import { streamServer } from "../streams/stream-server.ts";
 import { controlMachines, controlPlacements } from "./control.ts";
 import { type DeploymentOptions, getZonalAddress, streamServers } from "./deployment-options.ts";
-import { frontMachines, frontPlacements } from "./front.ts";
+import { describeEntryFailover, frontMachines, frontPlacements } from "./front.ts";
 import { replicatorMachines, replicatorPlacements } from "./replicators.ts";
 import { storageMachines, storagePlacements } from "./storage.ts";
 import { transactionMachines, transactionPlacements } from "./transactions.ts";
@@ -56,6 +56,7 @@ export function deployRegions(
     connections: { timeout: options.config.connectionTimeout },
     ...(options.stored.length === 0 ? {} : { stored: options.stored }),
     entry: Object.assign({}, ...deployments.map(({ entry }) => entry)),
+    ...(options.config.healthChecks && { entryFailover: describeEntryFailover(regions, options) }),
   };
 }
 

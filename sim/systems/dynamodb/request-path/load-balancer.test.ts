@@ -49,13 +49,17 @@ test("a duplicate of a pending request does not go to a second router", (t) => {
   t.is(routerOf(one, 1), undefined);
 });
 
-test("an unresponsive router is skipped for a while and then tried again", (t) => {
+test("an unresponsive router is skipped until it passes a health check", (t) => {
   const one = balancer();
   const silent = routerOf(one, 1)!;
   t.deepEqual(marks(one.fire("sweep", ms(1_100))), []);
   t.deepEqual(marks(one.fire("sweep", ms(1_200))), ["router-silent"]);
   const during = [2, 3, 4].map((request) => routerOf(one, request, ms(1_300)));
   t.false(during.includes(silent));
+  const later = one.deliver("client", get(7), ms(6_200));
+  t.is(sent(later, "health-check")[0]?.to, silent);
+  t.false([8, 9].some((request) => routerOf(one, request, ms(6_200)) === silent));
+  one.deliver(silent, { kind: "healthy" }, ms(6_200));
   const afterwards = [5, 6].map((request) => routerOf(one, request, ms(6_200)));
   t.true(afterwards.includes(silent));
 });

@@ -3,7 +3,7 @@
  * and relays the responses, without looking at keys.
  *
  * A router whose connection ends, or that has sent nothing during a request's entire timeout, is
- * skipped for a while and then tried again. If no router in the zone is available, routers in other
+ * skipped until it passes a health check. If no router in the zone is available, routers in other
  * zones are used. After silence, the balancer relies on the client's timeout and retries.
  */
 
@@ -23,6 +23,8 @@ export interface BalancerSetup {
   readonly near: readonly Address[];
   /** Routers in the other zones. */
   readonly far: readonly Address[];
+  /** Its zone, if that has no storage nodes. The servers there stand in for those of the Region. */
+  readonly clientSite?: string;
 }
 
 interface ForwardedRequest {
@@ -38,7 +40,7 @@ export interface BalancerState {
   pending: Map<RequestId, ForwardedRequest>;
   /** When each router last sent a response. */
   lastResponseAt: Map<Address, LocalTime>;
-  /** The time until which each unresponsive router is skipped. */
+  /** The unresponsive routers, each with the time at which it is checked or tried again. */
   skippedUntil: Map<Address, LocalTime>;
   /** The round-robin counter for choosing a router. */
   roundRobin: number;
@@ -73,6 +75,8 @@ export const loadBalancer: Role<BalancerState, DynamoMessage, never, BalancerSet
       return onRequest(state, from, message, at, effects);
     }
     if (isResponse(message)) onResponse(state, from, message, at, effects);
+    else if (message.kind === "healthy") restoreRouter(state, from, at);
+    else if (message.kind === "health-check") onHealthCheck(state, from, at, effects);
   },
 
   onDisconnect,
@@ -88,6 +92,7 @@ function onRequest(
 ): void {
   // Drop network duplicates, because a second router would treat one as a new request.
   if (state.pending.has(request.request)) return;
+  if (state.skippedUntil.size > 0) checkSkippedRouters(state, at, effects);
   const router = pickRouter(state, at);
   state.pending.set(request.request, { client, router, request, sent: at });
   effects.send(router, request, computeMessageBytes(request));
@@ -108,10 +113,40 @@ function pickRouter(state: BalancerState, at: LocalTime): Address {
 }
 
 const listAvailable = (
-  { skippedUntil }: BalancerState,
+  { skippedUntil, setup }: BalancerState,
   routers: readonly Address[],
   at: LocalTime,
-) => routers.filter((router) => (skippedUntil.get(router) ?? at) <= at);
+) =>
+  routers.filter((router) =>
+    setup.config.healthChecks ? !skippedUntil.has(router) : (skippedUntil.get(router) ?? at) <= at,
+  );
+
+/** Traffic triggers the health checks, so an idle load balancer needs no timer. */
+function checkSkippedRouters(state: BalancerState, at: LocalTime, effects: BalancerEffects): void {
+  const { healthChecks, routerEjectionTime } = state.setup.config;
+  for (const [router, until] of state.skippedUntil) {
+    if (!healthChecks || until > at) continue;
+    state.skippedUntil.set(router, after(at, routerEjectionTime));
+    effects.send(router, { kind: "health-check" });
+  }
+}
+
+/** A load balancer without an available router fails its own health check. */
+function onHealthCheck(
+  state: BalancerState,
+  client: Address,
+  at: LocalTime,
+  effects: BalancerEffects,
+): void {
+  const { near, far } = state.setup;
+  checkSkippedRouters(state, at, effects);
+  if (state.skippedUntil.size < near.length + far.length) effects.send(client, { kind: "healthy" });
+}
+
+function restoreRouter(state: BalancerState, router: Address, at: LocalTime): void {
+  state.lastResponseAt.set(router, at);
+  state.skippedUntil.delete(router);
+}
 
 function onDisconnect(
   state: BalancerState,
@@ -124,12 +159,14 @@ function onDisconnect(
   effects.mark("router-disconnected");
   state.skippedUntil.set(peer, after(at, config.routerEjectionTime));
   const hasAlternative = listAvailable(state, routers, at).length > 0;
+  // A load balancer that is cut off from all routers stays silent, so that its clients leave it.
+  const isCutOff = config.healthChecks && !hasAlternative && reason === "timeout";
   for (const [id, { client, router, request }] of [...state.pending]) {
     if (router !== peer) continue;
     state.pending.delete(id);
     if (hasAlternative && mayResend(request, reason))
       onRequest(state, client, request, at, effects);
-    else effects.send(client, createDisconnectError(id, reason));
+    else if (!isCutOff) effects.send(client, createDisconnectError(id, reason));
   }
 }
 
@@ -140,8 +177,7 @@ function onResponse(
   at: LocalTime,
   effects: BalancerEffects,
 ): void {
-  state.lastResponseAt.set(router, at);
-  state.skippedUntil.delete(router);
+  restoreRouter(state, router, at);
   const forwarded = state.pending.get(response.request);
   if (forwarded === undefined) return;
   state.pending.delete(response.request);

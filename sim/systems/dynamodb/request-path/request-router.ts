@@ -160,6 +160,7 @@ function onMessage(
     const decisions = onTokens(state.admission, message, at, effects);
     return resumeDecidedRequests(state, decisions, at, effects);
   }
+  if (message.kind === "health-check") return effects.send(from, { kind: "healthy" });
   if (message.kind === "ask-consumed") {
     return effects.send(from, reportConsumed(state.admission, message));
   }

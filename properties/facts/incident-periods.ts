@@ -87,10 +87,15 @@ export function draftPeriods(
   const isDestroyed = subject.scope.loss === "rolled-back" || subject.scope.loss === "missing";
   const early = !isDestroyed && affected.some(isEarly) && ({ isAlsoOutsideFaults: true } as const);
   return splitAtPauses(affected).map((members) => {
-    const during = members.filter((each) => faults.some((fault) => overlaps(fault, each)));
+    const isDuring = (each: Period) => faults.some((fault) => overlaps(fault, each));
+    const during = members.filter(isDuring);
     if (during.length === 0) return draftIncident(subject, members, faults);
     const cause = { ...subject.cause, ...early };
-    return draftIncident({ ...subject, cause }, [...new Set(during.concat(members))], faults);
+    return draftIncident(
+      { ...subject, cause },
+      during.concat(members.filter((each) => !isDuring(each))),
+      faults,
+    );
   });
 }
 

@@ -58,9 +58,14 @@ export function testCauses(
     if (!reruns.has(key)) reruns.set(key, runWithout(...input));
     return reruns.get(key);
   };
+  // A fault cannot change the past, but it can destroy earlier writes.
+  const listCandidates = ({ kind, until }: Incident) =>
+    faults.filter(
+      (band) => kind === "loss" || kind === "violation" || result.faults[band]!.from <= until,
+    );
   // The headline's incident gets the budget first.
   const tests = new Map(
-    rankIncidents(result).map((each) => [each, testCause(each, faults, rerun)]),
+    rankIncidents(result).map((each) => [each, testCause(each, listCandidates(each), rerun)]),
   );
   return incidents.map((each) => relateToFaults(each, result.faults, tests.get(each)));
 }

@@ -67,12 +67,12 @@ export interface ThrottlingFacts {
   readonly periods?: readonly { readonly from: number; readonly until: number }[];
   /** Throttling lasted until the workload ended. */
   readonly isUnfinished?: true;
-  /** The units per second that first attempts requested from the resource while it throttled them. */
-  readonly demand?: number;
   /**
-   * The reads of several Regions shared this limit, although DynamoDB applies it to each Region.
-   * `demand` is then that of the busiest Region.
+   * The units per second that first attempts requested from the resource while it throttled them.
+   * For reads in several Regions, those of the busiest.
    */
+  readonly demand?: number;
+  /** @deprecated Never set. Each Region now has its own read capacity. */
   readonly isSharedByRegions?: true;
   /** The partition key of most attempts that a partition's limit throttled. */
   readonly hotKey?: {

@@ -24,11 +24,9 @@ export const formatDemand = (demand: number, facts: ThrottlingFacts): string =>
 export function nameLimit(facts: ThrottlingFacts): string {
   const { limit, resource, capacity, laterCapacity } = facts;
   const owner = resource.kind === "gsi" ? nameResource(resource) : "the table";
-  const sharing = facts.isSharedByRegions ? ", which Regions share only in the simulation" : "";
   const later =
     laterCapacity === undefined ? "" : ` and later ${formatUnits(laterCapacity, facts)}`;
-  const amount =
-    capacity === undefined ? "" : ` of ${formatUnits(capacity, facts)}${later}${sharing}`;
+  const amount = capacity === undefined ? "" : ` of ${formatUnits(capacity, facts)}${later}`;
   switch (limit) {
     case "partition":
       return `a partition's limit${amount}${resource.kind === "gsi" ? ` in ${owner}` : ""}`;
@@ -104,7 +102,7 @@ export function describeThrottling(facts: ThrottlingFacts): string {
   const demand =
     facts.demand === undefined || limit === "partition"
       ? ""
-      : `; while throttled, first attempts requested ${formatDemand(facts.demand, facts)}${facts.isSharedByRegions ? " in the busiest Region" : ""}`;
+      : `; while throttled, first attempts requested ${formatDemand(facts.demand, facts)}`;
   const outlook =
     affects === "index-updates" && isUnfinished
       ? "; if this goes on, the GSI's queue fills and writes to the table are throttled"

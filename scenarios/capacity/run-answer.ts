@@ -54,26 +54,21 @@ function answerCapacity(
   // A stopped run counts its pending requests as timeouts, and omits the rest of the workload.
   const isStopped = mainCase.properties.some(({ name }) => name === finishesWithinEventLimit.name);
   const isDisturbed = failedForOtherReasons(table, mainCase, run);
-  const isOverstated = run.mainLimit?.isSharedByRegions === true;
-  const usesPlanOnly = isStopped || isOverstated || isDisturbed || run.requests === 0;
+  const usesPlanOnly = isStopped || isDisturbed || run.requests === 0;
   if (usesPlanOnly && plan === undefined) return undefined;
   const longTermThrottledShare =
-    plan !== undefined && (isStopped || isOverstated || plan.length > length)
-      ? plan.throttledShare
-      : 0;
+    plan !== undefined && (isStopped || plan.length > length) ? plan.throttledShare : 0;
   const throttledShare = run.requests === 0 ? 0 : run.throttled / run.requests;
   const answer = usesPlanOnly
     ? formatPlanAnswer(plan!, targets, [], "planned request")
     : formatRunAnswer(run, plan, targets);
   const planNote = isStopped
     ? " The run stopped early, so this answer comes from a plan alone."
-    : isOverstated
-      ? " This answer comes from a plan without faults, because the run's Regions share one read capacity, while DynamoDB gives each its own."
-      : isDisturbed
-        ? " This answer comes from a plan, which uses average request rates and leaves out the timeline's faults and backfills."
-        : usesPlanOnly
-          ? " The run sent no requests, so this answer comes from a plan alone."
-          : "";
+    : isDisturbed
+      ? " This answer comes from a plan, which uses average request rates and leaves out the timeline's faults and backfills."
+      : usesPlanOnly
+        ? " The run sent no requests, so this answer comes from a plan alone."
+        : "";
   const caveats = usesPlanOnly ? plan!.caveats.map((text) => ` Caveat: ${text}`).join("") : "";
   return {
     ...(planOrError instanceof Error
@@ -84,11 +79,7 @@ function answerCapacity(
       : { ...answer, sentence: `${answer.sentence}${planNote}${caveats}` }),
     throttledShare,
     ...(plan && { monthlyCost: plan.monthlyCost }),
-    missesTargets: missesTargets(
-      targets,
-      Math.max(isOverstated ? 0 : throttledShare, longTermThrottledShare),
-      plan,
-    ),
+    missesTargets: missesTargets(targets, Math.max(throttledShare, longTermThrottledShare), plan),
   };
 }
 

@@ -91,9 +91,11 @@ function withSplitBurst(scenario: Scenario): Scenario {
 
 const release040: ReleaseAdapter = {
   ...current,
+  fileOptions: { sharedReadCapacity: true },
   adaptScenario: (scenario) => ({
     ...withEarlierSettings(withSplitBurst(scenario), {
       healthChecks: "off",
+      regionalReadCapacity: "off",
       preVoteAsksSuccessor: "off",
       leavesLongSyncCycles: "off",
     }),
@@ -108,7 +110,7 @@ const release040: ReleaseAdapter = {
 
 const release030: ReleaseAdapter = {
   ...release040,
-  fileOptions: { localTimeouts: true },
+  fileOptions: { ...release040.fileOptions, localTimeouts: true },
   runOptions: { plansFaultsAsReleased: true },
   adaptScenario: (scenario) => ({
     ...withEarlierSettings(

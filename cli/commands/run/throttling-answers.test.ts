@@ -31,10 +31,10 @@ test("a plan divides strong reads among the Regions that have clients", async (t
 test("a run does not compare the reads of all Regions with one Region's capacity", async (t) => {
   const fault = "faults: [{ at: 2s, isolate: us-west-2, for: 6s }]";
   const isolated = await print(t, createStrongFile(20) + fault, "run", 92025);
-  t.regex(isolated, /throttling reads at the fallback rate .* about 1\d RCU in the busiest Region/);
+  t.regex(isolated, /throttling reads at the fallback rate .* about 1\d RCU/);
   t.regex(isolated, /capacity answer: Yes\./);
   const healthy = await print(t, createStrongFile(15));
-  t.regex(healthy, /15 RCU, which Regions share only in the simulation.*capacity answer: Yes\./);
+  t.regex(healthy, /capacity answer: Yes\..*outcome: ●/);
 });
 
 test("a yes that depends on retries names the overload", async (t) => {

@@ -97,15 +97,6 @@ export const countClientRegions = ({
 }: Partial<DescribedTable>): number =>
   everywhere && regions ? regions.filter((name) => name !== strong?.witness).length : 1;
 
-/** The event simulation gives a strongly consistent table one capacity, which all Regions share. */
-export const withSharedCapacity = <Table extends DescribedTable>({
-  everywhere,
-  ...table
-}: Table) => ({
-  ...table,
-  ...(everywhere && table.strong === undefined && { everywhere }),
-});
-
 const day = 86_400_000_000 as Duration;
 
 /** With a value of 0, nothing would be served, or partitions would split without end. */
@@ -133,7 +124,7 @@ export function resolveInput(described: Partial<DescribedTable>, options: CaseOp
   const flags = parseWorkloadFlags(load).load;
   validateSources(flags, { metrics, workload: given, scale });
   if (table.everywhere && table.regions === undefined) throw new RangeError(allRegionsRequirement);
-  const deployment = deployTable(withSharedCapacity(table), { changes });
+  const deployment = deployTable(table, { changes });
   const { topology } = deployment;
   const merged = demand && mergeGroups(demand, table.regions);
   const workloads = merged?.workloads ?? [createTableWorkload(table)];

@@ -41,6 +41,8 @@ export interface FileSetup {
   readonly tenants: readonly FileTenant[];
   readonly faults: readonly FileFault[];
   readonly actions: readonly TableAction[];
+  /** See `ParseScenarioOptions`. */
+  readonly sharedReadCapacity?: boolean | undefined;
 }
 
 export function readFileSetup(file: Entry, readTableFile?: TableReader): FileSetup {

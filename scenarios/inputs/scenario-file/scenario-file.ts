@@ -23,6 +23,7 @@ export const parseOptionKeys: OptionKeys<ParseScenarioOptions> = {
   readTable: true,
   singlePartition: true,
   localTimeouts: true,
+  sharedReadCapacity: true,
 };
 
 /**

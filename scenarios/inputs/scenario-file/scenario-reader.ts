@@ -50,6 +50,8 @@ export interface ParseScenarioOptions {
   readonly singlePartition?: boolean;
   /** Keeps Dynamo's default timeouts at any distance, to replay a run of version 0.3.0. */
   readonly localTimeouts?: boolean;
+  /** Auto scales a strongly consistent table for the reads of all Regions, to replay a run of version 0.4.0. */
+  readonly sharedReadCapacity?: boolean;
 }
 
 /** The text of a scenario, and its parsed form. */
@@ -129,7 +131,8 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
     fields.systems ??
     fileCase?.entry.fail("the case has no system: expected a key such as system: mongodb") ??
     file.fail(`the file lists no systems: ${missingSystems}`);
-  const all = readSystems(systemList, setup, modules, options.singlePartition);
+  const { sharedReadCapacity, singlePartition } = options;
+  const all = readSystems(systemList, { ...setup, sharedReadCapacity }, modules, singlePartition);
   if (fileCase && all.length > 1)
     systemList.fail("a case runs one system: list only one here, and give other cases a system");
   const layoutSettings = [

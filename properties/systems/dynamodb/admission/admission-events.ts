@@ -25,6 +25,8 @@ export interface AdmissionRequest {
   readonly demand: Demand;
   /** The estimated cost in units, known before the request runs. */
   readonly estimate: number;
+  /** The router that sent it. */
+  readonly from?: string;
 }
 
 /** A node started, or it admitted, responded to or throttled ("refused") the request in `of`. */
@@ -92,7 +94,8 @@ function createAdmissionTracker(): AdmissionTracker {
       inFlight = new Map();
       running.set(actor.address, inFlight);
     }
-    const incoming = event.kind === "message" ? getForwardedRequest(event.message) : undefined;
+    const incoming =
+      event.kind === "message" ? getForwardedRequest(event.message, event.from) : undefined;
     const admissionEvents: AdmissionEvent[] = [];
     for (const effect of effects) {
       const admission = toAdmissionEvent(effect, inFlight, incoming);
@@ -102,10 +105,15 @@ function createAdmissionTracker(): AdmissionTracker {
   };
 }
 
-function getForwardedRequest(message: DynamoMessage): AdmissionRequest | undefined {
+function getForwardedRequest(message: DynamoMessage, from: string): AdmissionRequest | undefined {
   if (message.kind !== "forward") return undefined;
   const demand = getRequestDemand(message.request);
-  return { partition: message.partition ?? "", demand, estimate: estimateRequestUnits(demand) };
+  return {
+    partition: message.partition ?? "",
+    demand,
+    estimate: estimateRequestUnits(demand),
+    from,
+  };
 }
 
 /** `incoming` is the request that a router has just forwarded, if that triggered this step. */

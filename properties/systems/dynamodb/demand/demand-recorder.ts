@@ -175,7 +175,7 @@ function describeResource(
     ...total.describeCost(),
     total: toSeries(
       intervalIndexes.map((index) => total.read(index, seconds)),
-      intervalIndexes.map((index) => limits.findTableLimit(name, direction, index)),
+      intervalIndexes.map((index) => limits.findTotalLimit(name, direction, index)),
     ),
     busiest: findBusiestPartitions(resource, limits, intervalIndexes, seconds),
     partitions: partitions.size,

@@ -3,6 +3,7 @@
 import { getCapacityMode } from "../../../../sim/systems/dynamodb/admission/allocation.ts";
 import type { Direction } from "../../../../sim/systems/dynamodb/admission/demand.ts";
 import { globalAdmissionControl } from "../../../../sim/systems/dynamodb/admission/global-admission-control.ts";
+import { listTokens } from "../../../../sim/systems/dynamodb/admission/table-account.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import type { ResourceDemand } from "../../../capacity/capacity-demand.ts";
 import type { World } from "../../../property.ts";
@@ -13,6 +14,7 @@ import { computeInstantCapacity } from "../rules/capacity.ts";
 type LimitChanges = Readonly<Record<Direction, [interval: number, limit: number][]>>;
 
 export class LimitSamples {
+  private readonly readRegions = new Map<string, number>();
   private readonly tables = new Map<string, LimitChanges>();
   private readonly modes = new Map<string, ResourceDemand["mode"]>();
   private readonly history: BucketHistory;
@@ -47,7 +49,14 @@ export class LimitSamples {
       for (const [name, account] of state.tables) {
         this.noteMode(name, account.write.growth === undefined ? "provisioned" : "on-demand");
         for (const direction of directions)
-          addSample(this.tables, name, direction, interval, account[direction].tokens.rate);
+          addSample(
+            this.tables,
+            name,
+            direction,
+            interval,
+            Math.max(...listTokens(account, direction).map(({ tokens }) => tokens.rate)),
+          );
+        if (account.regions.length > 1) this.readRegions.set(name, account.regions.length);
       }
     }
   }
@@ -56,6 +65,12 @@ export class LimitSamples {
   findTableLimit(name: string, direction: Direction, interval: number): number | undefined {
     const changes = this.tables.get(name)?.[direction];
     return (changes?.findLast(([from]) => from <= interval) ?? changes?.[0])?.[1];
+  }
+
+  /** The sum of the limits in the Regions that have clients, to compare with their total demand. */
+  findTotalLimit(name: string, direction: Direction, interval: number): number | undefined {
+    const limit = this.findTableLimit(name, direction, interval);
+    return limit && limit * (direction === "read" ? (this.readRegions.get(name) ?? 1) : 1);
   }
 
   /** Like `findTableLimit`. A sample has no limit for a partition whose nodes are all down. */

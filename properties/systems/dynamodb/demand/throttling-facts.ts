@@ -214,7 +214,6 @@ function describeCause(
     ...(capacity !== undefined && { capacity }),
     ...(laterCapacity !== undefined && laterCapacity !== capacity && { laterCapacity }),
     ...(demand !== undefined && { demand }),
-    ...(requestsByRegion.length > 1 && { isSharedByRegions: true as const }),
     ...(hotKey && { hotKey }),
     ...(noSplit && { noSplit }),
   };

@@ -15,6 +15,7 @@ import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts
 import { defineInvariant } from "../../../invariant.ts";
 import type { RoleStep, World } from "../../../property.ts";
 import { createPeakTracker } from "../admission/peak-tracker.ts";
+import { findReadRegion, listReadRegions } from "../admission/read-regions.ts";
 import { directions } from "../admission/reference-bucket.ts";
 import {
   createTableLedger,
@@ -66,6 +67,9 @@ export const tableTokensAreConserved = defineInvariant({
 
 type ServerStep = RoleStep<GlobalAdmissionState, DynamoMessage, PeakRecord>;
 
+/** The ledgers by Region. Writes have one, with an empty name. */
+type TableLedgers = Record<Direction, ReadonlyMap<string, TableLedger>>;
+
 interface ServerLedger {
   readonly setup: GlobalAdmissionSetup;
   readonly startedAt: number;
@@ -75,7 +79,7 @@ interface ServerLedger {
   readonly rates: Map<string, TableRates>;
   /** The updates that it received before its last restart, which must not undo them. */
   readonly earlierRates: Map<string, TableRates>;
-  readonly tables: Map<string, Record<Direction, TableLedger>>;
+  readonly tables: Map<string, TableLedgers>;
   /** The newest token request, by router and table. */
   readonly requests: Map<string, TokenRequest>;
   /** True from a restart until the control plane has sent the current capacity. */
@@ -122,9 +126,10 @@ function changeCapacity(server: ServerLedger, { table, rates }: RatesChanged, at
   server.rates.set(table, rates);
   if (ledgers === undefined) return;
   for (const direction of directions) {
-    const ledger = ledgers[direction];
-    ledger.onDemand = rates.onDemand ? createPeakTracker(rates[direction] / 2, at) : undefined;
-    setRate(ledger, rates[direction], Math.max(at, findCreationTime(server, table) ?? at));
+    for (const ledger of ledgers[direction].values()) {
+      ledger.onDemand = rates.onDemand ? createPeakTracker(rates[direction] / 2, at) : undefined;
+      setRate(ledger, rates[direction], Math.max(at, findCreationTime(server, table) ?? at));
+    }
   }
 }
 
@@ -133,10 +138,7 @@ function findCreationTime({ setup }: ServerLedger, name: string): number | undef
   return setup.tables.get(table)?.indexes?.find((each) => each.name === index)?.from;
 }
 
-function getLedgers(
-  server: ServerLedger,
-  table: string,
-): Record<Direction, TableLedger> | undefined {
+function getLedgers(server: ServerLedger, table: string): TableLedgers | undefined {
   const { setup, startedAt, isRestart, tables } = server;
   const capacity = setup.tables.get(table)?.capacity;
   if (tables.has(table) || capacity === undefined) return tables.get(table);
@@ -147,7 +149,8 @@ function getLedgers(
   const peaks = server.storedPeaks.findLast((record) => record.table === table);
   const create = (direction: Direction): TableLedger =>
     createTableLedger({ storedPeak: peaks?.[direction] ?? 0, ...start }, direction, setup.config);
-  tables.set(table, { read: create("read"), write: create("write") });
+  const read = new Map(listReadRegions(setup, table).map((region) => [region, create("read")]));
+  tables.set(table, { read, write: new Map([["", create("write")]]) });
   return tables.get(table);
 }
 
@@ -181,7 +184,8 @@ function checkResponse(
   if (response === undefined) return undefined;
   server.requests.set(`${router} ${table}`, request);
   for (const direction of directions) {
-    const ledger = ledgers[direction];
+    const region = direction === "read" ? findReadRegion(server.setup, table, router) : "";
+    const ledger = ledgers[direction].get(region)!;
     if (incarnation !== newest?.life) forfeitGrant(ledger, router, actor.clock);
     const peak = ledger.onDemand?.peak;
     const [report, grant] = [request[direction], response[direction]];

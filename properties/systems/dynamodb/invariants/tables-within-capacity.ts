@@ -20,6 +20,7 @@ import {
 } from "../admission/admission-events.ts";
 import { listCapacityUpdates } from "../admission/capacity-updates.ts";
 import { chargeUsage, type LimitUsage, maxItemUnits } from "../admission/limit-usage.ts";
+import { findReadRegion, listReadRegions } from "../admission/read-regions.ts";
 import { createReferenceBucket, refillReferenceBucket } from "../admission/reference-bucket.ts";
 import { getCapacityDirection } from "../rules/request-price.ts";
 
@@ -167,20 +168,23 @@ function findEventUsage(
   world: World,
 ): TableUsage | undefined {
   if (admission.kind === "started" || admission.kind === "refused") return undefined;
-  const { demand } = admission.of;
+  const { demand, from } = admission.of;
   const spec = setup.tables.get(demand.table);
   if (spec === undefined || spec.capacity.mode !== "provisioned") return undefined;
-  return getUsage(spec, getCapacityDirection(demand), setup, tables, world);
+  const direction = getCapacityDirection(demand);
+  const region = direction === "read" ? findReadRegion(setup, spec.name, from) : "";
+  return getUsage(spec, direction, region, setup, tables, world);
 }
 
 function getUsage(
   spec: TableSpec,
   direction: Direction,
+  region: string,
   setup: GlobalAdmissionSetup,
   tables: Map<string, TableUsage>,
   world: World,
 ): TableUsage {
-  const name = `${direction}s of ${spec.name}`;
+  const name = `${direction}s of ${spec.name}${region && ` in ${region}`}`;
   let usage = tables.get(name);
   if (usage === undefined) {
     usage = createUsage(name, spec, direction, setup, world);
@@ -201,8 +205,9 @@ function handleCapacityChange(
     const spec = setup.tables.get(table);
     const server = findTokenServer(table, listServers(table, world));
     if (spec === undefined || roleStep.actor.address !== server) continue;
-    for (const direction of ["read", "write"] as const) {
-      const usage = getUsage(spec, direction, setup, tables, world);
+    const reads = listReadRegions(setup, table).map((region) => ["read", region] as const);
+    for (const [direction, region] of [...reads, ["write", ""] as const]) {
+      const usage = getUsage(spec, direction, region, setup, tables, world);
       // An on-demand table may grow up to the per-table quota.
       const rate = rates.onDemand ? setup.config.tableQuota : rates[direction];
       if (rates.version > usage.version) changeRate(usage, rate, rates.version, setup, world);

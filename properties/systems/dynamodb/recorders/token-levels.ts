@@ -6,6 +6,7 @@ import { countBefore } from "../../../../sim/parts/collections/count-before.ts";
 import { getItemCollectionKey, parseItemKey } from "../../../../sim/parts/items/primary-key.ts";
 import type { Direction } from "../../../../sim/systems/dynamodb/admission/demand.ts";
 import { globalAdmissionControl } from "../../../../sim/systems/dynamodb/admission/global-admission-control.ts";
+import { listTokens } from "../../../../sim/systems/dynamodb/admission/table-account.ts";
 import type { TableTokens } from "../../../../sim/systems/dynamodb/admission/table-tokens.ts";
 import { available } from "../../../../sim/systems/dynamodb/admission/token-bucket.ts";
 import { findTokenServer } from "../../../../sim/systems/dynamodb/admission/token-server.ts";
@@ -127,9 +128,12 @@ function sampleTables(samples: ByDirection<TimedSample[]>, world: World): void {
       if (findTokenServer(name, peers) !== address) continue;
       if (!samples.has(name)) samples.set(name, { write: [], read: [] });
       for (const direction of directions) {
-        const { tokens } = account[direction];
-        const level = available(tokens.bucket, clock) + sumRouterTokens(tokens);
-        const bucket = { level, perSecond: tokens.rate, full: tokens.capacity };
+        const buckets = listTokens(account, direction).map(({ tokens }) => {
+          const level = available(tokens.bucket, clock) + sumRouterTokens(tokens);
+          return { level, perSecond: tokens.rate, full: tokens.capacity };
+        });
+        // Of several Regions, the one with the fewest tokens throttles first.
+        const bucket = buckets.sort((one, other) => one.level - other.level)[0]!;
         samples.get(name)![direction].push([world.now, [bucket]]);
       }
     }

@@ -11,7 +11,6 @@ import { parseDynamoDbSettings } from "../../../../sim/systems/dynamodb/settings
 import type { ConsumerSpec } from "../../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import { withIndexTables } from "../../../../sim/systems/dynamodb/tables.ts";
 import { findObstacle } from "../../../capacity/plan/demand.ts";
-import { withSharedCapacity } from "../../../capacity/plan/options.ts";
 import { hasAutoScaling, withStartingCapacity } from "../../../capacity/plan/starting-capacity.ts";
 import { withCapacityModel } from "../../../capacity/run-answer.ts";
 import type { DeployedTable } from "../../../engine/described-table.ts";
@@ -207,7 +206,9 @@ function startTable(setup: FileSetup, changes: Readonly<Record<string, string>>)
       clients: [],
     }),
   );
-  const { updates: _, ...initial } = withSharedCapacity(table);
+  const { updates: _, everywhere, ...rest } = table;
+  const dividesReads = everywhere && !(table.strong && setup.sharedReadCapacity);
+  const initial = { ...rest, ...(dividesReads && { everywhere }) };
   if (table.start !== "new" && hasAutoScaling(table) && groups.some(findObstacle))
     fields.table!.fail(
       "a plan does not model this workload, so the capacity that auto scaling has reached is unknown: add start: new to table",

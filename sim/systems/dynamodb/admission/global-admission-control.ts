@@ -40,6 +40,8 @@ export interface GlobalAdmissionSetup {
   readonly tables: ReadonlyMap<string, TableSpec>;
   /** The control plane's address, if tables or their capacity can change during the run. */
   readonly control?: Address;
+  /** The Regions in which a strongly consistent table has separate read capacity. */
+  readonly regions?: readonly string[];
 }
 
 export interface GlobalAdmissionState {
@@ -146,7 +148,7 @@ export function onAskTokens(
   if (newestRequest !== undefined && isStaleRequest(message, newestRequest))
     return effects.mark("ask-copy-ignored");
   if (newestRequest !== undefined && incarnation > newestRequest.life) {
-    for (const { tokens } of [account.read, account.write]) {
+    for (const { tokens } of [...account.reads, account.write]) {
       forgetHolder(tokens, `${router} ${newestRequest.life}`, at);
     }
   }
@@ -155,8 +157,8 @@ export function onAskTokens(
   // Track each incarnation of a router as a separate token holder, because a router's totals reset
   // each time it restarts.
   const holder = `${router} ${incarnation}`;
-  const read = grantTokens(account, "read", holder, message.read, at, config);
-  const write = grantTokens(account, "write", holder, message.write, at, config);
+  const read = grantTokens(account, "read", holder, message, at, config);
+  const write = grantTokens(account, "write", holder, message, at, config);
   effects.send(router, { kind: "tokens", table, ask: requestNumber, read, write });
 }
 
@@ -164,7 +166,8 @@ function persistPeaks(state: GlobalAdmissionState, table: string, effects: Serve
   const account = state.tables.get(table);
   if (!account?.hasGrown) return;
   account.hasGrown = false;
-  const [read, write] = [account.read.growth?.peak ?? 0, account.write.growth?.peak ?? 0];
+  const read = Math.max(...account.reads.map(({ growth }) => growth?.peak ?? 0));
+  const write = account.write.growth?.peak ?? 0;
   effects.persist({ kind: "on-demand-peak", table, read, write });
 }
 

@@ -83,6 +83,8 @@ export interface TokenRequest {
   readonly ask: number;
   /** The router's start time. A later value means that it has restarted and reset its totals. */
   readonly life: number;
+  /** The router's Region, if the table spans Regions that each have their own read capacity. */
+  readonly region?: string;
   /** @deprecated Never set or read. Earlier releases relayed capacity updates through routers. */
   readonly rates?: TableRates;
   readonly read: TokenReport;

@@ -21,6 +21,7 @@ import type { Address, Effects } from "../../../kernel/role.ts";
 import { between, type LocalTime } from "../../../kernel/time.ts";
 import type { ConsumedCapacityReport, ConsumedCapacityRequest } from "../auto-scaling/messages.ts";
 import type { Throttle } from "../errors.ts";
+import { hasRegionalReads } from "../global-tables/strong-tables.ts";
 import type { TableSpec } from "../tables.ts";
 import { type Demand, estimateUnits, getDemandDirection } from "./demand.ts";
 import {
@@ -51,6 +52,8 @@ export interface RouterAdmission {
   /** Identifies the router's incarnation across restarts. */
   readonly incarnation: number;
   readonly tables: Map<string, RouterTable>;
+  /** Set if the deployment spans Regions. */
+  readonly region?: string;
 }
 
 export type RouterAdmissionEffects = Pick<Effects<AdmissionMessage, never>, "send" | "mark">;
@@ -60,7 +63,18 @@ export const routerAdmission = (
   servers: readonly Address[],
   tables: ReadonlyMap<string, TableSpec>,
   at: LocalTime,
-): RouterAdmission => ({ config, servers, modes: tables, incarnation: at, tables: new Map() });
+  region?: string,
+): RouterAdmission => ({
+  config,
+  servers,
+  modes: tables,
+  incarnation: at,
+  tables: new Map(),
+  ...(region && { region }),
+});
+
+const getReadRegion = ({ config, modes, region }: RouterAdmission, table: string) =>
+  region !== undefined && hasRegionalReads(config, modes, table) && { region };
 
 /**
  * Admits a request, charges its minimum cost and returns undefined, or returns the throttling error.
@@ -143,17 +157,24 @@ export function stopWaiting(
 
 /** Reports the units admitted since the router started, for auto scaling. */
 export const reportConsumed = (
-  { incarnation, tables }: RouterAdmission,
+  state: RouterAdmission,
   { minute, tables: tableNames }: ConsumedCapacityRequest,
 ): ConsumedCapacityReport => ({
   kind: "consumed",
   minute,
-  life: incarnation,
+  life: state.incarnation,
   totals: tableNames.flatMap((table) => {
-    const routerTable = tables.get(table);
+    const routerTable = state.tables.get(table);
     return routerTable === undefined
       ? []
-      : [{ table, read: routerTable.read.spent, write: routerTable.write.spent }];
+      : [
+          {
+            table,
+            read: routerTable.read.spent,
+            write: routerTable.write.spent,
+            ...getReadRegion(state, table),
+          },
+        ];
   }),
 });
 
@@ -209,5 +230,6 @@ function requestTokens(
     life: incarnation,
     read: createTokenReport(table, "read", isRetry),
     write: createTokenReport(table, "write", isRetry),
+    ...getReadRegion(state, name),
   });
 }

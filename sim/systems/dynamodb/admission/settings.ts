@@ -103,6 +103,11 @@ export const admissionSettings = {
       "without them.",
     source: "assumption: a few hundred round trips between zones",
   }),
+  regionalReadCapacity: onOff({
+    default: true,
+    meaning: "Whether each Region of a strongly consistent global table has its own read capacity.",
+    source: "developer guide, global tables; off when a run of 0.4.0 or earlier is replayed",
+  }),
   admissionCreditUnits: count({
     default: 100,
     meaning:

@@ -2,11 +2,12 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import { type LocalTime, toSeconds } from "../../../kernel/time.ts";
+import { hasRegionalReads, requiredRegionCount } from "../global-tables/strong-tables.ts";
 import { getPreviousPeak } from "../partitions.ts";
 import type { TableSpec } from "../tables.ts";
 import { getAccrualStart, getCapacityMode, getOnDemandMaximum, tableRate } from "./allocation.ts";
 import { type Direction, directions, type Rates } from "./demand.ts";
-import type { TableRates, TokenGrant, TokenReport } from "./messages.ts";
+import type { TableRates, TokenGrant, TokenRequest } from "./messages.ts";
 import {
   computeOnDemandLimit,
   type OnDemandGrowth,
@@ -30,7 +31,10 @@ export interface TableAccount {
    * the request's sequence number (`ask`). Duplicates and older requests are ignored.
    */
   readonly asks: Map<Address, { readonly life: number; readonly ask: number }>;
-  readonly read: DirectionTokens;
+  /** One entry, or one for each Region of a strongly consistent table, in the order of `regions`. */
+  readonly reads: readonly DirectionTokens[];
+  /** The Regions whose routers have requested tokens. */
+  readonly regions: string[];
   readonly write: DirectionTokens;
   /** True if an on-demand peak has risen and is not on the server's disk yet. */
   hasGrown: boolean;
@@ -52,10 +56,27 @@ interface ServerKnowledge {
 export const createAccount = (server: ServerKnowledge, spec: TableSpec): TableAccount => ({
   spec,
   asks: new Map(),
-  read: createDirectionTokens(server, spec, "read"),
+  reads: Array.from(
+    {
+      length: hasRegionalReads(server.setup.config, server.setup.tables, spec.name)
+        ? requiredRegionCount
+        : 1,
+    },
+    () => createDirectionTokens(server, spec, "read"),
+  ),
+  regions: [],
   write: createDirectionTokens(server, spec, "write"),
   hasGrown: false,
 });
+
+export const listTokens = ({ reads, write }: TableAccount, direction: Direction) =>
+  direction === "read" ? reads : [write];
+
+function selectReadTokens({ reads, regions }: TableAccount, region?: string): DirectionTokens {
+  if (region === undefined) return reads[0]!;
+  if (!regions.includes(region)) regions.push(region);
+  return reads[regions.indexOf(region)]!;
+}
 
 function createDirectionTokens(
   server: ServerKnowledge,
@@ -105,16 +126,17 @@ export function changeAccountRates(
 ): void {
   for (const direction of directions) {
     const rate = rates[direction];
-    const directionTokens = account[direction];
-    // An on-demand table can serve twice its previous peak, so the peak is half of the rate.
-    directionTokens.growth = rates.onDemand ? onDemandGrowth(config, rate / 2, at) : undefined;
-    const burstSeconds = rates.onDemand ? 0 : config.burstSeconds;
-    changeTableRate(
-      directionTokens.tokens,
-      rate,
-      computeBucketCapacity(config, rate, burstSeconds),
-      effectiveFrom,
-    );
+    for (const directionTokens of listTokens(account, direction)) {
+      // An on-demand table can serve twice its previous peak, so the peak is half of the rate.
+      directionTokens.growth = rates.onDemand ? onDemandGrowth(config, rate / 2, at) : undefined;
+      const burstSeconds = rates.onDemand ? 0 : config.burstSeconds;
+      changeTableRate(
+        directionTokens.tokens,
+        rate,
+        computeBucketCapacity(config, rate, burstSeconds),
+        effectiveFrom,
+      );
+    }
   }
 }
 
@@ -122,11 +144,13 @@ export function grantTokens(
   account: TableAccount,
   direction: Direction,
   holder: string,
-  report: TokenReport,
+  request: TokenRequest,
   at: LocalTime,
   config: AdmissionConfig,
 ): TokenGrant {
-  const { tokens, growth } = account[direction];
+  const report = request[direction];
+  const { tokens, growth } =
+    direction === "read" ? selectReadTokens(account, request.region) : account.write;
   const { granted, share, consumed, saved, debtFor } = vend(tokens, holder, report, at, config);
   const { spent } = report;
   const burstFields = { ...(saved !== undefined && { saved }), ...(debtFor && { debtFor }) };

@@ -54,7 +54,14 @@ interface AutoScalingState {
   /** The latest totals from each router. */
   readonly latestReports: Map<Address, ConsumedCapacityReport>;
   /** The consumed units that alarms have not evaluated yet, by minute and table. */
-  readonly counted: Map<number, Map<string, { read: number; write: number }>>;
+  readonly counted: Map<number, Map<string, Consumption>>;
+}
+
+interface Consumption {
+  /** The Regions of a strongly consistent table scale together, to the reads of the busiest. */
+  read: number;
+  write: number;
+  readonly readsByRegion: Record<string, number>;
 }
 
 type ScalingEffects = Effects<DynamoMessage, never>;
@@ -162,14 +169,16 @@ function onConsumed(state: AutoScalingState, from: Address, message: ConsumedCap
   if (isStale) return;
   state.latestReports.set(from, message);
   if (minuteTotals === undefined || (previousReport === undefined && state.restarted)) return;
-  for (const { table, read, write } of message.totals) {
+  for (const { table, read, write, region = "" } of message.totals) {
     const previousTotal =
       previousReport?.life === message.life
         ? previousReport.totals.find((total) => total.table === table)
         : undefined;
-    const sum = minuteTotals.get(table) ?? { read: 0, write: 0 };
+    const sum = minuteTotals.get(table) ?? { read: 0, write: 0, readsByRegion: {} };
     minuteTotals.set(table, sum);
-    sum.read += Math.max(0, read - (previousTotal?.read ?? 0));
+    sum.readsByRegion[region] ??= 0;
+    sum.readsByRegion[region] += Math.max(0, read - (previousTotal?.read ?? 0));
+    sum.read = Math.max(sum.read, sum.readsByRegion[region]);
     sum.write += Math.max(0, write - (previousTotal?.write ?? 0));
   }
 }

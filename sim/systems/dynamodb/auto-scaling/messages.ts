@@ -18,7 +18,7 @@ export interface ConsumedCapacityReport {
   readonly kind: "consumed";
   readonly minute: number;
   readonly life: number;
-  readonly totals: readonly (Rates & { readonly table: string })[];
+  readonly totals: readonly (Rates & { readonly table: string; readonly region?: string })[];
 }
 
 /**

@@ -7,7 +7,7 @@ import type { EntryFailover, Zone } from "../../../kernel/system.ts";
 import { seconds } from "../../../kernel/time.ts";
 import { type MachineSpec, type Placement, place } from "../../../kernel/topology.ts";
 import { globalAdmissionControl } from "../admission/global-admission-control.ts";
-import { parseZoneRegion, type RegionZones } from "../global-tables/regions.ts";
+import { indexZonesByRegion, parseZoneRegion, type RegionZones } from "../global-tables/regions.ts";
 import type { Layout } from "../layout.ts";
 import { loadBalancer } from "../request-path/load-balancer.ts";
 import { metadataServer } from "../request-path/metadata-service.ts";
@@ -104,6 +104,8 @@ export function frontPlacements(
       setup: {
         config,
         tables: indexTablesByName(tables),
+        ...(spansRegions(options) &&
+          config.regionalReadCapacity && { regions: [...indexZonesByRegion(zones).keys()] }),
         ...(canCapacityChange(options) && { control: controlAddress(options) }),
       },
     }),

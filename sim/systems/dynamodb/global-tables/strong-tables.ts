@@ -22,7 +22,14 @@ export const crossRegionTimeouts: Partial<Config> = {
 };
 
 /** Multi-Region strong consistency requires exactly three Regions (developer guide). */
-const requiredRegionCount = 3;
+export const requiredRegionCount = 3;
+
+/** Each Region serves reads of the table or GSI from its own capacity, but applies every write. */
+export const hasRegionalReads = (
+  { regionalReadCapacity }: Pick<Config, "regionalReadCapacity">,
+  tables: ReadonlyMap<string, TableSpec>,
+  name: string,
+): boolean => regionalReadCapacity && tables.get(name.split("/")[0]!)?.strong !== undefined;
 
 /**
  * Throws a RangeError if a table combines multi-Region strong consistency with a feature that it

@@ -88,7 +88,13 @@ export const requestRouter: Role<RouterState, DynamoMessage, RangeBackfilled, Ro
       leaderHints: new Map(),
       lastHeard: new Map(),
       messageCount: 0,
-      admission: routerAdmission(setup.config, setup.admission ?? [], setup.tables ?? noTables, at),
+      admission: routerAdmission(
+        setup.config,
+        setup.admission ?? [],
+        setup.tables ?? noTables,
+        at,
+        setup.region,
+      ),
       pending: new Map(),
       steps: new Map(),
       // The sequence number starts at the clock value so that numbers are not reused after a

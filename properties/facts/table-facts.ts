@@ -28,7 +28,12 @@ export interface LagFacts {
   /** The settings of an assumed delay. Absent for a GSI whose `max` that delay cannot explain. */
   readonly assumedBy?: readonly string[];
   /** Set for a GSI that was added during the run. `until` is absent if it did not finish. */
-  readonly backfill?: { readonly from: number; readonly until?: number };
+  readonly backfill?: {
+    readonly from: number;
+    readonly until?: number;
+    /** The time that the stored data needs at the GSI's initial write capacity. */
+    readonly storedDataTime?: number;
+  };
 }
 
 /**

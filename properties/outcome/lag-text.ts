@@ -113,8 +113,13 @@ export function describeLagSpread(lag: LagFacts, hasFaults: boolean): string {
     : spread;
 }
 
-export function describeBackfill({ from, until }: NonNullable<LagFacts["backfill"]>): string {
-  return until === undefined
-    ? `began at ${lengthText(from)} and had not finished when the run ended`
-    : `took ${lengthText(until - from)}, from ${lengthText(from)} to ${lengthText(until)}`;
+export function describeBackfill(backfill: NonNullable<LagFacts["backfill"]>): string {
+  const { from, until, storedDataTime } = backfill;
+  const progress =
+    until === undefined
+      ? `began at ${lengthText(from)} and had not finished when the run ended`
+      : `took ${lengthText(until - from)}, from ${lengthText(from)} to ${lengthText(until)}`;
+  return storedDataTime === undefined
+    ? progress
+    : `${progress}; the stored data needs about ${lengthText(storedDataTime)} at the GSI's initial write capacity, and its load is not simulated`;
 }

@@ -40,8 +40,10 @@ function describePeriod(first: number, last: number): string {
 
 /** A run in which a planned event did not happen says nothing about that event. */
 export function describeUntestedEvent(facts: CaseFacts): string | undefined {
-  const { ineffectiveFaults, membership } = facts;
+  const { ineffectiveFaults, membership, lags } = facts;
   if (ineffectiveFaults) return `${countOf(ineffectiveFaults, "fault")} had no effect`;
+  if (lags?.some(({ backfill }) => backfill && backfill.until === undefined))
+    return "the run ended before a GSI's backfill was complete";
   return membership?.some(({ completedAt }) => completedAt === undefined)
     ? "the workload ended before a join or removal was complete"
     : undefined;

@@ -94,6 +94,7 @@ const release040: ReleaseAdapter = {
   fileOptions: { sharedReadCapacity: true },
   adaptScenario: (scenario) => ({
     ...withEarlierSettings(withSplitBurst(scenario), {
+      backfillsStoredData: "off",
       healthChecks: "off",
       regionalReadCapacity: "off",
       preVoteAsksSuccessor: "off",

@@ -18,13 +18,14 @@ import type {
   DescribedCapacity,
   DescribedTable,
 } from "../../engine/described-table.ts";
+import { averageItemBytes } from "../../engine/described-table.ts";
 import { describeIndexKeys } from "./index-keys.ts";
 import { regionName } from "./table-topology.ts";
 
 /** The assumed size of a projected attribute's name and value, which no description gives. */
 const attributeBytes = 100;
 
-export function buildTableSpec(table: DeployedTable): TableSpec {
+export function buildTableSpec(table: DeployedTable, workloadItemBytes?: number): TableSpec {
   const { name, sortKey, bytes = 0, indexes, stream, expiry, strong } = table;
   const regions = table.regions?.map(regionName);
   const view = regions === undefined || strong !== undefined ? stream : "new-and-old-images";
@@ -36,7 +37,11 @@ export function buildTableSpec(table: DeployedTable): TableSpec {
     sorted: sortKey !== undefined,
     ...(indexes.length === 0
       ? {}
-      : { indexes: indexes.map((index) => buildIndexSpec(index, table)) }),
+      : {
+          indexes: indexes.map((index) =>
+            buildIndexSpec(index, table, averageItemBytes(table) ?? workloadItemBytes),
+          ),
+        }),
     ...(view === undefined ? {} : { stream: { view } }),
     ...(expiry === undefined ? {} : { expiry: { attribute: expiry } }),
     ...(strong === undefined
@@ -102,7 +107,11 @@ function toCapacity(
   };
 }
 
-function buildIndexSpec(index: DeployedIndex, table: DescribedTable): IndexSpec {
+function buildIndexSpec(
+  index: DeployedIndex,
+  table: DescribedTable,
+  storedItemBytes?: number,
+): IndexSpec {
   const { name, kind, projection, capacity, coverage = 1, bytes } = index;
   const { tableKeys, ...keys } = describeIndexKeys(index, table);
   const start = index.addedAt === undefined ? table.start : "new";
@@ -117,7 +126,10 @@ function buildIndexSpec(index: DeployedIndex, table: DescribedTable): IndexSpec 
     ...(coverage < 1 && { coverage }),
     ...(kind === "global" && bytes !== undefined && { bytes }),
     ...(index.partitions !== undefined && { partitions: index.partitions }),
-    ...(index.addedAt !== undefined && { from: index.addedAt }),
+    ...(index.addedAt !== undefined && {
+      from: index.addedAt,
+      ...(storedItemBytes && { storedItemBytes }),
+    }),
   };
 }
 

@@ -56,6 +56,7 @@ const tableKeys: OptionKeys<TableSpec> = {
     tableKeys: true,
     coverage: true,
     isFilterable: false,
+    storedItemBytes: true,
     bytes: true,
     documents: true,
     partitions: true,

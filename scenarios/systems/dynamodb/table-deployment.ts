@@ -31,19 +31,26 @@ export interface DeployOptions {
   /** Settings as text. They can raise the quotas that the table must fit. */
   readonly changes?: Readonly<Record<string, string>>;
   readonly fleetOptions?: Partial<FleetOptions>;
+  /** The size of the stored items, if the table has no item count. */
+  readonly itemBytes?: number;
 }
 
 /** @throws RangeError if DynamoDB would reject the table */
 export function deployTable(
   table: DeployedTable,
-  { topology = createTableTopology(table), changes = {}, fleetOptions }: DeployOptions = {},
+  {
+    topology = createTableTopology(table),
+    changes = {},
+    fleetOptions,
+    itemBytes,
+  }: DeployOptions = {},
 ): TableDeployment {
   const { tableQuota, accountQuota } = configure(
     parseDynamoDbSettings(configure(), pickQuotas(changes)),
   );
   const system = withReplaceableSteps(({ table: planned = table, drains }) =>
     fleet({
-      tables: [buildTableSpec(planned)],
+      tables: [buildTableSpec(planned, itemBytes)],
       changes: listTableChanges(omitDisabledChanges(planned)),
       consumers: createStreamConsumers(table, topology.zones[0]!.name),
       ...(table.transactions && { transactions: true }),

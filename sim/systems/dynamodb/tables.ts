@@ -156,6 +156,8 @@ export interface IndexSpec {
   readonly coverage?: number;
   /** For a GSI, the initial size in bytes, as for a table. Defaults to 0. */
   readonly bytes?: number;
+  /** For a new GSI, the average size of the items in the table's `bytes`. Defaults to 1 KB. */
+  readonly storedItemBytes?: number;
   /** For a document table, replaces `key`, `sort` and `projection`. */
   readonly documents?: DocumentKeys;
   /** Defaults to on-demand. */

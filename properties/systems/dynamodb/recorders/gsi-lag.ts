@@ -4,6 +4,7 @@ import type { World } from "../../../../sim/kernel/observer.ts";
 import type { SimTime } from "../../../../sim/kernel/time.ts";
 import type { CountedValues } from "../../../../sim/parts/collections/counted-values.ts";
 import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
+import { computeStoredBackfillTime } from "../../../../sim/systems/dynamodb/index-propagation/backfill-time.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { indexTable } from "../../../../sim/systems/dynamodb/tables.ts";
 import type { LagFacts } from "../../../facts/table-facts.ts";
@@ -198,6 +199,7 @@ function listFacts(
 
 interface Backfill {
   readonly from: number;
+  readonly storedDataTime: number;
   /** The time at which each partition finished its scan, or undefined while it is scanning. */
   readonly partitions: Map<string, number | undefined>;
 }
@@ -209,12 +211,16 @@ class IndexLifecycles {
   after({ setup, consumerPositions }: Readonly<ReplicaState>, now: number): void {
     const table = setup.derived?.table;
     if (table?.indexes === undefined || consumerPositions === undefined) return;
-    for (const { name, from, until } of table.indexes) {
+    for (const spec of table.indexes) {
+      const { name, from, until } = spec;
       if (from === undefined && until === undefined) continue;
       const index = indexTable(table.name, name);
       if (consumerPositions.has(`${index} deleted`)) this.deleted.add(index);
       if (from === undefined || !consumerPositions.has(`${index} begun`)) continue;
-      if (!this.backfills.has(index)) this.backfills.set(index, { from, partitions: new Map() });
+      if (!this.backfills.has(index)) {
+        const storedDataTime = computeStoredBackfillTime(table, spec, setup.config);
+        this.backfills.set(index, { from, storedDataTime, partitions: new Map() });
+      }
       const { partitions } = this.backfills.get(index)!;
       const { partition = "" } = setup;
       if (partitions.get(partition) !== undefined) continue;
@@ -227,10 +233,11 @@ class IndexLifecycles {
 
   listBackfills(): ReadonlyMap<string, NonNullable<LagFacts["backfill"]>> {
     return new Map(
-      [...this.backfills].map(([index, { from, partitions }]) => {
+      [...this.backfills].map(([index, { from, storedDataTime, partitions }]) => {
         const ends = [...partitions.values()].filter((end) => end !== undefined);
         const until = ends.reduce((max, end) => Math.max(max, end), from);
-        return [index, ends.length < partitions.size ? { from } : { from, until }];
+        const end = ends.length === partitions.size && { until };
+        return [index, { from, ...end, ...(storedDataTime > 0 && { storedDataTime }) }];
       }),
     );
   }

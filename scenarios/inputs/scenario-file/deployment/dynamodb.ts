@@ -1,6 +1,7 @@
 /** Deploys the table of a scenario file on DynamoDB, as `my-table` does. */
 
 import type { SystemUnderTest } from "../../../../properties/system-checks.ts";
+import { computeMaxItemSize } from "../../../../sim/client/workload/value-size.ts";
 import type { DrawnWorkload } from "../../../../sim/client/workload/workload.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
 import { configure } from "../../../../sim/systems/dynamodb/config.ts";
@@ -61,8 +62,9 @@ export function deployFileTable(
   const changes = pickQuotas(Object.fromEntries(settingEntries));
   const topology = toTableTopology(layout);
   const fleetOptions = readFleetOptions(setup, topology);
+  const itemBytes = computeMaxItemSize(load.workload);
   const deployment = applyOptions({}, fields.table ?? entry, () =>
-    deployTable(startTable(setup, changes), { topology, changes, fleetOptions }),
+    deployTable(startTable(setup, changes), { topology, changes, fleetOptions, itemBytes }),
   );
   const table = {
     ...deployment.table,

@@ -1,5 +1,7 @@
 import test from "ava";
+import { describeCaseOutcome } from "../../../../properties/outcome/case-outcome.ts";
 import { runScenario } from "../../../engine/run.ts";
+import { runFile } from "../run-file.test-helper.ts";
 import { parseScenario } from "../scenario-file.ts";
 
 const addIndex = "{ at: 2s, add-index: { name: by-day, partitionKey: day, wcu: 50 } }";
@@ -36,3 +38,33 @@ duration: 15s`);
     t.is(result.verdict, "holds");
   });
 }
+
+async function backfill(stored: string, steps: string, more = "", workload = "itemBytes: 1000") {
+  const { result } = await runFile(`systems: [dynamodb]
+table: { wcu: 100, rcu: 100, stored: ${stored} }
+workload: { rate: 5/s, keys: 20, ${workload} }
+faults: [${steps}]
+duration: 15s
+${more}`);
+  return result.cases[0]!;
+}
+
+test("a backfill takes one write for each stored item, also across a failover", async (t) => {
+  for (const [seconds, steps, workload] of [
+    [4, addIndex, "itemBytes: 1000"],
+    [8, addIndex, "itemBytes: 500, writes: 0%"],
+    [8, `${addIndex}, { at: 4s, crash: leader, for: 3s }`, "itemBytes: 500"],
+    [1, addIndex.replace("wcu", "projection: keys-only, wcu"), "itemBytes: 4000"],
+  ] as const) {
+    const { verdict, measures } = await backfill("200KB", steps, "", workload);
+    t.is(verdict, "holds");
+    t.is(Math.round(measures.indexBackfillTime!.value), seconds);
+  }
+});
+
+test("an unfinished backfill is neither a pass nor a broken guarantee", async (t) => {
+  const result = await backfill("100GB", addIndex);
+  t.deepEqual([result.verdict, describeCaseOutcome(result).tone], ["holds", "unknown"]);
+  const limit = "expect: { metrics: { indexBackfillTime: { max: 1h } } }";
+  t.is((await backfill("100GB", addIndex, limit)).verdict, "unknown");
+});

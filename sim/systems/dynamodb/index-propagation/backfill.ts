@@ -19,6 +19,7 @@ import { logGroupCommand } from "../replication-group/group-commands.ts";
 import { buggy, nextLsn, type ReplicaState } from "../replication-group/state.ts";
 import { getValueLsn } from "../replication-group/transactions/write-timestamps.ts";
 import { reportBackfill } from "./activation.ts";
+import { computeStoredBackfillTime } from "./backfill-time.ts";
 import { buildIndexEntryKey, projectAttributes, projectIndexEntry } from "./entries.ts";
 import { queueIndexWrite } from "./entry-sender.ts";
 import { formatBegunMarker, formatScannedMarker } from "./index-lifecycle.ts";
@@ -38,15 +39,28 @@ export function advanceIndexCreation(
   if (state.consumerPositions?.has(formatScannedMarker(name)))
     return reportBackfill(state, queue, effects);
   if (state.consumerPositions?.has(formatBegunMarker(name))) {
+    if (queue.scan?.waitsUntil !== undefined) return finishBackfill(state, queue, at, effects);
     if (queue.scan !== undefined) return;
     keepOrder(state.items);
     queue.scan = { next: state.range.from, underWay: 0, ended: false };
     return sendBackfillEntries(state, queueIndex, queue, at, effects);
   }
   // The creation time counts from the start of the run, which is also when clocks start.
-  const wait = (createdAt - at) as Duration;
-  if (wait > 0) return effects.setTimer("index-creation", wait, wait);
+  if (createdAt > at) return setCreationTimer(state, at, effects, createdAt);
   logMarkerOnce(state, formatBegunMarker(name), at, effects);
+}
+
+/** All new GSIs share one timer, which is set for the next start or end of a backfill. */
+function setCreationTimer(
+  state: ReplicaState,
+  at: LocalTime,
+  effects: ReplicaEffects,
+  due = Infinity,
+): void {
+  const queues = state.setup.config.backfillsStoredData ? state.propagating!.feeds : [];
+  const times = queues.map(({ index, scan }) => scan?.waitsUntil ?? index.from ?? at);
+  const wait = (Math.min(due, ...times.filter((time) => time > at)) - at) as Duration;
+  effects.setTimer("index-creation", wait, wait);
 }
 
 /** Logs the current position under `name`, unless this leader has already done so. */
@@ -104,6 +118,20 @@ function sendBackfillEntries(
     progress.underWay += itemsToSend.length;
   }
   if (!progress.ended || progress.underWay > 0) return;
+  const { derived, config } = state.setup;
+  const storedTime = computeStoredBackfillTime(derived!.table, queue.index, config);
+  if (storedTime > 0) progress.waitsUntil = queue.index.from! + storedTime;
+  finishBackfill(state, queue, at, effects);
+}
+
+function finishBackfill(
+  state: ReplicaState,
+  queue: IndexQueue,
+  at: LocalTime,
+  effects: ReplicaEffects,
+): void {
+  if (at < (queue.scan!.waitsUntil ?? at)) return setCreationTimer(state, at, effects);
+  delete queue.scan!.waitsUntil;
   effects.mark("index-partition-scanned");
   logMarkerOnce(state, formatScannedMarker(queue.name), at, effects);
 }

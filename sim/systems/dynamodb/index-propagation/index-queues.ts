@@ -50,7 +50,15 @@ export interface IndexQueue {
    * Progress of the backfill while the index is being created: the next key to scan, the number of
    * entries in flight (`underWay`), and whether the scan has reached the end.
    */
-  scan: { next: string; underWay: number; ended: boolean } | undefined;
+  scan:
+    | {
+        next: string;
+        underWay: number;
+        ended: boolean;
+        /** Set while the scan has ended, but the backfill of the stored data has not. */
+        waitsUntil?: number;
+      }
+    | undefined;
   /** True once this leader has reported the end of the backfill to the routers. */
   isReported?: true;
 }

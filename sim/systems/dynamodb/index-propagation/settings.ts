@@ -103,6 +103,12 @@ export const indexSettings = {
     meaning: "Maximum number of items that one partition sends concurrently during a GSI backfill.",
     source: "assumption; the developer guide gives no rate",
   }),
+  backfillsStoredData: onOff({
+    default: true,
+    meaning:
+      "Whether a new GSI waits until its initial write capacity could index the table's stored size.",
+    source: "developer guide, managing GSIs; off when a run of 0.4.0 or earlier is replayed",
+  }),
   maxItemCollectionBytes: count({
     default: 10_737_418_240,
     meaning:

@@ -22,6 +22,8 @@ interface UpdateContext {
   readonly accepts: Accepts;
   readonly now: number;
   readonly delays: ControlPlaneDelays;
+  /** Returns the time by which an update of a GSI outlasts that of its table. */
+  readonly drawIndexLag: () => number;
 }
 
 export function applyIndexUpdates(table: Table, request: Request, context: UpdateContext): Table {
@@ -140,7 +142,7 @@ function applyIndexUpdate(table: Table, update: Update, context: UpdateContext):
     // An index that is being created or deleted keeps that status.
     pendingOperation: existing.pendingOperation ?? {
       status: "UPDATING",
-      until: now + delays.update,
+      until: now + delays.update + context.drawIndexLag(),
     },
   });
 }

@@ -34,7 +34,18 @@ export const updateTable: Handler<"UpdateTable"> = async (request, context) => {
   const accepts = acceptsFor(account.leniency, table.name);
   const withBilling = applyBillingUpdate(retainWarmThroughput(table), request, now, accepts);
   checkOnDemandLimits(withBilling.billing.mode, request.OnDemandThroughput);
-  const withIndexes = applyIndexUpdates(withBilling, request, { now, delays, accepts });
+  // A GSI has its own status, and can still be UPDATING when its table is ACTIVE again. The
+  // assumption is that half of them are, for up to as long again.
+  const drawIndexLag = () =>
+    delays.update === 0 || updatesOnlyIndexes(request)
+      ? 0
+      : Math.max(0, region.pick(2 * delays.update) - delays.update);
+  const withIndexes = applyIndexUpdates(withBilling, request, {
+    now,
+    delays,
+    accepts,
+    drawIndexLag,
+  });
   const changed: Table = {
     ...withIndexes,
     ...applyStreamUpdate(table, request, now),

@@ -87,13 +87,20 @@ function withSplitBurst(scenario: Scenario): Scenario {
   return { ...scenario, cases };
 }
 
+function withStrongIncrementReads(scenario: Scenario): Scenario {
+  const disable = (workload: Workload) =>
+    "incrementsUseReads" in workload ? { ...workload, incrementsUseReads: false } : workload;
+  const cases = scenario.cases.map((each) => mapWorkloads(each, disable));
+  return { ...mapWorkloads(scenario, disable), cases };
+}
+
 // Each adapter extends that of the next release, so a new difference is added only to the newest.
 
 const release040: ReleaseAdapter = {
   ...current,
   fileOptions: { sharedReadCapacity: true },
   adaptScenario: (scenario) => ({
-    ...withEarlierSettings(withSplitBurst(scenario), {
+    ...withEarlierSettings(withStrongIncrementReads(withSplitBurst(scenario)), {
       backfillsStoredData: "off",
       healthChecks: "off",
       regionalReadCapacity: "off",

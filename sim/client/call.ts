@@ -115,6 +115,8 @@ export interface ConditionalCall extends CallTarget {
   readonly returnsOld?: true;
   /** With optimistic locking, the number of this try, from 1. "unchanged" then reads the item first. */
   readonly lockingRound?: number;
+  /** The consistency of the read that precedes the write, if any. Defaults to "strong". */
+  readonly readConsistency?: Consistency;
   readonly consistency?: Consistency;
   /** For a put whose key is first allocated from a counter. */
   readonly idFrom?: IdSource;

@@ -28,7 +28,8 @@ export function planFirstStep(
     !driver?.unconditionalWrites?.includes(call.kind);
   if (needsVersion || (call.kind === "put" && (call.adds ?? call.change) !== undefined)) {
     const bytes = call.key.length;
-    const read: Call = { kind: "get", ...toItemKey(call), consistency: "strong", bytes };
+    const consistency = call.readConsistency ?? "strong";
+    const read: Call = { kind: "get", ...toItemKey(call), consistency, bytes };
     return { call: read, nextWrite: call };
   }
   if (call.kind !== "put" || call.idFrom === undefined) return { call };

@@ -113,6 +113,7 @@ const writeOptions = {
   consistency: v.optional(consistency),
   idFrom,
   lockingRound: v.optional(count),
+  readConsistency: v.optional(v.string()),
 };
 
 const step = v.variant(

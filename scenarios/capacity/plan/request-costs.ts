@@ -49,9 +49,10 @@ export function countRequests(workload: DrawnWorkload): RequestCounts {
   const lockingReads = optimisticLocking
     ? share("conditionalPut", "conditionalUpdate") + (returnsOld ? 0 : conflict)
     : 0;
+  const incrementGets = workload.incrementsUseReads ? share("conditionalIncrement") : 0;
   const reads = {
-    get: share("get") * batch,
-    getForUpdate: share("increment", "conditionalIncrement") + lockingReads,
+    get: share("get") * batch + incrementGets,
+    getForUpdate: share("increment", "conditionalIncrement") - incrementGets + lockingReads,
     query: share("query"),
     scan: share("scan"),
     transactGet: share("transactGet"),

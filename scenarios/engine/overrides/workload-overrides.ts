@@ -203,7 +203,10 @@ function overrideWorkload(
     ...(requests?.transactions === undefined ? {} : { transactions: requests.transactions }),
     ...(isResized ? computeKeyAndValueSizes(itemBytes ?? computeMaxItemSize(workload), base) : {}),
   };
-  return reads === undefined || keepsIndexReadLevels ? changed : applyReadLevelToIndexes(changed);
+  if (reads === undefined || keepsIndexReadLevels) return changed;
+  return applyReadLevelToIndexes(
+    finalMix.conditionalIncrement ? { ...changed, incrementsUseReads: true } : changed,
+  );
 }
 
 /** Every `put-if-absent` of a preloaded key would fail, so by default each inserts a new key. */

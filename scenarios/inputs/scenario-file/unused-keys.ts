@@ -166,7 +166,11 @@ function listWorkloadUses(
   return [
     [items, !isGeneratedSortKey(sort) || items?.value === 0, "every put generates a new sort key"],
     level?.reads === undefined
-      ? [reads ?? strongReads, mix.get || hasPages, "the workload has no gets, queries or scans"]
+      ? [
+          reads ?? strongReads,
+          mix.get || mix.conditionalIncrement || hasPages,
+          "the workload has no gets, queries or scans",
+        ]
       : [reads ?? strongReads, false, "the level under systems replaces it", reads !== undefined],
     [writeLevel, deployment ?? level?.writes === undefined, "the level under systems replaces it"],
     [filter, hasPages, "the workload has no queries or scans"],

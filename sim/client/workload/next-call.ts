@@ -177,7 +177,16 @@ function buildItemCall(
     case "increment":
       return { kind: "put", ...item, condition: undefined, adds: 1, bytes };
     case "conditionalIncrement":
-      return { kind: "put", ...item, condition: "unchanged", adds: 1, bytes };
+      return {
+        kind: "put",
+        ...item,
+        condition: "unchanged",
+        adds: 1,
+        bytes,
+        ...(workload.incrementsUseReads && {
+          readConsistency: drawReadConsistency(workload.reads, u32),
+        }),
+      };
     case "addToSet":
       return { kind: "put", ...item, condition: undefined, change: { kind: "add" }, bytes };
     case "update":

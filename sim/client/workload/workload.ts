@@ -57,6 +57,8 @@ export interface DrawnWorkload {
    * is sent once, with the value that the client last saw.
    */
   readonly optimisticLocking?: boolean;
+  /** The read of a `conditionalIncrement` has the consistency of `reads`. By default, it is strong. */
+  readonly incrementsUseReads?: boolean;
   /** Defaults to one item per transaction. */
   readonly transactions?: TransactionChoice;
   /** Number of items per batch of gets, puts or deletes. Defaults to no batching. */
@@ -118,7 +120,13 @@ export const isRecorded = (workload: Workload): workload is RecordedWorkload =>
 export interface Load
   extends Pick<
     DrawnWorkload,
-    "hotKey" | "indexes" | "requires" | "sets" | "returnsOld" | "optimisticLocking"
+    | "hotKey"
+    | "indexes"
+    | "requires"
+    | "sets"
+    | "returnsOld"
+    | "optimisticLocking"
+    | "incrementsUseReads"
   > {
   /** Fraction of requests that are puts, with the rest gets. Specify either this or `mix`. */
   readonly writes?: number;
@@ -163,6 +171,7 @@ const generatedWorkloadKeys: OptionKeys<Omit<Load, "writes">> = {
   sets: true,
   returnsOld: true,
   optimisticLocking: true,
+  incrementsUseReads: true,
   mix: mixKeys,
   reads: { strong: true },
   queries: { ...pagingKeys, wants: true, backwards: true, index: indexQueryKeys },
@@ -258,6 +267,7 @@ function pickOptionalFields(load: Load): Partial<DrawnWorkload> {
     ...(load.sets && { sets: load.sets }),
     ...(load.returnsOld && { returnsOld: load.returnsOld }),
     ...(load.optimisticLocking && { optimisticLocking: load.optimisticLocking }),
+    ...(load.incrementsUseReads && { incrementsUseReads: true }),
   };
 }
 

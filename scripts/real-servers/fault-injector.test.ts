@@ -61,6 +61,8 @@ test("a fault may hit a server that an overlapping fault has stopped", async (t)
 
 test("npm's programs do not hide nftables", (t) => {
   t.regex(toServerPath("/project/node_modules/.bin:/usr/bin"), /^\/usr\/bin:\/usr\/sbin/);
+  const installed = "/project/node_modules/.cache/programs/mongod/bin";
+  t.true(toServerPath(installed).startsWith(installed));
 });
 
 test("an exit code of 0 does not confirm a firewall rule [needs sh]", (t) => {

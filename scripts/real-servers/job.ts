@@ -26,7 +26,7 @@ export function toServerPath(path = ""): string {
   const parent = "/usr/lib/postgresql";
   const versions = existsSync(parent) ? readdirSync(parent) : [];
   return [
-    ...path.split(delimiter).filter((folder) => !folder.includes("node_modules")),
+    ...path.split(delimiter).filter((folder) => !folder.includes("node_modules/.bin")),
     "/usr/sbin",
     ...versions.map((version) => `${parent}/${version}/bin`),
   ].join(delimiter);

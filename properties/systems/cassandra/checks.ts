@@ -35,6 +35,7 @@ import { cassandraUnavailableIsJustified } from "./invariants/cassandra-unavaila
 import { cassandraWritesMeetConsistencyLevel } from "./invariants/cassandra-writes-meet-consistency-level.ts";
 import { recordCassandra } from "./metrics.ts";
 import { computeQuorum } from "./rules/quorums.ts";
+import { listSnitchWarnings } from "./snitch-warning.ts";
 import { findStalenessCause } from "./staleness-cause.ts";
 import { cassandraTiming } from "./timing.ts";
 import { getTracker } from "./tracking/cluster-tracker.ts";
@@ -198,6 +199,7 @@ export const cassandraChecks: SystemChecks = {
     );
     return computeQuorum(level, factors, 0).total;
   },
+  listReadWarnings: listSnitchWarnings,
   explainStaleReads: findStalenessCause,
   // A table with a counter column cannot have an index.
   listIndexes: ({ workloads }) => listQueriedIndexes(workloads, false),

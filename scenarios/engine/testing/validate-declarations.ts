@@ -44,6 +44,7 @@ export const checkKeys: OptionKeys<SystemChecks> = {
   listTableFeatures: true,
   explainStaleReads: true,
   explainWeakFinalReads: true,
+  listReadWarnings: true,
   listIndexes: true,
   locateItems: true,
   faultTargets: true,

@@ -96,6 +96,7 @@ export function inspectFinalState(
     checkInputs,
     staleCause,
     weakReadCause,
+    readWarnings: checks.listReadWarnings?.(unfinished) ?? [],
     indexes,
     getSystemMetrics,
     copyMetrics,
@@ -148,6 +149,7 @@ export function buildCaseResult(
     skipped,
     staleCause,
     weakReadCause,
+    readWarnings,
     systemFacts,
     metricScope,
   }: Inspection,
@@ -204,6 +206,7 @@ export function buildCaseResult(
     ...faultWarnings,
     ...listNetworkWarnings(network, schedule),
     ...listFaultWarnings(assembled, faultEffects),
+    ...readWarnings,
   ];
   const result = {
     name,

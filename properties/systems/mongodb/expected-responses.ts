@@ -41,6 +41,8 @@ export interface PendingRequest {
   readonly applied: number;
   /** The newest commit point of any member at that time. */
   readonly newestCommit: number;
+  /** The checkpoint from which the member restarted, if every member had known a later commit point. */
+  readonly obsoleteCheckpoint: number | undefined;
 }
 
 interface Exchange<Response = Done> {
@@ -206,6 +208,9 @@ function checkRead(request: Get | PageRequest, exchange: Exchange): string | und
   const at = exchange.at ?? (isMajority ? Math.min(committed, applied) : arrival.applied);
   if ((isMajority || concern === "linearizable") && at > committed) {
     return `read concern ${concern} read at ${formatOpTime(at)}, beyond the commit point ${formatOpTime(committed)}`;
+  }
+  if (isMajority && committed === arrival.obsoleteCheckpoint) {
+    return `read concern ${concern} read at ${formatOpTime(at)} after a restart, although every member had known a later commit point`;
   }
   if (concern === "linearizable" && at < arrival.newestCommit) {
     return `read concern linearizable read at ${formatOpTime(at)}, although ${formatOpTime(arrival.newestCommit)} was already committed`;

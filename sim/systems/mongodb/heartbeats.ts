@@ -13,6 +13,7 @@ import { getReportedPosition } from "./journal.ts";
 import type { Heartbeat, MongoEffects, Status } from "./messages.ts";
 import { learnCommitted } from "./oplog-fetcher.ts";
 import { recordPosition } from "./oplog-writer.ts";
+import { zeroOpTime } from "./optime.ts";
 import {
   getPrimarySighting,
   hasLostData,
@@ -82,7 +83,7 @@ function failHeartbeat(state: MemberState, member: Address): void {
 const heartbeatBytes = 200;
 
 function createStatus(state: MemberState): Status {
-  const { term, setup, primaryState, last, log, committed } = state;
+  const { term, setup, primaryState, last, log } = state;
   return {
     term,
     configVersion: setup.configVersion,
@@ -92,7 +93,7 @@ function createStatus(state: MemberState): Status {
     source: state.source,
     last,
     lastAt: recordAt(log, log.last)?.at ?? (0 as LocalTime),
-    committed,
+    committed: state.isCommitPointUnknown ? zeroOpTime : state.committed,
     ...(state.role === "secondary" && { has: getReportedPosition(state) }),
     ...(hasLostData(state) && { hasLostData: true }),
     ...(state.isShuttingDown && { isShuttingDown: true }),

@@ -111,8 +111,12 @@ export function unblockReports(state: MemberState, member: Address, effects: Mon
 
 /** Advances the majority commit point, if that entry is in this member's oplog. */
 export function learnCommitted(state: MemberState, committed: OpTime, effects: MongoEffects): void {
-  if (committed <= state.committed || !hasEntry(state, committed)) return;
+  const isNew = state.isCommitPointUnknown
+    ? committed > 0 && committed >= state.committed
+    : committed > state.committed;
+  if (!isNew || !hasEntry(state, committed)) return;
   state.committed = committed;
+  state.isCommitPointUnknown &&= false;
   if (state.tailers.size > 0) sendCommitPoint(state, effects);
 }
 

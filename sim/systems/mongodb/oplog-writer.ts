@@ -202,6 +202,7 @@ export function advanceCommitPoint(state: MemberState, effects: MongoEffects): v
   ) as OpTime;
   if (reached > committed && getOpTimeTerm(reached) === term) {
     state.committed = reached;
+    state.isCommitPointUnknown &&= false;
     const { waiting } = primaryState;
     while (waiting.length > 0 && waiting[0]!.upTo <= reached) {
       const { to, response, upTo } = waiting.shift()!;

@@ -28,12 +28,14 @@ export function getReadConcern(
   return consistency === "eventual" ? eventualReadLevel : (consistency as ReadConcern);
 }
 
-function getVisibleOpTime(state: MemberState, concern: ReadConcern): OpTime {
+/** Returns undefined if the read needs a committed snapshot and the member has none yet. */
+function getVisibleOpTime(state: MemberState, concern: ReadConcern): OpTime | undefined {
   const { applied, committed } = state;
   const needsMajority =
     (concern === "majority" || concern === "snapshot") &&
     !buggy(state, "majority-reads-show-the-newest");
-  return needsMajority ? (Math.min(committed, applied) as OpTime) : applied;
+  if (!needsMajority) return applied;
+  return state.isCommitPointUnknown ? undefined : (Math.min(committed, applied) as OpTime);
 }
 
 export function onRead(
@@ -45,8 +47,8 @@ export function onRead(
 ): void {
   const concern = getReadConcern(request, state.setup.config);
   const upTo = getVisibleOpTime(state, concern);
-  if (routed.after !== undefined && upTo < routed.after && !buggy(state, "sessions-do-not-wait")) {
-    effects.mark("read-waits-for-its-session");
+  if (upTo === undefined || (upTo < (routed.after ?? 0) && !buggy(state, "sessions-do-not-wait"))) {
+    effects.mark(upTo === undefined ? "read-waits-for-commit-point" : "read-waits-for-its-session");
     state.parked = [...state.parked, { from, routed, since: state.at }];
     return;
   }
@@ -115,10 +117,10 @@ function readPage(state: MemberState, pageRequest: PageRequest, upTo: OpTime): R
 export function takeReadyReads(state: MemberState): MemberState["parked"] {
   const { parked, role } = state;
   const isReady = ({ routed }: (typeof parked)[number]): boolean => {
-    const concern = getReadConcern(routed.request as Get, state.setup.config);
+    const upTo = getVisibleOpTime(state, getReadConcern(routed.request as Get, state.setup.config));
     return (
       (role !== "primary" && role !== "secondary") ||
-      getVisibleOpTime(state, concern) >= routed.after!
+      (upTo !== undefined && upTo >= (routed.after ?? 0))
     );
   };
   const ready = parked.filter(isReady);

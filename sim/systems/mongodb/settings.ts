@@ -17,9 +17,10 @@ import {
   type Values,
 } from "../../parts/settings/setting.ts";
 import type { Bug } from "./bugs.ts";
-import { type ReadConcern, readConcerns, type WriteConcern, writeConcerns } from "./concerns.ts";
+import { type WriteConcern, writeConcerns } from "./concerns.ts";
 import { driverSettings } from "./driver-settings.ts";
 import { parseNames, parsePriorities } from "./member-layout.ts";
+import { readConcernSettings } from "./read-concern-settings.ts";
 import { shardingSettings } from "./sharding/settings.ts";
 
 export const readPreferences = [
@@ -60,18 +61,7 @@ export const settings = {
     meaning: "Whether a driver retries a read once after a network error or a stepdown.",
     source: "driver default; manual, retryable reads",
   }),
-  strongReadLevel: choice<ReadConcern>({
-    default: "linearizable",
-    words: readConcerns,
-    meaning: "Read concern used for reads that only request strong consistency.",
-    source: "manual, read concern linearizable",
-  }),
-  eventualReadLevel: choice<ReadConcern>({
-    default: "local",
-    words: readConcerns,
-    meaning: "Read concern used for reads that only request eventual consistency.",
-    source: "manual, default read and write concerns",
-  }),
+  ...readConcernSettings,
   readPreference: choice<ReadPreference>({
     default: "primary",
     words: readPreferences,

@@ -227,6 +227,8 @@ export interface MemberState {
   last: OpTime;
   applied: OpTime;
   committed: OpTime;
+  /** True after a restart, while `committed` is only the position of the last checkpoint. */
+  isCommitPointUnknown?: boolean;
   documents: Documents;
   readonly journal: Journal;
   readonly peers: Map<Address, Peer>;

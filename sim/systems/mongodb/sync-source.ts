@@ -11,7 +11,7 @@ import type { Entry } from "./entry.ts";
 import { computeEntryBytes } from "./journal.ts";
 import type { Batch, CannotTail, MongoEffects, Tail } from "./messages.ts";
 import { getTermAt, hasEntry } from "./oplog.ts";
-import { createOpTime, getOpTimeLsn, type OpTime } from "./optime.ts";
+import { createOpTime, getOpTimeLsn, type OpTime, zeroOpTime } from "./optime.ts";
 import { getPrimarySighting, type MemberState, type Tailer } from "./state.ts";
 
 /** This limit is an assumption. MongoDB limits a batch to 16 MB instead. */
@@ -84,7 +84,8 @@ function markSent({ at }: MemberState, tailer: Tailer): void {
 }
 
 function createBatchAfter(state: MemberState, lsn: number, entries: readonly Entry[]): Batch {
-  const { term, committed } = state;
+  const { term } = state;
+  const committed = state.isCommitPointUnknown ? zeroOpTime : state.committed;
   const after = createOpTime(getTermAt(state, lsn)!, lsn);
   const sighting = getPrimarySighting(state);
   // A batch restarts the tailer's election timeout as long as the source considers the primary up

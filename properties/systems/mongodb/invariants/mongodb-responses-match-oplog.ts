@@ -32,11 +32,21 @@ export const mongodbResponsesMatchOplog = defineInvariant({
     const checker = new ResponseChecker();
     const pendingByMember = new Map<Address, Map<RequestId, PendingRequest>>();
     const newestCommit = new Map<OplogTree, number>();
+    const highestCommits = new Map<Address, number>();
+    const obsoleteCheckpoints = new Map<Address, number | undefined>();
     return ({ actor, event, effects }) => {
       const { address, state } = actor;
       const tree = updateTree(actor);
       if (state.committed > (newestCommit.get(tree) ?? 0)) newestCommit.set(tree, state.committed);
-      if (event === undefined) pendingByMember.set(address, new Map());
+      if (state.committed > (highestCommits.get(address) ?? 0))
+        highestCommits.set(address, state.committed);
+      if (event === undefined) {
+        pendingByMember.set(address, new Map());
+        const isObsolete = state.setup.members.every(
+          (each) => each.isArbiter || (highestCommits.get(each.address) ?? 0) > state.committed,
+        );
+        obsoleteCheckpoints.set(address, isObsolete ? state.committed : undefined);
+      }
       const pending = pendingByMember.get(address)!;
       if (event?.kind === "message" && event.message.kind === "ask") {
         const { request, turn: sequenceNumber } = event.message;
@@ -47,6 +57,7 @@ export const mongodbResponsesMatchOplog = defineInvariant({
             turn: sequenceNumber,
             applied,
             newestCommit: newestCommit.get(tree) ?? 0,
+            obsoleteCheckpoint: obsoleteCheckpoints.get(address),
           });
         }
       }

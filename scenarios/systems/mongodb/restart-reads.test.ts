@@ -1,0 +1,28 @@
+import test from "ava";
+import { simulate } from "../../engine/testing/simulate.ts";
+import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
+
+async function restartAllMembers(settings: object) {
+  const scenario = await parseScenario(`
+    systems: [mongodb:majority]
+    settings: ${JSON.stringify(settings)}
+    workload: { rate: 4/s, keys: 10 }
+    faults: [{ at: 20s, crash: [storage-a, storage-b, storage-c], for: 5s }]
+    duration: 50s`);
+  return simulate(scenario, { seed: 1 }).cases[0]!;
+}
+
+for (const [name, settings] of Object.entries({
+  "without a checkpoint": {},
+  "with a checkpoint": { oplogEntries: 25 },
+  "on secondaries": { readPreference: "secondary" },
+})) {
+  test(`after a full restart, majority reads wait for the commit point, ${name}`, async (t) => {
+    const { verdict, facts } = await restartAllMembers(settings);
+    t.is(verdict, "holds");
+    const withoutWait = await restartAllMembers({ ...settings, readsAwaitCommitPoint: false });
+    t.is(facts!.requests!.served, withoutWait.facts!.requests!.served);
+    const broken = withoutWait.properties.find((each) => each.verdict === "broken");
+    t.is(broken?.name, "mongodb-responses-match-oplog");
+  });
+}

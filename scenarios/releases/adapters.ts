@@ -106,6 +106,9 @@ const release040: ReleaseAdapter = {
       regionalReadCapacity: "off",
       preVoteAsksSuccessor: "off",
       leavesLongSyncCycles: "off",
+      readsAwaitCommitPoint: "off",
+      leaderLockWrites: "off",
+      fullLeaderRace: "off",
     }),
     // Each case drew its own random faults, and drew again until it had one.
     faultPeers: [],

@@ -222,9 +222,9 @@ export interface Role<State, Message extends AnyMessage, DiskRecord, Setup> {
   connectionTimeout?(setup: Setup): Duration;
   /**
    * Marks a role that has a pool of connections to each peer. Its new messages, and the responses
-   * to it, do not wait for the backoff of a stalled connection. A function selects instances.
+   * to it, do not wait for the backoff of a stalled connection. A function selects messages.
    */
-  readonly poolsConnections?: true | ((setup: Setup, self: Address) => boolean);
+  readonly poolsConnections?: true | ((setup: Setup, self: Address, sent: AnyMessage) => boolean);
   /**
    * Selects the messages that a role with a pool streams to a peer on a dedicated connection, which
    * has its own backoff. A message that opens a stream closes the previous one to that peer.

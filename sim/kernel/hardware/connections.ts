@@ -79,8 +79,8 @@ export class Connections {
     const maySend =
       socket.retransmissions === 0 ||
       socket.backlog.length === 1 ||
-      poolsConnections(link.from) ||
-      poolsConnections(link.to);
+      poolsConnections(link.from, segment) ||
+      poolsConnections(link.to, segment);
     // A segment that gets through reveals the earlier losses one round trip later (RFC 8985).
     if (maySend && this.transmit(socket, segment, 0)) this.recover(socket, 2 * delay);
     this.refresh(socket);
@@ -313,8 +313,10 @@ export class Connections {
   }
 }
 
-const poolsConnections = ({ role: { poolsConnections: pools }, setup, address }: Link["to"]) =>
-  typeof pools === "function" ? pools(setup, address) : pools;
+const poolsConnections = (
+  { role: { poolsConnections: pools }, setup, address }: Link["to"],
+  { message }: Segment,
+) => (typeof pools === "function" ? pools(setup, address, message) : pools);
 
 function markBroken(socket: Socket, reason: DisconnectReason, fault: Fault | undefined): void {
   socket.link.brokenBy = fault;

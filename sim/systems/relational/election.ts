@@ -8,7 +8,7 @@
  * trial election (pre-vote), and `state.candidacy` holds those of the real election.
  */
 
-import type { Address } from "../../kernel/role.ts";
+import type { Address, DisconnectReason } from "../../kernel/role.ts";
 import { type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
 import { majority } from "../../parts/replication/quorum.ts";
 import { adoptTimeline, demote, promote } from "./failover.ts";
@@ -20,6 +20,7 @@ import {
   type Candidacy,
   getOwnSpec,
   hasDedicatedLock,
+  hasFullLeaderRace,
   learnSyncKey,
   listLockMembers,
   listOtherServers,
@@ -28,8 +29,8 @@ import {
 import { allowsPromotion, hasSyncKey } from "./sync-key.ts";
 
 /** True if the server was the last primary and, as far as it knows, nothing has replaced it. */
-export const isLastHolder = ({ lock, self, wal, timeline }: ServerState): boolean =>
-  lock.holder === self && getWalEnd(wal).timeline === timeline;
+export const isLastHolder = ({ lock, self, wal, timeline, deposedBy }: ServerState): boolean =>
+  lock.holder === self && (getWalEnd(wal).timeline === timeline || deposedBy === timeline);
 
 /**
  * A standby runs for primary once the lock is free. It first holds a trial election. Otherwise a
@@ -43,7 +44,8 @@ export function startTrialIfLockFree(
   const { lock, self, isWitness, hasAllData, setup, wal, preVoteRound } = state;
   if (isWitness || !hasAllData || state.isStopping || preVoteRound?.awaited.size) return;
   // Patroni keeps the lock while a primary recovers, and need not wait for it to expire.
-  const isHolder = isLastHolder(state);
+  // Once the lock has expired, its last holder is a candidate like any other.
+  const isHolder = isLastHolder(state) && (at < lock.until || !hasFullLeaderRace(setup));
   if (!isHolder && (at < lock.until || state.isRecovering)) return;
   if (exceedsMaxLag(state, wal.bytes)) return effects.mark("lags-too-far-behind");
   if (getOwnSpec(state).isNeverPromoted) return;
@@ -103,9 +105,19 @@ export function onPeerTimeout(state: ServerState, _at: LocalTime, effects: Serve
   startTrialRound(state, effects);
 }
 
-/** A server that resets or refuses the connection need not be awaited. */
-export function stopAwaiting(state: ServerState, peer: Address, effects: ServerEffects): void {
-  if (state.preVoteRound?.awaited.delete(peer)) startElectionIfTrialWon(state, effects);
+/** A server that refuses a connection is down, but the end of an old connection proves nothing. */
+export function onRivalDisconnect(
+  state: ServerState,
+  peer: Address,
+  reason: DisconnectReason,
+  effects: ServerEffects,
+): void {
+  const { preVoteRound, setup } = state;
+  if (!preVoteRound?.awaited.has(peer)) return;
+  if (reason !== "refused" && hasFullLeaderRace(setup))
+    return requestVotes(state, preVoteRound.timeline, true, effects);
+  preVoteRound.awaited.delete(peer);
+  startElectionIfTrialWon(state, effects);
 }
 
 /**
@@ -156,7 +168,10 @@ export function onRequestVote(
   const isLockFree = at >= lock.until || lock.holder === from;
   const lagsTooFar = exceedsMaxLag(state, bytes);
   if (lagsTooFar) effects.mark("lags-too-far-behind");
-  const isVoterBetter = isBetterCandidate(state, end) && !hasLostLockService(state, at);
+  const isAhead = isBetterCandidate(state, end);
+  const isVoterBetter = isAhead && !hasLostLockService(state, at);
+  // The candidate waits for a silent server, which gives this one time to reach the lock service.
+  if (isTrial && isAhead && !isVoterBetter && hasFullLeaderRace(setup)) return;
   const hasLongerLog =
     !isWitness && !buggy(state, "votes-for-less-of-the-log") && isBehind(end, getWalEnd(wal));
   // With a /sync key, a voter with a longer log objects only if it can be promoted itself.
@@ -178,6 +193,8 @@ function isBetterCandidate(state: ServerState, candidateEnd: WalPosition): boole
   const { setup, self, wal, hasAllData, isStopping, syncKey } = state;
   // If the database servers form the lock service, their votes already compare the logs.
   if (!hasDedicatedLock(setup) && !hasSyncKey(setup.config)) return false;
+  // A server reports no log position until its crash recovery has ended.
+  if (state.isRecovering && hasFullLeaderRace(setup)) return false;
   // Patroni ignores a former primary that is ahead of a synchronous standby.
   if (!hasAllData || isStopping || syncKey?.leader === self) return false;
   return mayBePromoted(state, self) && isBehind(candidateEnd, getWalEnd(wal));

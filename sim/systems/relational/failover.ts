@@ -24,7 +24,13 @@ import { addRecord } from "./log.ts";
 import type { Renew, Renewed, ServerEffects } from "./messages.ts";
 import { createStandbyStates, requestLog } from "./replication.ts";
 import { cancelScans } from "./scans.ts";
-import { readsLock, type ServerState, storeSyncKey } from "./state.ts";
+import {
+  getOwnSpec,
+  hasFullLeaderRace,
+  readsLock,
+  type ServerState,
+  storeSyncKey,
+} from "./state.ts";
 import { hasSyncKey } from "./sync-key.ts";
 import {
   createStandbySelection,
@@ -63,9 +69,13 @@ export function onRenew(
   if (hasLostData && state.source === undefined) requestLog(state, from, effects);
   // A new holder must be persisted, or the server could grant the lock twice after a restart.
   if (storeSyncKey(state, message.syncKey) || holder !== from)
-    persistRenewal(state, from, message, effects);
+    return persistRenewal(state, from, message, effects);
   // If an earlier change is still being written to disk, its completion sends the response.
-  else if (!state.unflushedRenewals) confirmRenewal(state, from, message, at, effects);
+  if (state.unflushedRenewals) return;
+  // etcd commits each update of the leader key to its log, so a slow disk delays the renewal.
+  if (state.setup.config.leaderLockWrites && getOwnSpec(state).isLockServer)
+    persistRenewal(state, from, message, effects);
+  else confirmRenewal(state, from, message, at, effects);
 }
 
 /** A standby's loop is slightly slower than the primary's, so a renewal normally comes first. */
@@ -102,7 +112,10 @@ export function confirmRenewal(
  */
 export function adoptTimeline(state: ServerState, timeline: number, effects: ServerEffects): void {
   if (timeline <= state.timeline) return;
-  if (state.primaryState !== undefined) demote(state, effects);
+  if (state.primaryState !== undefined) {
+    demote(state, effects);
+    if (hasFullLeaderRace(state.setup)) state.deposedBy = timeline;
+  }
   state.timeline = timeline;
   state.candidacy = undefined;
   state.source = undefined;

@@ -67,7 +67,6 @@ export function recordLockGrant(state: ServerState, from: Address, sentAt: Local
   primaryState!.lockedUntil = after(confirmedAt, lifetime as Duration);
 }
 
-/** Persists a renewal that changes the lock's holder or the /sync key. */
 export function persistRenewal(
   state: ServerState,
   holder: Address,

@@ -54,6 +54,6 @@ export function recordLockState(
   return after(at, Math.min(...lockRead.remaining.values()) as Duration);
 }
 
-/** Such a server cannot renew its member key either, so candidates do not consult it. */
+/** Such a server cannot take the lock, so candidates do not yield to it. */
 export const hasLostLockService = ({ lockRead, setup }: ServerState, at: LocalTime): boolean =>
   lockRead !== undefined && at - lockRead.since > getAttemptTimeout(setup);

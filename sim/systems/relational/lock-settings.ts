@@ -46,6 +46,17 @@ export const lockSettings = {
       "Whether a server reads the leader lock from a dedicated lock service before it renews or takes it. If off, as in version 0.3.0, standbys rely on the primary's renewals, and a slow lock service causes no timeout.",
     source: "Patroni, ha.py and its etcd client",
   }),
+  leaderLockWrites: onOff({
+    default: true,
+    meaning: "Whether a dedicated lock service writes every renewal to disk before it responds.",
+    source: "Patroni, update_leader in etcd.py; off when a run of 0.4.0 or earlier is replayed",
+  }),
+  fullLeaderRace: onOff({
+    default: true,
+    meaning:
+      "Whether servers that return from a crash or a partition compare their logs before one takes an expired lock from a dedicated lock service.",
+    source: "Patroni, is_healthiest_node in ha.py; off when a run of 0.4.0 or earlier is replayed",
+  }),
   serversPerZone: choice<"one" | "all">({
     default: "one",
     words: ["one", "all"],

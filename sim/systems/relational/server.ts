@@ -11,7 +11,13 @@ import type { LocalTime } from "../../kernel/time.ts";
 import { admitOnce } from "../../parts/collections/replay-window.ts";
 import { describe } from "./describe.ts";
 import { flushWal, noteFlushed, rebuildRows, replayDiskRecord } from "./disk.ts";
-import { onPeerTimeout, onRequestVote, onVote, onVotePersisted, stopAwaiting } from "./election.ts";
+import {
+  onPeerTimeout,
+  onRequestVote,
+  onRivalDisconnect,
+  onVote,
+  onVotePersisted,
+} from "./election.ts";
 import {
   adoptTimeline,
   confirmRenewal,
@@ -56,6 +62,7 @@ import {
   releaseLock,
 } from "./shutdown.ts";
 import {
+  hasFullLeaderRace,
   isFenced,
   isServing,
   listLockMembers,
@@ -67,6 +74,7 @@ import {
 import {
   computeRespawnTime,
   finishCrashRecovery,
+  finishStandbyStart,
   onFailoverLoop,
   onLockState,
   onLockWatch,
@@ -138,6 +146,7 @@ const timerHandlers: Readonly<
     finishCrashRecovery(state, at, effects);
     advancePrimary(state, at, effects);
   },
+  started: finishStandbyStart,
   waits: onLockWaitTimer,
   idle: onIdleTimer,
   replay: onReplayTimer,
@@ -162,8 +171,11 @@ export const server: Role<ServerState, RelationalMessage, DiskRecord, ServerSetu
   describe,
   shutdownTime: computeShutdownTime,
   respawnTime: computeRespawnTime,
-  // Patroni retries a request to the lock service on a new connection.
-  poolsConnections: (setup, self) => listLockMembers(setup).some(({ address }) => address === self),
+  // Patroni retries a request to the lock service on a new connection. It also opens one to consult
+  // a rival, so the backoff of a stalled replication stream does not hide that rival.
+  poolsConnections: (setup, self, { kind }) =>
+    listLockMembers(setup).some(({ address }) => address === self) ||
+    (hasFullLeaderRace(setup) && (kind === "request-vote" || kind === "vote")),
   acceptsStepDown: () => true,
 
   start(self, setup, survived, at, effects) {
@@ -208,10 +220,10 @@ export const server: Role<ServerState, RelationalMessage, DiskRecord, ServerSetu
     }
   },
 
-  onDisconnect(state, { peer, at }, effects) {
+  onDisconnect(state, { peer, reason, at }, effects) {
     demoteIfLockLost(state, at, effects);
     closeStream(state, peer, at, effects);
-    stopAwaiting(state, peer, effects);
+    onRivalDisconnect(state, peer, reason, effects);
     abortSessions(state, peer, at, effects);
   },
 };

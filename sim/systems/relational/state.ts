@@ -149,6 +149,8 @@ export interface ServerState {
    */
   source: { readonly address: Address; readonly fits: number; readonly end: number } | undefined;
   lock: LeaderLock;
+  /** The timeline that demoted this server. Its candidate may have lost the race for the lock. */
+  deposedBy?: number;
   /** The /sync key that this server stores for the lock service. A lost disk erases it. */
   storedSyncKey?: SyncKey | undefined;
   /** The newest /sync key that this server knows of, including those that voters reported. */
@@ -163,7 +165,7 @@ export interface ServerState {
   /** The primary to which this standby is waiting to reconnect, and the time of its last attempt. */
   reconnectsTo?: Address | undefined;
   reconnectedAt?: LocalTime;
-  /** The number of renewals that change the lock holder and are being written to disk. */
+  /** The number of renewals that are being written to disk. */
   unflushedRenewals?: number;
   /** Set while no read of the lock has succeeded since that time. It has the responses so far. */
   lockRead?: { readonly since: LocalTime; readonly remaining: Map<Address, number> };
@@ -210,6 +212,9 @@ export const getOwnSpec = ({ setup, self }: ServerState): ServerSpec =>
 
 export const hasDedicatedLock = ({ config }: ServerSetup): boolean =>
   config.lockService === "dedicated";
+
+export const hasFullLeaderRace = (setup: ServerSetup): boolean =>
+  setup.config.fullLeaderRace && hasDedicatedLock(setup);
 
 /** True if this server knows the lock's state only from reads of the lock service. */
 export const readsLock = (state: ServerState): boolean =>

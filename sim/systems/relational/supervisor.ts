@@ -12,7 +12,13 @@ import { getWalEnd } from "./log.ts";
 import type { DiskRecord, LockState, ServerEffects } from "./messages.ts";
 import { probeSilentStandbys, reconnect } from "./replication.ts";
 import { stepAside } from "./shutdown.ts";
-import { listOtherServers, readsLock, type ServerSetup, type ServerState } from "./state.ts";
+import {
+  hasFullLeaderRace,
+  listOtherServers,
+  readsLock,
+  type ServerSetup,
+  type ServerState,
+} from "./state.ts";
 import { readPatroniKeys, recordPatroniKeys, touchMember } from "./synchronous-standbys.ts";
 
 export function onFailoverLoop(state: ServerState, at: LocalTime, effects: ServerEffects): void {
@@ -120,6 +126,9 @@ export function startSupervisor(
   );
   if (state.lock.holder !== self) watchLock(state, at, effects);
   if (!restarted) return;
+  // The lock may have expired while this standby was down.
+  if (hasFullLeaderRace(setup) && readsLock(state) && !isLastHolder(state))
+    readLock(state, at, effects);
   const controlRecord = records.findLast((record) => record.kind === "control");
   if (controlRecord?.isShutDown) effects.persist({ kind: "control", isShutDown: false });
   if (controlRecord?.isShutDown || records.length === 0) return reconnect(state, at, effects);
@@ -150,11 +159,33 @@ export function onStartTimeout(state: ServerState, _at: LocalTime, effects: Serv
   effects.setTimer("start-timeout", retryInterval, retryInterval);
 }
 
+/** Assumption, from the logs of Patroni 3.0.2, in which a standby started in about half a second. */
+const maxStandbyStartTime = ms(1_000);
+
+/**
+ * If the lock is free, Patroni starts a recovered server as a standby (`recover` in `ha.py`). The
+ * first server to start can take the lock, even if another has a longer log.
+ */
 export function finishCrashRecovery(
   state: ServerState,
   at: LocalTime,
   effects: ServerEffects,
 ): void {
+  if (hasFullLeaderRace(state.setup) && state.primaryState === undefined && at >= state.lock.until)
+    effects.setTimer("started", ms(1), maxStandbyStartTime);
+  else leaveRecovery(state, at, effects);
+}
+
+export function finishStandbyStart(
+  state: ServerState,
+  at: LocalTime,
+  effects: ServerEffects,
+): void {
+  leaveRecovery(state, at, effects);
+  onFailoverLoop(state, at, effects);
+}
+
+function leaveRecovery(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   delete state.isRecovering;
   if (state.primaryState !== undefined) return;
   touchMember(state, at, effects);

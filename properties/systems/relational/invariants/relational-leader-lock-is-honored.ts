@@ -32,6 +32,8 @@ export const relationalLeaderLockIsHonored = defineInvariant({
 function createGrantCheck() {
   /** For each server, the primary whose lock it last renewed, and when that request arrived. */
   const grants = new Map<Address, { readonly holder: Address; at: number }>();
+  /** For each server, the last renewal that it began to store. It responds once that is on disk. */
+  const unflushed = new Map<Address, { readonly holder: Address; at: number }>();
   /** The primaries that have given up their lock, each with its timeline. */
   const released = new Set<string>();
   return ({ actor: { address, state, clock }, event, effects }: ServerStep): string | undefined => {
@@ -42,6 +44,7 @@ function createGrantCheck() {
     if (event?.kind === "message" && event.message.kind === "release") {
       const isFromHolder = grants.get(address)?.holder === event.from;
       if (isFromHolder && released.has(`${event.from} ${state.timeline}`)) grants.delete(address);
+      unflushed.delete(address);
     }
     const grant = grants.get(address);
     if (grant !== undefined) {
@@ -52,8 +55,15 @@ function createGrantCheck() {
       else if (state.lock.until < expiry || (state.lock.holder ?? grant.holder) !== grant.holder)
         return `${address} released the leader lock of ${grant.holder} before it expired`;
     }
-    if (event?.kind === "message" && effects.some(isGrant))
-      grants.set(address, { holder: event.from, at: clock });
+    if (event?.kind === "message" && event.message.kind === "renew") {
+      const renewal = { holder: event.from, at: clock };
+      if (effects.some(isGrant)) grants.set(address, renewal);
+      else if (effects.some(({ kind }) => kind === "persist")) unflushed.set(address, renewal);
+    }
+    const stored = unflushed.get(address);
+    if (stored === undefined) return undefined;
+    stored.at = Math.min(stored.at, clock);
+    if (event?.kind === "persisted" && effects.some(isGrant)) grants.set(address, stored);
     return undefined;
   };
 }

@@ -68,6 +68,9 @@ This page lists what the model of each system leaves out, and what it assumes wh
 [Model](../model.md) describes what is simulated. The text is generated from the README in each folder of
 \`sim/systems\`, and short file names refer to that folder.
 
+The capacity of [machines](../model.md#machines) is assumed. Heartbeats, lock renewals and log replay need no CPU, so failovers caused by overload are not modeled.
+A write queued on a slow disk stays slow after the fault.
+
 For DynamoDB, "the paper" and a section number alone refer to Elhemali et al., "Amazon DynamoDB" (USENIX ATC '22). Under Transactions,
 "the paper" is Idziorek et al., "Distributed Transactions at Scale in Amazon DynamoDB" (ATC '23). Dynamo's paper is DeCandia et al. (SOSP 2007).
 `;

@@ -73,6 +73,7 @@ export type {
 export type {
   MachineChange,
   MessageRecord,
+  QueueLoad,
   RoleStep,
   RoleStep as Move,
   RoleView,

@@ -73,6 +73,12 @@ const tunedSettings: Readonly<Record<string, readonly FileData[]>> = {
   relational: [{ ttl: 20, loop_wait: 2, retry_timeout: 5 }, { synchronous_mode_strict: true }],
 };
 
+const machines: readonly FileData[] = [
+  { nodeCpuTimePerRequest: "2ms", nodeCores: 4 },
+  { nodeCpuTimePerRequest: "500us" },
+  { diskBandwidth: "20MB/s" },
+];
+
 export function drawSettings(draw: Draw, file: FileData): FileData {
   const { name } = findListedSystem(listSystems(file)[0]!.split(":")[0]!)!;
   const { table = {}, faults = [] } = file;
@@ -88,6 +94,7 @@ export function drawSettings(draw: Draw, file: FileData): FileData {
     // With their real delays, these features would not act during a short run.
     ...(isUpdated && { capacityUpdateDelay: "1s" }),
     ...(hasDynamoDb && table.ttl && { maxTtlDeletionDelay: "2s", ttlScanInterval: "1s" }),
+    ...(draw.chance(0.1) && draw.pick(machines)),
   };
 }
 

@@ -21,6 +21,8 @@ export interface SystemFacts {
   readonly throttling?: readonly ThrottlingFacts[];
   readonly splits?: readonly SplitFacts[];
   readonly repairs?: readonly RepairFacts[];
+  /** Present if even the most current other replica fell 1 s behind. `nearestMax` is its lag. */
+  readonly replicaLag?: Omit<LagFacts, "kind"> & { readonly nearestMax: number };
 }
 
 export interface CaseFacts extends SystemFacts {
@@ -62,6 +64,15 @@ export interface CaseFacts extends SystemFacts {
     /** Present if it affected nothing. */
     readonly reason?: string;
   }[];
+  /** Present if a CPU or disk was saturated, or had a mean load of at least 80%. */
+  readonly busiestResource?: {
+    readonly machine: string;
+    readonly resource: "CPU" | "disk";
+    /** The work that arrived during the workload, as a multiple of the capacity. */
+    readonly load: number;
+    readonly maxBacklog: number;
+    readonly saturated?: { readonly from: number; readonly until: number };
+  };
   /** The voters in each site. Absent without data centers or a voter-only site. */
   readonly voters?: Readonly<Record<string, number>>;
   /** The joins and removals that were due during the workload, in order of time. */

@@ -30,7 +30,14 @@ export const replication = {
       description: "Time for a leader to commit a log record that it appended.",
     }),
   ),
-  ...createStatistics("replicaLag", ["P50", "P99", "Max"], time("replica lag", dynamodb)),
+  ...createStatistics(
+    "replicaLag",
+    ["P50", "P99", "Max"],
+    time("replica lag", only("dynamodb", "dynamo", "cassandra", "mongodb", "relational"), {
+      description:
+        "Time from the first replica applying a write until the last one has it or a later write.",
+    }),
+  ),
   ...createStatistics(
     "replicationLag",
     ["P50", "P99", "Max"],

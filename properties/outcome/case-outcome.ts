@@ -29,6 +29,7 @@ import {
 } from "./findings.ts";
 import { selectIncidents } from "./incident-selection.ts";
 import { findAssumedLag, listLagProblems } from "./lag-text.ts";
+import { listLoadProblems } from "./load-text.ts";
 import { describeSurvival, listLosses, summarizeLosses } from "./loss.ts";
 import { countOf } from "./number-text.ts";
 import type { CaseOutcome, OutcomeTone } from "./outcome-types.ts";
@@ -56,6 +57,7 @@ interface Aspects {
   readonly availability: AvailabilityFindings | undefined;
   readonly consistency: ConsistencyFindings;
   readonly losses: readonly Problem[];
+  /** Includes the backlog of a saturated machine. */
   readonly lags: readonly Problem[];
   /** Failed checks that are not about availability, consistency or loss, such as invariants. */
   readonly otherViolations: readonly Violation[];
@@ -77,7 +79,9 @@ export function examineCase(result: MeasuredCase): CaseFindings {
   const consistency = describeConsistency(result, facts, violations);
   const losses = listLosses(result, facts.writes, violations);
   const otherViolations = violations.filter(({ aspect }) => aspect === "other");
-  const lags = earlyStop ? [] : listLagProblems(facts);
+  const lags = earlyStop
+    ? []
+    : [...listLagProblems(facts), ...listLoadProblems(facts, Boolean(result.faults?.length))];
   const aspects = { facts, availability, consistency, losses, lags, otherViolations };
 
   const label = chooseLabel(result, aspects, earlyStop);

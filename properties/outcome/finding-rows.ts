@@ -13,6 +13,7 @@ import {
   describeLagSpread,
   isAssumed,
 } from "./lag-text.ts";
+import { describeBusiestResource, describeReplicaLag } from "./load-text.ts";
 import { countText, lengthText } from "./number-text.ts";
 import { describeQueryCounts, querySubjects } from "./query-text.ts";
 import { describeSide } from "./side-text.ts";
@@ -39,6 +40,8 @@ export function listFindingRows(result: CaseResult, maxEntries = 3): readonly Fi
   const [sides, maxSides] = [facts.sides ?? [], 2 * maxEntries];
   const groups: readonly RowGroup[] = [
     ...listThrottlingRows(facts),
+    ["busiest", describeBusiestResource(facts)],
+    ["replica lag", describeReplicaLag(facts)],
     ...listLagRows(result, facts),
     ["replacement", (facts.repairs ?? []).map(describeRepair)],
   ];

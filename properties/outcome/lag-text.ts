@@ -97,7 +97,10 @@ export function listLagProblems(facts: CaseFacts): readonly Problem[] {
 }
 
 /** For example, "p50 10 ms, p99 1.9 s, max 2.1 s (written at 10 s, during the network partition)". */
-export function describeLagSpread(lag: LagFacts, hasFaults: boolean): string {
+export function describeLagSpread(
+  lag: Omit<LagFacts, "kind"> & Partial<LagFacts>,
+  hasFaults: boolean,
+): string {
   const { max, maxFrom, pending, fault, maxDuringFaults } = lag;
   const relation =
     fault === undefined

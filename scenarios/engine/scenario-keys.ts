@@ -126,6 +126,7 @@ export const scenarioKeys = {
   endsAfterFinalReads: false,
   keepsIndexReadLevels: false,
   keepsLateSteps: false,
+  ignoresSaturation: false,
   draws: false,
   swarm: "randomFaults",
 } as const;

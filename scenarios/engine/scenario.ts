@@ -194,6 +194,8 @@ export interface Scenario {
   readonly keepsIndexReadLevels?: true;
   /** Set by `replay` for releases up to 0.4.0, in which `--for` cut off only faults. */
   readonly keepsLateSteps?: true;
+  /** Set by `replay` for releases up to 0.4.0, which did not let saturated queues drain. */
+  readonly ignoresSaturation?: true;
   /** Set in shrunk scenarios: creates the source of the run's random values. */
   readonly draws?: () => DrawSource;
   readonly seeds: { readonly first: number; readonly count: number };

@@ -109,12 +109,16 @@ const release040: ReleaseAdapter = {
       readsAwaitCommitPoint: "off",
       leaderLockWrites: "off",
       fullLeaderRace: "off",
+      nodeCpuTimePerRequest: "0s",
+      // Only DynamoDB, which lacks this setting, had a disk bandwidth.
+      includedBacklog: "6000000min",
     }),
     // Each case drew its own random faults, and drew again until it had one.
     faultPeers: [],
     ...(scenario.swarm && { swarm: { ...scenario.swarm, isRate: false } }),
     keepsIndexReadLevels: true,
     keepsLateSteps: true,
+    ignoresSaturation: true,
   }),
   loadFuzzer: async () => (await import("./fuzzer-0.4.0.ts")).fuzzer,
 };

@@ -68,9 +68,10 @@ export class Delivery {
     const { stalled: totalPausedTime } = machine;
     // A message with no service time still waits for earlier messages on its link.
     const earliestStart = unordered ? now : link.lastServed + totalPausedTime;
-    if (serviceTime === 0 && earliestStart <= now) return this.deliver(slot, link);
+    let finishAt: number =
+      serviceTime === 0 ? now : machine.processor.admit(now, serviceTime, machine.includedBacklog);
+    if (finishAt === now && earliestStart <= now) return this.deliver(slot, link);
 
-    let finishAt: number = serviceTime === 0 ? now : machine.processor.admit(now, serviceTime);
     if (!unordered) {
       finishAt = Math.max(finishAt, earliestStart);
       link.lastServed = finishAt - totalPausedTime;

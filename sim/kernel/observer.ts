@@ -50,6 +50,19 @@ export interface Traffic {
   readonly inFlight: number;
 }
 
+/** The use of a machine's CPU or disk bandwidth since the start of the run. Times are in µs. */
+export interface QueueLoad {
+  readonly machine: string;
+  readonly resource: "CPU" | "disk";
+  /** The work that has arrived, per core. */
+  readonly work: number;
+  /** The longest time from the arrival of work to its completion. */
+  readonly maxBacklog: number;
+  readonly saturatedFrom: number | undefined;
+  /** When the last work that found the queue saturated completes, or -Infinity. */
+  readonly saturatedUntil: number;
+}
+
 export interface World {
   readonly now: SimTime;
   /**
@@ -73,6 +86,8 @@ export interface World {
     role: Role<S, M, R, Setup>,
   ): RoleView<S, R> | undefined;
   traffic(): Traffic;
+  /** Lists the queues of all machines, always in the same order. */
+  queues?(): readonly QueueLoad[];
 }
 
 /**

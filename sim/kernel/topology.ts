@@ -31,6 +31,8 @@ export interface MachineSpec {
    * The disk's write bandwidth in bytes per second. If 0 or omitted, size does not affect latency.
    */
   readonly diskBandwidth?: number;
+  /** The CPU or disk work that other latencies already include. Only a longer backlog adds delay. */
+  readonly includedBacklog?: Duration;
 }
 
 /** One-way delays between machines, by zone. */

@@ -1,6 +1,6 @@
 import type { EffectBuffer } from "./effect-buffer.ts";
 import type { Network } from "./hardware/network.ts";
-import type { RoleStep, RoleView, Step, Traffic, World } from "./observer.ts";
+import type { QueueLoad, RoleStep, RoleView, Step, Traffic, World } from "./observer.ts";
 import type { Address, AnyEvent, AnyMessage, AnyRole, Effect, Role } from "./role.ts";
 import type { RoleInstance } from "./role-instance.ts";
 import type { RoleRegistry } from "./role-registry.ts";
@@ -84,6 +84,18 @@ export class RunningWorld implements World {
   traffic(): Traffic {
     const { sent, bytes, copied, delivered, dropped } = this.network;
     return { sent, bytes, copied, delivered, dropped, inFlight: this.network.inFlight() };
+  }
+
+  queues(): readonly QueueLoad[] {
+    const loads: QueueLoad[] = [];
+    for (const { name: machine, processor, disk } of this.registry.machines.values()) {
+      for (const queue of [processor, disk.transfers]) {
+        const { work, maxBacklog, saturatedFrom, saturatedUntil } = queue;
+        const resource = queue === processor ? "CPU" : "disk";
+        loads.push({ machine, resource, work, maxBacklog, saturatedFrom, saturatedUntil });
+      }
+    }
+    return loads;
   }
 
   private forgetStopped(): void {

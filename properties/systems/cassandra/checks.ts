@@ -34,6 +34,7 @@ import { cassandraStoresOnlyClientWrites } from "./invariants/cassandra-stores-o
 import { cassandraUnavailableIsJustified } from "./invariants/cassandra-unavailable-is-justified.ts";
 import { cassandraWritesMeetConsistencyLevel } from "./invariants/cassandra-writes-meet-consistency-level.ts";
 import { recordCassandra } from "./metrics.ts";
+import { recordReplicaLag } from "./replica-lag.ts";
 import { computeQuorum } from "./rules/quorums.ts";
 import { listSnitchWarnings } from "./snitch-warning.ts";
 import { findStalenessCause } from "./staleness-cause.ts";
@@ -173,7 +174,11 @@ export const cassandraChecks: SystemChecks = {
   guarantees: cassandraGuarantees,
   readFinalState,
   timing: cassandraTiming,
-  recorders: () => [recordCassandra(), recordDiskBacklog(node)],
+  recorders: (loadEnds, permanent) => [
+    recordCassandra(),
+    recordDiskBacklog(node),
+    recordReplicaLag(loadEnds, permanent),
+  ],
   copies: (world) => describeCassandraCopies(world.instancesOf(node)),
   locateItems(world) {
     const nodes = world.instancesOf(node);

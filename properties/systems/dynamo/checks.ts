@@ -24,6 +24,7 @@ import { dynamoVectorClocksMatchContext } from "./invariants/dynamo-vector-clock
 import { dynamoVersionIdsAreUnique } from "./invariants/dynamo-version-ids-are-unique.ts";
 import { dynamoWritesReachWDisks } from "./invariants/dynamo-writes-reach-w-disks.ts";
 import { recordDynamo } from "./metrics.ts";
+import { recordReplicaLag } from "./replica-lag.ts";
 import { replaces } from "./rules/version-replacement.ts";
 import { dynamoTiming } from "./timing.ts";
 
@@ -87,7 +88,11 @@ export const dynamoChecks: SystemChecks = {
   guarantees: dynamoGuarantees,
   readFinalState,
   timing: dynamoTiming,
-  recorders: () => [recordDynamo(), recordDiskBacklog(node)],
+  recorders: (loadEnds, permanent) => [
+    recordDynamo(),
+    recordDiskBacklog(node),
+    recordReplicaLag(loadEnds, permanent),
+  ],
   copies: (world) => describeDynamoCopies(world.instancesOf(node)),
   locateItems(world) {
     const [ring] = world

@@ -30,6 +30,7 @@ import { mongodbVotesAreBinding } from "./invariants/mongodb-votes-are-binding.t
 import { mongodbWritesApplyOnce } from "./invariants/mongodb-writes-apply-once.ts";
 import { mongodbWritesMeetWriteConcern } from "./invariants/mongodb-writes-meet-write-concern.ts";
 import { recordMongodb } from "./metrics.ts";
+import { recordReplicaLag } from "./replica-lag.ts";
 import * as pictures from "./visualization.ts";
 
 /**
@@ -77,7 +78,7 @@ export const mongodbChecks: SystemChecks = {
       ? "a secondary may serve the final reads"
       : undefined,
   timing: mongodbTiming,
-  recorders: () => [recordMongodb()],
+  recorders: (loadEnds, permanent) => [recordMongodb(), recordReplicaLag(loadEnds, permanent)],
   copies: describeMongodbCopies,
   locateItems: locateDocuments,
   headline: {

@@ -18,6 +18,7 @@ import { relationalResponsesMatchLog } from "./invariants/relational-responses-m
 import { relationalStandbysReportTruthfully } from "./invariants/relational-standbys-report-truthfully.ts";
 import { relationalSynchronousCommitsSurvive } from "./invariants/relational-synchronous-commits-survive.ts";
 import { recordRelational } from "./metrics.ts";
+import { recordReplicaLag } from "./replica-lag.ts";
 import * as pictures from "./visualization.ts";
 
 export const relationalChecks: SystemChecks = {
@@ -36,7 +37,11 @@ export const relationalChecks: SystemChecks = {
   guarantees: relationalGuarantees,
   readFinalState,
   timing: relationalTiming,
-  recorders: (_loadEnds, permanent) => [recordRelational(permanent), recordJobCommits()],
+  recorders: (loadEnds, permanent) => [
+    recordRelational(permanent),
+    recordJobCommits(),
+    recordReplicaLag(loadEnds, permanent),
+  ],
   copies: describeRelationalCopies,
   headline: {
     marks: { "out-of-transaction-numbers": "out of transaction IDs" },

@@ -266,7 +266,7 @@ export default catalogScenario({
         breaks(
           // Requests fail until the server has started, so only served attempts have an exact p99.
           latencyUnchanged("writeAttempt", "relational server, half the limits"),
-          "commits queue for the disk",
+          "commits queue for the CPU and the disk",
         ),
       ],
     },

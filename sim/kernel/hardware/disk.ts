@@ -4,6 +4,7 @@ import type { RandomStream, Streams } from "../random/random.ts";
 import type { Duration, SimTime } from "../time.ts";
 import type { MachineSpec } from "../topology.ts";
 import type { UnflushedWritePolicy } from "./disk-log.ts";
+import { Processor } from "./processor.ts";
 
 const zeroLatency: Sampler = () => 0 as Duration;
 
@@ -17,6 +18,8 @@ export class Disk {
   keep: UnflushedWritePolicy = "drawn";
   /** The random stream that decides which unflushed records survive a crash. */
   readonly draws: RandomStream;
+  /** With group commit, requests queue in the role, so even one long transfer is saturation. */
+  readonly transfers = new Processor(1, 0);
 
   private readonly flushTime: Sampler;
   private readonly readTime: Sampler;
@@ -24,8 +27,7 @@ export class Disk {
   private readonly reads: RandomStream;
   /** In bytes per second. 0 means unlimited. */
   private readonly bandwidth: number;
-  /** The time at which all queued transfers finish. */
-  private freeAt = 0;
+  private readonly includedBacklog: number;
 
   constructor(spec: MachineSpec, streams: Streams) {
     this.flushTime = spec.flush === undefined ? zeroLatency : sampler(spec.flush);
@@ -34,6 +36,7 @@ export class Disk {
     this.reads = streams(`disk/${spec.name}/read`);
     this.draws = streams(`disk/${spec.name}/crash`);
     this.bandwidth = spec.diskBandwidth ?? 0;
+    this.includedBacklog = spec.includedBacklog ?? 0;
   }
 
   /**
@@ -45,8 +48,8 @@ export class Disk {
     const flush = this.applySlowdown(override ?? this.flushTime(this.flushes));
     if (this.bandwidth === 0 || bytes === 0) return now + flush;
     const transfer = this.applySlowdown(Math.ceil((bytes / this.bandwidth) * 1_000_000));
-    this.freeAt = Math.max(now, this.freeAt) + transfer;
-    return this.freeAt + flush;
+    const included = Math.round(this.includedBacklog * this.slowness);
+    return this.transfers.admit(now, transfer as Duration, included) + flush;
   }
 
   /** Returns the completion time of a page read that is issued now. */

@@ -240,7 +240,7 @@ export class MachineFaults implements FaultActions {
     machine.running = false;
     this.run.generation++;
     this.dropHeld(machine);
-    machine.processor.reset();
+    machine.processor.reset(this.run.now);
     this.network.forgetWork(machine);
     for (const instance of machine.instances) {
       instance.stop(this.run);

@@ -61,10 +61,12 @@ export class Machine {
 
   readonly bootsInstantly: boolean;
   readonly hasRandomUptime: boolean;
+  readonly includedBacklog: number;
 
   constructor(spec: MachineSpec, streams: Streams) {
     this.bootsInstantly = spec.bootsInstantly === true;
     this.hasRandomUptime = spec.hasRandomUptime === true;
+    this.includedBacklog = spec.includedBacklog ?? 0;
     this.name = spec.name;
     this.zone = spec.zone;
     this.endpoint = { machine: spec.name, zone: spec.zone };

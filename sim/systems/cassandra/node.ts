@@ -7,6 +7,7 @@ import type { Done, Failed } from "../../client/operation.ts";
 import { type Address, type Role, shutdownSignal } from "../../kernel/role.ts";
 import { type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
 import { createDuplicateFilter, isDuplicate } from "../../parts/collections/duplicate-filter.ts";
+import { chargeRequests } from "../../parts/settings/machine-settings.ts";
 import {
   onBatchLogged,
   onBatchTimeOut,
@@ -162,6 +163,7 @@ export const node: Role<NodeState, CassandraMessage, CassandraRecord, NodeSetup>
   name: "node",
   periodicTimers: ["hints", "compact", "repair"],
   describe,
+  serviceTime: chargeRequests("ask", "write", "read", "prepare", "propose", "search", "count"),
   shutdownTime: computeShutdownTime,
   connectionTimeout: ({ config }) => config.internodeTcpUserTimeout,
   onDisconnect: onNodeDisconnect,

@@ -4,6 +4,7 @@
  */
 
 import { ms, seconds } from "../../kernel/time.ts";
+import { machineSettings } from "../../parts/settings/machine-settings.ts";
 import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   choice,
@@ -307,6 +308,7 @@ export const settings = {
     meaning: "How often a node purges tombstones that are older than gc_grace_seconds.",
     source: "assumption; Cassandra purges them during compaction",
   }),
+  ...machineSettings,
 } as const;
 
 /** The effective settings and the enabled injected bugs. */

@@ -6,6 +6,7 @@ import type { Deployment, MembershipChange, Plan, System } from "../../kernel/sy
 import { type Duration, ms } from "../../kernel/time.ts";
 import { place } from "../../kernel/topology.ts";
 import type { SecondaryIndex } from "../../parts/items/secondary-index.ts";
+import { describeMachine } from "../../parts/settings/machine-settings.ts";
 import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import { settingTexts } from "../../parts/settings/setting-texts.ts";
 import { counted } from "../../parts/text/counted.ts";
@@ -30,9 +31,6 @@ const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(
   bugs,
   "cassandra",
 );
-
-/** Assumption: the latency of a flushed append on a disk with power-loss protection. */
-const flush = lognormal({ median: ms(0.1), p99: ms(0.8) });
 
 /** Assumption: the latency of an append to the page cache, which is all that periodic mode awaits. */
 const bufferedAppend = lognormal({ median: ms(0.02), p99: ms(0.1) });
@@ -62,7 +60,8 @@ function deploy(
     Array.from({ length: machines }, (_, index) => ({
       zone,
       name: `storage-${zone}-${index + 1}` as Address,
-      flush: config.commitlogSync === "periodic" ? bufferedAppend : flush,
+      ...describeMachine(config),
+      ...(config.commitlogSync === "periodic" && { flush: bufferedAppend }),
     })),
   );
   const places = Object.fromEntries(

@@ -11,6 +11,7 @@ import type { Address, Role } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import { createDuplicateFilter, isDuplicate } from "../../parts/collections/duplicate-filter.ts";
 import { internNodeName } from "../../parts/replication/vector-clock.ts";
+import { chargeRequests } from "../../parts/settings/machine-settings.ts";
 import { onCompare, onLeaves, onRepair, startAntiEntropy } from "./anti-entropy.ts";
 import { replaceDisconnectedPeer } from "./coordination.ts";
 import { describe } from "./describe.ts";
@@ -37,6 +38,7 @@ export const node: Role<NodeState, DynamoMessage, DynamoRecord, NodeSetup> = {
   name: "node",
   periodicTimers: ["hand-off", "compare", "gossip"],
   describe,
+  serviceTime: chargeRequests("forward", "store", "read"),
   poolsConnections: true,
 
   start(self, setup, { records, restarted }, at, effects) {

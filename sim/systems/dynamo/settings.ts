@@ -5,6 +5,7 @@
 
 import { ms, seconds } from "../../kernel/time.ts";
 import type { RingStrategy } from "../../parts/replication/ring-layout.ts";
+import { machineSettings } from "../../parts/settings/machine-settings.ts";
 import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   choice,
@@ -148,6 +149,7 @@ export const settings = {
     meaning: "How often a node compares Merkle trees with a random peer.",
     source: "assumption",
   }),
+  ...machineSettings,
 } as const;
 
 /** The effective settings and the enabled injected bugs. */

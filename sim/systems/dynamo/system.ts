@@ -1,11 +1,11 @@
 /** The Dynamo deployment: identical peer nodes, and one load balancer per zone. */
 
-import { lognormal } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, Stored, System } from "../../kernel/system.ts";
-import { type LocalTime, ms } from "../../kernel/time.ts";
+import type { LocalTime } from "../../kernel/time.ts";
 import { place } from "../../kernel/topology.ts";
 import { getCachedRingPosition } from "../../parts/replication/hash-ring.ts";
+import { describeMachine } from "../../parts/settings/machine-settings.ts";
 import { omitUndefined } from "../../parts/settings/omit-undefined.ts";
 import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import { settingTexts } from "../../parts/settings/setting-texts.ts";
@@ -23,9 +23,6 @@ const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(
   bugs,
   "dynamo",
 );
-
-/** Assumption: the latency of a flushed append on a disk with power-loss protection. */
-const flush = lognormal({ median: ms(0.1), p99: ms(0.8) });
 
 /** Creates a Dynamo system. Throws a RangeError for settings that contradict each other. */
 export function dynamo(options: Partial<AliasedConfig> = {}): System {
@@ -47,7 +44,7 @@ function deploy(
     Array.from({ length: machines }, (_, index) => ({
       zone,
       name: `storage-${zone}-${index + 1}` as Address,
-      flush,
+      ...describeMachine(config),
     })),
   );
   const machines = storage.map(({ name }) => name);

@@ -4,6 +4,7 @@
  */
 
 import { type Duration, minutes, ms, seconds, us } from "../../kernel/time.ts";
+import { capacitySettings } from "../../parts/settings/machine-settings.ts";
 import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   choice,
@@ -157,6 +158,12 @@ export const settings = {
     meaning: "How often a replica that lost its disk retries its recovery requests.",
     source: "assumption",
   }),
+  ...capacitySettings,
+  nodeCpuTimePerRequest: {
+    ...capacitySettings.nodeCpuTimePerRequest,
+    default: us(0),
+    source: "assumption: the times per RCU and WCU, to which it is added, cover all work",
+  },
   nodeCpuTimePerRcu: duration({
     default: us(20),
     meaning: "CPU time that a storage node spends per RCU.",

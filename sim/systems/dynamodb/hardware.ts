@@ -2,13 +2,11 @@
 
 import { lognormal } from "../../kernel/random/distribution.ts";
 import { ms } from "../../kernel/time.ts";
+import { capacitySettings, flushLatency } from "../../parts/settings/machine-settings.ts";
 
-/**
- * A disk with power-loss protection. Assumptions: a flushed append takes 0.1 ms at the median and
- * 0.8 ms at p99, a B-tree page read takes 0.15 ms and 1.5 ms, and write bandwidth is 500 MB/s.
- */
+/** The default disk. A B-tree page read takes 0.15 ms at the median and 1.5 ms at p99. */
 export const storageDisk = {
-  flush: lognormal({ median: ms(0.1), p99: ms(0.8) }),
+  flush: flushLatency,
   read: lognormal({ median: ms(0.15), p99: ms(1.5) }),
-  diskBandwidth: 500_000_000,
+  diskBandwidth: capacitySettings.diskBandwidth.default,
 };

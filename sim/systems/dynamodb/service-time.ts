@@ -6,11 +6,14 @@ import type { Config } from "./config.ts";
 import type { AnyRequest } from "./messages/internal-requests.ts";
 import { sumActionBytes } from "./request-path/requests.ts";
 
+export const computeServiceTime = (request: AnyRequest, config: Config): Duration =>
+  (config.nodeCpuTimePerRequest + computeUnitTime(request, config)) as Duration;
+
 /**
  * Returns a time proportional to the capacity units known before the request runs. The size of a
  * result page is not known then.
  */
-export function computeServiceTime(request: AnyRequest, config: Config): Duration {
+function computeUnitTime(request: AnyRequest, config: Config): Duration {
   switch (request.kind) {
     case "put":
     case "update":

@@ -22,6 +22,7 @@ import {
 } from "../../kernel/topology.ts";
 import { wholeRange } from "../../parts/items/key-range.ts";
 import { noBallot } from "../../parts/replication/ballot.ts";
+import { describeMachine } from "../../parts/settings/machine-settings.ts";
 import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import { suggestNearest } from "../../parts/text/nearest.ts";
 import { type AliasedConfig, type Config, configure } from "./config.ts";
@@ -99,7 +100,7 @@ function deploy(
     "storage",
     firstLeader ?? siteNames[leaderOffset % sites.length] ?? "",
   );
-  const machines = zones.flatMap((zone) => listZoneMachines(zone, sites));
+  const machines = zones.flatMap((zone) => listZoneMachines(zone, sites, config));
   const initialItems = stored.filter(
     ({ table, sort }) => table === undefined && sort === undefined,
   );
@@ -168,9 +169,18 @@ const createReplicaSites = (zones: readonly string[]): readonly ReplicaSite[] =>
   });
 
 /** Returns the zone's storage machines and its router. */
-function listZoneMachines({ name }: Zone, sites: readonly ReplicaSite[]): MachineSpec[] {
+function listZoneMachines(
+  { name }: Zone,
+  sites: readonly ReplicaSite[],
+  config: Config,
+): MachineSpec[] {
   const storage = sites
     .filter(({ zone }) => zone === name)
-    .map((site) => ({ name: `storage-${site.name}`, zone: name, ...storageDisk }));
+    .map((site) => ({
+      name: `storage-${site.name}`,
+      zone: name,
+      ...storageDisk,
+      ...describeMachine(config),
+    }));
   return [...storage, { name: `router-${name}`, zone: name, cores: 8 }];
 }

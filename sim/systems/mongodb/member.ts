@@ -6,6 +6,7 @@
 
 import { type Address, type Role, shutdownSignal, stepDownSignal } from "../../kernel/role.ts";
 import { type Duration, type LocalTime, us } from "../../kernel/time.ts";
+import { chargeRequests } from "../../parts/settings/machine-settings.ts";
 import { describe } from "./describe.ts";
 import {
   onElectionTimer,
@@ -180,6 +181,7 @@ export const member: Role<MemberState, MongoMessage, MongoRecord, MemberSetup> =
   name: "member",
   periodicTimers: ["journal", "report-position", "balance"],
   describe,
+  serviceTime: chargeRequests("ask"),
   shutdownTime: ({ config }) => config.shutdownTimeout,
   acceptsStepDown: () => true,
   // The oplog stream has its own connection. A heartbeat neither waits for its backoff nor ends it.

@@ -1,10 +1,8 @@
-/**
- * Settings for MongoDB, each with its meaning, unit, default and source. The defaults are those of
- * release 8.0.
- */
+/** Settings for MongoDB. The defaults are those of release 8.0. */
 
 import type { Plan } from "../../kernel/system.ts";
 import { minutes, ms, seconds } from "../../kernel/time.ts";
+import { machineSettings } from "../../parts/settings/machine-settings.ts";
 import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   choice,
@@ -302,6 +300,7 @@ export const settings = {
       "Number of entries that the oplog retains. A member that falls further behind needs an initial sync.",
     source: "assumption; a real oplog takes 5% of the disk",
   }),
+  ...machineSettings,
 } as const;
 
 /** The active settings and the enabled bugs. */

@@ -4,13 +4,13 @@
  */
 
 import type { RequestId } from "../../client/operation.ts";
-import { type Distribution, lognormal } from "../../kernel/random/distribution.ts";
+import type { Distribution } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, Stored, System } from "../../kernel/system.ts";
-import { ms } from "../../kernel/time.ts";
 import { type Placement, place, withInstantBoot } from "../../kernel/topology.ts";
 import { getCachedKeyHash } from "../../parts/items/key-hash.ts";
 import type { SecondaryIndex } from "../../parts/items/secondary-index.ts";
+import { describeMachine } from "../../parts/settings/machine-settings.ts";
 import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import type { DisplayedSetting } from "../../parts/settings/setting.ts";
 import { settingTexts } from "../../parts/settings/setting-texts.ts";
@@ -50,9 +50,6 @@ const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(
   "mongodb",
 );
 
-/** Assumption: a flushed append to a disk with power-loss protection. */
-const flushLatency = lognormal({ median: ms(0.1), p99: ms(0.8) });
-
 /** Throws a RangeError if the members cannot form a replica set. */
 export function mongodb(given: Options = {}): System {
   const options = resolveAliases<Options>("mongodb", given);
@@ -91,7 +88,7 @@ function deploy(
   const arbiters = parseNames(config.arbiters) ?? [];
   const storage = zones.map(({ name: zone, machines }) =>
     Array.from({ length: machines || Number(arbiters.includes(zone)) }, (_, index) =>
-      createMachine(zone, `storage-${zone}-${index + 1}`),
+      createMachine(zone, `storage-${zone}-${index + 1}`, config),
     ),
   );
   checkLayoutNames(storage.flat(), config);
@@ -126,10 +123,10 @@ interface StorageMachine {
   readonly flush: Distribution;
 }
 
-const createMachine = (zone: string, name: string): StorageMachine => ({
+const createMachine = (zone: string, name: string, config: Config): StorageMachine => ({
   zone,
   name: name as Address,
-  flush: flushLatency,
+  ...describeMachine(config),
 });
 
 interface ClusterLayout {
@@ -221,7 +218,9 @@ function layOutShardedCluster(
   // Use one or three config servers, because two tolerate no more failures than one.
   const serverZones = storage.filter(({ length }) => length > 0);
   const zones = serverZones.slice(0, serverZones.length < 3 ? 1 : 3);
-  const servers = zones.map(([first]) => createMachine(first!.zone, `config-${first!.zone}`));
+  const servers = zones.map(([first]) =>
+    createMachine(first!.zone, `config-${first!.zone}`, config),
+  );
   const cluster = {
     configServers: servers.map(({ name }) => name),
     shards: sets.map(({ name, set }) => ({ name, members: listDataBearingMembers(set) })),

@@ -9,6 +9,7 @@ import type { Response } from "../../client/operation.ts";
 import { type Address, type Role, shutdownSignal, stepDownSignal } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { admitOnce } from "../../parts/collections/replay-window.ts";
+import { chargeRequests } from "../../parts/settings/machine-settings.ts";
 import { describe } from "./describe.ts";
 import { flushWal, noteFlushed, rebuildRows, replayDiskRecord } from "./disk.ts";
 import {
@@ -169,6 +170,7 @@ export const server: Role<ServerState, RelationalMessage, DiskRecord, ServerSetu
   name: "server",
   periodicTimers: ["write-log"],
   describe,
+  serviceTime: chargeRequests("ask"),
   shutdownTime: computeShutdownTime,
   respawnTime: computeRespawnTime,
   // Patroni retries a request to the lock service on a new connection. It also opens one to consult

@@ -1,6 +1,7 @@
 /** Settings for the relational database, each with its meaning, unit, default and source. */
 
 import { minutes, ms, seconds } from "../../kernel/time.ts";
+import { machineSettings } from "../../parts/settings/machine-settings.ts";
 import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
 import {
   choice,
@@ -264,6 +265,7 @@ export const settings = {
     meaning: "How often the clients' proxies check which server is the primary.",
     source: "assumption; HAProxy's default is 2 s",
   }),
+  ...machineSettings,
 } as const;
 
 /** The active settings and the enabled bugs. */

@@ -3,12 +3,11 @@
  * a proxy for each zone's clients.
  */
 
-import { lognormal } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, Stored, System } from "../../kernel/system.ts";
-import { ms } from "../../kernel/time.ts";
 import { place, withInstantBoot } from "../../kernel/topology.ts";
 import { formatItemName } from "../../parts/items/item-name.ts";
+import { describeMachine } from "../../parts/settings/machine-settings.ts";
 import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import { settingTexts } from "../../parts/settings/setting-texts.ts";
 import { didYouMean } from "../../parts/text/nearest.ts";
@@ -49,9 +48,6 @@ const { shown: listSettings, changed: parseSettings } = settingTexts<Config>(
   bugs,
   "relational",
 );
-
-/** Assumption: a flushed append to a disk with power-loss protection. */
-const flushLatency = lognormal({ median: ms(0.1), p99: ms(0.8) });
 
 /** Throws a RangeError if the layout has no valid primary. */
 export const relational = (options: Options = {}): System =>
@@ -100,7 +96,7 @@ function deploy(
   const { witnesses = [], neverPromoted = [], indexes = [], jobs = [] } = layout;
   const serverZones = zones.filter(({ machines }) => machines > 0);
   const storage = serverZones.flatMap(({ name, machines }) =>
-    createMachines("storage", name, config.serversPerZone === "all" ? machines : 1),
+    createMachines("storage", name, config.serversPerZone === "all" ? machines : 1, config),
   );
   const places = storage.flatMap(({ name, zone }) => [zone, name]);
   const nofailover = [...neverPromoted, ...parsePlaces(config, "nofailover", places)];
@@ -123,7 +119,7 @@ function deploy(
   // etcd needs an odd number of members, so the first primary's zone may get a second one.
   const firstZone = storage.find(({ name }) => name === first)!.zone;
   const lockMachines = lockZones.flatMap((name) =>
-    createMachines("lock", name, name === firstZone && lockZones.length % 2 === 0 ? 2 : 1),
+    createMachines("lock", name, name === firstZone && lockZones.length % 2 === 0 ? 2 : 1, config),
   );
   const lockServers = lockMachines.map(
     ({ name: address }): ServerSpec => ({
@@ -210,9 +206,9 @@ function chooseFirstPrimary(
   );
 }
 
-const createMachines = (prefix: string, zone: string, length: number) =>
+const createMachines = (prefix: string, zone: string, length: number, config: Config) =>
   Array.from({ length }, (_, index) => ({
     zone,
     name: `${prefix}-${zone}-${index + 1}` as Address,
-    flush: flushLatency,
+    ...describeMachine(config),
   }));

@@ -7,6 +7,7 @@ import { listQueriedIndexes } from "../../../../properties/checks/staleness/inde
 import type { CaseFacts } from "../../../../properties/facts/case-facts.ts";
 import { findIncidents } from "../../../../properties/facts/incidents.ts";
 import { summarizeWrites } from "../../../../properties/facts/losses.ts";
+import { findBusiestResource } from "../../../../properties/facts/machine-load.ts";
 import { measureSides, summarizeSides } from "../../../../properties/facts/sides.ts";
 import { summarizeStaleness } from "../../../../properties/facts/staleness.ts";
 import { filterEffectiveFaults } from "../../../../properties/generators/fault-atlas.ts";
@@ -82,6 +83,8 @@ export function inspectFinalState(
   const copyMetrics =
     isComplete && !skipsMetrics ? measureFinalCopies(checks.copies?.(world, true)) : {};
   const systemFacts = collectSystemFacts(measuring, run, faults?.bands() ?? []);
+  const busiestResource =
+    !skipsMetrics && findBusiestResource(world, watch.workloadQueues, assembled.phases.loadEnds);
   const { hasLocalVersions } = checks;
   const checkInputs = {
     ...run,
@@ -100,7 +103,7 @@ export function inspectFinalState(
     indexes,
     getSystemMetrics,
     copyMetrics,
-    systemFacts,
+    systemFacts: { ...systemFacts, ...(busiestResource && { busiestResource }) },
     metricScope: {
       system: assembled.system.name,
       features: checks.listTableFeatures?.(world) ?? [],

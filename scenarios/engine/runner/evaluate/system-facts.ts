@@ -15,7 +15,7 @@ export function collectSystemFacts(
 ): SystemFacts {
   const parts = recorders.flatMap((recorder) => recorder.facts?.(run) ?? []);
   const lags = parts.flatMap((each) => each.lags ?? []);
-  const facts: Required<SystemFacts> = {
+  const facts: Required<Omit<SystemFacts, "replicaLag">> = {
     lags:
       faults.length === 0
         ? lags
@@ -24,7 +24,11 @@ export function collectSystemFacts(
     splits: parts.flatMap(({ splits = [] }) => splits),
     repairs: parts.flatMap(({ repairs = [] }) => repairs),
   };
-  return Object.fromEntries(Object.entries(facts).filter(([, list]) => list.length > 0));
+  const { replicaLag } = parts.find((each) => each.replicaLag) ?? {};
+  return {
+    ...Object.fromEntries(Object.entries(facts).filter(([, list]) => list.length > 0)),
+    ...(replicaLag && { replicaLag }),
+  };
 }
 
 export const findTimeline = (recorders: readonly Recorder[], { kind, name }: LagFacts) =>

@@ -21,6 +21,8 @@ export interface Phases {
   readonly endsAfterReads?: true;
   /** If set, a final read that fails before this time is repeated. */
   readonly recoveredAt?: Duration;
+  /** If set, the run does not wait for saturated queues to drain. */
+  readonly ignoresSaturation?: true;
 }
 
 /**
@@ -49,6 +51,7 @@ export function planPhases(
     loadEnds,
     auditAt: hasEarlyFinalReads ? ((loadEnds + settle) as Duration) : settledAt,
     end: (settledAt + finalReads) as Duration,
+    ...(scenario.ignoresSaturation && { ignoresSaturation: true }),
     ...(drainEnds && { drainEnds }),
     ...(hasEarlyFinalReads && { recoveredAt: settledAt }),
     ...((hasEarlyFinalReads || scenario.endsAfterFinalReads) && { endsAfterReads: true }),

@@ -5,6 +5,7 @@
  * deadline is too far away.
  */
 
+import { getDrainTime } from "../../../../properties/facts/machine-load.ts";
 import {
   type Guarantee,
   getHealingTime,
@@ -18,6 +19,7 @@ import {
   getSystemTiming,
 } from "../../../../properties/system-checks.ts";
 import type { FaultPeriod } from "../../../../sim/client/history.ts";
+import type { QueueLoad } from "../../../../sim/kernel/observer.ts";
 import type { Simulation } from "../../../../sim/kernel/simulation.ts";
 import type { Duration, SimTime } from "../../../../sim/kernel/time.ts";
 import { isBrokenOnPurpose } from "../../overrides/under-random-faults.ts";
@@ -34,6 +36,9 @@ export class GuaranteeWatch {
   readonly findings = new Map<Property, Finding>();
   /** `watchProgress` fills this in during the workload. */
   readonly progress = { periods: [] as FaultPeriod[] };
+  /** The machines' queues at the end of the workload. */
+  workloadQueues: readonly QueueLoad[] = [];
+  private drainedAt = Number.NEGATIVE_INFINITY;
   private readonly inspections: ReturnType<typeof watchProgress>;
   private nextInspection: SimTime | undefined;
   private readonly assembled: Assembled;
@@ -144,6 +149,7 @@ export class GuaranteeWatch {
     const run = this.describeRun();
     const backlog = getSystemChecks(this.assembled.system).measureBacklog?.(run.world) ?? 0;
     if (backlog < (this.minBacklog ?? backlog)) this.progressedAt = run.world.now;
+    if (!this.assembled.phases.ignoresSaturation) this.drainedAt = getDrainTime(run.world);
     this.minBacklog = Math.min(backlog, this.minBacklog ?? backlog);
     return { ...run, progressedAt: this.progressedAt };
   }
@@ -152,7 +158,9 @@ export class GuaranteeWatch {
     // Replicas can converge only after the last write, but service can resume during the workload.
     const from =
       kind === "recovery" && property.kind === "history" ? getHealingTime(run) : run.loadEnds;
-    return dueAt?.(run) ?? from + getSystemTiming(this.assembled.system).recovery;
+    const { recovery } = getSystemTiming(this.assembled.system);
+    // Like a fault, a saturated queue must end before the system can recover.
+    return Math.max(dueAt?.(run) ?? from + recovery, this.drainedAt + recovery);
   }
 
   /** Runs a check of the final state and records its result. An unknown result counts as passing. */

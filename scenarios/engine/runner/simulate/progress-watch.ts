@@ -2,6 +2,7 @@
 
 import { allowForDiskBacklog } from "../../../../properties/checks/exemptions/disk-backlog.ts";
 import { boundSlowFlushes } from "../../../../properties/checks/exemptions/disk-exemptions.ts";
+import { getDrainTime } from "../../../../properties/facts/machine-load.ts";
 import {
   type CoreProgress,
   getHealingTime,
@@ -54,7 +55,7 @@ export function* watchProgress(
     const earlier = cores.map((core) => inspectCore(earlierRun, core));
     yield (until - 1) as SimTime;
     const run = describeRun();
-    const dueAt = allowForDiskBacklog(run, healedAt) + recovery;
+    const dueAt = Math.max(allowForDiskBacklog(run, healedAt), getDrainTime(run.world)) + recovery;
     for (const [position, core] of cores.entries()) {
       const [before, after] = [earlier[position]!, inspectCore(run, core)];
       if (typeof after === "string") progress.reason = after;

@@ -40,6 +40,7 @@ export function* runPhases(
       yield { workloadDone: slice / progressSteps };
     }
     workloadTraffic = simulation.world.traffic();
+    watch.workloadQueues = simulation.world.queues!();
     simulation.endFaults();
     finishRun(simulation, phases, watch, ending);
   } catch (error) {

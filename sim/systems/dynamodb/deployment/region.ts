@@ -12,6 +12,7 @@ import {
   withInstantBoot,
 } from "../../../kernel/topology.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import { describeMachine } from "../../../parts/settings/machine-settings.ts";
 import { isTableInRegion, type RegionZones } from "../global-tables/regions.ts";
 import { storageDisk } from "../hardware.ts";
 import { layOut } from "../layout.ts";
@@ -84,7 +85,7 @@ function deployRegion(zones: readonly Zone[], options: DeploymentOptions): Deplo
   const layout = layOut(zones, options.tables, 0, options.leaderOffset);
   const machines = zones.flatMap((zone) => [
     ...frontMachines(zone, options),
-    ...storageMachines(zone),
+    ...storageMachines(zone).map((each) => ({ ...each, ...describeMachine(options.config) })),
   ]);
   return {
     machines: [

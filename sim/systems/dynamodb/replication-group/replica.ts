@@ -56,9 +56,11 @@ export const replica: Role<ReplicaState, DynamoMessage, DiskRecord, ReplicaSetup
   // Service time is modeled only on a storage node. A standalone replica has the machine to itself,
   // and its speed is unknown.
   serviceTime: (message, { node, config }) =>
-    message.kind === "forward" && node !== undefined
-      ? computeServiceTime(message.request, config)
-      : (0 as Duration),
+    message.kind !== "forward"
+      ? (0 as Duration)
+      : node === undefined
+        ? config.nodeCpuTimePerRequest
+        : computeServiceTime(message.request, config),
   shutdownTime: computeShutdownTime,
   acceptsStepDown: ({ node }) => node === undefined,
 

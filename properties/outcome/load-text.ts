@@ -1,0 +1,39 @@
+/** The wording of saturated machines and of replicas that fall behind. */
+
+import type { CaseFacts } from "../facts/case-facts.ts";
+import { degraded, type Problem } from "./findings.ts";
+import { describeLagSpread } from "./lag-text.ts";
+import { countText, lengthText } from "./number-text.ts";
+
+/** The last writes of a failed leader always wait, and the outage or failover already says so. */
+const findNotableLag = ({ replicaLag, leadership, outage }: CaseFacts) =>
+  leadership?.takeovers.length === 0 && outage === undefined ? replicaLag : undefined;
+
+export function listLoadProblems(facts: CaseFacts, hasFaults: boolean): readonly Problem[] {
+  const { machine, resource, saturated } = facts.busiestResource ?? {};
+  const problems: Problem[] = [];
+  if (saturated) {
+    const limit = "failovers caused by overload are not modeled";
+    problems.push(degraded(`the ${resource} of ${machine} was saturated`, "other", limit));
+  }
+  // Without a fault or an overload, the lag is a configured delay.
+  const lag = (hasFaults || saturated) && findNotableLag(facts);
+  if (lag) problems.push(degraded(`every replica fell ${lengthText(lag.nearestMax)} behind`));
+  return problems;
+}
+
+export function describeReplicaLag(facts: CaseFacts): readonly string[] {
+  const lag = findNotableLag(facts);
+  return lag ? [describeLagSpread(lag, false)] : [];
+}
+
+export function describeBusiestResource({ busiestResource }: CaseFacts): readonly string[] {
+  if (busiestResource === undefined) return [];
+  const { machine, resource, load, maxBacklog, saturated } = busiestResource;
+  const period = saturated
+    ? `, saturated between ${lengthText(saturated.from)} and ${lengthText(saturated.until)}`
+    : "";
+  return [
+    `${resource} of ${machine}: mean load ${countText(Math.round(100 * load))}% of its assumed capacity, backlog up to ${lengthText(maxBacklog)}${period}`,
+  ];
+}

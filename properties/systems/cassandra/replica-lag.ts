@@ -1,0 +1,20 @@
+import { node } from "../../../sim/systems/cassandra/node.ts";
+import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";
+import { defineReplicaLag } from "../../recorders/replica-lag.ts";
+
+/** The position of a row is its latest timestamp. */
+export const recordReplicaLag = defineReplicaLag(
+  node,
+  { events: ["persisted"] },
+  ({ actor: { state }, event }, report) => {
+    const reportRow = (key: string): void => {
+      const { tombstone, cells = [] } = state.rows.get(key) ?? {};
+      const latest = cells.reduce((max, { stamp }) => Math.max(max, stamp), tombstone?.stamp ?? 0);
+      report(key, latest, getReplicas(state, key));
+    };
+    if (event === undefined) for (const key of state.rows.keys()) reportRow(key);
+    if (event?.kind !== "persisted") return;
+    if (event.record.kind === "row") reportRow(event.record.key);
+    if (event.record.kind === "rows") for (const { key } of event.record.rows) reportRow(key);
+  },
+);

@@ -1,0 +1,20 @@
+import type { Lsn } from "../../../sim/parts/replication/replicated-log.ts";
+import { server } from "../../../sim/systems/relational/server.ts";
+import { defineReplicaLag } from "../../recorders/replica-lag.ts";
+import { toWalPosition } from "./log-positions.ts";
+
+/** As for PostgreSQL's `replay_lag`, the lag begins when the primary has flushed a record. */
+export const recordReplicaLag = defineReplicaLag(
+  server,
+  { changes: ["applied", "primaryState"], events: ["persisted"] },
+  ({ actor: { state } }, report) => {
+    const lsn = (state.primaryState ? state.disk.flushed : state.applied) as Lsn;
+    const { timeline = 0 } = state.wal.starts.findLast(({ first }) => first <= lsn) ?? {};
+    const servers = state.setup.servers.filter(({ isWitness }) => !isWitness);
+    report(
+      "",
+      toWalPosition({ timeline, lsn }),
+      servers.map(({ address }) => address),
+    );
+  },
+);

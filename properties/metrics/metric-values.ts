@@ -61,3 +61,9 @@ export function toMetrics(metrics: Measures, scope: MetricScope): Metrics {
     ),
   );
 }
+
+/** True for a count that every system has, but that a run omits while it is 0. */
+export function isOmittedAtZero(name: string): boolean {
+  const { isZeroIfAbsent, unit, systems, needs } = metricRecords.get(name) ?? {};
+  return isZeroIfAbsent === true && unit === "count" && !systems && !needs;
+}

@@ -11,6 +11,7 @@ import {
   isHarmfulValue,
   listKeyMetrics,
 } from "../metrics/metric-labels.ts";
+import { isOmittedAtZero } from "../metrics/metric-values.ts";
 import type { CaseResult, RunResult } from "../result.ts";
 import { getCaseLabel, getCheckLabel } from "../results/lead.ts";
 import { capDefinition, withCapLabel } from "./cap.ts";
@@ -201,6 +202,7 @@ function formatValue(
   if (check !== undefined) return { holds: "yes", broken: "no", unknown: "?" }[check.verdict];
   const metric = name.split("|").find((each) => Object.hasOwn(metrics, each));
   if (metric === undefined) {
+    if (metrics.requests && isOmittedAtZero(name)) return "0";
     // A system omits an error count that is 0, so show 0 if another case of the system reports it.
     const isCounted = cases.some(
       (each) => each.system === result.system && getMetrics(each)[name]?.unit === "count",

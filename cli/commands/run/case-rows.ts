@@ -9,6 +9,7 @@ import {
   getMetricLabel,
   listScenarioMetrics,
 } from "../../../properties/metrics/metric-labels.ts";
+import { isOmittedAtZero } from "../../../properties/metrics/metric-values.ts";
 import {
   describeDeniedRetries,
   describeOutages,
@@ -73,6 +74,15 @@ export function listCaseRows(
         formatMetric(name, metrics[name]!),
       ],
     ),
+    ...(result.lead?.metrics ?? [])
+      .filter(
+        (name) =>
+          metrics.requests &&
+          !metrics[name] &&
+          isOmittedAtZero(name) &&
+          !isInStandardRows(name, facts),
+      )
+      .map((name): Field => [getMetricLabel(name, result.lead, [onlyCase]), "0"]),
   ];
 }
 

@@ -11,7 +11,7 @@ import {
 } from "../../../../properties/checks/check-aliases.ts";
 import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
 import { getMetrics } from "../../../../properties/metrics/metric-aliases.ts";
-import { metricRecords } from "../../../../properties/metrics/metric-records.ts";
+import { isOmittedAtZero } from "../../../../properties/metrics/metric-values.ts";
 import { isControlRun } from "../../../../properties/outcome/expectations.ts";
 import { describeCaseOutcome, type OutcomeTone } from "../../../../properties/outcome/outcome.ts";
 import type { CaseResult, RunResult } from "../../../../properties/result.ts";
@@ -133,7 +133,7 @@ export function listUnknownLeadNames(
   const answerNames = renderParts(parts.flat(), cases).unknownNames;
   return [...new Set([...names, ...answerNames])]
     .filter((name) => !metrics.some((each) => isSameCheck(each, name)))
-    .filter((name) => answerNames.has(name) || !metricRecords.get(name)?.isZeroIfAbsent)
+    .filter((name) => answerNames.has(name) || !isOmittedAtZero(name))
     .map((name) => {
       const nearest = findNearestName(name, metrics);
       const hint =

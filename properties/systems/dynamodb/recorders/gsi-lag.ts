@@ -4,7 +4,6 @@ import type { World } from "../../../../sim/kernel/observer.ts";
 import type { SimTime } from "../../../../sim/kernel/time.ts";
 import type { CountedValues } from "../../../../sim/parts/collections/counted-values.ts";
 import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
-import { computeStoredBackfillTime } from "../../../../sim/systems/dynamodb/index-propagation/backfill-time.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { indexTable } from "../../../../sim/systems/dynamodb/tables.ts";
 import type { LagFacts } from "../../../facts/table-facts.ts";
@@ -199,7 +198,7 @@ function listFacts(
 
 interface Backfill {
   readonly from: number;
-  readonly storedDataTime: number;
+  storedDataTime?: number | undefined;
   /** The time at which each partition finished its scan, or undefined while it is scanning. */
   readonly partitions: Map<string, number | undefined>;
 }
@@ -208,20 +207,20 @@ class IndexLifecycles {
   readonly deleted = new Set<string>();
   private readonly backfills = new Map<string, Backfill>();
 
-  after({ setup, consumerPositions }: Readonly<ReplicaState>, now: number): void {
+  after({ setup, consumerPositions, propagating }: Readonly<ReplicaState>, now: number): void {
     const table = setup.derived?.table;
     if (table?.indexes === undefined || consumerPositions === undefined) return;
-    for (const spec of table.indexes) {
-      const { name, from, until } = spec;
+    for (const { name, from, until } of table.indexes) {
       if (from === undefined && until === undefined) continue;
       const index = indexTable(table.name, name);
       if (consumerPositions.has(`${index} deleted`)) this.deleted.add(index);
       if (from === undefined || !consumerPositions.has(`${index} begun`)) continue;
-      if (!this.backfills.has(index)) {
-        const storedDataTime = computeStoredBackfillTime(table, spec, setup.config);
-        this.backfills.set(index, { from, storedDataTime, partitions: new Map() });
-      }
-      const { partitions } = this.backfills.get(index)!;
+      if (!this.backfills.has(index)) this.backfills.set(index, { from, partitions: new Map() });
+      const backfill = this.backfills.get(index)!;
+      backfill.storedDataTime ??= propagating?.feeds.find(
+        (it) => it.name === index,
+      )?.storedDataTime;
+      const { partitions } = backfill;
       const { partition = "" } = setup;
       if (partitions.get(partition) !== undefined) continue;
       const isScanned = consumerPositions.has(`${index} scanned`);
@@ -237,7 +236,7 @@ class IndexLifecycles {
         const ends = [...partitions.values()].filter((end) => end !== undefined);
         const until = ends.reduce((max, end) => Math.max(max, end), from);
         const end = ends.length === partitions.size && { until };
-        return [index, { from, ...end, ...(storedDataTime > 0 && { storedDataTime }) }];
+        return [index, { from, ...end, ...(storedDataTime && { storedDataTime }) }];
       }),
     );
   }

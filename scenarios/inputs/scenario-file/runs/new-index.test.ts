@@ -65,6 +65,7 @@ test("a backfill takes one write for each stored item, also across a failover", 
 test("an unfinished backfill is neither a pass nor a broken guarantee", async (t) => {
   const result = await backfill("100GB", addIndex);
   t.deepEqual([result.verdict, describeCaseOutcome(result).tone], ["holds", "unknown"]);
+  t.is(Math.round(result.facts!.lags![0]!.backfill!.storedDataTime! / 86_400e6), 25, "days");
   const limit = "expect: { metrics: { indexBackfillTime: { max: 1h } } }";
   t.is((await backfill("100GB", addIndex, limit)).verdict, "unknown");
 });

@@ -42,6 +42,12 @@ export function advanceIndexCreation(
     if (queue.scan?.waitsUntil !== undefined) return finishBackfill(state, queue, at, effects);
     if (queue.scan !== undefined) return;
     keepOrder(state.items);
+    const storedDataTime = computeStoredBackfillTime(
+      state.setup.derived!.table,
+      index,
+      state.setup.config,
+    );
+    if (storedDataTime > 0) queue.storedDataTime = storedDataTime;
     queue.scan = { next: state.range.from, underWay: 0, ended: false };
     return sendBackfillEntries(state, queueIndex, queue, at, effects);
   }
@@ -118,9 +124,7 @@ function sendBackfillEntries(
     progress.underWay += itemsToSend.length;
   }
   if (!progress.ended || progress.underWay > 0) return;
-  const { derived, config } = state.setup;
-  const storedTime = computeStoredBackfillTime(derived!.table, queue.index, config);
-  if (storedTime > 0) progress.waitsUntil = queue.index.from! + storedTime;
+  if (queue.storedDataTime) progress.waitsUntil = queue.index.from! + queue.storedDataTime;
   finishBackfill(state, queue, at, effects);
 }
 

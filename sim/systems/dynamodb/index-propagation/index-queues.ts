@@ -59,6 +59,8 @@ export interface IndexQueue {
         waitsUntil?: number;
       }
     | undefined;
+  /** The time that the backfill needs for the stored data, if the table has any. */
+  storedDataTime?: number;
   /** True once this leader has reported the end of the backfill to the routers. */
   isReported?: true;
 }

@@ -291,6 +291,8 @@ export { choice, count, duration, onOff, share } from "../sim/parts/settings/set
 
 // Supporting types
 
+export type { FaultMatrix, MatrixCell } from "../properties/fault-matrix/matrix-types.ts";
+export { type FaultMatrixOptions, runFaultMatrix } from "../scenarios/fault-matrix/run-matrix.ts";
 export type * from "./types/databases.ts";
 export type * from "./types/protocols.ts";
 export type * from "./types/reports.ts";

@@ -90,6 +90,30 @@ export const commands: Benchmark = {
   run: (effort) => listCommands(effort).map((command) => measureCommand(command, effort)),
 };
 
+export const faultMatrix: Benchmark = {
+  name: "fault-matrix",
+  about: "the generated faults of a DynamoDB table with three replicas",
+  run: (effort) =>
+    Object.entries({ each: 15, pairs: 50 }).map(([faults, atMost]) => {
+      const { repetitions, share } = effort;
+      const line = `run my-table --wcu 100 --rcu 100 --faults ${faults}${share < 1 ? " --rate 1/s --items 0" : ""}`;
+      const rounds = Array.from({ length: repetitions }, () =>
+        [line, "run leader-crash --seed 7"].map(
+          (each) => measureInEmptyFolder(toArguments(each)).cpuMs,
+        ),
+      );
+      return {
+        name: line,
+        value: median(rounds.map(([matrix]) => matrix!)),
+        unit: "ms of CPU time",
+        ratio: median(rounds.map(([matrix, single]) => matrix! / single!)),
+        ratioTo: "`run leader-crash`",
+        goal: { of: "ratio", atMost },
+        repetitions,
+      };
+    }),
+};
+
 export const searches: Benchmark = {
   name: "searches",
   about: "whole searches on one thread, including startup and warm-up",

@@ -8,9 +8,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { getCheckName } from "../properties/checks/check-aliases.ts";
+import {
+  createMatrixScorecards,
+  mergeSimilarRows,
+} from "../properties/fault-matrix/matrix-scorecard.ts";
 import { renderAnimationFile } from "../reports/readme/animation-file.ts";
 import { renderCapacityFile } from "../reports/readme/capacity-file.ts";
-import { renderScorecardFile } from "../reports/readme/scorecard-file.ts";
+import { drawScorecardFile, renderScorecardFile } from "../reports/readme/scorecard-file.ts";
 import { renderStudyFile } from "../reports/readme/study-file.ts";
 import leaderElection from "../scenarios/catalog/generated/leader-election.generated.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
@@ -40,17 +44,24 @@ async function runPictureCommand(
   path: string,
   ...flags: readonly string[]
 ): Promise<{ readonly out: string; readonly directory: string }> {
-  const readme = readFileSync(new URL("README.md", root), "utf8");
+  const readme = readFileSync(
+    new URL(path.startsWith("docs/") ? "README.md" : "docs/capacity.md", root),
+    "utf8",
+  );
   const [, command] = new RegExp(`npx quorate (.*)\n\`{3}\n\n!\\[.*\\]\\(${path}\\)`).exec(readme)!;
   const { type, directory } = createTestCli(t).with({ scenarios });
+  cpSync(
+    new URL("docs/example/survives.yaml", root),
+    join(directory, "docs/example/survives.yaml"),
+  );
   const { code, out, err } = await type(...command!.split(" "), ...flags);
   t.is(code, 0, err);
   return { out, directory };
 }
 
-test.serial("the README's capacity chart shows the result of its command", async (t) => {
+test.serial("the manual's capacity chart shows the result of its command", async (t) => {
   const path = "docs/capacity.svg";
-  const { out } = await runPictureCommand(t, path, "--json", "--no-report");
+  const { out } = await runPictureCommand(t, "capacity.svg", "--json", "--no-report");
   checkPicture(t, path, renderCapacityFile(JSON.parse(out)));
 });
 
@@ -60,6 +71,18 @@ test.serial("the README's scorecard shows the result of its command", async (t) 
   const page = readFileSync(join(directory, "out/report.html"), "utf8");
   const [, comparison] = / id="results">(.*?)<\/script>/s.exec(page)!;
   checkPicture(t, path, renderScorecardFile(JSON.parse(comparison!)));
+});
+
+test.serial("the README's fault matrix shows the result of its command", async (t) => {
+  const path = "docs/fault-matrix.svg";
+  const { matrix } = JSON.parse((await runPictureCommand(t, path, "--json")).out);
+  const { main: grid } = createMatrixScorecards(matrix);
+  const shown = {
+    ...grid,
+    rows: mergeSimilarRows(grid.rows),
+    headline: `${matrix.outcome.label}.`,
+  };
+  checkPicture(t, path, drawScorecardFile("Which faults does this deployment survive?", shown));
 });
 
 test.serial("the README's animation shows the run that `npm start` produces", (t) => {

@@ -21,6 +21,8 @@ export interface FaultTargetChecks {
    * group of this deployment.
    */
   trackPartitions?(placements: readonly Placement[]): PartitionTracker | undefined;
+  /** Names the replica with this state if it leads something other than the table, such as a GSI. */
+  nameLeader?(state: unknown): string | undefined;
 }
 
 export interface MachineGroup {

@@ -8,6 +8,7 @@ import { FaultError } from "../../sim/faults/fault-error.ts";
 import { readSchedule, readTimeline } from "../../sim/faults/read-schedule.ts";
 import { isTimelineEntry } from "../../sim/faults/timeline-entry.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
+import { findNearestName } from "../../sim/parts/text/nearest.ts";
 import type { Io } from "../io.ts";
 import { parseJson } from "../reading/file-schemas.ts";
 import { readText } from "../reading/text-file.ts";
@@ -56,6 +57,11 @@ function readFaultFile(io: Io, from: string): UserFaultSchedule {
     text = readText(resolve(io.directory, from));
   } catch (error) {
     if (from === noFaults.from) return noFaults;
+    const nearest = findNearestName(from, ["each", "pairs"]);
+    if (nearest)
+      throw new UsageError(
+        `there is no fault schedule ${from}; run and sweep take --faults ${nearest}`,
+      );
     throw new UsageError(
       `cannot read the fault schedule ${from || '""'}: ${describeSystemError(error)}; expected random, random:3 or a file`,
     );

@@ -1,5 +1,7 @@
 /** `--vary` and `--baseline`. Each combination of values becomes the options of an ordinary run. */
 
+import { statSync } from "node:fs";
+import { resolve } from "node:path";
 import { type Command, Option } from "commander";
 import type { Variant, Variation } from "../../properties/study/study-types.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
@@ -20,7 +22,7 @@ import { isDataFile } from "../catalog/user-scenario/path.ts";
 import type { Io } from "../io.ts";
 import type { RunParameters } from "../run-store/replay-command.ts";
 import { UsageError, withRangeErrorsAsUsage } from "../usage-error.ts";
-import { noFaults, validateUserSchedule } from "./fault-flags.ts";
+import { type FaultFlags, noFaults, validateUserSchedule } from "./fault-flags.ts";
 import { applyScenarioOptions } from "./scenario-options.ts";
 import { type Changes, checkChanges, collect, parseChanges } from "./settings.ts";
 import { splitSystemSuffix } from "./system-flag.ts";
@@ -44,6 +46,27 @@ export const withVaryFlags = (command: Command): Command =>
 
 export const isStudy = ({ file }: Scenario, { vary, baseline, set }: VaryFlags): boolean =>
   (vary ?? baseline ?? Object.keys(getFileVariation(file, parseChanges(set)))[0]) !== undefined;
+
+/** A file with `survives` implies `--faults each`. */
+export async function isFaultMatrix(
+  { scenarios, directory }: Io,
+  names: readonly string[],
+  { faults, set }: VaryFlags & FaultFlags,
+): Promise<boolean> {
+  if (faults !== undefined)
+    return (
+      ["each", "pairs"].includes(faults) &&
+      !statSync(resolve(directory, faults), { throwIfNoEntry: false })?.isFile()
+    );
+  for (const name of names.filter(isDataFile)) {
+    const { cases } = await findScenario({ scenarios, directory }, name, {
+      changes: parseChanges(set),
+    });
+    if (cases.some(({ expect }) => expect.some(({ property }) => property.name === "survives")))
+      return true;
+  }
+  return false;
+}
 
 /** Returns the options with which a single run of the scenario `name` is a run of this variant. */
 export function applyVariant<Given extends Options>(
@@ -150,7 +173,7 @@ function findOverridingFlag(name: string, path: string, options: Options): strin
   return root === "systems" && splitSystemSuffix(name).system ? "--system" : undefined;
 }
 
-function parseVaryFlags(texts: readonly string[] = []): Variation {
+export function parseVaryFlags(texts: readonly string[] = []): Variation {
   const vary = new Map<string, readonly string[]>();
   for (const text of texts) {
     const [, name, list = ""] = /^\s*([^=\s]+)\s*=(.*)$/s.exec(text) ?? [];

@@ -21,15 +21,20 @@ export function renderScorecardText(
   { subject, columns, rows }: Scorecard,
   paint: Paint,
   width: number,
+  isGrid = false,
 ): string {
+  // The cells of a grid are sentences, so its columns share the width evenly.
+  const share = isGrid
+    ? Math.max(cellWidth, Math.floor(width / (columns.length + 1)) - 3)
+    : undefined;
   const names = measureColumn(
     subject,
     rows.map(({ name }) => name),
-    Math.max(cellWidth, width - reservedWidth),
+    share ?? Math.max(cellWidth, width - reservedWidth),
   );
   const all = columns.map((heading, index) => {
     const texts = rows.map(({ cells }) => formatCell(cells[index]));
-    return { index, texts, ...measureColumn(heading, texts, cellWidth) };
+    return { index, texts, ...measureColumn(heading, texts, share ?? cellWidth) };
   });
   // The symbols take two characters, and the last column needs no padding.
   const getSpare = (chosen: typeof all) =>

@@ -33,6 +33,8 @@ export interface ScorecardCell {
   readonly brief?: string | undefined;
   /** A second line on pages. */
   readonly detail?: string | undefined;
+  /** Pages show the cell's own scenario file and command on request. */
+  readonly replay?: { readonly file: string; readonly command: string } | undefined;
 }
 
 export interface ScorecardColumn<Subject> {

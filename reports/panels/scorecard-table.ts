@@ -50,7 +50,9 @@ function renderRow(row: ScorecardRow, columns: readonly string[], timeline?: Mar
 `;
 }
 
-const renderCell = (cell: ScorecardCell | undefined, heading: string): Markup =>
-  cell === undefined
-    ? markup`<td class="is-absent" data-heading="${heading}">–</td>`
-    : markup`<td class="is-${cell.tone ?? "plain"}" data-heading="${heading}"><b>${isProblem(cell) && `${toneSymbols[cell.tone!]}\u00a0`}${cell.text}</b>${renderDetail(cell.detail)}</td>`;
+function renderCell(cell: ScorecardCell | undefined, heading: string): Markup {
+  if (cell === undefined) return markup`<td class="is-absent" data-heading="${heading}">–</td>`;
+  const { tone, detail, replay } = cell;
+  const text = markup`<b>${isProblem(cell) && `${toneSymbols[tone!]}\u00a0`}${cell.text}</b>`;
+  return markup`<td class="is-${tone ?? "plain"}" data-heading="${heading}">${replay ? markup`<details><summary>${text}</summary><a href="./${replay.file}">Scenario file</a> <code>${replay.command}</code></details>` : text}${renderDetail(detail)}</td>`;
+}

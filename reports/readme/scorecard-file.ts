@@ -1,6 +1,6 @@
 /** Renders the scorecard of a comparison as a standalone SVG file. */
 
-import type { ScorecardRow } from "../../properties/outcome/scorecard.ts";
+import type { Scorecard, ScorecardRow } from "../../properties/outcome/scorecard.ts";
 import type { Comparison } from "../../properties/results/comparison-result.ts";
 import { createScorecard } from "../comparison/scorecard.ts";
 import { type Markup, markup } from "../escape.ts";
@@ -16,8 +16,13 @@ const nameWidth = 188;
 const gap = 3;
 const padding = 8;
 
-export function renderScorecardFile(comparison: Comparison): string {
-  const { headline, columns, rows, notes } = createScorecard(comparison);
+export const renderScorecardFile = (comparison: Comparison): string =>
+  drawScorecardFile(comparison.question, createScorecard(comparison));
+
+export function drawScorecardFile(
+  title: string,
+  { headline, columns, rows, notes }: Scorecard & { readonly headline: string },
+): string {
   const width = (pictureWidth - nameWidth) / columns.length;
   const summary = drawParagraph(headline, { y: pictureTop });
   const headings = columns.map((text, index) =>
@@ -36,7 +41,7 @@ export function renderScorecardFile(comparison: Comparison): string {
   });
   const footnotes = drawParagraph(notes.join(" "), { y: y + 8, style: "soft" });
   return renderPictureFile({
-    title: comparison.question,
+    title,
     altText: headline,
     style,
     bottom: footnotes.bottom - 4,

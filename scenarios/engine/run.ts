@@ -5,8 +5,10 @@
 
 import { rankAnswer } from "../../properties/capacity/capacity-verdict.ts";
 import { sortFeatures } from "../../properties/coverage/features.ts";
+import type { StaleRequest } from "../../properties/facts/incident.ts";
 import type { Measures } from "../../properties/property.ts";
 import type { CaseResult, RunRecording } from "../../properties/result.ts";
+import type { History } from "../../sim/client/history.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
@@ -67,6 +69,11 @@ export interface RunOptions {
   readonly skipsWindows?: boolean;
   /** Leaves metrics and facts out of an unrecorded run, unless one of its checks reads a metric. */
   readonly skipsMetrics?: boolean;
+  /** Receives the history of each case, which the result does not keep. */
+  onMeasured?(details: {
+    readonly history: History;
+    readonly stale: readonly StaleRequest[];
+  }): void;
 }
 
 const optionKeys: OptionKeys<RunOptions> = {
@@ -87,6 +94,7 @@ const optionKeys: OptionKeys<RunOptions> = {
   plansFaultsAsReleased: false,
   skipsWindows: false,
   skipsMetrics: false,
+  onMeasured: false,
   changes: "settings",
   // The command line adds these for the capacity answer.
   ...{ targets: false, prices: false },
@@ -202,6 +210,7 @@ export function planRun(
         skipsMetrics,
         scratch: options.scratch,
         onlyOnce: true,
+        ...(options.onMeasured && { onMeasured: options.onMeasured }),
         testCauses:
           (options.testsCauses ?? options.record)
             ? (result) => testCauses(cases[index]!, result, options)

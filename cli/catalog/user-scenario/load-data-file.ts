@@ -28,6 +28,7 @@ export interface LoadOptions extends Partial<Pick<ReleaseAdapter, "fileOptions" 
   readonly changes?: Readonly<Record<string, string>>;
   /** The command runs a file's `vary`. Otherwise, a note says that it does not. */
   readonly usesVary?: boolean;
+  readonly usesFailureRates?: boolean;
   /** The other keys that the command reads, if not all. A note names the rest. */
   readonly usedKeys?: readonly string[];
   /** The content of a YAML or JSON file on another machine. No local file is read. */
@@ -60,7 +61,15 @@ export async function loadDataFile(
   path: string,
   err?: Io["err"],
   options: ParseScenarioOptions = {},
-  { systems, changes = {}, usesVary, usedKeys, text: remoteText, tables }: LoadOptions = {},
+  {
+    systems,
+    changes = {},
+    usesVary,
+    usesFailureRates,
+    usedKeys,
+    text: remoteText,
+    tables,
+  }: LoadOptions = {},
 ): Promise<Scenario> {
   const textNotes: string[] = [];
   const location = resolve(directory, path);
@@ -92,6 +101,8 @@ export async function loadDataFile(
   );
   if (unused.length > 0)
     textNotes.push(`${path}: this command does not use ${joinWithAnd(unused)}`);
+  if (scenario.file?.failureRates && !usesFailureRates)
+    textNotes.push(`${path}: only --faults each and --faults pairs use failureRates`);
   const onNote = (note: string) => err?.write(`quorate: note: ${printable(note)}\n`);
   for (const note of textNotes) onNote(note);
   const notes = systems ? await selectNotes(file, systems) : file.notes;

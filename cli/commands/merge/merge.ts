@@ -10,6 +10,7 @@ import {
 import { printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { describeSystemError, UsageError } from "../../usage-error.ts";
+import { renderMatrixText } from "../sweep/matrix-output.ts";
 import { mergeResults, type NamedResults } from "../sweep/merge-results.ts";
 import { readResults, writeResults } from "../sweep/results-file.ts";
 import { type Summary, summarizeSweep, sweepExitCode } from "../sweep/summary.ts";
@@ -71,7 +72,10 @@ export const mergeCommand: CommandFactory = (io, done) =>
       const summary = noteMissingRuns(summarizeSweep(merged.head, merged.lines, study), shards);
       const paint = createPaint(io.out, io, flags.color);
       if (flags.json) io.out.write(`${printableJson(summary, 2)}\n`);
-      if (!flags.json && !flags.quiet) {
+      const printsDetails = !flags.json && !flags.quiet;
+      if (printsDetails && summary.matrix)
+        io.out.write(renderMatrixText(summary.matrix, { paint, width: getOutputWidth(io.out) }));
+      else if (printsDetails) {
         io.out.write(
           renderSweepStudy(merged.head, study, { paint, width: getOutputWidth(io.out) }),
         );

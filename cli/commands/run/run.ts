@@ -8,7 +8,7 @@ import { sdkOption } from "../../options/sdk-flag.ts";
 import { type SeedRange, seedHelp } from "../../options/seed.ts";
 import { collect, parseChanges } from "../../options/settings.ts";
 import { systemOption, withSystemSuffix } from "../../options/system-flag.ts";
-import { isStudy, withVaryFlags } from "../../options/vary.ts";
+import { isFaultMatrix, isStudy, withVaryFlags } from "../../options/vary.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import { UsageError } from "../../usage-error.ts";
 import { runCampaign } from "./campaign.ts";
@@ -115,7 +115,7 @@ const withAdvancedOptions = (command: Command): Command =>
     .addOption(
       new Option(
         "--faults <which>",
-        "inject faults: none, random, random:3 (3x as many) or a file; see docs/faults.md",
+        "inject faults: each, pairs, none, random, random:3 (3x as many) or a file",
       ).conflicts("claims"),
     )
     .addOption(new Option("--weather <x>", "the same as --faults random:<x>").conflicts("claims"))
@@ -213,6 +213,13 @@ async function runNamed(
   flags: RunFlags,
   command: Command,
 ): Promise<ExitCode> {
+  if (await isFaultMatrix(io, names, flags))
+    return (await import("../sweep/fault-matrix.ts")).runMatrix(
+      io,
+      names,
+      { jobs: "1", ...flags },
+      command,
+    );
   const options = { changes: parseChanges(flags.set), usesVary: true };
   const requests: RunRequest[] = [];
   let drawn: number | undefined;

@@ -4,6 +4,7 @@ import type { Variant } from "../../../properties/study/study-types.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { applyVariant } from "../../options/vary.ts";
 import { formatSearchCommand, replayCommand } from "../../run-store/replay-command.ts";
+import { formatCellReplay } from "./matrix-output.ts";
 import type { SweepPlan, SweepUnit } from "./plan.ts";
 import { compare, sortInPlanOrder } from "./results-file.ts";
 import type { Failure, SeedLine } from "./seed-line.ts";
@@ -122,11 +123,13 @@ function withFailure(
  */
 export const formatReproCommand = (
   unit: ReplayedRun,
-  { scenarios, seeds, manner: sharedOptions, guided }: SweepPlan,
+  { scenarios, seeds, manner: sharedOptions, guided, matrix }: SweepPlan,
 ): string =>
-  guided
-    ? formatSearchCommand(scenarios, { first: seeds.first, last: unit.seed }, sharedOptions)
-    : formatUnitReplay(unit, sharedOptions);
+  matrix
+    ? formatCellReplay({ file: unit.variant!.values!.file!, seed: unit.seed })
+    : guided
+      ? formatSearchCommand(scenarios, { first: seeds.first, last: unit.seed }, sharedOptions)
+      : formatUnitReplay(unit, sharedOptions);
 
 const kindsByImportance: readonly FailureGroup["kind"][] = ["crash", "broken", "unknown"];
 

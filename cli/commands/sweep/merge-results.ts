@@ -79,6 +79,7 @@ function findPlanDifference(one: ResultsHeader, other: ResultsHeader): string | 
     "coverage",
     "vary",
     "baseline",
+    "matrix",
   ];
   return fields.find((field) => JSON.stringify(one[field]) !== JSON.stringify(other[field]));
 }

@@ -4,6 +4,7 @@
  */
 
 import { createHash } from "node:crypto";
+import type { MatrixPlan, PlannedCell } from "../../../properties/fault-matrix/matrix-types.ts";
 import type { Variant, Variation } from "../../../properties/study/study-types.ts";
 import { listVariants } from "../../../scenarios/engine/study/variants.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
@@ -27,6 +28,8 @@ export interface SweepPlan {
    */
   readonly manner: SharedOptions & Partial<Pick<RunFile, "mode" | "workload">>;
   readonly vary?: Variation;
+  /** Its cells are the variants, and already include the shared options. */
+  readonly matrix?: MatrixPlan;
   /** Whether each run is repeated without faults. */
   readonly baseline?: true;
   readonly coverage?: true;
@@ -58,15 +61,20 @@ export interface SweepUnit {
 export interface PlanVariant extends Variant {
   /** The position among the plan's variants. */
   readonly index: number;
+  readonly cell?: PlannedCell;
 }
 
-export const listPlanVariants = ({
+export function listPlanVariants({
   vary,
   baseline,
-}: SweepPlan): readonly (PlanVariant | undefined)[] =>
-  vary === undefined && !baseline
+  matrix,
+}: SweepPlan): readonly (PlanVariant | undefined)[] {
+  if (matrix)
+    return matrix.cells.map((cell, index) => ({ index, values: { file: cell.file }, cell }));
+  return vary === undefined && !baseline
     ? [undefined]
     : listVariants(vary, baseline).map((each, index) => ({ index, ...each }));
+}
 
 /** A plan can have millions of runs, so they are computed on demand. */
 export type UnitList = Pick<readonly SweepUnit[], "length" | "at">;

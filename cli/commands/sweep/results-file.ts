@@ -111,6 +111,19 @@ const headerSchema = looseObjectSchema({
   seeds: looseObjectSchema({ first: count, last: count }),
   manner: looseObjectSchema(runOptionSchemas),
   vary: v.exactOptional(v.record(text, listOf(text), "a list of values for each name")),
+  matrix: v.exactOptional(
+    looseObjectSchema({
+      cells: listOf(
+        looseObjectSchema({
+          file: v.pipe(text, v.regex(/^cells\/[\w-]+\.yaml$/, "a cell's file name")),
+          text,
+          row: text,
+          column: text,
+        }),
+      ),
+      notes: listOf(text),
+    }),
+  ),
 });
 
 /** @throws UsageError if the line is not the header of a sweep's results */

@@ -6,6 +6,7 @@ import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { UsageError } from "../../usage-error.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import { formatReproCommand } from "./failure-groups.ts";
+import { renderMatrixText } from "./matrix-output.ts";
 import { countPlannedRuns, type SweepPlan } from "./plan.ts";
 import { openRedisWorkers } from "./redis/redis-workers.ts";
 import { createResultsHeader } from "./results-file.ts";
@@ -124,7 +125,12 @@ async function sweepInto(
       ? screenLines - used - (summary.broken > 0 ? 5 : 0)
       : screenLines;
     const screen = { paint: createPaint(io.out, io, flags.color), width: getOutputWidth(io.out) };
-    io.out.write(renderSweepStudy(plan, study, { ...flags, ...screen, maxLines }) + findings);
+    const options = { ...flags, ...screen, maxLines };
+    io.out.write(
+      (summary.matrix
+        ? renderMatrixText(summary.matrix, options)
+        : renderSweepStudy(plan, study, options)) + findings,
+    );
   }
   if (
     isOpenEnded &&
@@ -164,7 +170,10 @@ async function sweepInto(
 function createFailureLog(io: Io, request: SweepRequest): Omit<SweepListener, "interruption"> {
   const { plan, flags } = request;
   // The failure of the only run would be followed at once by the same text in the findings.
-  let isSilent = flags.quiet === true || (!flags.json && countPlannedRuns(plan) === 1);
+  let isSilent =
+    flags.quiet === true ||
+    plan.matrix !== undefined ||
+    (!flags.json && countPlannedRuns(plan) === 1);
   const screen = flags.json ? io.err : io.out;
   const render = createNewFailureRenderer(createPaint(screen, io, flags.color));
   return {

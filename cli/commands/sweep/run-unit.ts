@@ -6,6 +6,7 @@ import { runScenario } from "../../../scenarios/engine/run.ts";
 import { skipFaultGuards } from "../../../scenarios/engine/runner/evaluate/fault-effects.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { seedVerdict } from "../../../scenarios/engine/search-verdict.ts";
+import type { FileContent } from "../../../scenarios/fault-matrix/columns.ts";
 import type { Workload } from "../../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { findScenario } from "../../catalog/catalog.ts";
@@ -32,6 +33,8 @@ export interface SweepInputs {
   readonly sharedOptions: SweepPlan["manner"];
   /** The content of each YAML or JSON scenario by name, for workers on other machines. */
   readonly texts?: Readonly<Record<string, string>> | undefined;
+  /** The table files that the cells of a fault matrix refer to. */
+  readonly tables?: FileContent["tables"];
   /** The content of `--workload`. */
   readonly workload?: Workload;
   /** True for `run --seeds`, which counts every check and ends at the first exception. */
@@ -55,6 +58,7 @@ export interface WorkerTask extends RunOrder, SweepInputs {
  */
 export async function runUnit(task: WorkerTask): Promise<SeedLine> {
   const { scenarios, directory, coverage, faults, scenario: name, seed, variant, workload } = task;
+  if (variant?.cell) return runMatrixCell(task);
   const options = applyVariant(name, task.sharedOptions, variant);
   const { changes, maxEvents, mode = "fast" } = options;
   const io = { scenarios: new URL(scenarios), directory };
@@ -103,6 +107,26 @@ export async function runUnit(task: WorkerTask): Promise<SeedLine> {
   } finally {
     scratch.close();
   }
+}
+
+async function runMatrixCell(task: WorkerTask): Promise<SeedLine> {
+  const {
+    scenario,
+    seed,
+    tables = [],
+    sharedOptions: { maxEvents },
+  } = task;
+  const { cell, ...variant } = task.variant!;
+  const { runCell } = await import("../../../scenarios/fault-matrix/run-matrix.ts");
+  return runCell(cell!, tables, { seed, ...(maxEvents && { maxEvents }) }).then(
+    ({ result, outcome }) => ({
+      ...createSeedLine({ ...result, scenario }),
+      variant,
+      samples: sampleCases(result),
+      ...outcome,
+    }),
+    (error) => ({ ...createCrashLine(task, error), variant }),
+  );
 }
 
 /** The seeds of one combination share a scenario, so that it is previewed only once. */

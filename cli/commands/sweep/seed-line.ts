@@ -1,6 +1,7 @@
 /** The result of one run of a sweep, stored as one line of the journal and of the results file. */
 
 import * as v from "valibot";
+import type { CellRun } from "../../../properties/fault-matrix/matrix-types.ts";
 import { skipCauses } from "../../../properties/guarantee.ts";
 import { type SeedEvidence, seedEvidence } from "../../../properties/outcome/evidence.ts";
 import type { Verdict } from "../../../properties/property.ts";
@@ -26,7 +27,7 @@ import type { CaseVerdicts } from "../run/tally.ts";
 import type { SweepUnit } from "./plan.ts";
 
 /** A line has no wall-clock time or machine details, so it is the same on every machine. */
-export interface SeedLine extends SweepUnit {
+export interface SeedLine extends SweepUnit, Pick<CellRun, "reason" | "impact"> {
   /**
    * The verdict of the checks that must hold on every seed. It excludes control runs, which are
    * cases that are expected to fail a check but need not do so on every seed.

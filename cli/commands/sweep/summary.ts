@@ -1,5 +1,7 @@
 /** Summarizes a sweep from its plan and result lines alone. */
 
+import { summarizeMatrix } from "../../../properties/fault-matrix/matrix.ts";
+import type { FaultMatrix } from "../../../properties/fault-matrix/matrix-types.ts";
 import type { SearchEvidence } from "../../../properties/outcome/evidence.ts";
 import { countOf, countText } from "../../../properties/outcome/number-text.ts";
 import type { Verdict } from "../../../properties/property.ts";
@@ -11,7 +13,13 @@ import { type ExitCode, exitCode } from "../../exit-code.ts";
 import { estimateFailureRate, type FailureRateInterval } from "../../failure-rate.ts";
 import { type Coverage, computeCoverage } from "./coverage.ts";
 import { type FailureGroup, groupFailures } from "./failure-groups.ts";
-import { countPlannedRuns, listPlanVariants, type SweepPlan } from "./plan.ts";
+import {
+  countPlannedRuns,
+  isBefore,
+  listPlanUnits,
+  listPlanVariants,
+  type SweepPlan,
+} from "./plan.ts";
 import type { CaseProperty, SeedLine } from "./seed-line.ts";
 
 /** The contents of `quorate sweep --json` and `summary.json`. */
@@ -19,6 +27,7 @@ export interface Summary extends Partial<Pick<Study, "outcome" | "points">> {
   readonly verdict: Verdict;
   /** The result in one sentence. */
   readonly sentence: string;
+  readonly matrix?: FaultMatrix;
   /** Present if a signal ended the search early. The verdict is then never "holds". */
   readonly interrupted?: true;
   readonly runs: number;
@@ -63,8 +72,30 @@ export function summarizeSweep(
   const summary = {
     ...summarizeRuns(plan, lines, noun),
     ...(study && { outcome: study.outcome, points: study.points }),
+    ...summarizeCells(plan, lines),
   };
   return plan.interrupted ? markInterrupted(summary, noun) : summary;
+}
+
+/** The verdict of a shard covers only its own cells. */
+function summarizeCells(plan: SweepPlan, lines: readonly SeedLine[]): Partial<Summary> {
+  if (plan.matrix === undefined || lines.length === 0) return {};
+  const { cells, failureRates } = plan.matrix;
+  const runs = lines
+    .toSorted((one, other) => (isBefore(one, other) ? -1 : 1))
+    .map(({ variant, seed, verdict, crash, reason = crash, impact }) => ({
+      cell: cells[variant!.index]!,
+      seed,
+      verdict,
+      reason,
+      impact,
+    }));
+  const matrix = summarizeMatrix(
+    { ...plan.matrix, failureRates: plan.shard ? undefined : failureRates },
+    runs,
+    listPlanUnits(plan).length - runs.length,
+  );
+  return { matrix, verdict: matrix.verdict, sentence: matrix.sentence, outcome: matrix.outcome };
 }
 
 function summarizeRuns(plan: SweepPlan, lines: readonly SeedLine[], noun: RunNoun): Summary {

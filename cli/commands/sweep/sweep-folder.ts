@@ -20,6 +20,7 @@ import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.
 import { listSubfolders, readQuorateJson, relativeUrl, tryReadFile } from "../stored/folders.ts";
 import { lockFolder } from "./folder-lock.ts";
 import { isJournal, type Journal, openJournal } from "./journal.ts";
+import { writeCellFiles } from "./matrix-output.ts";
 import { planName } from "./plan.ts";
 import { hashProgram, listScenarioTexts } from "./program-hash.ts";
 import {
@@ -201,6 +202,7 @@ export function writeSweepPage(
     reports: findStoredReports(join(io.directory, "store"), results.head.scenarios, path),
   });
   withFolderWriteError(io, path, () => replaceFile(join(path, fileNames.page), [page]));
+  withFolderWriteError(io, path, () => writeCellFiles(io.directory, path, results.head));
   withFolderWriteError(io, path, () => writeRunsFile(io, join(path, fileNames.runs), study));
 }
 

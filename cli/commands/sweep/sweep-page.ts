@@ -3,6 +3,7 @@
 import { join } from "node:path";
 import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
 import type { Study } from "../../../properties/study/study-types.ts";
+import { renderMatrixPage } from "../../../reports/study/matrix-page.ts";
 import { splitAtSeed } from "../../../reports/study/study-data.ts";
 import { renderSweepPage } from "../../../reports/sweep/sweep-page.ts";
 import type {
@@ -24,6 +25,7 @@ import {
   groupId,
   listRunFailures,
 } from "./failure-groups.ts";
+import { formatCellReplay } from "./matrix-output.ts";
 import { listPlanVariants } from "./plan.ts";
 import { type SweepResults, sortInPlanOrder } from "./results-file.ts";
 import type { SeedLine } from "./seed-line.ts";
@@ -57,6 +59,10 @@ export function renderSweepResults(results: SweepResults, context: SweepPageCont
 
 function renderPage({ head, lines }: SweepResults, context: SweepPageContext): string {
   const { groups, failureShare, ...summary } = summarizeSweep(head, lines);
+  if (summary.matrix)
+    return renderMatrixPage(summary.matrix, head.scenarios.join(), (cell) =>
+      formatCellReplay(cell, context.place),
+    );
   const { verdict, runs, planned, broken, idle: unfailedControls, coverage, evidence } = summary;
   const groupIndexes = new Map(groups.map((each, index) => [groupId(each.scenario, each), index]));
   const view: SweepView = {

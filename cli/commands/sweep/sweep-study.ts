@@ -16,7 +16,9 @@ export function collectStudy(plan: SweepPlan, lines: readonly SeedLine[]): Study
   for (const { scenario, seed, variant, samples: cases } of lines) {
     if (cases === undefined) continue;
     const { values = {}, baseline } = variant ?? {};
-    collector ??= new StudyCollector(plan.vary);
+    collector ??= new StudyCollector(
+      plan.matrix ? { file: plan.matrix.cells.map(({ file }) => file) } : plan.vary,
+    );
     collector.add({ scenario, seed, cases, values, ...(baseline && { baseline }) });
   }
   return collector?.finish();

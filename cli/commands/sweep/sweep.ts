@@ -2,7 +2,7 @@ import { findScenario, loadAllScenarios } from "../../catalog/catalog.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { parseChanges } from "../../options/settings.ts";
 import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
-import { type VaryFlags, withVaryFlags } from "../../options/vary.ts";
+import { isFaultMatrix, type VaryFlags, withVaryFlags } from "../../options/vary.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import { UsageError } from "../../usage-error.ts";
 import { runSweep } from "./run-sweep.ts";
@@ -27,7 +27,7 @@ export const sweepCommand: CommandFactory = (io, done) => {
     .option("--guided", "mutate the faults of runs that reached new coverage")
     .option(
       "--faults <which>",
-      "inject faults: none, random, random:3 (3x as many) or a file; see docs/faults.md",
+      "inject faults: each, pairs, none, random, random:3 (3x as many) or a file",
     );
   return withAdvancedSearchFlags(withLoadFlags(withSearchFlags(withVaryFlags(sweep))))
     .option("--verbose", "show every metric, check and kind of failure")
@@ -39,6 +39,8 @@ export const sweepCommand: CommandFactory = (io, done) => {
       }),
     )
     .action(async (names: readonly string[], flags: SweepFlags & SystemFlag & VaryFlags) => {
+      if (await isFaultMatrix(io, names, flags))
+        return done(await (await import("./fault-matrix.ts")).runMatrix(io, names, flags, sweep));
       if (names.includes("all") && flags.system !== undefined) {
         throw new UsageError("--system does not apply to all scenarios: name the ones to run");
       }

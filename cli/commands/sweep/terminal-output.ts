@@ -159,7 +159,7 @@ export function renderSweepVerdict(summary: Summary, paint: Paint, study?: Study
       ? `${countText(missingRuns)} of ${countText(planned)} planned runs are not included in these results\n`
       : "",
     verdict === "unknown" ? "" : renderFailureRate(summary),
-    study ? renderStudyOutcome(study, paint) : "",
+    study ? renderStudyOutcome({ ...study, outcome: summary.outcome ?? study.outcome }, paint) : "",
     renderVerdict(verdict, printable(sentence), paint),
   ]
     .map(normalizeSpaces)

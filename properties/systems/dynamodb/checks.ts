@@ -44,7 +44,7 @@ import { consumersCaughtUp } from "./finals/consumers-caught-up.ts";
 import { itemCollectionsWithinSizeLimit } from "./finals/item-collections-within-size-limit.ts";
 import { partitionsWithinSize } from "./finals/partitions-within-size.ts";
 import { findKeySalt, locateFleetItems } from "./groups/fleet-groups.ts";
-import { trackPartitions } from "./groups/partition-tracker.ts";
+import { nameLeader, trackPartitions } from "./groups/partition-tracker.ts";
 import { RangeIndex } from "./groups/range-index.ts";
 import { findNewestReplica, listReplicationGroups } from "./groups/replication-groups.ts";
 import { dynamodbGuarantees } from "./guarantees.ts";
@@ -177,6 +177,7 @@ const faultTargets: FaultTargetChecks = {
     "transaction-coordinators": groupByRole("transaction coordinator", transactionCoordinator),
   },
   trackPartitions,
+  nameLeader,
 };
 
 export const dynamodbChecks: SystemChecks = {

@@ -1,7 +1,7 @@
 /** A whole run of one prepared case: it is simulated, evaluated and, for a report, recorded. */
 
 import { assessDurability } from "../../../properties/checks/histories/durability.ts";
-import type { Incident } from "../../../properties/facts/incident.ts";
+import type { Incident, StaleRequest } from "../../../properties/facts/incident.ts";
 import type { Measures } from "../../../properties/property.ts";
 import type { CaseRecording, CaseResult } from "../../../properties/result.ts";
 import type { History } from "../../../sim/client/history.ts";
@@ -66,6 +66,7 @@ export interface CaseOptions {
 
 export interface CaseDetails extends Pick<ReturnType<typeof measureHistory>, "availability"> {
   readonly history: History;
+  readonly stale: readonly StaleRequest[];
   readonly expect: Case["expect"];
   /** The checks that the run would have had without any expectation. */
   readonly defaultChecks: SelectedChecks;
@@ -185,7 +186,13 @@ export function* startCase(
   const { acknowledged, readBack } = assessDurability(checkInputs.history);
   const facts = { uncheckedWrites: acknowledged - readBack, metricScope, ...clientFacts };
   if (defaultChecks)
-    options.onMeasured?.({ history: checkInputs.history, expect, defaultChecks, availability });
+    options.onMeasured?.({
+      history: checkInputs.history,
+      stale: staleness.reads.stale,
+      expect,
+      defaultChecks,
+      availability,
+    });
   const others = (yield { measures })!;
 
   const verdict = evaluateCase(

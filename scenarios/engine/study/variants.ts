@@ -1,5 +1,6 @@
 /** The combinations of values that a study runs. */
 
+import type { FailureRates } from "../../../properties/fault-matrix/matrix-types.ts";
 import type { Variant, Variation } from "../../../properties/study/study-types.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { DescribedTable } from "../described-table.ts";
@@ -10,6 +11,7 @@ export interface ScenarioOrigin {
   /** The values that replaced those of the file, by path. */
   readonly edits: Variant["values"];
   readonly hasSeeds: boolean;
+  readonly failureRates?: FailureRates;
   /** The file has `cases`, which need not share a workload or faults. */
   readonly hasCases?: true;
   /** The default seed of a single run. */

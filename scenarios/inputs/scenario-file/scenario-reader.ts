@@ -21,6 +21,7 @@ import { applyEdits, readVary } from "./edits.ts";
 import { Entry } from "./entry.ts";
 import { bindExpectations, readExpectations } from "./expect/expectations.ts";
 import { answerMetrics } from "./expect/metrics.ts";
+import { readFailureRates } from "./failure-rates.ts";
 import { type FileFault, rejectMissingIndexes } from "./faults.ts";
 import { type FileSetup, readFileSetup } from "./file-setup.ts";
 import { limits } from "./limits.ts";
@@ -150,6 +151,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
     systems: runnable,
     tenants: setup.tenants.map(({ entry }) => entry.key),
     faultStart: faults.map(({ spec }) => spec.from).sort((one, other) => one - other)[0],
+    hasTimeline: Boolean(fields.randomFaults ?? Object(fields.faults?.value).length),
     source: fields.source?.line(),
   };
   const shared = readExpectations(fields.expect, context);
@@ -187,6 +189,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
       edits,
       hasSeeds: fields.seeds !== undefined,
       ...(fields.seed && { seed: fields.seed.number(seedSchema) }),
+      ...(fields.failureRates && { failureRates: readFailureRates(fields.failureRates) }),
       hash: hashDescription(opened),
       content: { name, text, tables },
     },

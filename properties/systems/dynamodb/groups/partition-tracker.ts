@@ -48,6 +48,14 @@ export function trackPartitions(placements: readonly Placement[]): PartitionTrac
   return setups.length === 0 ? undefined : tracker;
 }
 
+export function nameLeader({
+  setup: { table = "" },
+}: {
+  readonly setup: ReplicaSetup;
+}): string | undefined {
+  return isIndexTable(table) ? "GSI leader" : isLedger(table) ? "ledger leader" : undefined;
+}
+
 class FleetTracker implements PartitionTracker {
   /** In the order of the deployment, so the first Region's replica of a global table comes first. */
   private readonly tables = new Map<string, Table>();

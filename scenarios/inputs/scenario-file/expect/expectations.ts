@@ -4,6 +4,7 @@ import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
 import { allServed } from "../../../../properties/checks/histories/all-served.ts";
 import { outageAtMost } from "../../../../properties/checks/histories/outage-at-most.ts";
 import { writesResume } from "../../../../properties/checks/histories/writes-resume.ts";
+import { matrixFaultKinds } from "../../../../properties/fault-matrix/matrix-types.ts";
 import { defineMetricCheck } from "../../../../properties/property.ts";
 import { throttlingErrorsAreCorrect } from "../../../../properties/systems/dynamodb/histories/throttling-errors-are-correct.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
@@ -23,6 +24,7 @@ export interface ExpectContext extends BoundsContext {
   readonly systems: readonly System[];
   /** When the first fault starts. */
   readonly faultStart: Duration | undefined;
+  readonly hasTimeline?: boolean;
 }
 
 /** Returns the inherited expectations, with those of `entry` in place of any that have the same name. */
@@ -85,7 +87,14 @@ function readBounds(
   fields: Partial<Record<keyof typeof expectSchema.properties, Entry>>,
   context: ExpectContext,
 ): readonly FileExpectation[] {
-  const { maxOutage, writesResumeWithin: resume, throttlingErrors, metrics, events } = fields;
+  const {
+    maxOutage,
+    writesResumeWithin: resume,
+    throttlingErrors,
+    metrics,
+    events,
+    survives,
+  } = fields;
   const bind = (entry: Entry, expectation: Expectation, only?: string): FileExpectation => ({
     entry,
     name: entry.key,
@@ -93,6 +102,7 @@ function readBounds(
   });
   const after = context.faultStart ?? resume?.fail(`${resume.key} needs a fault`, "key");
   return [
+    survives && bind(survives, readSurvives(survives, context)),
     maxOutage && bind(maxOutage, holds(outageAtMost(maxOutage.duration()))),
     resume && bind(resume, holds(writesResume({ after: after!, within: resume.duration() }))),
     throttlingErrors && bind(throttlingErrors, readThrottlingErrors(throttlingErrors), "dynamodb"),
@@ -101,6 +111,18 @@ function readBounds(
       .map((each) => readMetricBounds(each, context)),
     ...(events?.entries("a mapping such as {election-won: 2}") ?? []).map(readEventCount),
   ].filter((each) => each !== undefined);
+}
+
+/** Only a fault matrix decides this expectation. */
+function readSurvives(entry: Entry, { hasTimeline }: ExpectContext): Expectation {
+  for (const each of entry.oneOrMore("a list such as [crash, outage]", maxChecks))
+    each.oneOf(matrixFaultKinds, "a kind of fault");
+  if (hasTimeline)
+    entry.fail("survives generates the faults: move the file's own to another file", "key");
+  return createUndecided(
+    { name: entry.key, statement: "The deployment survives every fault of the listed kinds." },
+    "it needs `quorate run --faults each`, or runFaultMatrix()",
+  );
 }
 
 function readThrottlingErrors(entry: Entry): Expectation {

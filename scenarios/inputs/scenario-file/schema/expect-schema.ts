@@ -1,5 +1,6 @@
 /** The JSON Schema of `expect`. */
 
+import { matrixFaultKinds } from "../../../../properties/fault-matrix/matrix-types.ts";
 import { metricsSchema } from "./metric-schema.ts";
 import { duration, integer, mapping, oneOrMore, text } from "./schema-parts.ts";
 
@@ -85,6 +86,8 @@ const check = text(
   "no-lost-updates",
 );
 
+const faultKind = { description: "A kind of fault.", enum: matrixFaultKinds };
+
 export const maxChecks = 50;
 
 export const expectSchema = mapping(
@@ -103,6 +106,12 @@ export const expectSchema = mapping(
       "The longest allowed write outage, except on the minority side of a network partition.",
     ),
     writesResumeWithin: duration("Like maxOutage, but from the start of the first fault."),
+    survives: oneOrMore(
+      "The kinds of generated fault that must lose no write and meet the limits.",
+      faultKind,
+      faultKind,
+      maxChecks,
+    ),
     throttlingErrors: throttlingErrorsSchema,
     metrics: metricsSchema,
     events: {

@@ -5,6 +5,7 @@
 
 import { leadPictures } from "../../../../properties/results/lead.ts";
 import { systemNames } from "../../../systems/databases.ts";
+import { failureRatesSchema } from "../failure-rates.ts";
 import { limits } from "../limits.ts";
 import { endingSchema, randomFaultsSchema } from "../run-options.ts";
 import { expectSchema } from "./expect-schema.ts";
@@ -152,6 +153,7 @@ export const scenarioFileSchema = {
       maxItems: limits.faults,
     },
     randomFaults: randomFaultsSchema,
+    failureRates: failureRatesSchema,
     workload: workloadSchema,
     tenants: tenantsSchema("Applications that run side by side, each with its own metrics."),
     phases: tenantsSchema("Workloads that run one after another, each with its own metrics."),

@@ -1,0 +1,135 @@
+import { once } from "node:events";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import type { FaultMatrix } from "../../../properties/fault-matrix/matrix-types.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+import { startServer } from "./redis/server.test-helper.ts";
+import { readResults } from "./results-file.ts";
+
+const partition = "systems: [dynamodb-partition]\nworkload: { rate: 12/s }\n";
+
+function createProject(t: ExecutionContext, text: string) {
+  t.timeout(300_000);
+  const cli = createTestCli(t).with({
+    scenarios: new URL("../../../scenarios/catalog/", import.meta.url),
+  });
+  const path = (name: string) => join(cli.directory, name);
+  writeFileSync(path("a.yaml"), text);
+  const run = (line: string) => cli.type(...line.split(" "));
+  const json = async (line: string) => JSON.parse((await run(`${line} --json`)).out);
+  return { cli, path, run, json };
+}
+
+test("survives fails with the offending fault, whose file fails alone too [check]", async (t) => {
+  const { run, json, path } = createProject(
+    t,
+    `${partition}expect: { survives: crash, maxOutage: 3s }`,
+  );
+  const { code, out } = await run("run a.yaml --set leaderLease=5s --out out");
+  t.is(code, 1);
+  t.regex(out, /verdict: broken — crash of storage-a: /);
+  const [, replay, file] = /replay: npx quorate (run out\/(\S+).*)/.exec(out)!;
+  const { lines } = readResults(path("out/results.jsonl"), "results");
+  const { fingerprint } = lines.find(({ variant }) => variant!.values.file === file)!;
+  t.like(await json(replay!), { verdict: "broken", fingerprint });
+  t.true(readFileSync(path("out/sweep.html"), "utf8").includes(replay!));
+  t.is((await run("run a.yaml --faults random --seed 1 --set expect.maxOutage=1h")).code, 2);
+});
+
+test("shards merge into the whole matrix, and a missing one is not a pass", async (t) => {
+  const { run, json } = createProject(t, `${partition}expect: { survives: [crash, partition] }`);
+  const whole = await json("run a.yaml");
+  t.is(whole.verdict, "holds");
+  for (const shard of [1, 2]) await run(`sweep a.yaml --jobs 1 --shard ${shard}/2 --out ${shard}`);
+  t.deepEqual((await json("merge 1/results.jsonl 2/results.jsonl")).matrix, whole.matrix);
+  t.is((await run("merge 1/results.jsonl")).code, 2);
+});
+
+test("an outage until the repair fails survives without any limit", async (t) => {
+  const { json } = createProject(t, `${partition}expect: { survives: crash }`);
+  const { cells, columns }: FaultMatrix = (await json("run a.yaml --vary writeQuorum=2,3")).matrix;
+  const broken = cells.filter(({ verdict }) => verdict === "broken");
+  t.deepEqual(
+    broken.map(({ column }) => column),
+    Array(3).fill(columns[1]),
+  );
+});
+
+test("too few requests make survives unknown", async (t) => {
+  const { run } = createProject(t, `${partition}expect: { survives: crash }`);
+  t.is((await run("run a.yaml --rate 0.3/s --no-report")).code, 2);
+});
+
+test("yearly downtime matches the closed form for two of three", async (t) => {
+  const { json } = createProject(
+    t,
+    `${partition}failureRates: { crash: { perYear: 50, repair: 5h } }`,
+  );
+  const { downtime, cells }: FaultMatrix = (await json("run a.yaml --faults pairs")).matrix;
+  const down = (50 * 5) / (8_760 + 50 * 5);
+  const ratio = downtime![0]!.untilRepair / (8_760 * 3_600e6 * down * down * (3 - 2 * down));
+  t.log(ratio);
+  t.true(Math.abs(ratio - 1) < 0.05);
+  const isWorse = (row: string) => cells.find((each) => each.row === row)!.isWorseThanParts;
+  t.true(isWorse("crash of storage-b, then crash of storage-c"));
+  t.false(isWorse("broken link between storage-b and storage-c, then crash of storage-c"));
+});
+
+test("a cell finds the table file from its own folder", async (t) => {
+  const { run, path } = createProject(t, "");
+  const table = {
+    TableName: "orders",
+    BillingMode: "PAY_PER_REQUEST",
+    KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+    AttributeDefinitions: [{ AttributeName: "id", AttributeType: "S" }],
+  };
+  mkdirSync(path("in"));
+  writeFileSync(path("in/t.json"), JSON.stringify(table));
+  writeFileSync(path("in/a.yaml"), "systems: dynamodb\ntable: t.json");
+  for (const source of ["in/a.yaml", "my-table --table in/t.json"]) {
+    const { code, err } = await run(
+      `sweep ${source} --faults each --jobs 1 --shard 1/999 --out x/y`,
+    );
+    t.is(code, 0, err);
+    t.regex((await run("run x/y/cells/1-no-fault.yaml --no-report")).out, /orders: key id/);
+  }
+});
+
+test("invalid matrices are rejected before any run", async (t) => {
+  for (const [text, flags, message] of [
+    ["systems: [postgres]", "--faults pairs --vary ttl=30s,31s,32s,33s,34s,35s", /has 1,\d+ cells/],
+    [`${partition}expect: { survives: crashes }`, "--quiet", /did you mean crash/],
+    [`${partition}expect: { survives: region-outage }`, "--quiet", /no fault of the kind/],
+    [
+      `${partition}expect: { survives: crash }\nrandomFaults: {}`,
+      "--quiet",
+      /generates the faults/,
+    ],
+    [`${partition}failureRates: { crash: { perYear: 1 } }`, "--faults each", /repair: 30min/],
+    [partition, "--faults each --for 5s", /--for does not apply/],
+    [partition, "--faults pair", /--faults pairs/],
+  ] as const) {
+    const { code, err } = await createProject(t, text).run(`run a.yaml ${flags}`);
+    t.is(code, 254);
+    t.regex(err, message);
+  }
+});
+
+test("remote workers give the same matrix [needs redis-server]", async (t) => {
+  const { url } = await startServer(t);
+  const end = new AbortController();
+  const askedToEnd = async () => void (await once(end.signal, "abort"));
+  const worker = createProject(t, "")
+    .cli.with({ askedToEnd })
+    .type("work", "--jobs", "1", "--redis", url);
+  try {
+    const { json } = createProject(t, partition);
+    const { matrix } = await json(`sweep a.yaml --faults each --redis ${url}`);
+    t.true(matrix.cells.length > 20);
+    t.deepEqual(matrix, (await json("run a.yaml --faults each")).matrix);
+  } finally {
+    end.abort();
+    await worker;
+  }
+});

@@ -1,0 +1,123 @@
+/** `--faults each` and `--faults pairs`: a sweep whose variants are the cells of a fault matrix. */
+
+import type { Command } from "commander";
+import { countOf } from "../../../properties/outcome/number-text.ts";
+import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { getFileVariation, validateValues } from "../../../scenarios/engine/study/variants.ts";
+import type { FileContent } from "../../../scenarios/fault-matrix/columns.ts";
+import { planMatrix } from "../../../scenarios/fault-matrix/matrix-plan.ts";
+import {
+  optionsByPath,
+  toFlagName,
+} from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { findScenario } from "../../catalog/catalog.ts";
+import type { ExitCode } from "../../exit-code.ts";
+import type { Io } from "../../io.ts";
+import { parseChanges } from "../../options/settings.ts";
+import type { SystemFlag } from "../../options/system-flag.ts";
+import { parseVaryFlags, type VaryFlags } from "../../options/vary.ts";
+import { displayPath } from "../../run-store/store.ts";
+import { printable } from "../../terminal/printable.ts";
+import { rejectAsUsage, UsageError, withRangeErrorsAsUsage } from "../../usage-error.ts";
+import { formatCellReplay } from "./matrix-output.ts";
+import type { SharedOptions } from "./plan.ts";
+import { runSweep } from "./run-sweep.ts";
+import { sweepExitCode } from "./summary.ts";
+import { createSweepFormatter } from "./sweep-output.ts";
+import { readSweep, type SweepFlags } from "./sweep-request.ts";
+
+type MatrixFlags = Omit<SweepFlags, "shrink"> & SystemFlag & VaryFlags & { readonly seed?: string };
+
+const otherFlags =
+  /^(weather|pct|for|duration|length|baseline|workload|scale|guided|coverage|until-plateau|metrics|check|check-determinism|trace-all|report-only|bill|prices|advise|max-throttled|max-cost)$/;
+
+export async function runMatrix(
+  io: Io,
+  names: readonly string[],
+  { faults: depth, ...flags }: MatrixFlags,
+  command: Command,
+): Promise<ExitCode> {
+  const unused = command.options.find(
+    (it) => otherFlags.test(it.name()) && it.attributeName() in flags,
+  );
+  if (unused)
+    throw new UsageError(
+      `${unused.long} does not apply to a fault matrix, which chooses its own faults and times`,
+    );
+  if (names.length !== 1)
+    throw new UsageError(
+      "a fault matrix takes one scenario: list several systems or cases in its file",
+    );
+  const scenario = await findScenario(io, names[0]!, {
+    changes: parseChanges(flags.set),
+    usesVary: true,
+    usesFailureRates: true,
+  });
+  const { file } = scenario;
+  const seed =
+    flags.seed ?? (file?.hasSeeds && !scenario.isDemonstration ? undefined : (file?.seed ?? 1));
+  const base = readSweep(io, [scenario], {
+    ...(seed !== undefined && { seeds: `${seed}..${seed}` }),
+    ...flags,
+    shrink: false,
+  });
+  const { manner: options, seeds } = base.plan;
+  const content = findContent(scenario, options);
+  if (base.redis && content.tables.length > 0)
+    throw new UsageError(
+      "remote workers do not read table files: with --redis, write the table inline",
+    );
+  const changes = {
+    ...(flags.system && { systems: flags.system }),
+    ...options.changes,
+    ...toEdits(options),
+  };
+  const vary = { ...getFileVariation(file, changes), ...parseVaryFlags(flags.vary) };
+  withRangeErrorsAsUsage(() => validateValues(vary));
+  const faults = depth === "pairs" ? depth : "each";
+  const matrix = await planMatrix(content, { faults, changes, vary }).catch(rejectAsUsage);
+  const request = { ...base, plan: { ...base.plan, matrix }, inputs: { tables: content.tables } };
+  const formatter = createSweepFormatter(io, request);
+  const range =
+    seeds.first === seeds.last ? `seed ${seeds.first}` : `seeds ${seeds.first} to ${seeds.last}`;
+  const summary = await runSweep(io, request, {
+    ...formatter,
+    renderHeader: () =>
+      `${printable(scenario.name)}: ${countOf(matrix.cells.length, "cell")}, ${range}\n\n`,
+    renderFindings: () => "",
+    renderEnding(report) {
+      const worst = report.summary.matrix?.cells[0];
+      const replay =
+        worst && report.folder && formatCellReplay(worst, displayPath(io, report.folder.path));
+      return formatter.renderEnding(report) + (replay ? `replay: ${printable(replay)}\n` : "");
+    },
+  });
+  return sweepExitCode(summary);
+}
+
+/** `my-table` is the same as a file with a table. */
+function findContent(
+  { name, file, about: isForAnyTable }: Scenario,
+  { table }: SharedOptions,
+): FileContent {
+  if (file?.content) return file.content;
+  if (!isForAnyTable)
+    throw new UsageError(
+      `${name} is written in code, but a fault matrix needs a YAML or JSON scenario, such as one with the line systems: [dynamodb]`,
+    );
+  const text = JSON.stringify({
+    systems: ["dynamodb"],
+    table: table ? { file: table.from } : { name },
+  });
+  return { name, text, tables: table ? [table] : [] };
+}
+
+const toEdits = ({ load = {} }: SharedOptions): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(load).map(([flag, text]) => {
+      const [path] = [...optionsByPath].find(([, each]) => each === flag) ?? [];
+      if (path === undefined)
+        throw new UsageError(`${toFlagName(flag)} does not apply to a fault matrix`);
+      return [path, text || "true"];
+    }),
+  );

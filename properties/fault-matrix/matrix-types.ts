@@ -1,0 +1,137 @@
+/** A fault matrix runs each generated fault (a row) on each deployment (a column). Times are in µs. */
+
+import type { OutcomeTone } from "../outcome/outcome-types.ts";
+import type { Verdict } from "../property.ts";
+
+/** A gateway is the load balancer or proxy through which the clients of a zone connect. */
+export const matrixFaultKinds = [
+  "crash",
+  "pause",
+  "isolate",
+  "slow-disk",
+  "gateway",
+  "link",
+  "outage",
+  "partition",
+  "region-outage",
+  "region-partition",
+] as const;
+
+export type MatrixFaultKind = (typeof matrixFaultKinds)[number];
+
+/** How often each machine, link, zone or Region has a kind of fault, and how long the repair takes. */
+export type FailureRates = Partial<
+  Record<MatrixFaultKind, { readonly perYear: number; readonly repair: number }>
+>;
+
+export interface MatrixPlan {
+  readonly faults: "each" | "pairs";
+  readonly cells: readonly PlannedCell[];
+  readonly failureRates?: FailureRates | undefined;
+  /** What was assumed and what was not tried, as sentences. */
+  readonly notes: readonly string[];
+}
+
+export interface PlannedCell {
+  /** The name of the cell's scenario file. */
+  readonly file: string;
+  readonly text: string;
+  readonly column: string;
+  /** Both repair orders of a pair have the same row. */
+  readonly row: string;
+  /** The role of the machine that a single fault hits, such as "leader". */
+  readonly role?: string | undefined;
+  /** The rows of the single faults. It is empty for the run without faults. */
+  readonly parts: readonly { readonly row: string; readonly kind: MatrixFaultKind }[];
+  readonly isSimultaneous: boolean;
+  /** The number of equivalent faults that the cell stands for. */
+  readonly count: number;
+  /** The period in which all of its faults are active. */
+  readonly from: number;
+  readonly until: number;
+  /** The zones that a network partition separates from the majority. */
+  readonly minority: readonly string[];
+  /** The file's `survives` covers this fault. */
+  readonly isRequired: boolean;
+}
+
+/** What the reads or the writes of one zone's clients experienced. */
+export interface ClientImpact {
+  readonly zone: string;
+  readonly region?: string | undefined;
+  readonly access: "read" | "write";
+  /** "slow" and "unavailable" last until the repair. "unknown" means that no request shows the state. */
+  readonly state: "no-effect" | "recovers" | "slow" | "unavailable" | "clients-down" | "unknown";
+  /** With "recovers", the time from the fault until requests were served as usual. */
+  readonly recovery?: number;
+  /** With "slow", the longest wait. */
+  readonly latency?: number;
+  /** With "unavailable", the share of the requests that fail. */
+  readonly share?: number;
+  /** How long after the repair a request was last affected. */
+  readonly afterRepair?: number;
+  /** The time from each failed request to the next request, from the fault on. */
+  readonly downtime: number;
+  /** The greatest age of a write that a read missed. */
+  readonly staleness?: number;
+}
+
+export interface CellImpact {
+  readonly clients: readonly ClientImpact[];
+  readonly lost: number;
+  /** The longest lag of each GSI, Region and stream. */
+  readonly lags: Readonly<Record<string, number>>;
+  readonly hadFailover: boolean;
+}
+
+/** One run of a cell. It has no impact if it stopped early. */
+export interface CellRun {
+  readonly cell: PlannedCell;
+  readonly seed: number;
+  readonly verdict: Verdict;
+  /** Explains a verdict other than "holds". */
+  readonly reason?: string | undefined;
+  readonly impact?: CellImpact | undefined;
+}
+
+/** From the least to the most serious. */
+export const cellClasses = [
+  "no-effect",
+  "stale",
+  "recovers",
+  "slow",
+  "unknown",
+  "unavailable",
+  "loses-writes",
+] as const;
+
+/** The worst run of one fault on one deployment. */
+export interface MatrixCell
+  extends Omit<CellRun, "cell">,
+    Pick<PlannedCell, "file" | "text" | "column" | "row" | "role"> {
+  readonly class: (typeof cellClasses)[number];
+  readonly summary: string;
+  /** Set only for a pair. */
+  readonly isWorseThanParts?: boolean;
+}
+
+export interface YearlyDowntime {
+  readonly column: string;
+  readonly region?: string | undefined;
+  /** The mean time per year in which a client's writes fail while a fault awaits its repair. */
+  readonly untilRepair: number;
+  /** The further time that failovers and recoveries take. */
+  readonly recovering: number;
+}
+
+export interface FaultMatrix {
+  readonly verdict: Verdict;
+  readonly sentence: string;
+  readonly outcome: { readonly tone: OutcomeTone; readonly label: string };
+  /** The most serious comes first. */
+  readonly cells: readonly MatrixCell[];
+  readonly columns: readonly string[];
+  /** Absent without `failureRates`, and while cells are missing. */
+  readonly downtime?: readonly YearlyDowntime[];
+  readonly notes: readonly string[];
+}

@@ -1,0 +1,175 @@
+/** Combines the runs of a fault matrix into its cells, its outcome and its verdict. */
+
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { capitalize } from "../outcome/findings.ts";
+import { countOf } from "../outcome/number-text.ts";
+import type { OutcomeTone } from "../outcome/outcome-types.ts";
+import { findMax, summarizeImpact } from "./cell-summary.ts";
+import {
+  type CellRun,
+  type ClientImpact,
+  cellClasses,
+  type FaultMatrix,
+  type MatrixCell,
+  type MatrixPlan,
+} from "./matrix-types.ts";
+import { estimateDowntime } from "./yearly-downtime.ts";
+
+export const healthyRow = "no fault";
+
+export function getCellTone({ class: name, verdict }: MatrixCell): OutcomeTone {
+  if (verdict === "broken" || name === "loses-writes") return "bad";
+  return name === "unknown" ? name : name === "no-effect" ? "good" : "degraded";
+}
+
+/** @param missing the number of planned runs that have no result */
+export function summarizeMatrix(
+  plan: MatrixPlan,
+  runs: readonly CellRun[],
+  missing = 0,
+): FaultMatrix {
+  const byColumn = [...groupBy(runs, ({ cell }) => cell.column).values()];
+  const cells = byColumn.flatMap(summarizeColumn).sort(bySeverity);
+  const columns = [...new Set(plan.cells.map(({ column }) => column))];
+  const name = ({ row, column }: MatrixCell) =>
+    `${row}${columns.length > 1 ? ` on ${column}` : ""}`;
+  const { failureRates } = plan;
+  const isComplete =
+    missing === 0 &&
+    runs.every(({ impact }) => impact?.clients.every(({ state }) => state !== "unknown"));
+
+  const verdict =
+    cells[0]?.verdict === "broken" ? "broken" : missing > 0 ? "unknown" : cells[0]!.verdict;
+  const [offender, ...others] = cells.filter((each) => each.verdict === verdict && each.reason);
+  const required = new Set(runs.flatMap(({ cell }) => (cell.isRequired ? cell : []))).size;
+  const sentence = offender
+    ? `${name(offender)}: ${offender.reason}${others.length > 0 ? ` (and ${countOf(others.length, "more cell")})` : ""}.`
+    : missing > 0
+      ? `the results lack ${countOf(missing, "run")}.`
+      : `${required > 0 ? `the deployment survived the ${countOf(required, "fault")} that it must survive, and ` : ""}no check failed in ${countOf(runs.length, "run")}.`;
+  return {
+    verdict,
+    sentence,
+    outcome: describeOutcome(cells, name),
+    columns,
+    cells,
+    ...(failureRates &&
+      isComplete && { downtime: byColumn.flatMap((each) => estimateDowntime(each, failureRates)) }),
+    notes: plan.notes,
+  };
+}
+
+function summarizeColumn(runs: readonly CellRun[]): readonly MatrixCell[] {
+  const rows = [...groupBy(runs, ({ cell }) => cell.row).values()];
+  const usual = new Map(
+    runs.flatMap((it) => (it.cell.row === healthyRow ? [[it.seed, it.impact]] : [])),
+  );
+  const cells = rows.map(
+    (all) =>
+      all
+        .map((run): MatrixCell => {
+          const {
+            cell: { file, text, column, row, role },
+            ...result
+          } = run;
+          const summary = summarizeImpact(run.impact, usual.get(run.seed));
+          return {
+            column,
+            row,
+            role,
+            ...summary,
+            ...result,
+            ...checkSurvival(run, summary),
+            file,
+            text,
+          };
+        })
+        .sort(bySeverity)[0]!,
+  );
+  return cells.map((each, index) => {
+    const { parts } = rows[index]![0]!.cell;
+    const singles = cells.filter(({ row }) => parts.some((part) => part.row === row));
+    return parts.length < 2 ? each : { ...each, isWorseThanParts: isWorse(each, singles) };
+  });
+}
+
+/** An outage until the repair exceeds any limit, except on the minority side of a network partition. */
+function checkSurvival(
+  { cell, impact, verdict }: CellRun,
+  { summary: reason }: Pick<MatrixCell, "summary">,
+) {
+  if (!cell.isRequired || impact === undefined) return {};
+  const running = impact.clients.filter(({ state }) => state !== "clients-down");
+  const connected = running.filter(({ zone }) => !cell.minority.includes(zone));
+  const states = (connected.length > 0 ? connected : running).map(({ state }) => state);
+  if (impact.lost > 0 || states.includes("unavailable"))
+    return { verdict: "broken", reason } as const;
+  const isOpen = verdict === "holds" && (states.length === 0 || states.includes("unknown"));
+  return isOpen ? ({ verdict: "unknown", reason } as const) : {};
+}
+
+const getRank = (cell: MatrixCell): number => cellClasses.indexOf(cell.class);
+const listClients = ({ impact }: MatrixCell) => impact?.clients ?? [];
+
+const byImpact = (one: MatrixCell, other: MatrixCell): number =>
+  [
+    getRank,
+    (cell: MatrixCell) => cell.impact?.lost ?? 0,
+    (cell: MatrixCell) =>
+      listClients(cell).reduce(
+        (sum, { share = 0, state }) => sum + (state === "clients-down" ? 1 : share),
+        0,
+      ) * Number(cell.class === "unavailable"),
+    (cell: MatrixCell) => findMax(listClients(cell), "recovery"),
+  ].reduce((order, measure) => order || measure(other) - measure(one), 0);
+
+const verdicts = ["broken", "unknown", "holds"];
+
+const bySeverity = (one: MatrixCell, other: MatrixCell): number =>
+  verdicts.indexOf(one.verdict) - verdicts.indexOf(other.verdict) || byImpact(one, other);
+
+/** A second failover is not news, but a failed check, a loss, or lasting harm to further clients is. */
+function isWorse(pair: MatrixCell, parts: readonly MatrixCell[]): boolean {
+  const isNew = ({ zone, access, share }: ClientImpact): boolean =>
+    share !== undefined &&
+    !parts
+      .flatMap(listClients)
+      .some(
+        (it) =>
+          it.zone === zone &&
+          it.access === access &&
+          Math.floor(it.share ?? -1) >= Math.floor(share),
+      );
+  const getLost = ({ impact }: MatrixCell) => impact?.lost ?? 0;
+  return (
+    pair.verdict !== "holds" ||
+    listClients(pair).some(isNew) ||
+    parts.every((each) => getLost(pair) > 2 * getLost(each)) ||
+    (pair.class !== "recovers" && parts.every((each) => getRank(pair) > getRank(each)))
+  );
+}
+
+/** Harm without any fault comes first, because every other cell includes it. */
+function describeOutcome(
+  cells: readonly MatrixCell[],
+  name: (cell: MatrixCell) => string,
+): FaultMatrix["outcome"] {
+  const harmful = cells.filter((each) => each.class !== "no-effect").sort(byImpact);
+  const single =
+    harmful.find(({ row }) => row === healthyRow) ??
+    harmful.find((each) => each.isWorseThanParts === undefined);
+  const pairs = harmful.filter((each) => each.isWorseThanParts);
+  const clauses = [
+    single
+      ? `${single.row === healthyRow ? "even with" : "the worst single fault is the"} ${name(single)} (${single.summary})`
+      : "no single fault that was tried affects the clients",
+    pairs[0] && `The worst pair is the ${name(pairs[0])} (${pairs[0].summary})`,
+  ];
+  const tones = cells.map(getCellTone);
+  return {
+    tone:
+      (["bad", "degraded", "unknown", "good"] as const).find((it) => tones.includes(it)) ??
+      "unknown",
+    label: capitalize(clauses.filter(Boolean).join(". ")),
+  };
+}

@@ -1,0 +1,187 @@
+/** Writes the scenario file of each cell of a fault matrix. Its times are in whole seconds. */
+
+import { stringify } from "yaml";
+import { survivalCheck } from "../../properties/facts/losses.ts";
+import { healthyRow } from "../../properties/fault-matrix/matrix.ts";
+import type { MatrixPlan, PlannedCell } from "../../properties/fault-matrix/matrix-types.ts";
+import { toDisplayName } from "../../properties/outcome/display-names.ts";
+import { countOf, countText } from "../../properties/outcome/number-text.ts";
+import type { Variant, Variation } from "../../properties/study/study-types.ts";
+import { getSystemTiming } from "../../properties/system-checks.ts";
+import { seconds } from "../../sim/kernel/time.ts";
+import { prepare } from "../engine/runner/prepare/prepare.ts";
+import { formatValues, listVariants } from "../engine/study/variants.ts";
+import type { JsonObject } from "../inputs/parsing.ts";
+import {
+  type FileContent,
+  listColumns,
+  type MatrixColumn,
+  omitIfEmpty,
+  parseContent,
+} from "./columns.ts";
+import { listDeployedMachines } from "./deployed-machines.ts";
+import {
+  combineFaults,
+  type FaultCombination,
+  type GeneratedFault,
+  listFaults,
+} from "./fault-list.ts";
+
+const maxCells = 1_000;
+
+/** Without a rate, each zone's clients send this many requests during a fault. */
+const requestsPerZone = 200;
+
+interface MatrixRequest extends Pick<MatrixPlan, "faults"> {
+  readonly changes: Variant["values"];
+  /** Each combination of values adds columns. */
+  readonly vary: Variation;
+}
+
+/** @throws RangeError or InputError with a user-facing message */
+export async function planMatrix(
+  content: FileContent,
+  { faults, changes, vary }: MatrixRequest,
+): Promise<MatrixPlan> {
+  const planned: DeployedColumn[] = [];
+  let failureRates: MatrixPlan["failureRates"];
+  for (const { values } of listVariants(vary)) {
+    const file = await listColumns(content, { ...changes, ...values });
+    failureRates = file.failureRates;
+    for (const each of file.columns) {
+      const name = [each.name, formatValues(values)].filter(Boolean).join(", ");
+      planned.push(await deployColumn(content, { ...each, name }, faults === "pairs"));
+    }
+  }
+  const combinations = planned.flatMap((each) => each.combinations);
+  const count = combinations.reduce((sum, each) => sum + Math.max(1, each.faults.length), 0);
+  if (count > maxCells)
+    throw new RangeError(
+      `the fault matrix has ${countText(count)} cells, and the limit is ${countText(maxCells)}: expected fewer systems, values or machines${faults === "pairs" ? ", or only single faults" : ""}`,
+    );
+  const kinds = [
+    ...new Set<string>(planned.flatMap((each) => each.faults.map(({ kind }) => kind))),
+  ];
+  const absent = [
+    ...planned.flatMap((each) => each.survives),
+    ...Object.keys(failureRates ?? {}),
+  ].find((kind) => !kinds.includes(`${kind}`));
+  if (absent)
+    throw new RangeError(
+      `this deployment has no fault of the kind ${absent}: expected ${kinds.join(", ")}`,
+    );
+  const skipped = combinations.reduce((sum, each) => sum + each.count - 1, 0);
+  const unrated = failureRates ? kinds.filter((kind) => !(kind in failureRates!)) : [];
+  const cells = planned.flatMap((column) =>
+    column.combinations.flatMap((each) => planCells(column, each)),
+  );
+  return {
+    faults,
+    cells: cells.map((each, index) => ({
+      file: `cells/${index + 1}-${each.row.replaceAll(/\W+/g, "-").slice(0, 100)}.yaml`,
+      ...each,
+    })),
+    failureRates,
+    notes: [
+      ...(unrated.length > 0
+        ? [
+            `The downtime leaves out what was not tried, and these kinds without a rate: ${unrated.join(", ")}.`,
+          ]
+        : []),
+      `Each fault lasted ${[...new Set(planned.map(({ hold, assumed }) => `${hold} s${assumed}`))].join(" or ")}.`,
+      `Not tried: ${skipped > 0 ? `${countOf(skipped, "fault")} on machines with the same roles as a tested one, ` : ""}${faults === "each" ? "two faults" : "other pairs, three faults"}, packet loss, clock faults, lost disks, overload, and a timeline in the file.`,
+    ],
+  };
+}
+
+type DeployedColumn = Awaited<ReturnType<typeof deployColumn>>;
+
+async function deployColumn(content: FileContent, column: MatrixColumn, hasPairs: boolean) {
+  const given = Object(column.description.workload);
+  // With few keys, later writes would hide a loss.
+  const workload = { ...(!given.transactions?.accounts && { keys: 1_000 }), ...given };
+  const text = toYaml({ ...column.description, workload });
+  const scenario = await parseContent({ ...content, name: `${column.name} alone`, text });
+  const { assembled } = prepare(scenario, { seed: 1, changes: {} })[0]!;
+  const { system, deployment, clientGroups, regions = {} } = assembled;
+  const { failover, recovery } = getSystemTiming(system);
+  // Failovers, replacements and health checks must have finished after two thirds of a fault.
+  const hold = 3 * Math.ceil(Math.max(seconds(7), failover, recovery / 3) / seconds(1));
+  // Caches and adaptive timeouts need some requests before the first fault.
+  const start = Math.ceil(hold / 7);
+  const clientZones = new Set(
+    clientGroups.flatMap(({ clients }) => clients.map(({ zone }) => zone)),
+  );
+  const hasRate = given.rate ?? given.workers ?? column.description.tenants;
+  if (!hasRate) workload.rate = `${Math.ceil((requestsPerZone * clientZones.size) / hold)}/s`;
+  const rename = (zones: readonly string[]) =>
+    [...new Set(zones)].map((zone) => toDisplayName(zone, regions));
+  const faults = listFaults(
+    listDeployedMachines(assembled, seconds(start)),
+    rename(deployment.machines.map(({ zone }) => zone)),
+    Object.entries(regions).map(([name, zones]) => [name, rename(zones)]),
+  );
+  return {
+    ...column,
+    description: { ...column.description, workload },
+    start,
+    hold,
+    assumed: hasRate ? "" : ` at an assumed ${workload.rate}`,
+    faults,
+    combinations: combineFaults(faults, hasPairs),
+  };
+}
+
+/** A pair has one cell for each order of the repairs. */
+function planCells(
+  column: DeployedColumn,
+  { faults, isSimultaneous, count }: FaultCombination,
+): Omit<PlannedCell, "file">[] {
+  const { description, expect, survives, start, hold } = column;
+  const single = faults.length === 1 ? faults[0] : undefined;
+  const row =
+    faults.map(({ label }) => label).join(isSimultaneous ? " and " : ", then ") || healthyRow;
+  const from = start + (faults.length > 1 && !isSimultaneous ? (2 * hold) / 3 : 0);
+  const [until, pause] = [from + hold, hold / 3];
+  const isRequired = survives.some((kind) => single?.kind.endsWith(`${kind}`));
+  const holds = [...new Set([expect.holds ?? [], survivalCheck].flat())];
+  const limits = isRequired ? { ...expect, holds } : single && survives.length === 0 ? expect : {};
+  const toPart = ({ type, kind }: GeneratedFault) => ({
+    kind,
+    row: column.faults.find((each) => each.type === type)!.label,
+  });
+  return (faults.length > 1 ? [0, 1] : [0]).map((firstRepair) => ({
+    text: toYaml({
+      question: `What happens with ${faults.length > 0 ? "the " : ""}${row}?`,
+      ...description,
+      faults: faults.map(({ entry }, index) => ({
+        at: `${index === 0 ? start : from}s`,
+        ...entry,
+        until: `${until + (index === firstRepair ? 0 : pause)}s`,
+      })),
+      duration: `${until + Math.max(1, faults.length) * pause}s`,
+      expect: omitIfEmpty(limits),
+    }),
+    column: column.name,
+    row,
+    role: single?.role,
+    parts: faults.map(toPart),
+    isSimultaneous,
+    count,
+    from: seconds(from),
+    until: seconds(until),
+    minority: single?.minority ?? [],
+    isRequired,
+  }));
+}
+
+/** The path of a table file has a fixed form, so that it can be adjusted to the folder of the cell. */
+const toYaml = (description: JsonObject): string =>
+  Object.entries(description)
+    .filter(([, value]) => value !== undefined)
+    .map(([key, value]) =>
+      key === "table" && Object(value).file
+        ? `table: ${JSON.stringify({ file: undefined, ...Object(value) })}\n`
+        : `${key}: ${stringify(value, { collectionStyle: "flow", lineWidth: 0, aliasDuplicateObjects: false })}`,
+    )
+    .join("");

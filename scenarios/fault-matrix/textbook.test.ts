@@ -1,0 +1,137 @@
+import test from "ava";
+import { parseScenario } from "../inputs/scenario-file/scenario-file.ts";
+import { runFaultMatrix } from "./run-matrix.ts";
+
+const none = /^no effect/;
+const stops = /^(loses \d+ writes?; )?(writes[^:]*: )?unavailable until repair/;
+const stopsAll =
+  /^(loses \d+ writes?; )?(writes: |reads in [^:]* and all writes: )?unavailable until repair/;
+const continues = /^(?!.*unavailable)/;
+const keepsWrites = /^(?!loses)/;
+const stopsOnly = (place: string) =>
+  new RegExp(`^(writes )?in ${place}: unavailable until repair(?!.*unavailable)`);
+
+/** The answers come from each system's paper or manual. Every row that matches must have the summary. */
+const deployments: Record<
+  string,
+  [file: string, faults: "each" | "pairs", ...answers: [RegExp, RegExp][]]
+> = {
+  "DynamoDB with a GSI": [
+    `systems: [dynamodb]
+table: { partitions: 1, wcu: 100, rcu: 100, indexes: [{ name: by-state, partitionKey: state }] }
+workload: { attributes: { state: 3 }, items: 0, writes: 100% }`,
+    "pairs",
+    [/^(crash|pause|isolation|outage) of (zone )?\S+$/, continues],
+    [/^network partition of zone b$/, stopsOnly("b")],
+    [/^crash of storage-a-1$/, /^writes: recovers after [12]\./],
+    [/^crash of storage-b-1$/, none],
+    [/^crash of storage-c-1$/, /^GSI by-state: stale by \d\./],
+    [/^crash of \S+ and crash/, stopsAll],
+    [/^crash of \S+, then crash/, continues],
+    [/./, keepsWrites],
+  ],
+  "MongoDB with three members": [
+    "systems: [mongodb:majority]",
+    "pairs",
+    [/^crash of storage-a-1$/, /recovers after [1-3]\d\./],
+    [/^(crash of storage-[bc]-1|broken link [^,]+)$/, continues],
+    [/^network partition of zone b$/, stopsOnly("b")],
+    [/^crash .* crash/, stopsAll],
+    [/./, keepsWrites],
+  ],
+  "MongoDB with an arbiter": [
+    "systems: [mongodb:majority]\ntopology: { zones: { a: 1, b: 1, c: { arbiter: true, clients: 0 } } }",
+    "each",
+    [/^crash of storage-[ab]/, stopsAll],
+    [/^crash of storage-c/, none],
+    [/^broken link/, stopsAll],
+    [/./, keepsWrites],
+  ],
+  "Patroni in two sites": [
+    `systems: [postgres]
+topology: { dataCenters: { east: 1, west: 1 }, roundTrip: 20ms }
+settings: { synchronous_mode: "off" }`,
+    "pairs",
+    [/^outage of east$/, stopsAll],
+    [/^(outage of west|crash of (storage-west-1|lock\S+))$/, none],
+    [/^crash of storage-east-1$/, /recovers after [23]\d\./],
+    [/^crash of lock.* crash of lock/, stopsAll],
+    [/^broken link.* crash of storage-east-1$/, /^loses/],
+  ],
+  "Cassandra with three replicas": [
+    "systems: [cassandra:QUORUM]\nsettings: { clockError: 0s }",
+    "pairs",
+    [/^((crash|outage) of (zone )?\S+|broken link [^,]+)$/, continues],
+    [/^network partition of zone b$/, stopsOnly("b")],
+    [/^crash .* crash/, stopsAll],
+    [/^(?!.+ crash)/, keepsWrites],
+  ],
+  "Cassandra with two replicas": [
+    "systems: [cassandra:QUORUM]\ntopology: { replicationFactor: 2 }\nsettings: { clockError: 0s }",
+    "pairs",
+    [/^crash of \S+$/, /^[5-8]\d\s% unavailable until repair/],
+    [/^crash .* crash/, stopsAll],
+    [/^crash of storage-a-1 and crash of storage-b-1/, /^loses/],
+  ],
+  "a global table": [
+    "systems: [dynamodb]\ntable: { regions: [us-east-1, eu-west-1], wcu: 200, rcu: 200 }\nworkload: { items: 0 }",
+    "each",
+    [/^(crash|pause|isolation) of|^outage of .*-[abc]$/, continues],
+    [/^outage of us-east-1$/, /^(?!.*(unavailable|recovers)).*replica in us-east-1: stale by 2\d/],
+    [/^network partition of eu-west-1$/, /^(?!.*unavailable).*replica in eu-west-1: stale by 2\d/],
+    [/./, keepsWrites],
+  ],
+  "a strongly consistent global table": [
+    "systems: [dynamodb]\ntable: { regions: [us-east-1, us-east-2, us-west-2], consistency: strong, wcu: 200, rcu: 200 }\nworkload: { items: 0, reads: strong, rate: 40/s }",
+    "each",
+    [/^outage of/, continues],
+    [/^(crash|pause|isolation) of/, continues],
+    [/^network partition of us-west-2$/, stopsOnly("us-west-2")],
+    [/./, /^(?!.*(loses|reads[^:]*: stale))/],
+  ],
+  "MongoDB with five members in three sites": [
+    "systems: [mongodb:majority]\ntopology: { dataCenters: { east: 2, west: 2, north: 1 }, roundTrip: 20ms }",
+    "pairs",
+    [/^outage of \S+$/, continues],
+    [/^outage of east$/, /recovers after [1-3]\d\./],
+    [/^crash .* crash/, continues],
+    [/^outage of (east|west), then/, stopsAll],
+    [/^outage of north, then/, continues],
+    [/./, keepsWrites],
+  ],
+  "Cassandra with EACH_QUORUM writes in two data centers": [
+    "systems: [cassandra:EACH_QUORUM+LOCAL_QUORUM]\ntopology: { dataCenters: { east: 3, west: 3 }, roundTrip: 40ms }\nsettings: { clockError: 0s }",
+    "each",
+    [/^crash of/, continues],
+    [/^outage of/, /^writes: unavailable until repair(?!.*unavailable)/],
+    [/^network partition/, /^writes: unavailable until repair(?!.*unavailable)/],
+    [/./, keepsWrites],
+  ],
+  "Patroni in strict synchronous mode with one standby": [
+    `systems: [postgres]
+topology: { zones: { a: 1, b: 1, c: { nodes: 0, clients: 0, voter: true } } }
+settings: { synchronous_mode: "on", synchronous_mode_strict: true }`,
+    "each",
+    [/^crash of storage-b-1/, /^writes: unavailable until repair(?!.*unavailable)/],
+    [/^crash of storage-a-1/, stopsAll],
+    [/^broken link/, stops],
+    [/^(crash of lock|outage of zone c)/, none],
+    [/./, keepsWrites],
+  ],
+};
+
+for (const [name, [file, faults, ...answers]] of Object.entries(deployments))
+  test(`the fault matrix has the textbook answers for ${name}`, async (t) => {
+    const { cells, verdict, sentence } = await runFaultMatrix(await parseScenario(file), {
+      faults,
+    });
+    const misses = answers.flatMap(([rows, expected]) => {
+      const matching = cells.filter(({ row }) => rows.test(row));
+      if (matching.length === 0) return `no row matches ${rows}`;
+      return matching.flatMap(({ row, summary }) =>
+        expected.test(summary) ? [] : `${row}: ${summary}`,
+      );
+    });
+    t.deepEqual(misses, []);
+    t.is(verdict, "holds", sentence);
+  });

@@ -138,7 +138,7 @@ module.exports = {
       "^reports/",
       [
         "^reports/",
-        "^properties/(property|result|capacity/(bills|bill-text|capacity-plan|capacity-answer)|checks/check-aliases|metrics/(quantile|metric-labels|metric-aliases)|examples/example-data|results/(comparison-result|lead|animation|request-paths|run-inputs)|facts/(stored-facts|table-facts|incident)|(outcome|study)/[a-z-]+)\\.ts$",
+        "^properties/(property|result|capacity/(bills|bill-text|capacity-plan|capacity-answer)|checks/check-aliases|metrics/(quantile|metric-labels|metric-aliases|workload-operations)|fault-matrix/matrix-(types|scorecard)|examples/example-data|results/(comparison-result|lead|animation|request-paths|run-inputs)|facts/(stored-facts|table-facts|incident)|(outcome|study)/[a-z-]+)\\.ts$",
         "^sim/client/(history|operation|outage|request-classes|request-latency)\\.ts$",
         "^sim/kernel/(time|trace/trace|random/exact-math)\\.ts$",
         "^sim/parts/(items/condition|settings/(options|setting)|text/flag-name)\\.ts$",

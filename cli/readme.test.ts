@@ -38,7 +38,7 @@ function checkPicture(t: ExecutionContext, path: string, drawn: string): void {
   t.notRegex(drawn, /<script|<image|https?:(?!\/\/www\.w3\.org\/2000\/svg")/);
 }
 
-/** Runs the command that the README shows directly above a picture, and returns its output. */
+/** Runs the command that a page shows directly above a picture, and returns its output. */
 async function runPictureCommand(
   t: ExecutionContext,
   path: string,

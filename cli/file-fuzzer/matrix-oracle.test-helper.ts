@@ -11,7 +11,7 @@ export async function* checkMatrixCell({
   file: { faults = [], ...file },
   seed,
   runVariant,
-}: FileRun) {
+}: FileRun): AsyncGenerator<string, void, void> {
   const failureRates = { crash: { perYear: 3, repair: "1h" } };
   const text = formatFile({ ...file, failureRates, expect: { survives: ["crash", "outage"] } });
   const plan = await planMatrix(

@@ -92,6 +92,7 @@ function nameClients(subset: readonly ClientImpact[], all: readonly ClientImpact
     );
     return { access, text: others.length === 0 ? "" : ` in ${[...new Set(names)].join(", ")}` };
   });
+  places.sort((one, other) => other.text.length - one.text.length);
   const isForBoth = places.length === 2 && places[0]!.text === places[1]!.text;
   const text = isForBoth
     ? places[0]!.text.trim()

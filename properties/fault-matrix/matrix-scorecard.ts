@@ -19,7 +19,9 @@ export function createMatrixScorecards(
         verdict === "holds" ? "" : ` (${verdict}${reason === summary ? "" : `: ${reason}`})`;
       const text = `${otherRole !== undefined && cell.role ? `(${cell.role}) ` : ""}${summary}${failure}`;
       const replay = formatReplay && { file: cell.file, command: formatReplay(cell) };
-      return { tone: getCellTone(cell), text, brief: text, replay };
+      // Only lasting harm stands out.
+      const isBrief = cell.class === "recovers" && verdict === "holds";
+      return { tone: isBrief ? undefined : getCellTone(cell), text, brief: text, replay };
     };
     return {
       name: own[0]!.row + (role && otherRole === undefined ? ` (${role})` : ""),
@@ -39,7 +41,7 @@ export function createMatrixScorecards(
   ];
   const yearly = downtime?.map(
     ({ column, region, untilRepair, recovering }) =>
-      `${formatYearly(untilRepair + recovering)}${columns.length > 1 ? ` on ${column}` : ""}${region ? ` in ${region}` : ""} (${formatYearly(untilRepair)} of it until repair)`,
+      `${formatYearly(untilRepair + recovering)}${columns.length > 1 ? ` for "${column}"` : ""}${region ? ` in ${region}` : ""}${untilRepair > 0 ? ` (${formatYearly(untilRepair)} of it until repair)` : ""}`,
   );
   const sentences = [
     `${countOf(singles.length, "other fault")} had no effect on running clients.`,

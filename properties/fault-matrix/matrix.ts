@@ -32,7 +32,7 @@ export function summarizeMatrix(
   const cells = byColumn.flatMap(summarizeColumn).sort(bySeverity);
   const columns = [...new Set(plan.cells.map(({ column }) => column))];
   const name = ({ row, column }: MatrixCell) =>
-    `${row}${columns.length > 1 ? ` on ${column}` : ""}`;
+    `${row}${columns.length > 1 ? ` for "${column}"` : ""}`;
   const { failureRates } = plan;
   const isComplete =
     missing === 0 &&
@@ -46,7 +46,7 @@ export function summarizeMatrix(
     ? `${name(offender)}: ${offender.reason}${others.length > 0 ? ` (and ${countOf(others.length, "more cell")})` : ""}.`
     : missing > 0
       ? `the results lack ${countOf(missing, "run")}.`
-      : `${required > 0 ? `the deployment survived the ${countOf(required, "fault")} that it must survive, and ` : ""}no check failed in ${countOf(runs.length, "run")}.`;
+      : `${required > 0 ? `survives holds for ${countOf(required, "cell")}, and ` : ""}no check failed in ${countOf(runs.length, "run")}.`;
   return {
     verdict,
     sentence,

@@ -6,7 +6,7 @@ import { renderPageHeader } from "../panels/page-header.ts";
 import { renderScorecard } from "../panels/scorecard-table.ts";
 
 const style =
-  "table.scorecard{table-layout:fixed}.scorecard :is(details,summary){margin:0;padding:0;border:0;color:inherit}table.scorecard b{font-weight:500}.scorecard code{display:block;overflow-wrap:anywhere;color:var(--ink)}";
+  "table.scorecard{table-layout:fixed}.scorecard :is(details,summary){margin:0;padding:0;border:0;color:inherit;list-style:none}.scorecard summary:hover{text-decoration:underline}table.scorecard b{font-weight:500}.scorecard code{display:block;overflow-wrap:anywhere;color:var(--ink)}";
 
 const question = "Which faults does this deployment survive?";
 

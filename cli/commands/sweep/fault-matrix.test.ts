@@ -99,7 +99,7 @@ test("a cell finds the table file from its own folder", async (t) => {
 test("invalid matrices are rejected before any run", async (t) => {
   for (const [text, flags, message] of [
     ["systems: [postgres]", "--faults pairs --vary ttl=30s,31s,32s,33s,34s,35s", /has 1,\d+ cells/],
-    [`${partition}expect: { survives: crashes }`, "--quiet", /did you mean crash/],
+    [`${partition}expect: { survives: crashes }`, "--quiet", /the nearest is "crash"/],
     [`${partition}expect: { survives: region-outage }`, "--quiet", /no fault of the kind/],
     [
       `${partition}expect: { survives: crash }\nrandomFaults: {}`,

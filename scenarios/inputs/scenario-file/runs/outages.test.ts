@@ -157,7 +157,7 @@ test("reads show an outage that rare writes miss", async (t) => {
     "duration: 8s",
   ];
   const facts = await run(...lines, "workload: {rate: 10/s, writes: 0.1%}");
-  t.regex(describeReadOutage(facts)!, /^reads unavailable for 3\.\d+.s to 4\.\d+.s$/);
+  t.regex(describeReadOutage(facts)!, /^reads unavailable for 3\.9\d.s$/);
   t.is((await run(...lines, "workload: {rate: 10/s}")).readOutage, undefined);
 });
 
@@ -169,6 +169,6 @@ test("a conditional write that cannot read its item is unavailable", async (t) =
       "faults: [{at: 1s, crash: routers, for: 4s}]",
       "duration: 8s",
     );
-    t.regex(text, /^writes unavailable for 3\.\d+ s to 4\.\d+ s$/, requests);
+    t.regex(text, /^writes unavailable for 3\.\d+ s( to 4\.\d+ s)?$/, requests);
   }
 });

@@ -90,6 +90,11 @@ test("writes that outlast the router's timeout because of synchronous GSIs are n
   t.is(simulate(scenario, { seed: 392 }).verdict, "holds");
 });
 
+test("a retried put that another Region overtakes is no false alarm", (t) => {
+  const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
+  t.is(simulate(scenario, { seed: 2 }).verdict, "holds");
+});
+
 test("two of three replicas elect a leader after a handover between them is lost", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
   for (const seed of [794, 837]) {

@@ -4,6 +4,8 @@
  * them, and `lastMarked` holds the time at which each last occurred.
  */
 
+import { precedes } from "../../../sim/client/event-order.ts";
+import type { Operation } from "../../../sim/client/history.ts";
 import { isWrite } from "../../../sim/client/history.ts";
 import { type FaultSpec, getFaultEnd } from "../../../sim/faults/schedule.ts";
 import { listSortedEntries } from "../../../sim/parts/collections/ordered-map.ts";
@@ -12,6 +14,7 @@ import { listPreparedParts } from "../../../sim/systems/dynamodb/replication-gro
 import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
 import { getConsumerBug } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import { isLedger, parseLedgerEntry } from "../../../sim/systems/dynamodb/transactions/ledger.ts";
+import type { ItemLoss } from "../../checks/exemptions/item-exemptions.ts";
 import {
   dropEarlierDiskFaults,
   type Exemption,
@@ -128,7 +131,7 @@ export const expiredRecords: Exemption = ({ world, settings }) =>
 
 export const explainLoss: Exemption = (run, lost) => {
   if (!lost) return anyOf(unsafeQuorum, lostGroup, drainedGroup, blockedFinalReads)(run);
-  const conflict = regionConflicts(run) ?? skippedWrites(run);
+  const conflict = regionConflicts(run, lost) ?? skippedWrites(run);
   if (conflict !== undefined) return conflict;
   // A disk matters only to the partitions that it holds or held.
   const locate = locateFleetItems(run.world);
@@ -146,7 +149,7 @@ export const explainLoss: Exemption = (run, lost) => {
  * Applies if conflicting writes in different Regions can discard an acknowledged write.
  * `regions-converge` checks the outcome of these conflicts instead.
  */
-const regionConflicts: Exemption = ({ world, faults, loadEnds, history }) => {
+const regionConflicts: Exemption = ({ world, faults, loadEnds, history }, lost) => {
   if (!world.instancesOf(streamConsumer).some(({ state }) => state.setup.replication !== undefined))
     return undefined;
   const operations = splitTransactions(history.operations).filter(isWrite);
@@ -158,10 +161,29 @@ const regionConflicts: Exemption = ({ world, faults, loadEnds, history }) => {
   if (operations.some(({ kind }) => kind === "update" || kind === "delete"))
     return "an update or delete in one Region does not see writes that are still being replicated";
   const puts = writers.filter((each) => each.retryOf === undefined).map((each) => each.argument);
-  return new Set(puts).size < puts.length
+  return new Set(puts).size < puts.length || lost?.every((each) => isOvertakenRetry(each, writers))
     ? "a put that repeats an item's value has no stream record, so an earlier write of another Region can win"
     : undefined;
 };
+
+/** True if an earlier attempt may have stored the value, and another Region wrote between the two. */
+function isOvertakenRetry({ key, invoked }: ItemLoss, writes: readonly Operation[]): boolean {
+  const retry = writes.find((each) => each.key === key && each.invoked === invoked);
+  if (retry?.retryOf === undefined) return false;
+  const earlier = writes.find(
+    ({ request, retryOf = request, outcome }) => retryOf === retry.retryOf && outcome === "info",
+  );
+  return (
+    earlier !== undefined &&
+    writes.some(
+      (other) =>
+        other.key !== retry.key &&
+        other.outcome !== "fail" &&
+        !precedes(retry, other) &&
+        !precedes(other, earlier),
+    )
+  );
+}
 
 /**
  * Applies if every item that is still prepared belongs to a completed transaction. A repeated

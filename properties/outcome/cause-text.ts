@@ -31,7 +31,7 @@ export function describeFaults({ kind, cause }: Incident, faults: readonly Fault
     isAlsoOutsideFaults && kind !== "loss" ? ", but some of this preceded any fault" : "";
   if (test) return test.faults.map((index) => faults[index]!.summary).join(", and ") + early;
   const names = [fault, ...otherFaults].map((index) => nameFault(index, faults));
-  return `during ${names.length > maxNames ? `${names.length} faults` : joinWithAnd(names)}${early}`;
+  return `during ${names.length > maxNames ? countOf(names.length, "fault") : joinWithAnd(names)}${early}`;
 }
 
 /** For example, "without the network partition: no writes lost". */
@@ -46,7 +46,7 @@ export function describeCauseTest(incident: Incident, faults: readonly FaultBand
     return `${joinWithAnd(names)} would each cause most of ${subject} alone; without them: ${results[0]}`;
   const prefixes = {
     single: "",
-    joint: `${names.length} faults caused ${subject} together; `,
+    joint: `${countOf(names.length, "fault")} caused ${subject} together; `,
     partial: `${joinWithAnd(names)} caused ${subject} only together with other faults; `,
   };
   return (

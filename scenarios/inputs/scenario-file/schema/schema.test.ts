@@ -59,7 +59,7 @@ test("the manual shows the examples as they are, and its other files are valid",
     .map((name) => readFileSync(new URL(name, docs), "utf8"))
     .join("\n");
   const blocks = [...page.matchAll(/```yaml\n(?:# docs\/(\S+)\n)?([^`]+)```/g)];
-  t.is(blocks.filter(([, path]) => path !== undefined).length, 2);
+  t.is(blocks.filter(([, path]) => path !== undefined).length, 3);
   const excerpts = [...page.matchAll(/```yaml\n# From (\S+)\n([^`]+)```/g)];
   t.is(excerpts.length, 5);
   for (const [, path, text = ""] of excerpts)

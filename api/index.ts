@@ -115,6 +115,7 @@ export {
 
 // Running and testing
 
+export type { FaultMatrix, MatrixCell } from "../properties/fault-matrix/matrix-types.ts";
 export type { MetricName } from "../properties/metrics/metric-records.ts";
 export type { Metrics } from "../properties/metrics/metric-values.ts";
 export type { SearchEvidence } from "../properties/outcome/evidence.ts";
@@ -150,6 +151,7 @@ export {
 } from "../scenarios/engine/testing/every-scenario-holds.ts";
 export { everySeedHolds, type SeedOptions } from "../scenarios/engine/testing/every-seed-holds.ts";
 export { type SimulateOptions, simulate } from "../scenarios/engine/testing/simulate.ts";
+export { type FaultMatrixOptions, runFaultMatrix } from "../scenarios/fault-matrix/run-matrix.ts";
 
 // Comparisons and reports
 
@@ -291,8 +293,6 @@ export { choice, count, duration, onOff, share } from "../sim/parts/settings/set
 
 // Supporting types
 
-export type { FaultMatrix, MatrixCell } from "../properties/fault-matrix/matrix-types.ts";
-export { type FaultMatrixOptions, runFaultMatrix } from "../scenarios/fault-matrix/run-matrix.ts";
 export type * from "./types/databases.ts";
 export type * from "./types/protocols.ts";
 export type * from "./types/reports.ts";

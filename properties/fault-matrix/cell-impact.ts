@@ -4,14 +4,15 @@ import type { History, Operation } from "../../sim/client/history.ts";
 import { slowWait } from "../../sim/client/outage-attempts.ts";
 import { classifyFailure, mayWrite } from "../../sim/client/request-classes.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import type { CaseFacts } from "../facts/case-facts.ts";
 import type { StaleRequest } from "../facts/incident.ts";
 import type { Period } from "../facts/incident-periods.ts";
 import { getShortestOutage, minSlowdown } from "../facts/outage-list.ts";
+import { getMetrics } from "../metrics/metric-aliases.ts";
 import { listWorkloadOperations } from "../metrics/workload-operations.ts";
 import { toDisplayName } from "../outcome/display-names.ts";
 import { getLossTone } from "../outcome/loss.ts";
-import type { CellImpact, ClientImpact } from "./matrix-types.ts";
+import type { CaseResult } from "../result.ts";
+import type { CellImpact, ClientImpact, PlannedCell } from "./matrix-types.ts";
 
 /** A request with all of its retries. */
 interface Request extends Period {
@@ -22,9 +23,13 @@ interface Request extends Period {
 
 export function measureCellImpact(
   { history, stale }: { readonly history: History; readonly stale: readonly StaleRequest[] },
-  { writes, lags = [], leadership }: CaseFacts,
-  period: Period,
+  result: CaseResult,
+  cell: PlannedCell,
 ): CellImpact {
+  const { writes, lags = [], leadership, busiestResource: busiest } = result.facts!;
+  // A replica that is down or cut off falls behind as a matter of course.
+  const areRunning = cell.parts.every(({ kind }) => kind === "slow-disk" || kind === "link");
+  const replicaLag = areRunning && getMetrics(result).replicaLagMax;
   const { clientPlaces, findClientStop, startsWrite } = history.scopes!;
   const getAccess = ({ first }: Request) =>
     mayWrite(first) || startsWrite?.(first) ? "write" : "read";
@@ -45,13 +50,17 @@ export function measureCellImpact(
       if (findClientStop?.(process, 0) !== undefined)
         return { ...place, state: "clients-down", downtime: 0 };
       const staleness = requests.reduce((max, each) => Math.max(max, each.staleness), 0);
-      return { ...place, ...measureService(requests, period), ...(staleness > 0 && { staleness }) };
+      return { ...place, ...measureService(requests, cell), ...(staleness > 0 && { staleness }) };
     });
   const subjects = { index: "GSI ", region: "the replica in ", stream: "the stream" };
   return {
     clients,
     lost: writes.losses.find(({ kind }) => getLossTone(kind) === "bad")?.count ?? 0,
-    lags: Object.fromEntries(lags.map(({ kind, name = "", max }) => [subjects[kind] + name, max])),
+    lags: {
+      ...Object.fromEntries(lags.map(({ kind, name = "", max }) => [subjects[kind] + name, max])),
+      ...(replicaLag && { "a replica": 1_000 * replicaLag.value }),
+    },
+    saturated: busiest?.saturated && `the ${busiest.resource} of ${busiest.machine}`,
     hadFailover: (leadership?.failovers ?? 0) > 0,
   };
 }

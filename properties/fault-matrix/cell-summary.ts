@@ -20,7 +20,7 @@ export function summarizeImpact(
 ): Pick<MatrixCell, "class" | "summary"> {
   const running = impact?.clients.filter(({ state }) => state !== "clients-down") ?? [];
   if (impact === undefined) return { class: "unknown", summary: "the run did not finish" };
-  const { clients, lost, lags, hadFailover } = impact;
+  const { clients, lost, lags, saturated, hadFailover } = impact;
   const inState = (...states: ClientImpact["state"][]) =>
     clients.filter(({ state }) => states.includes(state));
   const describe = (subset: readonly ClientImpact[], text: string) =>
@@ -59,6 +59,7 @@ export function summarizeImpact(
         `slow until repair (up to ${lengthText(findMax(clients, "latency"))})`,
       ),
     ],
+    ["slow", saturated !== undefined && `${saturated} is saturated`],
     [
       "recovers",
       describe(recovering, `recovers after ${lengthText(findMax(recovering, "recovery"))}`),

@@ -79,8 +79,10 @@ export interface ClientImpact {
 export interface CellImpact {
   readonly clients: readonly ClientImpact[];
   readonly lost: number;
-  /** The longest lag of each GSI, Region and stream. */
+  /** The longest lag of each GSI, Region and stream, and of the replicas if all were running. */
   readonly lags: Readonly<Record<string, number>>;
+  /** A CPU or disk that could not keep up, such as "the disk of storage-a-1". */
+  readonly saturated?: string | undefined;
   readonly hadFailover: boolean;
 }
 

@@ -39,7 +39,12 @@ const describeServed: Describe = (result) => {
   const shares = groupFailures(failures, "cause").map(
     ({ name, count }) => `${shareText(count / total)} ${name}`,
   );
-  const problems = [describeReadOutage(facts), describeUnsent(facts.requests)].filter(Boolean);
+  const { machine, saturated } = facts.busiestResource ?? {};
+  const problems = [
+    describeReadOutage(facts),
+    describeUnsent(facts.requests),
+    saturated && `${machine} saturated`,
+  ].filter(Boolean);
   return {
     tone: served < total || problems.length > 0 ? "degraded" : "good",
     text: shareText(served / total),

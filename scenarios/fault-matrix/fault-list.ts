@@ -65,11 +65,11 @@ function listAreaFaults(
     } as const;
     const partition = {
       kind: `${prefix}partition`,
-      label: `network partition of ${place}`,
+      label: `network partition ${areas.length === 2 ? `between ${areas[0]![0]} and ${areas[1]![0]}` : `of ${place}`}`,
       entry: { partition: [name, others] },
       minority: zones,
     } as const;
-    // Two areas have only one network partition, which is named after the smaller.
+    // Two areas have only one network partition, whose minority is the smaller.
     const isCutOff =
       areas.length > 2 || (areas.length === 2 && index === (first! < second! ? 0 : 1));
     // The outage of a site that has only clients says nothing about the database.

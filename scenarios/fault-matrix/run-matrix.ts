@@ -78,7 +78,7 @@ export async function runCell(
   const [only, verdict] = [result.cases[0]!, seedVerdict(result)];
   const check =
     verdict === "holds" ? undefined : only.properties.find((each) => each.verdict === verdict);
-  const impact = findEarlyStop(only) ? undefined : measureCellImpact(details, only.facts!, cell);
+  const impact = findEarlyStop(only) ? undefined : measureCellImpact(details, only, cell);
   return {
     result,
     outcome: { verdict, reason: check && `${getCheckLabel(check)}: ${check.reason}`, impact },

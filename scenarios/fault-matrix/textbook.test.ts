@@ -78,7 +78,7 @@ settings: { synchronous_mode: "off" }`,
     "each",
     [/^(crash|pause|isolation) of|^outage of .*-[abc]$/, continues],
     [/^outage of us-east-1$/, /^(?!.*(unavailable|recovers)).*replica in us-east-1: stale by 2\d/],
-    [/^network partition of eu-west-1$/, /^(?!.*unavailable).*replica in eu-west-1: stale by 2\d/],
+    [/^network partition between/, /^(?!.*unavailable).*replica in eu-west-1: stale by 2\d/],
     [/./, keepsWrites],
   ],
   "a strongly consistent global table": [

@@ -56,6 +56,16 @@ test("an outage until the repair fails survives without any limit", async (t) =>
   );
 });
 
+test("a saturated disk is an effect, although clients do not wait for it", async (t) => {
+  const file = `systems: [postgres:local]
+workload: { rate: 2/s, writes: 100%, itemBytes: 25KB }
+settings: { diskBandwidth: 2MB/s }`;
+  const { cells }: FaultMatrix = (await createProject(t, file).json("run a.yaml --faults each"))
+    .matrix;
+  const { summary } = cells.find(({ row }) => row === "slow disk of storage-b-1")!;
+  t.regex(summary, /^the disk of storage-b-1 is saturated; a replica: stale by [\d.]+\ss$/);
+});
+
 test("too few requests make survives unknown", async (t) => {
   const { run } = createProject(t, `${partition}expect: { survives: crash }`);
   t.is((await run("run a.yaml --rate 0.3/s --no-report")).code, 2);

@@ -4,10 +4,9 @@
  * note, which `open-region.ts` delivers to the program.
  */
 
-import type { Driver } from "../../sim/client/driver.ts";
+import type { Driver, HealthMessage } from "../../sim/client/driver.ts";
 import {
   type EntryUser,
-  type HealthMessage,
   recordEntryResponse,
   selectEntry,
 } from "../../sim/client/entry-failover.ts";

@@ -80,3 +80,6 @@ export function findExplicitGuarantee(
   const promised = levels?.[consistency] ?? "weaker";
   return (consistency === "strong") === (promised === "linearizable") ? undefined : promised;
 }
+
+/** A server that can serve requests responds to `health-check` with `healthy`. */
+export type HealthMessage = { readonly kind: "health-check" } | { readonly kind: "healthy" };

@@ -6,9 +6,7 @@
 import type { Address, Effects } from "../kernel/role.ts";
 import type { EntryFailover } from "../kernel/system.ts";
 import type { LocalTime } from "../kernel/time.ts";
-
-/** A server that can serve requests responds to `health-check` with `healthy`. */
-export type HealthMessage = { readonly kind: "health-check" } | { readonly kind: "healthy" };
+import type { HealthMessage } from "./driver.ts";
 
 export interface EntryState {
   readonly usual: Address;

@@ -3,7 +3,7 @@
  * (`client/operation.ts`).
  */
 
-import type { HealthMessage } from "../../client/entry-failover.ts";
+import type { HealthMessage } from "../../client/driver.ts";
 import type { Batch, Request, Response } from "../../client/operation.ts";
 import type { Effects } from "../../kernel/role.ts";
 import type { GroupMessage } from "../../parts/consensus/messages.ts";

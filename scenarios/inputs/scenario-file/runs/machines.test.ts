@@ -145,3 +145,12 @@ test("a disk bandwidth needs a unit and must be positive", async (t) => {
     );
   }
 });
+
+test("a MongoDB secondary lags while its disk falls behind", async (t) => {
+  const { measures } = await run(`systems: [mongodb:w:1]
+settings: { diskBandwidth: 2MB/s }
+workload: { rate: 5/s, writes: 100%, itemBytes: 10KB }
+faults: [{ at: 1s, slow-disk: follower, factor: 100, for: 10s }]
+duration: 15s`);
+  t.true(measures.replicaLagMax!.value > 4_000);
+});

@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../scenario.schema.json
 systems: [mongodb:majority]
 cases:
   - name: with an arbiter

@@ -52,6 +52,11 @@ export function measureCellImpact(
       const staleness = requests.reduce((max, each) => Math.max(max, each.staleness), 0);
       return { ...place, ...measureService(requests, cell), ...(staleness > 0 && { staleness }) };
     });
+  // A rare type of request may have come only from clients that the fault stopped.
+  const running = clients.filter(({ state }) => state !== "clients-down");
+  const untested = clients.find(({ access }) => running.every((each) => each.access !== access));
+  for (const { zone, region } of untested ? running : [])
+    clients.push({ zone, region, access: untested!.access, state: "unknown", downtime: 0 });
   const subjects = { index: "GSI ", region: "the replica in ", stream: "the stream" };
   return {
     clients,
@@ -116,17 +121,13 @@ function measureService(all: readonly Request[], { from, until }: Period) {
   const share = late.filter(hasFailed).length / late.length;
   if (share > 0) return { state: "unavailable", share, ...totals } as const;
   const last = during.findLastIndex(isAffected);
-  // A new leader may be further away, which matters less than the time that it took to take over.
-  if (
-    late.some(isAffected) ||
-    (last < 0 && findMedian(late) >= Math.max(minLatency, minSlowdown * usual))
-  ) {
-    const latency = late.reduce((max, each) => Math.max(max, getWait(each)), 0);
-    return { state: "slow", latency, ...totals } as const;
-  }
-  if (last < 0) return { state: "no-effect", ...totals } as const;
+  const latency = late.reduce((max, each) => Math.max(max, getWait(each)), 0);
+  if (late.some(isAffected)) return { state: "slow", latency, ...totals } as const;
   const resumed = during
     .slice(last)
     .reduce((min, it) => (it.isServed ? Math.min(min, it.until) : min), until);
-  return { state: "recovers", recovery: resumed - from, ...totals } as const;
+  const result = { ...totals, ...(last >= 0 && { recovery: resumed - from }) };
+  if (findMedian(late) >= Math.max(minLatency, minSlowdown * usual))
+    return { state: "slow", latency, ...result } as const;
+  return { state: last < 0 ? "no-effect" : "recovers", ...result } as const;
 }

@@ -31,7 +31,7 @@ export function summarizeImpact(
     partial.reduce((sum, { share }) => sum + 100 * share!, 0) / partial.length,
   );
   const [recovering, interrupted] = [
-    inState("recovers"),
+    clients.filter((it) => it.recovery),
     inState("no-effect", "recovers").filter((it) => it.afterRepair),
   ];
   const stale = clients.filter((it) =>

@@ -62,7 +62,7 @@ export interface ClientImpact {
   readonly access: "read" | "write";
   /** "slow" and "unavailable" last until the repair. "unknown" means that no request shows the state. */
   readonly state: "no-effect" | "recovers" | "slow" | "unavailable" | "clients-down" | "unknown";
-  /** With "recovers", the time from the fault until requests were served as usual. */
+  /** The time from the fault until requests no longer failed or stalled. */
   readonly recovery?: number;
   /** With "slow", the longest wait. */
   readonly latency?: number;

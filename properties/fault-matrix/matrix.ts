@@ -156,7 +156,7 @@ function describeOutcome(
 ): FaultMatrix["outcome"] {
   const harmful = cells.filter((each) => each.class !== "no-effect").sort(byImpact);
   const single =
-    harmful.find(({ row }) => row === healthyRow) ??
+    harmful.find((each) => each.row === healthyRow && each.class !== "unknown") ??
     harmful.find((each) => each.isWorseThanParts === undefined);
   const pairs = harmful.filter((each) => each.isWorseThanParts);
   const clauses = [

@@ -126,7 +126,7 @@ async function deployColumn(content: FileContent, column: MatrixColumn, hasPairs
     description: { ...column.description, workload },
     start,
     hold,
-    assumed: hasRate ? "" : ` at an assumed ${workload.rate}`,
+    assumed: hasRate ? "" : ` at an assumed request rate of ${workload.rate}`,
     faults,
     combinations: combineFaults(faults, hasPairs),
   };

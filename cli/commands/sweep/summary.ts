@@ -95,7 +95,12 @@ function summarizeCells(plan: SweepPlan, lines: readonly SeedLine[]): Partial<Su
     runs,
     listPlanUnits(plan).length - runs.length,
   );
-  return { matrix, verdict: matrix.verdict, sentence: matrix.sentence, outcome: matrix.outcome };
+  return {
+    matrix,
+    verdict: matrix.verdict,
+    sentence: (plan.shard ? "in this shard alone, " : "") + matrix.sentence,
+    outcome: matrix.outcome,
+  };
 }
 
 function summarizeRuns(plan: SweepPlan, lines: readonly SeedLine[], noun: RunNoun): Summary {

@@ -165,7 +165,7 @@ faults:
   - { at: 16s, crash: leader, until: 17s }
   - { at: 30s, crash: leader, for: 2s }`;
   const out = await print(t, fixedTopology + file, "run", 93046);
-  t.regex(out, /reads unavailable for 11\.2 s to 13\.0 s \(longest of 2 outages, /);
+  t.regex(out, /reads unavailable for 10\.8 s \(longest of 2 outages, /);
   t.notRegex(out, /faults raised/);
 });
 

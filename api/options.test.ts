@@ -99,6 +99,7 @@ const samples: Readonly<Record<string, readonly [option: string, ...before: unkn
   simulatedDynamoDB: ["tables"],
   slowDisk: ["factor"],
   slowLink: ["jitter"],
+  runFaultMatrix: ["faults", leaderCrash],
   study: ["baseline", leaderCrash],
   topologies: ["zones"],
   tornWrite: ["machine"],

@@ -99,6 +99,7 @@ export type { Subscription } from "../../sim/kernel/subscription.ts";
 export type {
   EffectiveSetting,
   EffectiveSetting as SettingInForce,
+  EntryFailover,
   Stored as PreloadedItem,
 } from "../../sim/kernel/system.ts";
 export type { LocalTime, SimTime } from "../../sim/kernel/time.ts";

@@ -29,7 +29,9 @@ export type {
   WriteFacts,
 } from "../../properties/facts/case-facts.ts";
 export type {
+  CauseTest,
   FailoverPhases,
+  Harm,
   Incident,
   IncidentCause,
   IncidentEvidence,
@@ -40,6 +42,7 @@ export type {
   OutageFacts,
   RelatedWrites,
   ReplacedWrite,
+  StaleRequest,
 } from "../../properties/facts/incident.ts";
 export type {
   LagFacts,
@@ -52,6 +55,15 @@ export type {
   SplitFacts,
   ThrottlingFacts,
 } from "../../properties/facts/table-facts.ts";
+export type {
+  CellImpact,
+  CellRun,
+  ClientImpact,
+  FailureRates,
+  MatrixFaultKind,
+  PlannedCell,
+  YearlyDowntime,
+} from "../../properties/fault-matrix/matrix-types.ts";
 export type { LatencyMetricName } from "../../properties/metrics/latency-records.ts";
 export type {
   MetricRecord,

@@ -35,7 +35,7 @@ export function* checkAnimation(
   if (kind === "lag" && !isLowerBound && !says(/^write reaches|^write is replaced|^consumer lags/))
     yield `no arrival: ${id}`;
   if (kind === "violation" && !steps.some(({ isWrong }) => isWrong)) yield `no violation: ${id}`;
-  if (/^Why .* delayed/.test(film.title) && !says(/waits|Throttled/)) yield `no reason: ${id}`;
+  if (/^Why .* delayed/.test(film.title) && !says(/has waited|Throttled/)) yield `no reason: ${id}`;
   for (const [index, step] of steps.entries()) {
     if (step.from < (steps[index - 1]?.from ?? 0) || step.at! < step.from)
       yield `order: ${id}, ${step.name}`;

@@ -13,6 +13,7 @@ import {
 import { type BugCatalog, buildReproduction } from "../../../engine/bug-search/injected-bug.ts";
 import { holds } from "../../../engine/scenario.ts";
 import { simulate } from "../../../engine/testing/simulate.ts";
+import { runFaultMatrix } from "../../../fault-matrix/run-matrix.ts";
 import { listedSystems } from "../../../systems/databases.ts";
 import { buildScenario } from "../build-scenario.ts";
 import { Entry } from "../entry.ts";
@@ -90,12 +91,20 @@ const boundExamples: Readonly<Record<string, readonly [keys: string, value: stri
 };
 
 for (const key of Object.keys(expectSchema.properties)) {
-  if (["holds", "violated", "because"].includes(key)) continue;
+  if (["holds", "violated", "because", "survives"].includes(key)) continue;
   test(`expect.${key} can fail`, (t) => {
     const [keys, value] = boundExamples[key]!;
     t.is(runExample([keys], `${key}: ${value}`).verdict, "broken");
   });
 }
+
+test("expect.survives can fail, and a single run does not pass it", async (t) => {
+  const scenario = build(
+    "systems: cassandra:ALL, workload: { rate: 1/s }, expect: { survives: crash }",
+  );
+  t.is((await runFaultMatrix(scenario)).verdict, "broken");
+  t.is(simulate(scenario).verdict, "unknown");
+});
 
 for (const expect of ["violated: linearizable", "events: { election-won: 9 }"]) {
   test(`an unmet "${expect}" does not pass`, (t) => {

@@ -58,11 +58,11 @@ export type {
 export type {
   CellImpact,
   CellRun,
-  ClientImpact,
   FailureRates,
   MatrixFaultKind,
   PlannedCell,
   YearlyDowntime,
+  ZoneImpact,
 } from "../../properties/fault-matrix/matrix-types.ts";
 export type { LatencyMetricName } from "../../properties/metrics/latency-records.ts";
 export type {

@@ -12,7 +12,7 @@ import { listWorkloadOperations } from "../metrics/workload-operations.ts";
 import { toDisplayName } from "../outcome/display-names.ts";
 import { getLossTone } from "../outcome/loss.ts";
 import type { CaseResult } from "../result.ts";
-import type { CellImpact, ClientImpact, PlannedCell } from "./matrix-types.ts";
+import type { CellImpact, PlannedCell, ZoneImpact } from "./matrix-types.ts";
 
 /** A request with all of its retries. */
 interface Request extends Period {
@@ -39,7 +39,7 @@ export function measureCellImpact(
   );
   const clients = [...groups]
     .sort(([one], [other]) => (one < other ? -1 : 1))
-    .map(([, requests]): ClientImpact => {
+    .map(([, requests]): ZoneImpact => {
       const { process } = requests[0]!.first;
       const { zone, region } = clientPlaces!.get(process)!;
       const place = {

@@ -3,13 +3,13 @@
 import { slowWait } from "../../sim/client/outage-attempts.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { countOf, lengthText } from "../outcome/number-text.ts";
-import type { CellImpact, ClientImpact, MatrixCell } from "./matrix-types.ts";
+import type { CellImpact, MatrixCell, ZoneImpact } from "./matrix-types.ts";
 
 /** Healthy systems lag too, so staleness counts only if it clearly exceeds that without faults. */
 const isStale = (age = 0, usual = 0): boolean => age >= Math.max(slowWait, 1.5 * usual);
 
 export const findMax = (
-  clients: readonly ClientImpact[],
+  clients: readonly ZoneImpact[],
   field: "recovery" | "afterRepair" | "staleness" | "latency",
 ) => Math.max(0, ...clients.map((each) => each[field] ?? 0));
 
@@ -21,9 +21,9 @@ export function summarizeImpact(
   const running = impact?.clients.filter(({ state }) => state !== "clients-down") ?? [];
   if (impact === undefined) return { class: "unknown", summary: "the run did not finish" };
   const { clients, lost, lags, saturated, hadFailover } = impact;
-  const inState = (...states: ClientImpact["state"][]) =>
+  const inState = (...states: ZoneImpact["state"][]) =>
     clients.filter(({ state }) => states.includes(state));
-  const describe = (subset: readonly ClientImpact[], text: string) =>
+  const describe = (subset: readonly ZoneImpact[], text: string) =>
     subset.length > 0 && nameClients(subset, running) + text;
   const unavailable = inState("unavailable").filter(({ share }) => share === 1);
   const partial = inState("unavailable").filter(({ share }) => share !== 1);
@@ -85,7 +85,7 @@ export function summarizeImpact(
 }
 
 /** Returns a prefix such as "writes in east: ", which is empty for all requests of all clients. */
-function nameClients(subset: readonly ClientImpact[], all: readonly ClientImpact[]): string {
+function nameClients(subset: readonly ZoneImpact[], all: readonly ZoneImpact[]): string {
   const places = [...groupBy(subset, ({ access }) => access)].map(([access, own]) => {
     const others = all.filter((each) => each.access === access && !own.includes(each));
     const names = own.map(({ zone, region }) =>

@@ -56,7 +56,7 @@ export interface PlannedCell {
 }
 
 /** What the reads or the writes of one zone's clients experienced. */
-export interface ClientImpact {
+export interface ZoneImpact {
   readonly zone: string;
   readonly region?: string | undefined;
   readonly access: "read" | "write";
@@ -77,7 +77,7 @@ export interface ClientImpact {
 }
 
 export interface CellImpact {
-  readonly clients: readonly ClientImpact[];
+  readonly clients: readonly ZoneImpact[];
   readonly lost: number;
   /** The longest lag of each GSI, Region and stream, and of the replicas if all were running. */
   readonly lags: Readonly<Record<string, number>>;

@@ -7,11 +7,11 @@ import type { OutcomeTone } from "../outcome/outcome-types.ts";
 import { findMax, summarizeImpact } from "./cell-summary.ts";
 import {
   type CellRun,
-  type ClientImpact,
   cellClasses,
   type FaultMatrix,
   type MatrixCell,
   type MatrixPlan,
+  type ZoneImpact,
 } from "./matrix-types.ts";
 import { estimateDowntime } from "./yearly-downtime.ts";
 
@@ -130,7 +130,7 @@ const bySeverity = (one: MatrixCell, other: MatrixCell): number =>
 
 /** A second failover is not news, but a failed check, a loss, or lasting harm to further clients is. */
 function isWorse(pair: MatrixCell, parts: readonly MatrixCell[]): boolean {
-  const isNew = ({ zone, access, share }: ClientImpact): boolean =>
+  const isNew = ({ zone, access, share }: ZoneImpact): boolean =>
     share !== undefined &&
     !parts
       .flatMap(listClients)

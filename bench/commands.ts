@@ -25,6 +25,8 @@ interface MeasuredCommand {
   readonly args: readonly string[];
   /** The goal, as a multiple of `node -e 0`. */
   readonly atMost?: number;
+  /** The last release cannot run the command. */
+  readonly isNew?: true;
 }
 
 function listCommands(effort: Effort): readonly MeasuredCommand[] {
@@ -36,7 +38,12 @@ function listCommands(effort: Effort): readonly MeasuredCommand[] {
     { name: 'import "quorate"', args: ["--eval", `import(${JSON.stringify(library.href)})`] },
     { ...named("run leader-crash --seed 7"), atMost: 12 },
     { ...named("run leader-zone-outage --seed 7"), atMost: 30 },
-    { ...named(`run ${coreScenarios.join(" ")} --seed 7`), name: "npm start", atMost: 90 },
+    {
+      ...named(`run ${coreScenarios.join(" ")} --seed 7`),
+      name: "npm start",
+      atMost: 90,
+      isNew: true,
+    },
     { ...named(runLargeScenario(effort)), atMost: 100 },
     named(`compare leader-crash --seed 1${effort.share < 1 ? " --rate 5/s" : ""}`),
     { name: "15 s at 5,000 requests per second", args: busyTable(15, effort), atMost: 140 },
@@ -50,10 +57,11 @@ const readVersion = (node: string, ...script: readonly string[]): string =>
   execFileSync(node, [...script, "--version"], { encoding: "utf8" }).trim();
 
 function measureCommand(
-  { name, args, atMost }: MeasuredCommand,
+  { name, args, atMost, isNew }: MeasuredCommand,
   { repetitions, otherNode, baseline }: Omit<Effort, "share">,
 ): BenchmarkResult {
-  const earlierArgs = baseline && args[0] === program ? args.with(0, baseline) : undefined;
+  const earlierArgs =
+    baseline && !isNew && args[0] === program ? args.with(0, baseline) : undefined;
   const rounds = Array.from({ length: repetitions }, () => ({
     ...measureInEmptyFolder(args),
     earlier: earlierArgs && measureInEmptyFolder(earlierArgs),

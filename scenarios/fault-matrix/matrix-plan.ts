@@ -10,8 +10,10 @@ import type { Variant, Variation } from "../../properties/study/study-types.ts";
 import { getSystemTiming } from "../../properties/system-checks.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { prepare } from "../engine/runner/prepare/prepare.ts";
+import type { Scenario } from "../engine/scenario.ts";
 import { formatValues, listVariants } from "../engine/study/variants.ts";
 import type { JsonObject } from "../inputs/parsing.ts";
+import { EntryError } from "../inputs/scenario-file/entry.ts";
 import {
   type FileContent,
   listColumns,
@@ -100,8 +102,8 @@ async function deployColumn(content: FileContent, column: MatrixColumn, hasPairs
   const given = Object(column.description.workload);
   // With few keys, later writes would hide a loss.
   const workload = { ...(!given.transactions?.accounts && { keys: 1_000 }), ...given };
-  const text = toYaml({ ...column.description, workload });
-  const scenario = await parseContent({ ...content, name: `${column.name} alone`, text });
+  const description = structuredClone({ ...column.description, workload });
+  const scenario = await parseAlone({ ...content, name: `${column.name} alone` }, description);
   const { assembled } = prepare(scenario, { seed: 1, changes: {} })[0]!;
   const { system, deployment, clientGroups, regions = {} } = assembled;
   const { failover, recovery } = getSystemTiming(system);
@@ -113,7 +115,8 @@ async function deployColumn(content: FileContent, column: MatrixColumn, hasPairs
     clientGroups.flatMap(({ clients }) => clients.map(({ zone }) => zone)),
   );
   const hasRate = given.rate ?? given.workers ?? column.description.tenants;
-  if (!hasRate) workload.rate = `${Math.ceil((requestsPerZone * clientZones.size) / hold)}/s`;
+  if (!hasRate)
+    description.workload.rate = `${Math.ceil((requestsPerZone * clientZones.size) / hold)}/s`;
   const rename = (zones: readonly string[]) =>
     [...new Set(zones)].map((zone) => toDisplayName(zone, regions));
   const faults = listFaults(
@@ -123,13 +126,27 @@ async function deployColumn(content: FileContent, column: MatrixColumn, hasPairs
   );
   return {
     ...column,
-    description: { ...column.description, workload },
+    description,
     start,
     hold,
-    assumed: hasRate ? "" : ` at an assumed request rate of ${workload.rate}`,
+    assumed: hasRate ? "" : ` at an assumed request rate of ${description.workload.rate}`,
     faults,
     combinations: combineFaults(faults, hasPairs),
   };
+}
+
+/** The whole file is valid, so a key that this system rejects is meant for another, and is deleted. */
+async function parseAlone(content: FileContent, description: JsonObject): Promise<Scenario> {
+  try {
+    return await parseContent({ ...content, text: toYaml(description) });
+  } catch (error) {
+    const path = error instanceof EntryError ? error.path : [];
+    const parent = path.slice(0, -1).reduce((node, key) => Object(node[key]), Object(description));
+    const isShared = path.length > 1 && (path[0] === "table" || path[0] === "topology");
+    if (!isShared || Array.isArray(parent) || !(path.at(-1)! in parent)) throw error;
+    delete parent[path.at(-1)!];
+    return parseAlone(content, description);
+  }
 }
 
 /** A pair has one cell for each order of the repairs. */

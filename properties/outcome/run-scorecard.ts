@@ -183,7 +183,7 @@ function listMetricColumns(
     return {
       heading: capitalize(check ? getCheckLabel(check, lead) : label),
       describe(result) {
-        const text = formatValue(result, name, cases);
+        const text = formatValue(result, name, cases, lead?.metrics?.includes(name));
         return text === undefined
           ? undefined
           : { text, brief: text.replace("at least ", "≥\u00a0") };
@@ -196,13 +196,14 @@ function formatValue(
   result: CaseResult,
   name: string,
   cases: RunResult["cases"],
+  isRequested = false,
 ): string | undefined {
   const metrics = getMetrics(result);
   const check = result.properties.find((each) => each.name === name);
   if (check !== undefined) return { holds: "yes", broken: "no", unknown: "?" }[check.verdict];
   const metric = name.split("|").find((each) => Object.hasOwn(metrics, each));
   if (metric === undefined) {
-    if (metrics.requests && isOmittedAtZero(name)) return "0";
+    if (isRequested && metrics.requests && isOmittedAtZero(name)) return "0";
     // A system omits an error count that is 0, so show 0 if another case of the system reports it.
     const isCounted = cases.some(
       (each) => each.system === result.system && getMetrics(each)[name]?.unit === "count",

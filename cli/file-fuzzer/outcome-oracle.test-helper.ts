@@ -2,7 +2,8 @@
 
 import type { LossKind } from "../../properties/facts/incident.ts";
 import type { RunResult } from "../../properties/result.ts";
-import type { FileData } from "./file-data.test-helper.ts";
+import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { type FileData, formatFile } from "./file-data.test-helper.ts";
 import type { CaseRun, FileRun } from "./file-run.test-helper.ts";
 
 const lostWrites = { metric: "lost", check: "acknowledged-writes-survive" };
@@ -65,10 +66,14 @@ function contradictOutcome({ facts, outcome }: CaseRun): FileData {
 export async function* checkOutcome({ file, cases, rerun }: FileRun) {
   const expectations = cases.map(contradictOutcome);
   if (expectations.every((each) => Object.keys(each).length === 0)) return;
-  const systems = file.systems.map((each: FileData, index: number) => ({
-    ...(each.system ? each : { system: each }),
-    expect: expectations[index],
-  }));
+  // A system that cannot run the file has no case.
+  const { omitted = [] } = await parseScenario(formatFile(file));
+  const remaining = [...expectations];
+  const systems = file.systems.map((each: FileData) =>
+    omitted.some(({ name }) => name === (each.label ?? each.system ?? each))
+      ? each
+      : { ...(each.system ? each : { system: each }), expect: remaining.shift() },
+  );
   const { code, out, err } = await rerun("run", { ...file, systems }, "--json", "--no-shrink");
   if (code !== 1 && code !== 2) yield `exit code ${code}: ${JSON.stringify(expectations)} ${err}`;
   if (code > 2) return;

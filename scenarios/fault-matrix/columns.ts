@@ -96,6 +96,12 @@ export async function listColumns(content: FileContent, changes: Variant["values
   return { columns, failureRates: file!.failureRates };
 }
 
+/** Selects a column by name, or else moves the first to this system, which must have its settings. */
+export function selectSystem(columns: readonly MatrixColumn[], name: string): MatrixColumn {
+  const description = { ...columns[0]!.description, systems: [name] };
+  return columns.find((each) => each.name === name) ?? { ...columns[0]!, name, description };
+}
+
 export const omitIfEmpty = (value: JsonObject) =>
   Object.values(value).some((each) => each !== undefined) ? value : undefined;
 

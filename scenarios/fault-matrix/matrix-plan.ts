@@ -20,6 +20,7 @@ import {
   type MatrixColumn,
   omitIfEmpty,
   parseContent,
+  selectSystem,
 } from "./columns.ts";
 import { listDeployedMachines } from "./deployed-machines.ts";
 import {
@@ -38,19 +39,20 @@ interface MatrixRequest extends Pick<MatrixPlan, "faults"> {
   readonly changes: Variant["values"];
   /** Each combination of values adds columns. */
   readonly vary: Variation;
+  readonly system?: string | undefined;
 }
 
 /** @throws RangeError or InputError with a user-facing message */
 export async function planMatrix(
   content: FileContent,
-  { faults, changes, vary }: MatrixRequest,
+  { faults, changes, vary, system }: MatrixRequest,
 ): Promise<MatrixPlan> {
   const planned: DeployedColumn[] = [];
   let failureRates: MatrixPlan["failureRates"];
   for (const { values } of listVariants(vary)) {
     const file = await listColumns(content, { ...changes, ...values });
     failureRates = file.failureRates;
-    for (const each of file.columns) {
+    for (const each of system ? [selectSystem(file.columns, system)] : file.columns) {
       const name = [each.name, formatValues(values)].filter(Boolean).join(", ");
       planned.push(await deployColumn(content, { ...each, name }, faults === "pairs"));
     }

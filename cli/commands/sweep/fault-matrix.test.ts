@@ -66,6 +66,13 @@ settings: { diskBandwidth: 2MB/s }`;
   t.regex(summary, /^the disk of storage-b-1 is saturated; a replica: stale by [\d.]+\ss$/);
 });
 
+test("a named scenario has a matrix, also on another system", async (t) => {
+  const line =
+    "sweep leader-crash --faults each --system postgres --rate 3/s --jobs 1 --shard 2/99";
+  const { cells }: FaultMatrix = (await createProject(t, "").json(line)).matrix;
+  t.like(cells, [{ column: "postgres", row: "crash of storage-a-1", class: "recovers" }]);
+});
+
 test("too few requests make survives unknown", async (t) => {
   const { run } = createProject(t, `${partition}expect: { survives: crash }`);
   t.is((await run("run a.yaml --rate 0.3/s --no-report")).code, 2);

@@ -10,7 +10,7 @@ import {
   optionsByPath,
   toFlagName,
 } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
-import { findScenario } from "../../catalog/catalog.ts";
+import { findScenario, readCatalogText } from "../../catalog/catalog.ts";
 import type { ExitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { parseChanges } from "../../options/settings.ts";
@@ -62,20 +62,22 @@ export async function runMatrix(
     shrink: false,
   });
   const { manner: options, seeds } = base.plan;
-  const content = findContent(scenario, options);
+  const text = await readCatalogText(io, scenario.name);
+  const content = text ? { name: scenario.name, text, tables: [] } : findContent(scenario, options);
   if (base.redis && content.tables.length > 0)
     throw new UsageError(
       "remote workers do not read table files: with --redis, write the table inline",
     );
   const changes = {
-    ...(flags.system && { systems: flags.system }),
     ...options.changes,
     ...toEdits(options),
   };
   const vary = { ...getFileVariation(file, changes), ...parseVaryFlags(flags.vary) };
   withRangeErrorsAsUsage(() => validateValues(vary));
   const faults = depth === "pairs" ? depth : "each";
-  const matrix = await planMatrix(content, { faults, changes, vary }).catch(rejectAsUsage);
+  const matrix = await planMatrix(content, { faults, changes, vary, system: flags.system }).catch(
+    rejectAsUsage,
+  );
   const request = { ...base, plan: { ...base.plan, matrix }, inputs: { tables: content.tables } };
   const formatter = createSweepFormatter(io, request);
   const range =

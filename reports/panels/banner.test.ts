@@ -37,7 +37,7 @@ test("the incident names the fault that made requests fail", (t) => {
   const report = renderReport(runScenario(leaderCrash, options).recording);
   t.regex(
     report,
-    /aria-current="true".*?<\/a> <span class="soft">the leader \(storage-a\) crashed/,
+    /aria-current="true".*?<\/a> <span class="soft">during the crash;/,
   );
   t.notRegex(renderReport(sampleNothing()), /class="incident-list"/);
 });

@@ -2,7 +2,7 @@ import type { Observer } from "../../../sim/kernel/observer.ts";
 import { uniform } from "../../../sim/kernel/random/distribution.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
-import { at, ms, seconds } from "../../../sim/kernel/time.ts";
+import { at, ms, seconds, us } from "../../../sim/kernel/time.ts";
 import { count } from "../../../sim/parts/settings/setting.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import { relational } from "../../../sim/systems/relational/system.ts";
@@ -66,7 +66,11 @@ export interface LockCounts {
 
 /** Runs a single server with an instant disk, so that transactions wait only for locks. */
 export function runLocks(config: LocksConfig, { samples, seed }: SampleOptions): LockCounts {
-  const system = relational({ engine: "mysql", synchronousStandbys: 0 });
+  const system = relational({
+    engine: "mysql",
+    synchronousStandbys: 0,
+    nodeCpuTimePerRequest: us(0),
+  });
   const deployment = system.deploy({ zones: [{ name: "a", machines: 1 }], clients: 1 });
   const { name } = deployment.machines.find(({ flush }) => flush !== undefined)!;
   const self = "client" as Address;

@@ -35,10 +35,7 @@ expect: { maxOutage: 1s }`);
 test("the incident names the fault that made requests fail", (t) => {
   const options = { seed: 1, changes: {}, mode: "fast", record: true } as const;
   const report = renderReport(runScenario(leaderCrash, options).recording);
-  t.regex(
-    report,
-    /aria-current="true".*?<\/a> <span class="soft">during the crash;/,
-  );
+  t.regex(report, /aria-current="true".*?<\/a> <span class="soft">during the crash;/);
   t.notRegex(renderReport(sampleNothing()), /class="incident-list"/);
 });
 

@@ -35,7 +35,7 @@ interface Span {
   readonly until: number;
 }
 
-interface AnimationScope extends Span {
+export interface AnimationScope extends Span {
   readonly item?: ItemKey;
   /** The same item in other Regions. */
   readonly remoteItems?: readonly ItemKey[];

@@ -14,6 +14,7 @@ import {
   groupBy,
   hasLostUpdate,
   isServed,
+  isThrottled,
   isWrite,
   listRequests,
   precedes,
@@ -124,7 +125,8 @@ function* checkOutage({ attempts, measures, facts, loadEnds }: CaseRun) {
     let [streak, troubleEnds] = [0, 0];
     const affected = new Set<string>();
     for (const attempt of selectWorkload(attempts)) {
-      if (attempt.error === "unsupported") continue;
+      // A router throttles without reaching a replica, so also during an outage.
+      if (attempt.error === "unsupported" || isThrottled(attempt)) continue;
       if (attempt.completed < outage.from || attempt.invoked > outage.until) continue;
       if (!isPrompt(attempt)) affected.add(attempt.client);
       // The writes of other zones say nothing about these clients.

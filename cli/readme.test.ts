@@ -8,10 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { getCheckName } from "../properties/checks/check-aliases.ts";
-import {
-  createMatrixScorecards,
-  mergeSimilarRows,
-} from "../properties/fault-matrix/matrix-scorecard.ts";
+import { createMatrixScorecards } from "../properties/fault-matrix/matrix-scorecard.ts";
 import { renderAnimationFile } from "../reports/readme/animation-file.ts";
 import { renderCapacityFile } from "../reports/readme/capacity-file.ts";
 import { drawScorecardFile, renderScorecardFile } from "../reports/readme/scorecard-file.ts";
@@ -76,10 +73,9 @@ test.serial("the README's scorecard shows the result of its command", async (t) 
 test.serial("the README's fault matrix shows the result of its command", async (t) => {
   const path = "docs/fault-matrix.svg";
   const { matrix } = JSON.parse((await runPictureCommand(t, path, "--json")).out);
-  const { main: grid } = createMatrixScorecards(matrix);
+  const { brief: grid } = createMatrixScorecards(matrix);
   const shown = {
     ...grid,
-    rows: mergeSimilarRows(grid.rows),
     headline: `${matrix.outcome.label}.`,
   };
   checkPicture(t, path, drawScorecardFile("Which faults does this deployment survive?", shown));

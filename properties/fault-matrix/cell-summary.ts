@@ -24,7 +24,7 @@ export function summarizeImpact(
   const inState = (...states: ZoneImpact["state"][]) =>
     clients.filter(({ state }) => states.includes(state));
   const describe = (subset: readonly ZoneImpact[], text: string) =>
-    subset.length > 0 && nameClients(subset, running) + text;
+    subset.length > 0 && text + nameClients(subset, running);
   const unavailable = inState("unavailable").filter(({ share }) => share === 1);
   const partial = inState("unavailable").filter(({ share }) => share !== 1);
   const percent = Math.ceil(
@@ -72,7 +72,7 @@ export function summarizeImpact(
       ),
     ],
     ["stale", describe(stale, `stale by ${lengthText(findMax(stale, "staleness"))}`)],
-    ...lagging.map(([name, lag]) => ["stale", `${name}: stale by ${lengthText(lag)}`] as const),
+    ...lagging.map(([name, lag]) => ["stale", `${name} is stale by ${lengthText(lag)}`] as const),
   ];
   const found = findings.filter(([, text]) => text);
   if (found.length > 0)
@@ -84,7 +84,7 @@ export function summarizeImpact(
   };
 }
 
-/** Returns a prefix such as "writes in east: ", which is empty for all requests of all clients. */
+/** Returns a suffix such as " for writes in east", which is empty for all requests of all clients. */
 function nameClients(subset: readonly ZoneImpact[], all: readonly ZoneImpact[]): string {
   const places = [...groupBy(subset, ({ access }) => access)].map(([access, own]) => {
     const others = all.filter((each) => each.access === access && !own.includes(each));
@@ -95,10 +95,9 @@ function nameClients(subset: readonly ZoneImpact[], all: readonly ZoneImpact[]):
   });
   places.sort((one, other) => other.text.length - one.text.length);
   const isForBoth = places.length === 2 && places[0]!.text === places[1]!.text;
-  const text = isForBoth
-    ? places[0]!.text.trim()
-    : places
-        .map((it) => `${places.length > 1 && !it.text ? "all " : ""}${it.access}s${it.text}`)
-        .join(" and ");
-  return text && `${text}: `;
+  if (isForBoth) return places[0]!.text;
+  const names = places.map(
+    ({ access, text }) => `${places.length > 1 && !text ? "all " : ""}${access}s${text}`,
+  );
+  return ` for ${names.join(" and ")}`;
 }

@@ -4,14 +4,18 @@ import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { countOf, lengthText } from "../outcome/number-text.ts";
 import type { Scorecard, ScorecardCell, ScorecardRow } from "../outcome/scorecard.ts";
 import { getCellTone, healthyRow } from "./matrix.ts";
-import type { FaultMatrix, MatrixCell } from "./matrix-types.ts";
+import { type FaultMatrix, type MatrixCell, machineFaultNouns } from "./matrix-types.ts";
 
-/** `main` has the faults with an effect and the pairs that are worse than their parts. */
+/**
+ * `main` has the faults with an effect and the pairs that are worse than their parts. `brief` has
+ * one row for each group of similar ones.
+ */
 export function createMatrixScorecards(
   { cells, columns, notes, downtime }: FaultMatrix,
   formatReplay?: (cell: MatrixCell) => string,
-): Record<"main" | "others", Scorecard> {
-  function toRow(own: readonly MatrixCell[]): ScorecardRow {
+): Record<"main" | "brief" | "others", Scorecard> {
+  function toRow(...similar: (readonly MatrixCell[])[]): ScorecardRow {
+    const own = similar[0]!;
     const [role, otherRole] = new Set(own.map((each) => each.role ?? ""));
     const toCell = (cell: MatrixCell): ScorecardCell => {
       const { summary, verdict, reason } = cell;
@@ -24,7 +28,9 @@ export function createMatrixScorecards(
       return { tone: isBrief ? undefined : getCellTone(cell), text, brief: text, replay };
     };
     return {
-      name: own[0]!.row + (role && otherRole === undefined ? ` (${role})` : ""),
+      name:
+        nameSimilarRows(similar.map(([first]) => first!)) +
+        (role && otherRole === undefined ? ` (${role})` : ""),
       cells: columns.map((name) => own.filter(({ column }) => column === name).map(toCell)[0]),
     };
   }
@@ -50,42 +56,39 @@ export function createMatrixScorecards(
     yearly?.length &&
       `Write downtime per year at your failure rates, if faults are independent: ${yearly.join("; ")}.`,
   ].filter((each) => typeof each === "string");
+  const grid = { subject: "Fault", columns, notes: [...sentences, ...notes] };
+  const notable = rows.filter(isNotable);
+  const groups = [...groupBy(notable, getSimilarityKey).values()];
   return {
-    main: {
-      subject: "Fault",
-      columns,
-      rows: rows.filter(isNotable).map(toRow),
-      notes: [...sentences, ...notes],
-    },
-    others: { subject: "Fault", columns, rows: others.map(toRow), notes: [] },
+    main: { ...grid, rows: notable.map((row) => toRow(row)) },
+    brief: { ...grid, rows: groups.map((similar) => toRow(...similar)) },
+    others: { ...grid, rows: others.map((row) => toRow(row)), notes: [] },
   };
 }
 
-/** Keeps the first of the rows that have the same result and differ only in one respect. */
-export function mergeSimilarRows(rows: readonly ScorecardRow[]): readonly ScorecardRow[] {
-  const stop = /^(crash|pause|isolation) (?!.* crash)/;
-  const getKey = ({ name, cells }: ScorecardRow): string => {
-    const texts = cells.map((cell) => cell?.text ?? "");
-    // Pairs can differ in their targets, and single faults in how the machine stops.
-    return / crash /.test(name)
-      ? [
-          name.split(" ")[0],
-          name.includes(", then"),
-          ...texts.map((text) => text.replace(/;[^;]*stale.*/, "")),
-        ].join()
-      : [name.replace(stop, ""), ...texts].join();
-  };
-  return Array.from(groupBy(rows, getKey).values(), (same) => {
-    const [first, ...others] = same as [ScorecardRow];
-    const kinds = same
-      .map(({ name }) => name.split(" ")[0])
-      .join(", ")
-      .replace(/, (\w+)$/, " or $1");
-    if (stop.test(first.name)) return { ...first, name: first.name.replace(stop, `${kinds} `) };
-    return others.length > 0
-      ? { ...first, name: `${first.name} (and ${countOf(others.length, "similar pair")})` }
-      : first;
-  });
+/** Pairs can differ in their targets, and single faults in how the machine stops. */
+function getSimilarityKey(row: readonly MatrixCell[]): string {
+  const { parts, isSimultaneous, machine, row: name } = row[0]!;
+  const kind = parts[0]?.kind;
+  const isStop = kind === "crash" || kind === "pause" || kind === "isolate";
+  const results = row.map(({ column, verdict, reason, summary, impact }) => [
+    column,
+    verdict,
+    reason,
+    parts.length > 1 ? [impact?.lost, impact?.clients.map((it) => [it.state, it.share])] : summary,
+  ]);
+  const subject = parts.length > 1 ? [kind, isSimultaneous] : isStop ? machine : name;
+  return JSON.stringify([subject, results]);
+}
+
+function nameSimilarRows(cells: readonly MatrixCell[]): string {
+  const { row, parts, machine } = cells[0]!;
+  if (cells.length === 1) return row;
+  if (parts.length > 1) return `${row} (and ${countOf(cells.length - 1, "similar pair")})`;
+  const nouns = Object.entries(machineFaultNouns).flatMap(([kind, noun]) =>
+    cells.some((each) => each.parts[0]!.kind === kind) ? noun : [],
+  );
+  return `${nouns.slice(0, -1).join(", ")} or ${nouns.at(-1)} of ${machine}`;
 }
 
 const formatYearly = (time: number): string =>

@@ -19,6 +19,13 @@ export const matrixFaultKinds = [
 
 export type MatrixFaultKind = (typeof matrixFaultKinds)[number];
 
+export const machineFaultNouns = {
+  crash: "crash",
+  pause: "pause",
+  isolate: "isolation",
+  "slow-disk": "slow disk",
+} as const;
+
 /** How often each machine, link, zone or Region has a kind of fault, and how long the repair takes. */
 export type FailureRates = Partial<
   Record<MatrixFaultKind, { readonly perYear: number; readonly repair: number }>
@@ -39,7 +46,8 @@ export interface PlannedCell {
   readonly column: string;
   /** Both repair orders of a pair have the same row. */
   readonly row: string;
-  /** The role of the machine that a single fault hits, such as "leader". */
+  /** The machine that a single fault hits, and its role, such as "leader". */
+  readonly machine?: string | undefined;
   readonly role?: string | undefined;
   /** The rows of the single faults. It is empty for the run without faults. */
   readonly parts: readonly { readonly row: string; readonly kind: MatrixFaultKind }[];
@@ -110,7 +118,7 @@ export const cellClasses = [
 /** The worst run of one fault on one deployment. */
 export interface MatrixCell
   extends Omit<CellRun, "cell">,
-    Pick<PlannedCell, "file" | "text" | "column" | "row" | "role"> {
+    Omit<PlannedCell, "count" | "from" | "until" | "minority" | "isRequired"> {
   readonly class: (typeof cellClasses)[number];
   readonly summary: string;
   /** Set only for a pair. */

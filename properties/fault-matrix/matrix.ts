@@ -69,14 +69,17 @@ function summarizeColumn(runs: readonly CellRun[]): readonly MatrixCell[] {
       all
         .map((run): MatrixCell => {
           const {
-            cell: { file, text, column, row, role },
+            cell: { file, text, column, row, machine, role, parts, isSimultaneous },
             ...result
           } = run;
           const summary = summarizeImpact(run.impact, usual.get(run.seed));
           return {
             column,
             row,
+            machine,
             role,
+            parts,
+            isSimultaneous,
             ...summary,
             ...result,
             ...checkSurvival(run, summary),
@@ -86,8 +89,8 @@ function summarizeColumn(runs: readonly CellRun[]): readonly MatrixCell[] {
         })
         .sort(bySeverity)[0]!,
   );
-  return cells.map((each, index) => {
-    const { parts } = rows[index]![0]!.cell;
+  return cells.map((each) => {
+    const { parts } = each;
     const singles = cells.filter(({ row }) => parts.some((part) => part.row === row));
     return parts.length < 2 ? each : { ...each, isWorseThanParts: isWorse(each, singles) };
   });

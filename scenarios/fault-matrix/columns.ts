@@ -1,6 +1,7 @@
 /** Splits a scenario file into descriptions that each have one system and no timeline. */
 
 import type { Variant } from "../../properties/study/study-types.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import { isBrokenOnPurpose } from "../engine/overrides/under-random-faults.ts";
 import type { Scenario } from "../engine/scenario.ts";
@@ -19,6 +20,10 @@ export interface MatrixColumn {
   /** The expectations that can apply to any fault. */
   readonly expect: JsonObject;
   readonly survives: readonly unknown[];
+  /** The name of the file's case, if it has several. */
+  readonly caseName: string | undefined;
+  /** The paths of the file's keys that describe its own timeline. */
+  readonly unused: readonly string[];
 }
 
 export async function parseContent(
@@ -66,8 +71,8 @@ export async function listColumns(content: FileContent, changes: Variant["values
     const client = given.flatMap(([name, text]) =>
       name.startsWith("client.") ? [[name.slice(7), text]] : [],
     );
-    const { length: _, ...workload } = data.workload ?? {};
-    const { warmStart: __, ...topology } = data.topology ?? {};
+    const { length, ...workload } = data.workload ?? {};
+    const { warmStart, placement, ...topology } = data.topology ?? {};
     const description = {
       systems: [
         own.consistency ? { system: own.system, consistency: own.consistency } : own.system,
@@ -82,13 +87,25 @@ export async function listColumns(content: FileContent, changes: Variant["values
       ending: data.ending,
     };
     const layers = [data.expect, fileCase?.expect?.value, own.expect].map(Object);
-    const { survives } = Object.assign({}, ...layers);
+    const { survives, violated, events } = Object.assign({}, ...layers);
+    const replaced = {
+      faults: data.faults,
+      randomFaults: data.randomFaults,
+      duration: data.duration,
+      "workload.length": length,
+      "topology.warmStart": warmStart === false,
+      "topology.placement": placement === "random",
+      "expect.violated": violated,
+      "expect.events": events,
+    };
     const name = each.column?.name ?? each.name ?? own.system;
     return [
       {
         name,
         description,
         survives: toList(survives),
+        caseName: fileCase?.name,
+        unused: Object.entries(replaced).flatMap(([path, value]) => (value ? path : [])),
         expect: mergeLimits(isDemonstration && !survives ? [] : layers),
       },
     ];
@@ -96,16 +113,22 @@ export async function listColumns(content: FileContent, changes: Variant["values
   return { columns, failureRates: file!.failureRates };
 }
 
-/** Selects a column by name, or else moves the first to this system, which must have its settings. */
-export function selectSystem(columns: readonly MatrixColumn[], name: string): MatrixColumn {
-  const description = { ...columns[0]!.description, systems: [name] };
-  return columns.find((each) => each.name === name) ?? { ...columns[0]!, name, description };
+/** Selects the system's columns, or else moves each case to it. It must then have their settings. */
+export function selectSystem(columns: readonly MatrixColumn[], system: string): MatrixColumn[] {
+  const listed = columns.filter(
+    ({ name, description }) => name === system || toList(description.systems)[0] === system,
+  );
+  if (listed.length > 0) return listed;
+  return Array.from(groupBy(columns, ({ caseName }) => caseName).values(), ([first]) => ({
+    ...first!,
+    name: first!.caseName ?? system,
+    description: { ...first!.description, systems: [system] },
+  }));
 }
 
 export const omitIfEmpty = (value: JsonObject) =>
   Object.values(value).some((each) => each !== undefined) ? value : undefined;
 
-/** `violated` and `events` describe the file's own timeline. */
 function mergeLimits(layers: readonly JsonObject[]): JsonObject {
   const { maxOutage, writesResumeWithin, throttlingErrors } = Object.assign({}, ...layers);
   const holds = [...new Set(layers.flatMap((each) => toList(each.holds)))];

@@ -1,6 +1,9 @@
 /** Generates the faults of a deployment, and the pairs of them that can interact. */
 
-import type { MatrixFaultKind } from "../../properties/fault-matrix/matrix-types.ts";
+import {
+  type MatrixFaultKind,
+  machineFaultNouns,
+} from "../../properties/fault-matrix/matrix-types.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import type { DeployedMachine } from "./deployed-machines.ts";
 
@@ -31,13 +34,12 @@ const listPairs = <Item>(items: readonly Item[]): (readonly [Item, Item])[] =>
 
 function listMachineFaults(machine: DeployedMachine): GeneratedFault[] {
   const { name, type, role, hasData, isGateway } = machine;
-  const nouns = { crash: "crash", pause: "pause", isolate: "isolation", "slow-disk": "slow disk" };
-  const kinds = (Object.keys(nouns) as (keyof typeof nouns)[]).filter((kind) =>
-    isGateway ? kind === "crash" : hasData || kind !== "slow-disk",
+  const kinds = (Object.keys(machineFaultNouns) as (keyof typeof machineFaultNouns)[]).filter(
+    (kind) => (isGateway ? kind === "crash" : hasData || kind !== "slow-disk"),
   );
   return kinds.map((kind) => ({
     kind: isGateway ? "gateway" : kind,
-    label: `${nouns[kind]} of ${name}`,
+    label: `${machineFaultNouns[kind]} of ${name}`,
     entry: { [kind]: name, ...(kind === "slow-disk" && { factor: 100 }) },
     type: `${kind} ${type}`,
     machines: [machine],
@@ -109,10 +111,15 @@ export function listFaults(
   ];
 }
 
-/** A pair ends with the crash of a member of a replication group that the first fault has weakened. */
+/**
+ * A pair ends with the crash of a member of a replication group that the first fault has weakened.
+ *
+ * @param isRequired selects the faults that are tried even if an equivalent one is
+ */
 export function combineFaults(
   faults: readonly GeneratedFault[],
   hasPairs: boolean,
+  isRequired: (fault: GeneratedFault) => boolean,
 ): FaultCombination[] {
   const crashes = hasPairs ? faults.filter(({ kind }) => kind === "crash") : [];
   const interact = ([
@@ -126,10 +133,10 @@ export function combineFaults(
     !(/crash|outage/.test(kind) && machines.includes(target!));
   const merge = (all: readonly (readonly GeneratedFault[])[], isSimultaneous = false) =>
     Array.from(
-      groupBy(
-        all,
-        ([one, other]) =>
-          `${one!.type} ${other?.type} ${other && one!.machines.includes(other.machines[0]!)}`,
+      groupBy(all, ([one, other]) =>
+        other
+          ? `${one!.type} ${other.type} ${one!.machines.includes(other.machines[0]!)}`
+          : one![isRequired(one!) ? "label" : "type"],
       ).values(),
       (same) => ({ faults: same[0]!, isSimultaneous, count: same.length }),
     );

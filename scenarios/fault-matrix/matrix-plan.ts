@@ -52,7 +52,7 @@ export async function planMatrix(
   for (const { values } of listVariants(vary)) {
     const file = await listColumns(content, { ...changes, ...values });
     failureRates = file.failureRates;
-    for (const each of system ? [selectSystem(file.columns, system)] : file.columns) {
+    for (const each of system ? selectSystem(file.columns, system) : file.columns) {
       const name = [each.name, formatValues(values)].filter(Boolean).join(", ");
       planned.push(await deployColumn(content, { ...each, name }, faults === "pairs"));
     }
@@ -76,6 +76,7 @@ export async function planMatrix(
     );
   const skipped = combinations.reduce((sum, each) => sum + each.count - 1, 0);
   const unrated = failureRates ? kinds.filter((kind) => !(kind in failureRates!)) : [];
+  const unused = [...new Set(planned.flatMap((each) => each.unused))];
   const cells = planned.flatMap((column) =>
     column.combinations.flatMap((each) => planCells(column, each)),
   );
@@ -93,7 +94,8 @@ export async function planMatrix(
           ]
         : []),
       `Each fault lasted ${[...new Set(planned.map(({ hold, assumed }) => `${hold} s${assumed}`))].join(" or ")}.`,
-      `Not tried: ${skipped > 0 ? `${countOf(skipped, "fault")} on machines with the same roles as a tested one, ` : ""}${faults === "each" ? "two faults" : "other pairs, three faults"}, packet loss, clock faults, lost disks, overload, and a timeline in the file.`,
+      `Not tried: ${skipped > 0 ? `${countOf(skipped, "fault")} on machines with the same roles as a tested one, ` : ""}${faults === "each" ? "two faults" : "other pairs, three faults"}, packet loss, clock faults, lost disks and overload.`,
+      ...(unused.length > 0 ? [`Not used from the file: ${unused.join(", ")}.`] : []),
     ],
   };
 }
@@ -105,7 +107,9 @@ async function deployColumn(content: FileContent, column: MatrixColumn, hasPairs
   // With few keys, later writes would hide a loss.
   const workload = { ...(!given.transactions?.accounts && { keys: 1_000 }), ...given };
   const description = structuredClone({ ...column.description, workload });
-  const scenario = await parseAlone({ ...content, name: `${column.name} alone` }, description);
+  const rejected: string[] = [];
+  const file = { ...content, name: `${column.name} alone` };
+  const scenario = await parseAlone(file, description, rejected);
   const { assembled } = prepare(scenario, { seed: 1, changes: {} })[0]!;
   const { system, deployment, clientGroups, regions = {} } = assembled;
   const { failover, recovery } = getSystemTiming(system);
@@ -132,13 +136,21 @@ async function deployColumn(content: FileContent, column: MatrixColumn, hasPairs
     start,
     hold,
     assumed: hasRate ? "" : ` at an assumed request rate of ${description.workload.rate}`,
+    unused: [...column.unused, ...rejected.map((path) => `${path} for "${column.name}"`)],
     faults,
-    combinations: combineFaults(faults, hasPairs),
+    combinations: combineFaults(faults, hasPairs, (fault) => mustSurvive(column, fault)),
   };
 }
 
+const mustSurvive = ({ survives }: MatrixColumn, fault: GeneratedFault): boolean =>
+  survives.some((kind) => fault.kind.endsWith(`${kind}`));
+
 /** The whole file is valid, so a key that this system rejects is meant for another, and is deleted. */
-async function parseAlone(content: FileContent, description: JsonObject): Promise<Scenario> {
+async function parseAlone(
+  content: FileContent,
+  description: JsonObject,
+  rejected: string[],
+): Promise<Scenario> {
   try {
     return await parseContent({ ...content, text: toYaml(description) });
   } catch (error) {
@@ -147,7 +159,8 @@ async function parseAlone(content: FileContent, description: JsonObject): Promis
     const isShared = path.length > 1 && (path[0] === "table" || path[0] === "topology");
     if (!isShared || Array.isArray(parent) || !(path.at(-1)! in parent)) throw error;
     delete parent[path.at(-1)!];
-    return parseAlone(content, description);
+    rejected.push(path.join("."));
+    return parseAlone(content, description, rejected);
   }
 }
 
@@ -162,12 +175,15 @@ function planCells(
     faults.map(({ label }) => label).join(isSimultaneous ? " and " : ", then ") || healthyRow;
   const from = start + (faults.length > 1 && !isSimultaneous ? (2 * hold) / 3 : 0);
   const [until, pause] = [from + hold, hold / 3];
-  const isRequired = survives.some((kind) => single?.kind.endsWith(`${kind}`));
+  const isRequired = single !== undefined && mustSurvive(column, single);
   const holds = [...new Set([expect.holds ?? [], survivalCheck].flat())];
   const limits = isRequired ? { ...expect, holds } : single && survives.length === 0 ? expect : {};
-  const toPart = ({ type, kind }: GeneratedFault) => ({
-    kind,
-    row: column.faults.find((each) => each.type === type)!.label,
+  const toPart = (fault: GeneratedFault) => ({
+    kind: fault.kind,
+    row: (mustSurvive(column, fault)
+      ? fault
+      : column.faults.find((each) => each.type === fault.type)!
+    ).label,
   });
   return (faults.length > 1 ? [0, 1] : [0]).map((firstRepair) => ({
     text: toYaml({
@@ -184,6 +200,7 @@ function planCells(
     column: column.name,
     row,
     role: single?.role,
+    machine: single?.machines.length === 1 ? single.machines[0]!.name : undefined,
     parts: faults.map(toPart),
     isSimultaneous,
     count,

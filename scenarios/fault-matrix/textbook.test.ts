@@ -3,13 +3,14 @@ import { parseScenario } from "../inputs/scenario-file/scenario-file.ts";
 import { runFaultMatrix } from "./run-matrix.ts";
 
 const none = /^no effect/;
-const stops = /^(loses \d+ writes?; )?(writes[^:]*: )?unavailable until repair/;
+const stops = /^(loses \d+ writes?; )?unavailable until repair(;|$| for writes)/;
 const stopsAll =
-  /^(loses \d+ writes?; )?(writes: |reads in [^:]* and all writes: )?unavailable until repair/;
+  /^(loses \d+ writes?; )?unavailable until repair( for writes| for reads in [^;]* and all writes)?(;|$)/;
+const stopsWrites = /^unavailable until repair for writes($|;(?!.*unavailable))/;
 const continues = /^(?!.*unavailable)/;
 const keepsWrites = /^(?!loses)/;
 const stopsOnly = (place: string) =>
-  new RegExp(`^(writes )?in ${place}: unavailable until repair(?!.*unavailable)`);
+  new RegExp(`^unavailable until repair (for writes )?in ${place}($|;(?!.*unavailable))`);
 
 /** The answers come from each system's paper or manual. Every row that matches must have the summary. */
 const deployments: Record<
@@ -23,9 +24,9 @@ workload: { attributes: { state: 3 }, items: 0, writes: 100% }`,
     "pairs",
     [/^(crash|pause|isolation|outage) of (zone )?\S+$/, continues],
     [/^network partition of zone b$/, stopsOnly("b")],
-    [/^crash of storage-a-1$/, /^writes: recovers after [12]\./],
+    [/^crash of storage-a-1$/, /^recovers after [12]\.\d+\ss for writes(;|$)/],
     [/^crash of storage-b-1$/, none],
-    [/^crash of storage-c-1$/, /^GSI by-state: stale by \d\./],
+    [/^crash of storage-c-1$/, /^GSI by-state is stale by \d\./],
     [/^crash of \S+ and crash/, stopsAll],
     [/^crash of \S+, then crash/, continues],
     [/./, keepsWrites],
@@ -54,7 +55,7 @@ settings: { synchronous_mode: "off" }`,
     "pairs",
     [/^outage of east$/, stopsAll],
     [/^(outage of west|crash of (storage-west-1|lock\S+))$/, none],
-    [/^crash of storage-east-1$/, /^in east: slow until repair.*recovers after [23]\d\./],
+    [/^crash of storage-east-1$/, /^slow until repair \([^)]*\) in east;.*recovers after [23]\d\./],
     [/^crash of lock.* crash of lock/, stopsAll],
     [/^broken link.* crash of storage-east-1$/, /^loses/],
   ],
@@ -69,7 +70,7 @@ settings: { synchronous_mode: "off" }`,
   "Cassandra with two replicas": [
     "systems: [cassandra:QUORUM]\ntopology: { replicationFactor: 2 }\nsettings: { clockError: 0s }",
     "pairs",
-    [/^crash of \S+$/, /^[5-8]\d\s% unavailable until repair/],
+    [/^crash of \S+$/, /^[5-8]\d\s% unavailable until repair(;|$)/],
     [/^crash .* crash/, stopsAll],
     [/^crash of storage-a-1 and crash of storage-b-1/, /^loses/],
   ],
@@ -77,8 +78,11 @@ settings: { synchronous_mode: "off" }`,
     "systems: [dynamodb]\ntable: { regions: [us-east-1, eu-west-1], wcu: 200, rcu: 200 }\nworkload: { items: 0 }",
     "each",
     [/^(crash|pause|isolation) of|^outage of .*-[abc]$/, continues],
-    [/^outage of us-east-1$/, /^(?!.*(unavailable|recovers)).*replica in us-east-1: stale by 2\d/],
-    [/^network partition between/, /^(?!.*unavailable).*replica in eu-west-1: stale by 2\d/],
+    [
+      /^outage of us-east-1$/,
+      /^(?!.*(unavailable|recovers)).*replica in us-east-1 is stale by 2\d/,
+    ],
+    [/^network partition between/, /^(?!.*unavailable).*replica in eu-west-1 is stale by 2\d/],
     [/./, keepsWrites],
   ],
   "a strongly consistent global table": [
@@ -87,7 +91,7 @@ settings: { synchronous_mode: "off" }`,
     [/^outage of/, continues],
     [/^(crash|pause|isolation) of/, continues],
     [/^network partition of us-west-2$/, stopsOnly("us-west-2")],
-    [/./, /^(?!.*(loses|reads[^:]*: stale))/],
+    [/./, /^(?!.*(loses|stale by [^;]* for reads))/],
   ],
   "MongoDB with five members in three sites": [
     "systems: [mongodb:majority]\ntopology: { dataCenters: { east: 2, west: 2, north: 1 }, roundTrip: 20ms }",
@@ -103,8 +107,8 @@ settings: { synchronous_mode: "off" }`,
     "systems: [cassandra:EACH_QUORUM+LOCAL_QUORUM]\ntopology: { dataCenters: { east: 3, west: 3 }, roundTrip: 40ms }\nsettings: { clockError: 0s }",
     "each",
     [/^crash of/, continues],
-    [/^outage of/, /^writes: unavailable until repair(?!.*unavailable)/],
-    [/^network partition/, /^writes: unavailable until repair(?!.*unavailable)/],
+    [/^outage of/, stopsWrites],
+    [/^network partition/, stopsWrites],
     [/./, keepsWrites],
   ],
   "Patroni in strict synchronous mode with one standby": [
@@ -112,7 +116,7 @@ settings: { synchronous_mode: "off" }`,
 topology: { zones: { a: 1, b: 1, c: { nodes: 0, clients: 0, voter: true } } }
 settings: { synchronous_mode: "on", synchronous_mode_strict: true }`,
     "each",
-    [/^crash of storage-b-1/, /^writes: unavailable until repair(?!.*unavailable)/],
+    [/^crash of storage-b-1/, stopsWrites],
     [/^crash of storage-a-1/, stopsAll],
     [/^broken link/, stops],
     [/^(crash of lock|outage of zone c)/, none],

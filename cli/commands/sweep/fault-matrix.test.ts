@@ -63,7 +63,7 @@ settings: { diskBandwidth: 2MB/s }`;
   const { cells }: FaultMatrix = (await createProject(t, file).json("run a.yaml --faults each"))
     .matrix;
   const { summary } = cells.find(({ row }) => row === "slow disk of storage-b-1")!;
-  t.regex(summary, /^the disk of storage-b-1 is saturated; a replica: stale by [\d.]+\ss$/);
+  t.regex(summary, /^the disk of storage-b-1 is saturated; a replica is stale by [\d.]+\ss$/);
 });
 
 test("a named scenario has a matrix, also on another system", async (t) => {

@@ -2,10 +2,7 @@
 
 import { mkdirSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
-import {
-  createMatrixScorecards,
-  mergeSimilarRows,
-} from "../../../properties/fault-matrix/matrix-scorecard.ts";
+import { createMatrixScorecards } from "../../../properties/fault-matrix/matrix-scorecard.ts";
 import type { FaultMatrix, MatrixCell } from "../../../properties/fault-matrix/matrix-types.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
@@ -22,8 +19,8 @@ export function renderMatrixText(
   matrix: FaultMatrix,
   { paint, width, verbose }: { paint: Paint; width: number; verbose?: boolean | undefined },
 ): string {
-  const { main, others } = createMatrixScorecards(matrix);
-  const rows = verbose ? [...main.rows, ...others.rows] : mergeSimilarRows(main.rows);
+  const { main, brief, others } = createMatrixScorecards(matrix);
+  const rows = verbose ? [...main.rows, ...others.rows] : brief.rows;
   const grid =
     rows.length > 0 ? `${renderScorecardText({ ...main, rows }, paint, width, true)}\n` : "";
   return grid + main.notes.map((note) => renderParagraph(note, width)).join("");

@@ -65,14 +65,12 @@ const hasRequest =
   ({ history }: RunConditions): boolean =>
     kinds.some((kind) => listRequestKinds(history).has(kind));
 
-/** Guarantees are polled while the history grows, so it is scanned again only if it has grown. */
-const requestKinds = new WeakMap<object, { length: number; kinds: ReadonlySet<string> }>();
+/** Guarantees are polled while the history grows, so only its new operations are scanned. */
+const requestKinds = new WeakMap<object, { length: number; kinds: Set<string> }>();
 
 function listRequestKinds({ operations }: RunConditions["history"]): ReadonlySet<string> {
-  const cached = requestKinds.get(operations);
-  if (cached?.length === operations.length) return cached.kinds;
-  const kinds = new Set<string>();
-  for (const { kind } of operations) kinds.add(kind);
+  const { length = 0, kinds = new Set<string>() } = requestKinds.get(operations) ?? {};
+  for (const { kind } of operations.slice(length)) kinds.add(kind);
   requestKinds.set(operations, { length: operations.length, kinds });
   return kinds;
 }

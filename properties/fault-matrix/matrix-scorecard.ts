@@ -92,4 +92,8 @@ function nameSimilarRows(cells: readonly MatrixCell[]): string {
 }
 
 const formatYearly = (time: number): string =>
-  time < 120e6 ? lengthText(Math.round(time)) : `${(time / 60e6).toFixed(1)} min`;
+  time < 120e6
+    ? lengthText(Math.round(time))
+    : time < 7_200e6
+      ? `${(time / 60e6).toFixed(1)} min`
+      : `${(time / 3_600e6).toFixed(1)} h`;

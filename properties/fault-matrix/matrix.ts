@@ -41,12 +41,14 @@ export function summarizeMatrix(
   const verdict =
     cells[0]?.verdict === "broken" ? "broken" : missing > 0 ? "unknown" : cells[0]!.verdict;
   const [offender, ...others] = cells.filter((each) => each.verdict === verdict && each.reason);
-  const required = new Set(runs.flatMap(({ cell }) => (cell.isRequired ? cell : []))).size;
+  const required = [...new Set(runs.flatMap(({ cell }) => (cell.isRequired ? cell : [])))];
+  const gated = [...new Set(required.map(({ column }) => `"${column}"`))];
+  const survival = `survives holds for ${countOf(required.length, "cell")}${gated.length < columns.length ? ` of ${gated.join(", ")}` : ""}, and `;
   const sentence = offender
     ? `${name(offender)}: ${offender.reason}${others.length > 0 ? ` (and ${countOf(others.length, "more cell")})` : ""}.`
     : missing > 0
       ? `the results lack ${countOf(missing, "run")}.`
-      : `${required > 0 ? `survives holds for ${countOf(required, "cell")}, and ` : ""}no check failed in ${countOf(runs.length, "run")}.`;
+      : `${required.length > 0 ? survival : ""}no check failed in ${countOf(runs.length, "run")}.`;
   return {
     verdict,
     sentence,

@@ -233,6 +233,7 @@ export {
 export type {
   ProgramHandlers,
   ProgramNode,
+  ProgramOptions,
   ProgramResponse,
   ProgramSetup,
   ProgramStorage,

@@ -11,7 +11,7 @@ const call = async (name: string, ...parameters: readonly unknown[]): Promise<un
 /** These take only plain values, or results that Quorate created. */
 const withoutOptions = `
   about answer answeredWithin applyRequest breaks BrokenPromise carryOut CheckFailure describeOutcome
-  emptyStore executeMeteredRequest exportHistory FailedSeed holds InputError minutes ms outageAtMost preset program reached readSchedule seconds
+  emptyStore executeMeteredRequest exportHistory FailedSeed holds InputError minutes ms outageAtMost preset reached readSchedule seconds
   statusOf toAddress us`
   .trim()
   .split(/\s+/);
@@ -70,6 +70,7 @@ const samples: Readonly<Record<string, readonly [option: string, ...before: unkn
   operations: ["classes"],
   connectionReset: ["share"],
   packetLoss: ["share"],
+  program: ["alias", new URL("../docs/example/register-node.mjs", import.meta.url)],
   parseScenario: ["onNote", ""],
   parseTable: ["from", ""],
   parseTables: ["from", ""],

@@ -5,21 +5,31 @@ import { dirname, extname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Script } from "node:vm";
 import type { Function as FunctionNode, Node } from "acorn";
-import type { BuildFailure, BuildOptions, Message } from "esbuild";
+import type { BuildFailure, BuildOptions, Message, Metafile } from "esbuild";
+import { didYouMean } from "../../sim/parts/text/nearest.ts";
+import type { ProgramOptions } from "./interface.ts";
+import { findPackageFolder } from "./package-files.ts";
 
 /** The global through which the script reaches its node's `ScriptHost`. */
 export const hostName = "__quorate";
 
 export interface CompiledProgram {
   readonly file: string;
-  /** Evaluates to a function of `require`, `__filename` and `__dirname`, which returns a promise. */
+  /** Evaluates to a function of `require`, which returns a promise. */
   readonly script: Script;
+  /** The folders of the packages that it includes. */
+  readonly packages: readonly string[];
   /** Replaces the positions in a stack trace with those in the source files. */
   mapPositions(text: string): string;
 }
 
 /** These packages only locate native add-ons. */
-export const addOnLoaders = ["bindings", "node-gyp-build", "node-gyp-build-optional-packages"];
+export const addOnLoaders = [
+  "bindings",
+  "node-gyp-build",
+  "node-gyp-build-optional-packages",
+  "require-addon",
+];
 
 // Most users of the library run no program, so the compilers are loaded on demand.
 const load = createRequire(import.meta.url);
@@ -33,21 +43,27 @@ const portableModules = {
   "stream/promises": "readable-stream/lib/stream/promises.js",
 };
 
-function listAliases(): Record<string, string> {
+function listAliases(own: Readonly<Record<string, string>>): Record<string, string> {
   const names = [...builtinModules, ...addOnLoaders, "abort-controller", "quorate"];
-  const aliases = names.flatMap((name) => {
+  const defaults = names.map((name) => {
     const portable = portableModules[name as keyof typeof portableModules];
     // The comment absorbs a subpath, which esbuild appends.
-    const target = portable
-      ? load.resolve(portable)
-      : `data:text/javascript,module.exports=${hostName}.require("${name}")//`;
-    return [name, `node:${name}`].map((each) => [each, target]);
+    const external = `data:text/javascript,module.exports=${hostName}.require("${name}")//`;
+    return [name, portable ? load.resolve(portable) : external] as const;
   });
+  const aliases = [...defaults, ...Object.entries(own)].flatMap(([name, target]) =>
+    [removePrefix(name), `node:${removePrefix(name)}`].map((each) => [each, target]),
+  );
   return Object.fromEntries(aliases);
 }
 
-/** @throws RangeError with the position of a syntax error or a missing import */
-export function bundleProgram(file: string): CompiledProgram {
+const removePrefix = (name: string): string => name.replace(/^node:/, "");
+
+/** @throws RangeError with the position of a syntax error or a missing import, or for an unused alias */
+export function bundleProgram(
+  file: string,
+  { alias = {}, conditions }: ProgramOptions,
+): CompiledProgram {
   const directory = dirname(file);
   // The extension is .ts in a checkout and .js in the build.
   const additions = fileURLToPath(
@@ -56,41 +72,72 @@ export function bundleProgram(file: string): CompiledProgram {
   const contents = `import ${JSON.stringify(additions)};
     import * as main from ${JSON.stringify(file)};
     ${hostName}.onLoad(main);`;
-  const [map, code] = build(directory, {
+  const { map, code, inputs } = build(directory, {
     stdin: { contents, resolveDir: directory },
     absWorkingDir: directory,
     outfile: "program.js",
-    write: false,
     bundle: true,
     // Only this format allows top-level await. The aliases leave no import statement in it.
     format: "esm",
-    platform: "node",
+    platform: conditions?.includes("browser") ? "browser" : "node",
+    ...(conditions && { conditions: [...conditions] }),
     target: "node20",
     supported: { "dynamic-import": false },
-    alias: listAliases(),
-    define: { "import.meta": `${hostName}.meta` },
+    alias: listAliases(alias),
+    define: {
+      "import.meta": ownModule,
+      __filename: `${ownModule}.filename`,
+      __dirname: `${ownModule}.dirname`,
+    },
     keepNames: true,
     sourcemap: "external",
     sourcesContent: false,
     logLevel: "silent",
   });
-  const { names, sloppy, strict } = splitByMode(passEmitterOptions(code!));
-  const source = `(function (require, __filename, __dirname) { var ${names.join()};
+  const imported = Object.values(inputs).flatMap(({ imports }) =>
+    imports.map(({ original = "" }) => removePrefix(original)),
+  );
+  const unused = Object.keys(alias).find(
+    (name) => !imported.some((each) => `${each}/`.startsWith(`${removePrefix(name)}/`)),
+  );
+  if (unused !== undefined)
+    throw new RangeError(
+      `program(): no module imports the alias "${unused}"${didYouMean(unused, [...new Set(imported)])}`,
+    );
+  const paths = Object.keys(inputs).filter((path) => !virtualModule.test(path));
+  const files = new Map(paths.map((path) => [path, resolve(directory, path)]));
+  const { names, sloppy, strict } = splitByMode(passEmitterOptions(locateModules(code, files)));
+  const source = `(function (require) { var ${names.join()};
 ${sloppy}return (function () { "use strict"; return (async () => {\n${strict}})(); })();\n})`;
   const linesPerPart = sloppy.split("\n").length;
   let sourceMap: SourceMap | undefined;
   return {
     file,
     script: new Script(guardLoops(source), { filename: scriptName, lineOffset: -1 }),
+    packages: [...new Set([...files.values()].map(findPackageFolder))],
     mapPositions: (text) =>
       text.replaceAll(new RegExp(`${scriptName}:(\\d+):(\\d+)`, "g"), (position, line, column) => {
-        sourceMap ??= new SourceMap(JSON.parse(map!));
+        sourceMap ??= new SourceMap(JSON.parse(map));
         const entry = sourceMap.findEntry((line - 1) % linesPerPart, column - 1);
-        if (!("originalSource" in entry) || /^(<|data:)/.test(entry.originalSource))
+        if (!("originalSource" in entry) || virtualModule.test(entry.originalSource))
           return position;
         return `${resolve(directory, entry.originalSource)}:${entry.originalLine + 1}`;
       }),
   };
+}
+
+const virtualModule = /^(<|data:|\(disabled\):)/;
+
+/** Stands for a module's `import.meta`, until `locateModules` has added its path. */
+const ownModule = `${hostName}.ownModule`;
+
+/** esbuild writes a module's path in a comment above its code. */
+function locateModules(code: string, files: ReadonlyMap<string, string>): string {
+  let file: string | undefined;
+  return code.replaceAll(new RegExp(`^// (.+)$|${ownModule}`, "gm"), (text, path) => {
+    file = files.get(path) ?? file;
+    return path ? text : `${hostName}.getMeta(${JSON.stringify(file)})`;
+  });
 }
 
 /** The constructor of the package `events` drops the options that `events-additions.ts` needs. */
@@ -118,12 +165,19 @@ function splitByMode(code: string) {
   return parts;
 }
 
+interface Bundle extends Pick<Metafile, "inputs"> {
+  readonly map: string;
+  readonly code: string;
+}
+
 /** A library's optional `require` fails only if it is executed, as it does in Node.js. */
-function build(directory: string, options: BuildOptions, optional: string[] = []): string[] {
+function build(directory: string, options: BuildOptions, optional: string[] = []): Bundle {
   const { buildSync } = load("esbuild") as typeof import("esbuild");
   try {
-    const { outputFiles = [] } = buildSync({ ...options, external: ["*.node", ...optional] });
-    return outputFiles.map(({ text }) => text);
+    const external = ["*.node", ...optional];
+    const result = buildSync({ ...options, external, write: false, metafile: true });
+    const [map, code] = result.outputFiles;
+    return { map: map!.text, code: code!.text, inputs: result.metafile.inputs };
   } catch (error) {
     const { errors } = error as Partial<BuildFailure>;
     if (errors === undefined) throw error;

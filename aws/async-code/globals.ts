@@ -1,8 +1,10 @@
 /** The globals and built-in modules of a node: Node.js, but deterministic and without I/O. */
 
 import { createRequire, isBuiltin } from "node:module";
+import { basename, dirname, isAbsolute, resolve } from "node:path";
 import util from "node:util";
 import { createUnsupportedError } from "../../sim/kernel/assert.ts";
+import { toPath } from "../clock/call-source.ts";
 import { createTemporalNow, createVirtualDate, hrtime, performanceNow } from "../clock/date.ts";
 import { random } from "../clock/random.ts";
 import { scheduler, timeout, timerPromises } from "../clock/timer-promises.ts";
@@ -10,13 +12,17 @@ import { timers } from "../clock/timers.ts";
 import { addOnLoaders } from "./bundle.ts";
 import { copyData } from "./copy-data.ts";
 import type { EventLoop } from "./event-loop.ts";
+import { createFileReaders } from "./package-files.ts";
 
 export interface GlobalsHost {
   readonly loop: EventLoop;
   readonly hostname: string;
+  readonly packages: readonly string[];
   print(text: string): void;
   /** Throws, because the program used something that cannot be simulated. */
   reject(problem: string): never;
+  /** True if this add-on or object is created as a placeholder, which is rejected only on use. */
+  isDeferred(name: string): boolean;
 }
 
 const loadBuiltin = createRequire(import.meta.url);
@@ -37,7 +43,6 @@ const pureFunctions: Readonly<Record<string, RegExp>> = {
   crypto:
     /^(create(Hash|Hmac|Cipheriv|Decipheriv|SecretKey)|hash|timingSafeEqual|getHashes|(pbkdf2|scrypt|hkdf)Sync)$/,
   net: /^isIP/,
-  os: /^endianness$/,
   v8: /^(de)?serialize$/,
   zlib: /Sync$/,
 };
@@ -47,8 +52,21 @@ const isInstance = Function.prototype[Symbol.hasInstance];
 const socketAdvice = "sockets are not simulated, so send messages with node.send";
 
 function getAdvice(name: string): string {
-  if (name.startsWith("fs")) return "files are not simulated, so use node.storage";
+  if (name.startsWith("fs"))
+    return "files are not simulated, so use node.storage; a package can only read its own files";
   return /^(net|dgram|dns|http|tls)/.test(name) ? socketAdvice : "it is not simulated";
+}
+
+/** Every property of a placeholder is the placeholder again, and calling it calls `use`. */
+function createPlaceholder(use: () => never): object {
+  const placeholder: object = new Proxy(use, {
+    // It must not look like a promise or a compiled ES module.
+    get: (target, key) =>
+      key in target || key === "then" || key === "__esModule"
+        ? Reflect.get(target, key)
+        : placeholder,
+  });
+  return placeholder;
 }
 
 /** Installs the node's globals, and returns its `require` for the modules outside the bundle. */
@@ -58,8 +76,14 @@ export function installGlobals(host: GlobalsHost): (name: string) => unknown {
   const forbid = (name: string, advice = getAdvice(name)) =>
     // A class may extend this function, so it cannot be an arrow function.
     function forbidden(): never {
+      if (new.target && host.isDeferred(name)) return createPlaceholder(forbid(name)) as never;
       return reject(`a program cannot use ${name}: ${advice}`);
     };
+  const loadAddOn = (name: string): object => {
+    const use = forbid(`the native add-on ${basename(name)}`);
+    return host.isDeferred(name) ? createPlaceholder(use) : use();
+  };
+  const files = createFileReaders(host.packages, loop.Promise, forbid);
   const { random: mathRandom, ...randomFunctions } = random;
   const { getRandomValues, randomUUID } = random;
   const subtle = new Proxy({}, { get: (_, key) => forbid(`crypto.subtle.${String(key)}`) });
@@ -83,17 +107,23 @@ export function installGlobals(host: GlobalsHost): (name: string) => unknown {
     structuredClone: (data: unknown) => copyData(data, realm),
     fetch: forbid("fetch", socketAdvice),
     WebSocket: forbid("WebSocket", socketAdvice),
+    // The times of garbage collections differ between runs, so no object is ever collected.
+    FinalizationRegistry: class {
+      register(): void {}
+      unregister(): void {}
+    },
+    WeakRef: class {
+      readonly deref: () => object;
+      constructor(target: object) {
+        this.deref = () => target;
+      }
+    },
   });
   realm.Math.random = mathRandom;
   realm.Atomics.wait = forbid("Atomics.wait");
-  const { Temporal, WebAssembly } = realm as { Temporal?: never; WebAssembly?: object };
+  const { Temporal, WebAssembly } = realm as object as { Temporal?: never; WebAssembly?: never };
   if (Temporal) Object.assign(Reflect.get(Temporal, "Now"), createTemporalNow(Temporal));
-  for (const name of ["compile", "instantiate"])
-    Reflect.set(
-      WebAssembly ?? {},
-      name,
-      forbid(`WebAssembly.${name}`, "use new WebAssembly.Module"),
-    );
+  if (WebAssembly) Object.assign(WebAssembly, createCompilers(WebAssembly, loop));
   // What Node's modules and `node` provide belongs to the simulator's realm.
   for (const name of ["Array", "Error", "Function", "Object", "RangeError", "TypeError"] as const) {
     const [own, outer] = [realm[name], globalThis[name]];
@@ -114,8 +144,13 @@ export function installGlobals(host: GlobalsHost): (name: string) => unknown {
   };
   const overrides: Readonly<Record<string, object>> = {
     crypto: { ...randomFunctions, webcrypto, subtle, pseudoRandomBytes: random.randomBytes },
-    module: { createRequire: () => require },
-    os: { hostname: () => host.hostname, platform: () => "linux", EOL: "\n" },
+    module: {
+      createRequire: (base: unknown) => (name: string) =>
+        require(name.startsWith(".") ? resolve(dirname(toPath(String(base))), name) : name),
+    },
+    os: createOs(host.hostname),
+    fs: { ...files, promises: restrictModule("fs/promises", files.promises) },
+    "fs/promises": files.promises,
     worker_threads: { isMainThread: true, threadId: 0, parentPort: null, workerData: null },
     tty: { isatty: () => false },
     util: {
@@ -126,19 +161,27 @@ export function installGlobals(host: GlobalsHost): (name: string) => unknown {
   };
   function require(specifier: string): unknown {
     const name = specifier.replace(/^node:/, "");
-    if (addOnLoaders.includes(name)) return forbid("a native add-on", "it is not simulated");
-    if (name.endsWith(".node")) forbid(`the native add-on ${name}`, "it is not simulated")();
+    if (addOnLoaders.includes(name))
+      return (option: unknown) => loadAddOn(typeof option === "string" ? option : name);
+    if (name.endsWith(".node")) return loadAddOn(name);
+    if (name.endsWith(".json") && files.existsSync(name))
+      return realm.JSON.parse(files.readFileSync(name, "utf8") as string);
     if (name === "quorate") reject('a program can import only types from "quorate"');
     if (!(name in modules) && !isBuiltin(specifier)) {
-      const text = `Cannot find module '${specifier}'. It is not installed, or it is loaded by a computed name, which a program cannot do. Native add-ons and WebAssembly files are loaded that way`;
+      const text = `Cannot find module '${specifier}'. It is not installed, or it is loaded by a computed name, which a program cannot do`;
+      if (isAbsolute(name) && host.isDeferred(name))
+        return createPlaceholder(forbid(basename(name), "it is loaded by a computed name"));
       const cause = createUnsupportedError(text);
       throw Object.assign(new realm.Error(text, { cause }), { code: "MODULE_NOT_FOUND" });
     }
+    modules[name] ??= restrictModule(name, overrides[name]);
+    return modules[name];
+  }
+  function restrictModule(name: string, own: object = {}): object {
     const allowed = pureFunctions[name.split("/")[0]!];
-    modules[name] ??= restrict(loadBuiltin(specifier), overrides[name] ?? {}, (key, real) =>
+    return restrict(loadBuiltin(`node:${name}`), own, (key, real) =>
       allowed?.test(key) ? real : forbid(`${name}.${key}`),
     );
-    return modules[name];
   }
   return require;
 }
@@ -199,6 +242,38 @@ function createProcess({ loop, print }: GlobalsHost): object {
     exit: (code = 0) => loop.abort("uncaught exception", new Error(`process.exit(${code})`)),
   };
   return process;
+}
+
+function createOs(hostname: string): object {
+  const times = { user: 0, nice: 0, sys: 0, idle: 0, irq: 0 };
+  const loopback = { address: "127.0.0.1", netmask: "255.0.0.0", family: "IPv4", internal: true };
+  const values = {
+    ...{ hostname, platform: "linux", type: "Linux", release: "6.0.0", version: "1" },
+    ...{ arch: "x64", machine: "x86_64", endianness: "LE", tmpdir: "/tmp", homedir: "/" },
+    ...{ totalmem: 2 ** 33, freemem: 2 ** 32, loadavg: [0, 0, 0], uptime: 0 },
+    ...{ availableParallelism: 1, cpus: [{ model: "simulated", speed: 1_000, times }] },
+    networkInterfaces: { lo: [{ ...loopback, mac: "00:00:00:00:00:00", cidr: "127.0.0.1/8" }] },
+    userInfo: { uid: 1_000, gid: 1_000, username: "node", homedir: "/", shell: null },
+  };
+  const functions = Object.entries(values).map(([name, value]) => [name, () => value]);
+  return { ...Object.fromEntries(functions), EOL: "\n", devNull: "/dev/null" };
+}
+
+type Constructor = new (...args: unknown[]) => object;
+
+/** V8's own functions compile on other threads, and finish in real time. */
+function createCompilers(
+  { Module, Instance }: Record<"Module" | "Instance", Constructor>,
+  loop: EventLoop,
+): object {
+  const compile = (bytes: unknown) =>
+    new loop.Promise((resolve) => resolve(bytes instanceof Module ? bytes : new Module(bytes)));
+  const instantiate = (source: unknown, imports: unknown) =>
+    compile(source).then((module) => {
+      const instance = new Instance(module, imports);
+      return module === source ? instance : { module, instance };
+    });
+  return { compile, instantiate };
 }
 
 /** Node's own `promisify` would create its promises outside the node's event loop. */

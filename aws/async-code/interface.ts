@@ -1,13 +1,26 @@
 /** What a program's code receives from the simulator, and what it returns. */
 
 import type { Get, Write } from "../../sim/client/operation.ts";
+import type { Duration } from "../../sim/kernel/time.ts";
 import type { Value } from "../../sim/parts/items/condition.ts";
+
+export interface ProgramOptions {
+  /**
+   * Replaces packages or built-in modules with other packages or with files, also in the program's
+   * dependencies. A relative path starts at the calling file.
+   */
+  readonly alias?: Readonly<Record<string, string>>;
+  /** Selects entries in the `exports` of packages. "browser" also selects their browser builds. */
+  readonly conditions?: readonly string[];
+}
 
 /** The `setup` of a program's placement, for a protocol with its own `deploy`. */
 export interface ProgramSetup {
   /** The addresses that the node can send to, including its own. */
   readonly nodes: readonly string[];
   readonly settings?: object;
+  /** The time that `setImmediate` waits. Defaults to 10 µs. */
+  readonly immediateDelay?: Duration;
 }
 
 /** The argument of a program's default export, which is called on every start of a node. */

@@ -6,7 +6,7 @@ import { inspect } from "node:util";
 import type { Get, Request, Response, Write } from "../../sim/client/operation.ts";
 import { createUnsupportedError, isUnsupportedError } from "../../sim/kernel/assert.ts";
 import type { Address, AnyMessage, Effects, Event } from "../../sim/kernel/role.ts";
-import type { Duration } from "../../sim/kernel/time.ts";
+import { type Duration, us } from "../../sim/kernel/time.ts";
 import { avalanche } from "../../sim/kernel/trace/fingerprint.ts";
 import type { Value } from "../../sim/parts/items/condition.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
@@ -34,6 +34,12 @@ const handlerNames = ["onMessage", "onRequest", "view"];
  */
 const firstArrivals = new WeakMap<object, number>();
 
+/** A longer chain of `setImmediate` callbacks is assumed to be endless. */
+const maxImmediateDepth = 100_000;
+
+/** Names the add-ons and objects that are placeholders while a program loads. */
+export type DeferralRule = (name: string) => boolean;
+
 export class NodeProcess implements VirtualRuntime {
   readonly loop = new EventLoop();
   /** Undefined until the program has started. */
@@ -51,7 +57,11 @@ export class NodeProcess implements VirtualRuntime {
   private readonly draws = [0, 0];
   /** The number of random values in this step. */
   private picks = 0;
-  private isLoaded = false;
+  /** False while the modules are evaluated. */
+  isLoaded = false;
+  private immediateDelay = us(10);
+  /** The number of `setImmediate` callbacks that led to this step. */
+  private immediateDepth = 0;
   private at = 0;
   private monotonicAt = 0;
   private effects: NodeEffects | undefined;
@@ -61,14 +71,17 @@ export class NodeProcess implements VirtualRuntime {
     this.storage = new DiskStore(records);
   }
 
+  /** Without a `setup`, only evaluates the modules. */
   start(
     self: string,
-    setup: ProgramSetup,
+    setup: ProgramSetup | undefined,
     at: number,
     effects: NodeEffects,
+    isDeferred: DeferralRule,
   ): StepFailure | undefined {
     const { loop, bundle } = this;
-    const { nodes, settings = {} } = setup;
+    const { nodes = [], settings = {}, immediateDelay = this.immediateDelay } = setup ?? {};
+    this.immediateDelay = immediateDelay;
     const node: ProgramNode = {
       self,
       ...copyData({ nodes, peers: nodes.filter((each) => each !== self), settings }, loop.realm),
@@ -78,6 +91,8 @@ export class NodeProcess implements VirtualRuntime {
     const require = installGlobals({
       loop,
       hostname: self,
+      packages: bundle.packages,
+      isDeferred: (name) => !this.isLoaded && isDeferred(name),
       print: (text) => this.print(text),
       reject: (problem) => {
         // While it loads, a library may try a feature and do without it.
@@ -85,14 +100,15 @@ export class NodeProcess implements VirtualRuntime {
         return this.reject(problem);
       },
     });
-    const meta = { url: pathToFileURL(bundle.file).href };
-    const onLoad = (main: { default?: { default?: unknown } }): void =>
-      this.callMain(main.default?.default ?? main.default, node);
+    const onLoad = (main: { default?: { default?: unknown } }): void => {
+      this.isLoaded = true;
+      if (setup) this.callMain(main.default?.default ?? main.default, node);
+    };
     Object.defineProperty(loop.realm, hostName, {
-      value: Object.assign(loop, { require, meta, onLoad }),
+      value: Object.assign(loop, { require, getMeta, onLoad }),
     });
     const evaluate = bundle.script.runInContext(loop.realm);
-    return this.step(at, effects, () => evaluate(require, bundle.file, dirname(bundle.file)));
+    return this.step(at, effects, () => evaluate(require));
   }
 
   handle(event: Event<Envelope, StorageRecord>, effects: NodeEffects): StepFailure | undefined {
@@ -115,6 +131,7 @@ export class NodeProcess implements VirtualRuntime {
     this.at = at;
     this.view = undefined;
     this.picks = 0;
+    this.immediateDepth = 0;
     this.printed.length = 0;
     this.monotonicAt = effects?.monotonicTime?.() ?? this.monotonicAt;
     this.effects = effects;
@@ -166,7 +183,7 @@ export class NodeProcess implements VirtualRuntime {
   after(milliseconds: number, callback: () => void): () => void {
     const freeSlot = this.timers.indexOf(undefined);
     const slot = freeSlot === -1 ? this.timers.length : freeSlot;
-    const delay = (milliseconds * 1_000) as Duration;
+    const delay = Math.round(milliseconds * 1_000) as Duration;
     this.getEffects().setTimer(`${timerPrefix}${slot}`, delay, delay);
     this.timers[slot] = callback;
     return () => {
@@ -176,8 +193,19 @@ export class NodeProcess implements VirtualRuntime {
     };
   }
 
+  afterTurn(callback: () => void): () => void {
+    const depth = this.immediateDepth + 1;
+    if (depth > maxImmediateDepth)
+      this.reject(
+        "a chain of 100,000 setImmediate callbacks has not ended: to poll or to repeat work, use setTimeout",
+      );
+    return this.after(this.immediateDelay / 1_000, () => {
+      this.immediateDepth = depth;
+      callback();
+    });
+  }
+
   private callMain(main: unknown, node: ProgramNode): void {
-    this.isLoaded = true;
     if (typeof main !== "function")
       this.reject("a program's default export must be a function, as in (node) => ({ onMessage })");
     this.loop.whenResolved(main(node), (handlers: ProgramHandlers) => {
@@ -252,6 +280,12 @@ export class NodeProcess implements VirtualRuntime {
 }
 
 const timerPrefix = "timeout-";
+
+const getMeta = (filename: string) => ({
+  filename,
+  dirname: dirname(filename),
+  url: pathToFileURL(filename).href,
+});
 
 /** Converts the result of `onRequest`. Returns a description of the problem if it is invalid. */
 function toResponse(request: Get | Write, result: unknown): Response | string {

@@ -313,10 +313,12 @@ const unsupported = {
   [atStart("try { net.connect(1); } catch {}", 'import net from "node:net";')]:
     /cannot use net\.connect: sockets are not simulated/,
   [atStart('await readFile("x");', 'import { readFile } from "fs/promises";')]:
-    /cannot use fs\/promises\.readFile: files are not simulated, so use node\.storage/,
-  'import fs from "fs"; fs.promises.open("x"); export default () => ({});': /cannot use fs\.open/,
+    /cannot use fs\.readFile\("x"\): files are not simulated, so use node\.storage/,
+  'import fs from "fs"; fs.promises.open("x"); export default () => ({});':
+    /cannot use fs\/promises\.open/,
   [atStart('await fetch("/x");')]: /cannot use fetch: sockets/,
-  'import load from "node-gyp-build"; load(); export default () => ({});': /a native add-on/,
+  'import load from "node-gyp-build"; load("/x/db").open(); export default () => ({});':
+    /the native add-on db/,
   [atStart('require("./build/addon.node");')]: /the native add-on .*addon\.node/,
   [atStart("generateKeyPairSync();", 'import { generateKeyPairSync } from "crypto";')]:
     /cannot use crypto\.generateKeyPairSync/,

@@ -6,16 +6,17 @@ import { fileURLToPath } from "node:url";
 import { inspect } from "node:util";
 import { describeAny } from "../../sim/client/describe.ts";
 import { createUnsupportedError, InvariantViolation } from "../../sim/kernel/assert.ts";
-import type { Address, Role } from "../../sim/kernel/role.ts";
+import type { Address, Effects, Role } from "../../sim/kernel/role.ts";
 import type { Deployment, Plan } from "../../sim/kernel/system.ts";
 import { place } from "../../sim/kernel/topology.ts";
 import { defaultFlushTime } from "../../sim/parts/replication/region.ts";
+import { validateOptions } from "../../sim/parts/settings/options.ts";
 import { captureCallSites, toPath } from "../clock/call-source.ts";
 import { bundleProgram, type CompiledProgram } from "./bundle.ts";
 import { copyData } from "./copy-data.ts";
 import type { StepFailure } from "./event-loop.ts";
-import type { ProgramSetup } from "./interface.ts";
-import { type Envelope, NodeProcess } from "./node-process.ts";
+import type { ProgramOptions, ProgramSetup } from "./interface.ts";
+import { type DeferralRule, type Envelope, NodeProcess } from "./node-process.ts";
 import type { StorageRecord } from "./storage.ts";
 
 /** The state of a program's role, as invariants and `statusOf` see it. */
@@ -39,10 +40,13 @@ const processes = new WeakMap<object, NodeProcess>();
  * Returns a role that runs the default export of `file`, an ES module, CommonJS or TypeScript file,
  * with simulated timers, clocks and randomness. A relative path starts at the calling file.
  *
- * @throws RangeError if the file or one of its imports cannot be compiled
+ * @throws RangeError if an option is invalid, or the file or one of its imports cannot be compiled
  */
 // biome-ignore lint/suspicious/noExplicitAny: an untyped view must be readable without a cast.
-export function program<View = any>(file: string | URL): ProgramRole<View> {
+export function program<View = any>(
+  file: string | URL,
+  options: ProgramOptions = {},
+): ProgramRole<View> {
   const caller = captureCallSites(2)[1]?.getFileName() ?? "./file";
   const isPath = typeof file === "string" && !file.startsWith("file:");
   if (!isPath && !String(file).startsWith("file:"))
@@ -50,7 +54,8 @@ export function program<View = any>(file: string | URL): ProgramRole<View> {
   const path = isPath ? resolve(dirname(toPath(caller)), file) : fileURLToPath(file);
   if (!statSync(path, { throwIfNoEntry: false })?.isFile())
     throw new RangeError(`program(): cannot read ${path}: no such file`);
-  const bundle = bundleProgram(path);
+  const bundle = bundleProgram(path, resolveOptions(options, dirname(toPath(caller))));
+  let isDeferred: DeferralRule | undefined;
   // The effects of a failed step are discarded, so its error carries the console output.
   const check = ({ printed }: NodeProcess, failure: StepFailure | undefined): void => {
     if (failure !== undefined)
@@ -79,7 +84,10 @@ export function program<View = any>(file: string | URL): ProgramRole<View> {
         },
       });
       processes.set(state, process);
-      check(process, process.start(self, setup, at, effects));
+      check(
+        process,
+        process.start(self, setup, at, effects, (isDeferred ??= findDeferred(bundle))),
+      );
       return state as ProgramState<View>;
     },
     handle(state, event, effects) {
@@ -104,10 +112,50 @@ export function program<View = any>(file: string | URL): ProgramRole<View> {
         machines,
         placements: nodes.map((address) => place({ address, machine: address, role, setup })),
         entry: Object.fromEntries(zones.map(({ name }) => [name, findEntry(name)])),
+        entryFailover: {
+          alternatives: Object.fromEntries(
+            nodes.map((node) => [node, nodes.filter((each) => each !== node)]),
+          ),
+        },
       };
     },
   };
   return role;
+}
+
+function resolveOptions(options: ProgramOptions, directory: string): ProgramOptions {
+  validateOptions("program", options, { alias: true, conditions: true });
+  const { alias = {}, conditions } = options;
+  const isText = (value: unknown) => typeof value === "string" && value !== "";
+  if (Object(alias) !== alias || Array.isArray(alias) || !Object.values(alias).every(isText))
+    throw new RangeError('program(): expected an alias such as { leveldown: "memdown" }');
+  if (conditions !== undefined && !(Array.isArray(conditions) && conditions.every(isText)))
+    throw new RangeError('program(): expected conditions such as ["browser"]');
+  const targets = Object.entries(alias).map(([name, target]) => [
+    name,
+    target.startsWith(".") ? resolve(directory, target) : target,
+  ]);
+  return { ...options, alias: Object.fromEntries(targets) };
+}
+
+/**
+ * While it loads, a library may try a native add-on and fall back to JavaScript, so an add-on must
+ * fail at first. Trial loads find the add-ons and objects without which the loading fails.
+ */
+function findDeferred(bundle: CompiledProgram): DeferralRule {
+  const deferred = new Set<string>();
+  const effects = new Proxy({} as Effects<Envelope, StorageRecord>, { get: () => () => 0 });
+  for (;;) {
+    let last: string | undefined;
+    const process = new NodeProcess(bundle, []);
+    const failure = process.start("trial", undefined, 0, effects, (name) => {
+      if (!deferred.has(name)) last = name;
+      return deferred.has(name);
+    });
+    if (failure === undefined || process.isLoaded || last === undefined)
+      return (name) => deferred.has(name);
+    deferred.add(last);
+  }
 }
 
 const inspectOptions = { breakLength: Infinity, compact: true, depth: 4, maxArrayLength: 8 };
@@ -127,8 +175,8 @@ function toError({ kind, error }: StepFailure, bundle: CompiledProgram): Error {
     .filter((line) => /^\s+at /.test(line) && bundle.mapPositions(line) !== line)
     .map(bundle.mapPositions);
   if (kind === "unsupported") {
-    const result = createUnsupportedError(String(message));
-    result.stack = [`RangeError: ${message}`, ...frames].join("\n");
+    const result = createUnsupportedError(String(message) + describeDependency(frames));
+    result.stack = [`RangeError: ${result.message}`, ...frames].join("\n");
     return result;
   }
   // Relative paths make the reason the same on every machine.
@@ -142,4 +190,14 @@ function toError({ kind, error }: StepFailure, bundle: CompiledProgram): Error {
   const isError = typeof message === "string";
   const text = kind === "endless loop" ? message : isError ? `${name}: ${message}` : inspect(error);
   return new InvariantViolation([`${kind}: ${text}`, ...places].join(", "));
+}
+
+/** Names the packages in a stack trace, from the innermost to the one that the program called. */
+function describeDependency(frames: readonly string[]): string {
+  const pattern = /.*node_modules\/((?:@[^/]+\/)?[^/]+)/;
+  const names = frames.flatMap((each) => pattern.exec(each.replaceAll(sep, "/"))?.[1] ?? []);
+  const [name, ...callers] = new Set(names);
+  if (name === undefined) return "";
+  const chain = callers.length > 0 ? `, called by ${callers.join(" and ")}` : "";
+  return ` (in the package ${name}${chain}). If no option of the library avoids this, replace the module with program(file, { alias: { "${name}": "./replacement.js" } }), or try { conditions: ["browser"] }`;
 }

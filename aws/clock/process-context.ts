@@ -15,6 +15,8 @@ export interface VirtualRuntime {
    * that cancels the timer.
    */
   after(milliseconds: number, callback: () => void): () => void;
+  /** Like `after`, for `setImmediate`. Without it, that waits 1 ms. */
+  afterTurn?(callback: () => void): () => void;
   /** Returns a random integer in [0, count), derived from the seed. */
   pick(count: number): number;
   /** Present if the process has its own event loop, as a node of `program()` does. */

@@ -16,8 +16,10 @@ interface Options {
 
 const getPromiseClass = (): PromiseConstructor => currentRuntime()?.loop?.Promise ?? Promise;
 
+const nextTurn = Symbol();
+
 function wait<Value>(
-  delay: number | undefined,
+  delay: number | undefined | typeof nextTurn,
   value: Value,
   signal?: AbortSignal,
 ): Promise<Value> {
@@ -27,10 +29,12 @@ function wait<Value>(
       const text = "The operation was aborted";
       reject(Object.assign(new DOMException(text, "AbortError"), { cause: signal?.reason }));
     };
-    const timer = timers.setTimeout(() => {
+    const finish = (): void => {
       signal?.removeEventListener("abort", stop);
       resolve(value);
-    }, delay);
+    };
+    const timer =
+      delay === nextTurn ? timers.setImmediate(finish) : timers.setTimeout(finish, delay);
     if (signal?.aborted === true) stop();
     else signal?.addEventListener("abort", stop, { once: true });
   });
@@ -45,7 +49,7 @@ export const timerPromises = {
   setImmediate: <Value>(value?: Value, options: Options = {}): Promise<unknown> =>
     currentRuntime() === undefined
       ? originals.setImmediate(value, options)
-      : wait(0, value, options.signal),
+      : wait(nextTurn, value, options.signal),
 
   // An async generator would create its promises outside the process's own event loop.
   setInterval<Value>(delay?: number, value?: Value, options: Options = {}) {

@@ -3,9 +3,12 @@
  * process, they call the originals.
  */
 
-import { bindToCurrentContext, currentRuntime, type VirtualRuntime } from "./process-context.ts";
+import { bindToCurrentContext, currentRuntime } from "./process-context.ts";
 
 type Callback = (...args: unknown[]) => void;
+
+/** Returns a function that cancels the call. */
+type Schedule = (callback: () => void) => () => void;
 
 /**
  * The object that `setTimeout` returns in simulated time. It mimics a Node.js Timeout but does not
@@ -14,16 +17,13 @@ type Callback = (...args: unknown[]) => void;
 class VirtualTimer {
   private cancel: () => void = () => {};
   private isClosed = false;
-  private readonly owner: VirtualRuntime;
-  private readonly delayMs: number;
+  private readonly schedule: Schedule;
   /** Bound to the async context that set the timer. */
   private readonly callback: () => void;
   private readonly repeats: boolean;
 
-  constructor(owner: VirtualRuntime, delayMs: number, callback: () => void, repeats: boolean) {
-    this.owner = owner;
-    // As in Node.js, an invalid delay becomes 1 ms.
-    this.delayMs = delayMs >= 1 && delayMs <= 0x7fff_ffff ? Math.trunc(delayMs) : 1;
+  constructor(schedule: Schedule, callback: () => void, repeats: boolean) {
+    this.schedule = schedule;
     this.callback = bindToCurrentContext(callback);
     this.repeats = repeats;
     this.start();
@@ -59,7 +59,7 @@ class VirtualTimer {
   }
 
   private start(): void {
-    this.cancel = this.owner.after(this.delayMs, () => {
+    this.cancel = this.schedule(() => {
       if (this.repeats) this.start();
       this.callback();
     });
@@ -74,7 +74,10 @@ const createTimerFunction =
     if (typeof callback !== "function") {
       throw new TypeError(`The "callback" argument must be of type function. Received ${callback}`);
     }
-    return new VirtualTimer(owner, delayMs, () => callback(...args), repeats);
+    // As in Node.js, an invalid delay becomes 1 ms.
+    const delay = delayMs >= 1 && delayMs <= 0x7fff_ffff ? Math.trunc(delayMs) : 1;
+    const schedule: Schedule = (fire) => owner.after(delay, fire);
+    return new VirtualTimer(schedule, () => callback(...args), repeats);
   };
 
 const createClearFunction =
@@ -96,7 +99,8 @@ const native = {
 const immediate = (callback: Callback, ...args: unknown[]): unknown => {
   const owner = currentRuntime();
   if (owner === undefined) return native.setImmediate(callback, ...args);
-  return new VirtualTimer(owner, 0, () => callback(...args), false);
+  const schedule: Schedule = (fire) => owner.afterTurn?.(fire) ?? owner.after(1, fire);
+  return new VirtualTimer(schedule, () => callback(...args), false);
 };
 
 export const timers = {

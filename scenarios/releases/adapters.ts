@@ -8,6 +8,7 @@ import type { Scenario } from "../engine/scenario.ts";
 import type { ParseScenarioOptions } from "../inputs/scenario-file/scenario-file.ts";
 import { findListedSystem, singlePartitionName } from "../systems/databases.ts";
 import type { Fuzzer } from "./fuzzer.ts";
+import { withEarlierProgram } from "./program-0.4.0.ts";
 
 export interface ReleaseAdapter {
   /**
@@ -94,25 +95,33 @@ function withStrongIncrementReads(scenario: Scenario): Scenario {
   return { ...mapWorkloads(scenario, disable), cases };
 }
 
+const withEarlierPrograms = (scenario: Scenario): Scenario => ({
+  ...scenario,
+  cases: scenario.cases.map(withEarlierProgram),
+});
+
 // Each adapter extends that of the next release, so a new difference is added only to the newest.
 
 const release040: ReleaseAdapter = {
   ...current,
   fileOptions: { sharedReadCapacity: true },
   adaptScenario: (scenario) => ({
-    ...withEarlierSettings(withStrongIncrementReads(withSplitBurst(scenario)), {
-      backfillsStoredData: "off",
-      healthChecks: "off",
-      regionalReadCapacity: "off",
-      preVoteAsksSuccessor: "off",
-      leavesLongSyncCycles: "off",
-      readsAwaitCommitPoint: "off",
-      leaderLockWrites: "off",
-      fullLeaderRace: "off",
-      nodeCpuTimePerRequest: "0s",
-      // Only DynamoDB, which lacks this setting, had a disk bandwidth.
-      includedBacklog: "6000000min",
-    }),
+    ...withEarlierSettings(
+      withStrongIncrementReads(withSplitBurst(withEarlierPrograms(scenario))),
+      {
+        backfillsStoredData: "off",
+        healthChecks: "off",
+        regionalReadCapacity: "off",
+        preVoteAsksSuccessor: "off",
+        leavesLongSyncCycles: "off",
+        readsAwaitCommitPoint: "off",
+        leaderLockWrites: "off",
+        fullLeaderRace: "off",
+        nodeCpuTimePerRequest: "0s",
+        // Only DynamoDB, which lacks this setting, had a disk bandwidth.
+        includedBacklog: "6000000min",
+      },
+    ),
     // Each case drew its own random faults, and drew again until it had one.
     faultPeers: [],
     ...(scenario.swarm && { swarm: { ...scenario.swarm, isRate: false } }),

@@ -1,10 +1,14 @@
-import { customGenerator } from "../engine/fuzz/custom-target.ts";
+import { createCaseGenerator, customGenerator } from "../engine/fuzz/custom-target.ts";
 import { shortRunGenerators } from "../engine/fuzz/databases.ts";
 import { fuzzScenario } from "../engine/fuzz/fuzz-scenario.ts";
 import type { Fuzzer } from "./fuzzer.ts";
+import { withEarlierProgram } from "./program-0.4.0.ts";
 
 export const fuzzer: Fuzzer = {
   databases: new Map(Object.entries(shortRunGenerators)),
-  createCustomGenerator: customGenerator,
+  createCustomGenerator: (target) =>
+    customGenerator(target, (template, chosen) =>
+      createCaseGenerator(template, withEarlierProgram(chosen), true),
+    ),
   createScenario: fuzzScenario,
 };

@@ -19,6 +19,7 @@ import {
   type LogicalRequest,
   nextRequestId,
 } from "./client-state.ts";
+import { seekLeader } from "./entry-failover.ts";
 import {
   type AttemptOutcome,
   createCompletedFact,
@@ -97,7 +98,7 @@ export function onAttemptTimeout(state: ClientState, at: LocalTime, effects: Cli
     }
     state.unreported?.push({ request: attempt.request, kind: "time-out", at });
     completeAttempt(state, attempt, { outcome: "info", error: "time-out" }, effects);
-    onError(state, attempt.logicalRequest, { kind: "failed", reason: "time-out" }, at, effects);
+    onError(state, attempt, { kind: "failed", reason: "time-out" }, at, effects);
   }
   sendQueued(state, at, effects);
 }
@@ -149,23 +150,30 @@ function onErrorResponse(
     const backoff = computeBackoffRange(state.setup.settings, "transient", retry);
     return sendAfterBackoff(state, getRetryTimer(nextRound), nextRound, backoff, effects);
   }
-  onError(state, logicalRequest, response, at, effects);
+  onError(state, attempt, response, at, effects);
 }
 
 function onError(
   state: ClientState,
-  logicalRequest: LogicalRequest,
+  { logicalRequest, sentTo }: Attempt,
   error: { readonly kind: "rejected" | "failed"; readonly reason: ErrorName },
   at: LocalTime,
   effects: ClientEffects,
 ): void {
   const { driver, settings } = state.setup;
   const errorClass = classifyError(error.reason, driver.retries);
+  const others = errorClass === "transient" ? seekLeader(state, sentTo, error.reason) : 0;
+  const { attempt, redirects = 0 } = logicalRequest;
+  const mayRedirect = error.kind === "rejected" && redirects < others * (attempt - redirects + 1);
+  if (mayRedirect && mayRetry(state, logicalRequest, at)) {
+    const redirected = { ...logicalRequest, attempt: attempt + 1, redirects: redirects + 1 };
+    return sendAttempt(state, redirected, at, effects);
+  }
   if (isEarlyFinalRead(state.setup, logicalRequest, at))
     return retryOrGiveUp(state, logicalRequest, "transient", true, at, effects);
   // The final reads belong to the checker, so they do not depend on what a driver would retry.
   if (logicalRequest.phase === "audit" && driver.retries?.defaults && errorClass !== "final") {
-    const retry = { ...logicalRequest, attempt: logicalRequest.attempt + 1 };
+    const retry = { ...logicalRequest, attempt: attempt + 1 };
     return sendAfterBackoff(state, getRetryTimer(retry), retry, finalReadBackoff, effects);
   }
   if (errorClass === "final") {
@@ -240,12 +248,12 @@ function retryOrGiveUp(
     return sendAfterBackoff(state, timer, again, finalReadBackoff, effects);
   }
   const nextAttempt = logicalRequest.attempt + 1;
-  const retriesAllowed = logicalRequest.phase === "audit" || mayRetryAt(state.setup, at);
-  const shouldRetry = settings.retries && retriesAllowed && nextAttempt < settings.attempts;
+  const retries = logicalRequest.attempt - (logicalRequest.redirects ?? 0);
+  const shouldRetry = mayRetry(state, logicalRequest, at) && retries + 1 < settings.attempts;
   const quotaSpent = shouldRetry && isRepeatable ? spendQuota(state, errorClass) : undefined;
   if (quotaSpent !== undefined) {
     const retry = { ...logicalRequest, attempt: nextAttempt, retryTokens: quotaSpent };
-    const backoff = computeBackoffRange(settings, errorClass, logicalRequest.attempt);
+    const backoff = computeBackoffRange(settings, errorClass, retries);
     return sendAfterBackoff(state, timer, retry, backoff, effects);
   }
   if (shouldRetry && isRepeatable && logicalRequest.phase === "load")
@@ -256,6 +264,9 @@ function retryOrGiveUp(
   const backoff = computeBackoffRange(settings, errorClass, settings.attempts);
   sendAfterBackoff(state, timer, createRequest(logicalRequest, reread), backoff, effects);
 }
+
+const mayRetry = ({ setup }: ClientState, { phase }: LogicalRequest, at: LocalTime): boolean =>
+  setup.settings.retries && (phase === "audit" || mayRetryAt(setup, at));
 
 const getRetryTimer = ({ first }: LogicalRequest): string => `retry-${first}`;
 
@@ -315,5 +326,5 @@ export function retryCanceledTransaction(
   if (round.number >= transactionAttempts) return undefined;
   const earlierAttempts = round.before + attempt + 1;
   const nextRound = { number: round.number + 1, before: earlierAttempts, first: undefined };
-  return { ...request, attempt: 0, round: nextRound };
+  return { ...request, attempt: 0, redirects: 0, round: nextRound };
 }

@@ -113,6 +113,8 @@ export interface LogicalRequest {
   first: RequestId | undefined;
   /** Zero-based attempt number. */
   readonly attempt: number;
+  /** How many of the earlier attempts only looked for the leader. They do not count as retries. */
+  readonly redirects?: number;
   /** Retry quota tokens spent on this attempt. */
   readonly retryTokens?: number;
   /** Absent in the application's first round. */

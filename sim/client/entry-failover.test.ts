@@ -6,8 +6,7 @@ import { type EntryUser, recordEntryResponse, selectEntry } from "./entry-failov
 test("a client skips silent entry points, and returns when its own passes a health check", (t) => {
   const [a, b, c] = ["a", "b", "c"] as [Address, Address, Address];
   const entryFailover = {
-    after: seconds(3),
-    checkInterval: seconds(1),
+    healthCheck: { after: seconds(3), interval: seconds(1) },
     alternatives: { a: [b, c] },
   };
   const user: EntryUser = { setup: { entryFailover } };

@@ -88,10 +88,12 @@ export interface Deployment {
 export interface EntryFailover {
   /** The entry points that can replace each one, in order of preference. */
   readonly alternatives: Readonly<Record<string, readonly Address[]>>;
-  /** A client leaves an entry point that has not responded for this long. */
-  readonly after: Duration;
-  /** The minimum time between its health checks of the entry point that it usually uses. */
-  readonly checkInterval: Duration;
+  /**
+   * A client leaves an entry point that has not responded `after` this time, and checks the health
+   * of its usual one at this `interval`. If omitted, it looks for the leader instead: it leaves an
+   * entry point that rejects a request with "no-leader", and an alternative that fails one.
+   */
+  readonly healthCheck?: { readonly after: Duration; readonly interval: Duration };
 }
 
 /**

@@ -19,6 +19,8 @@ export interface Calibration {
   readonly idleEventsPerSecond: number;
   /** True if timers regularly make the roles send messages. */
   readonly hasHeartbeats: boolean;
+  /** True if requests got responses, and each was "unsupported", as from a program without `onRequest`. */
+  readonly rejectsClients: boolean;
 }
 
 /**
@@ -30,6 +32,8 @@ export function calibrate(scenario: Scenario, maxEvents: number): Calibration {
   const roles = listSystemRoles(assembled.deployment);
   const pending = new Map<string, number>();
   const [timeouts, periods] = [new Set<number>(), new Set<number>()];
+  const clients = new Set(assembled.clientGroups.flatMap((it) => it.clients.map((c) => c.address)));
+  const responses = new Set<unknown>();
   let timerSends = 0;
   let busy: Pick<Simulation, "events" | "now"> | undefined;
   const observer: Observer = {
@@ -40,6 +44,7 @@ export function calibrate(scenario: Scenario, maxEvents: number): Calibration {
       if (event?.kind === "timer") pending.delete(`${actor.address} ${event.timer}`);
       if (event?.kind === "timer" && effects.some(({ kind }) => kind === "send")) timerSends += 1;
       for (const effect of effects) {
+        if (effect.kind === "send" && clients.has(effect.to)) responses.add(effect.message.reason);
         if (effect.kind !== "set-timer" && effect.kind !== "cancel-timer") continue;
         const key = `${actor.address} ${effect.timer}`;
         if (pending.has(key)) timeouts.add(pending.get(key)!);
@@ -72,6 +77,7 @@ export function calibrate(scenario: Scenario, maxEvents: number): Calibration {
   return {
     failoverTimes: (times.length > 0 ? times : [defaultTiming.failover]) as Duration[],
     hasHeartbeats: timerSends >= 5,
+    rejectsClients: responses.size === 1 && responses.has("unsupported"),
     eventsPerSecond: busy?.now ? (busy.events * seconds(1)) / busy.now : 0,
     idleEventsPerSecond,
   };

@@ -28,6 +28,7 @@ import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { System, Zone } from "../../../sim/kernel/system.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { defaultFlushTime, region } from "../../../sim/parts/replication/region.ts";
+import { mapDeployment } from "../overrides/map-deployment.ts";
 import { mapWorkloads } from "../overrides/map-workloads.ts";
 import { isValidForPrefix } from "../overrides/shorten-scenario.ts";
 import {
@@ -58,7 +59,7 @@ type Template = Pick<Scenario, "cases" | "workload" | "tenants" | "client" | "sw
  */
 export function customGenerator(
   target: CustomTarget,
-  createGenerator = createCaseGenerator,
+  createGenerator: (template: Template, chosen: Case) => FuzzGenerator = createCaseGenerator,
 ): FuzzGenerator {
   if (typeof target === "function") {
     return (random, transport, variationStream) => {
@@ -67,7 +68,9 @@ export function customGenerator(
         ...(variationStream && { eventBudget: maxEventBudget }),
         ...run,
         system: withFlushTime(run.system),
-        expect: withDefaultChecks({ expect: [], ...run }),
+        ...((run.workload || run.tenants?.length) && {
+          expect: withDefaultChecks({ expect: [], ...run }),
+        }),
       };
     };
   }
@@ -82,10 +85,15 @@ export function customGenerator(
   return (random, ...streams) => pick(random, generators)(random, ...streams);
 }
 
-function createCaseGenerator(template: Template, chosen: Case): FuzzGenerator {
+/** @param assumesClients keeps clients and their checks, as releases up to 0.4.0 did */
+export function createCaseGenerator(
+  template: Template,
+  chosen: Case,
+  assumesClients = false,
+): FuzzGenerator {
   const { topology, client, swarm, settle } = template;
   const { system, workload = template.workload, tenants = template.tenants ?? [] } = chosen;
-  const workloadCount = tenants.length + (workload === undefined ? 0 : 1);
+  const workloadCount = Math.max(1, tenants.length + (workload === undefined ? 0 : 1));
   const declaredFailover = getDeclaredFailover(template, chosen);
   const allows = (form: MessageFaultForm) =>
     swarm?.kinds?.includes(form === "isolations" ? "cut" : "reordering") ?? true;
@@ -94,7 +102,9 @@ function createCaseGenerator(template: Template, chosen: Case): FuzzGenerator {
   let calibration: Calibration | undefined;
   return (random, _transport, variationStream) => {
     calibration ??= calibrateCase(template, chosen, variationStream !== undefined);
-    const { hasHeartbeats } = calibration;
+    const { hasHeartbeats, rejectsClients } = calibration;
+    const hasClients =
+      assumesClients || (!rejectsClients && (workload !== undefined || tenants.length > 0));
     const shape = variationStream ? drawRunShape(variationStream, hasHeartbeats) : largeRun;
     const failover = pick(
       random,
@@ -115,7 +125,8 @@ function createCaseGenerator(template: Template, chosen: Case): FuzzGenerator {
     const rates = shape.drawRates(random, requests, busyPeriod);
     // The final reads cannot show that writes are stuck, so some runs keep sending a few
     // requests and require writes to succeed again by a deadline.
-    const deadline = oneIn(random, shape.deadlineOdds) ? busyTime + recovery : undefined;
+    const deadline =
+      oneIn(random, shape.deadlineOdds) && hasClients ? busyTime + recovery : undefined;
     const duration = (deadline === undefined ? busyTime : deadline + seconds(3)) as Duration;
     // The last part of the workload has no random faults.
     const tail = (duration - computeHealDeadline({ ...swarm, duration: busyTime })) as Duration;
@@ -124,17 +135,21 @@ function createCaseGenerator(template: Template, chosen: Case): FuzzGenerator {
     const vary = (each: Workload) => drawVariant(each, arrivals, shape, busyPeriod, random);
     return {
       system: withFlushTime(system),
-      expect: withDefaultChecks(chosen, deadline),
+      expect: hasClients ? withDefaultChecks(chosen, deadline) : chosen.expect,
       topology: {
         ...topology,
-        zones: drawUnevenClients(topology.zones, random),
+        zones: hasClients
+          ? drawUnevenClients(topology.zones, random)
+          : topology.zones.map(({ clients: _, ...zone }) => zone),
         ...drawNetwork(random),
       },
-      ...(workload && { workload: vary(workload) }),
-      tenants: tenants.map(({ from: _from, until: _until, rates: _rates, ...tenant }) => ({
-        ...tenant,
-        workload: vary(tenant.workload),
-      })),
+      ...(hasClients && workload && { workload: vary(workload) }),
+      tenants: (hasClients ? tenants : []).map(
+        ({ from: _from, until: _until, rates: _rates, ...tenant }) => ({
+          ...tenant,
+          workload: vary(tenant.workload),
+        }),
+      ),
       client: mergeClientChanges(client, chosen.client),
       swarm: {
         ...swarm,
@@ -146,6 +161,7 @@ function createCaseGenerator(template: Template, chosen: Case): FuzzGenerator {
       faults: drawLateDuplicates(random, swarm, failover, (duration - tail) as Duration),
       duration,
       ...(variationStream &&
+        hasClients &&
         readsEarly && {
           hasEarlyFinalReads: true,
           settle: Math.min(recovery, shape.settle * failover) as Duration,
@@ -258,17 +274,11 @@ function drawUnevenClients(zones: readonly Zone[], random: RandomStream): readon
  * Gives a default flush time to every machine that has none. A disk without one writes instantly,
  * which would hide a response that is sent before the flush.
  */
-export const withFlushTime = (system: System): System => ({
-  ...system,
-  deploy(plan) {
-    const deployment = system.deploy(plan);
-    return {
-      ...deployment,
-      machines: deployment.machines.map((machine) => ({ flush: defaultFlushTime, ...machine })),
-    };
-  },
-  with: (changes) => withFlushTime(system.with(changes)),
-});
+export const withFlushTime = (system: System): System =>
+  mapDeployment(system, (deployment) => ({
+    ...deployment,
+    machines: deployment.machines.map((machine) => ({ flush: defaultFlushTime, ...machine })),
+  }));
 
 const isControlRun = ({ expect, breaksInvariants }: Case): boolean =>
   breaksInvariants !== undefined || expect.some(({ expected }) => expected === "broken");

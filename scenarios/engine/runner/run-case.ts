@@ -160,7 +160,9 @@ export function* startCase(
   simulation.forgetStates();
 
   const cutShort = simulation.events > (maxEvents ?? Number.POSITIVE_INFINITY);
-  const evidence = { ...checkInputs, randomFaults: assembled.randomFaults, stopped, cutShort };
+  const { randomFaults, clientGroups } = assembled;
+  const hasClients = clientGroups.length > 0;
+  const evidence = { ...checkInputs, randomFaults, hasClients, stopped, cutShort };
   const identity = { name, fingerprint: fingerprint.combined };
   const reached = coverage?.features() ?? [];
   const toCaseRun = (recording: CaseRecording): CaseRun => ({

@@ -60,6 +60,8 @@ export interface CaseEvidence {
   readonly hasLocalVersions?: boolean | undefined;
   /** How many random faults were injected. Absent if none were requested. */
   readonly randomFaults?: number | undefined;
+  /** False if the scenario has no clients. Defaults to true. */
+  readonly hasClients?: boolean;
 }
 
 export type FinalFindings = ReadonlyMap<Property, Finding>;
@@ -110,7 +112,8 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
   // if it is a system guarantee, if the user changed the faults or workload, or if it is an
   // invariant of a case with a required expectation, whose workload may have no writes.
   const isModified = (scenarioCase.modified ?? scenarioCase.isUnderAnotherLoad) !== undefined;
-  const hasRun = evidence.stopped === undefined && servedWorkload(evidence);
+  const hasRun =
+    evidence.stopped === undefined && (evidence.hasClients === false || servedWorkload(evidence));
   const isUserCase = scenarioCase.expect.some((each) => each.isRequired);
   const fileInvariants = hasRun && isUserCase ? invariants : [];
   const skippable = hasRun && isModified ? rows : [...guarantees, ...fileInvariants];

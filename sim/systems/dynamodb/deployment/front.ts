@@ -68,8 +68,8 @@ export function describeEntryFailover(
       listOtherZones(zone.name, zones, options).map(getBalancer),
     ]),
   );
-  const after = options.config.loadBalancerFailoverTime;
-  return { alternatives: Object.fromEntries(alternatives), after, checkInterval: seconds(1) };
+  const healthCheck = { after: options.config.loadBalancerFailoverTime, interval: seconds(1) };
+  return { alternatives: Object.fromEntries(alternatives), healthCheck };
 }
 
 export function frontPlacements(

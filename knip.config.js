@@ -39,6 +39,10 @@ export default {
   },
   ignoreExportsUsedInFile: true,
   // The benchmark runs dynalite as a program. The others replace Node.js modules.
-  ignoreDependencies: ["dynalite", "events", "pathe", "readable-stream", "string_decoder"],
+  ignoreDependencies: [
+    ...["dynalite", "events", "pathe", "readable-stream", "string_decoder"],
+    // The full tier installs these outside the project.
+    ...["@automerge/automerge", "broadcast-channel", /^pouchdb/, "skiff"],
+  ],
   ignoreBinaries: ["initdb", "ip", "mysqld", "postgres", "redis-server"],
 };

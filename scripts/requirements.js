@@ -28,12 +28,19 @@ export const findTerraformPlugins = () =>
     .map((terraform) => resolve(terraform, "../../plugins"))
     .find((folder) => existsSync(join(folder, "registry.terraform.io/hashicorp/aws")));
 
+const installed =
+  process.env.CI_PROGRAMS ?? fileURLToPath(new URL("node_modules/.cache/programs", root));
+
+/** Returns the project with the npm libraries that are too large to be development dependencies. */
+export function findLibraries() {
+  const folder = resolve(installed, "libraries");
+  return existsSync(join(folder, "node_modules/.package-lock.json")) ? folder : undefined;
+}
+
 /** Finds the Node version on which the work gate's counts were measured. */
 export function findPinnedNode() {
   const { node } = JSON.parse(readFileSync(new URL("bench/work-counts.json", root), "utf8"));
-  const folder =
-    process.env.CI_PROGRAMS ?? fileURLToPath(new URL("node_modules/.cache/programs", root));
-  const path = resolve(folder, "pinned-node/bin/node");
+  const path = resolve(installed, "pinned-node/bin/node");
   return String(spawnSync(path, ["--version"]).stdout).trim() === `v${node}` ? path : undefined;
 }
 
@@ -52,6 +59,7 @@ const programs = {
   ),
   boto3: findPythonWithBoto3,
   chromium: findChromium,
+  libraries: findLibraries,
   terraform: () => findTerraformPlugins() && findPrograms("terraform")[0],
   pytest: findPythonWithPytest,
   package: () => installedPackage,

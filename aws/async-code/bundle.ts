@@ -7,6 +7,7 @@ import { Script } from "node:vm";
 import type { Function as FunctionNode, Node } from "acorn";
 import type { BuildFailure, BuildOptions, Message, Metafile } from "esbuild";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
+import { captureCallSites } from "../clock/call-source.ts";
 import type { ProgramOptions } from "./interface.ts";
 import { findPackageFolder } from "./package-files.ts";
 
@@ -19,6 +20,8 @@ export interface CompiledProgram {
   readonly script: Script;
   /** The folders of the packages that it includes. */
   readonly packages: readonly string[];
+  /** Returns the file whose code has called the running function. */
+  findCaller(): string;
   /** Replaces the positions in a stack trace with those in the source files. */
   mapPositions(text: string): string;
 }
@@ -59,19 +62,28 @@ function listAliases(own: Readonly<Record<string, string>>): Record<string, stri
 
 const removePrefix = (name: string): string => name.replace(/^node:/, "");
 
-/** @throws RangeError with the position of a syntax error or a missing import, or for an unused alias */
+/**
+ * @param computed the files that are loaded by a computed name, for the host's `loaders`
+ * @throws RangeError with the position of a syntax error or a missing import, or for an unused alias
+ */
 export function bundleProgram(
   file: string,
   { alias = {}, conditions }: ProgramOptions,
+  computed: readonly string[],
 ): CompiledProgram {
   const directory = dirname(file);
   // The extension is .ts in a checkout and .js in the build.
   const additions = fileURLToPath(
     new URL(`events-additions${extname(import.meta.url)}`, import.meta.url),
   );
+  const loaders = computed
+    .map((each) => JSON.stringify(each))
+    .map((path) => `.set(${path}, () => require(${path}))`);
+  // The function is hoisted, so the script can call it before the imports.
   const contents = `import ${JSON.stringify(additions)};
     import * as main from ${JSON.stringify(file)};
-    ${hostName}.onLoad(main);`;
+    function ${hostName}Register() { ${hostName}.loaders${loaders.join("")}; }
+    ${hostName}.onLoad(main, ${hostName}Register);`;
   const { map, code, inputs } = build(directory, {
     stdin: { contents, resolveDir: directory },
     absWorkingDir: directory,
@@ -105,16 +117,29 @@ export function bundleProgram(
       `program(): no module imports the alias "${unused}"${didYouMean(unused, [...new Set(imported)])}`,
     );
   const paths = Object.keys(inputs).filter((path) => !virtualModule.test(path));
-  const files = new Map(paths.map((path) => [path, resolve(directory, path)]));
-  const { names, sloppy, strict } = splitByMode(passEmitterOptions(locateModules(code, files)));
+  const files = new Map(paths.map((path) => [`// ${path}`, resolve(directory, path)]));
+  // esbuild writes a module's path in a comment above its code.
+  const owners: string[] = [];
+  const lines = code.split("\n").map((line) => {
+    owners.push(files.get(line) ?? owners.at(-1) ?? file);
+    return line.replaceAll(
+      ownModule,
+      () => `${hostName}.getMeta(${JSON.stringify(owners.at(-1))})`,
+    );
+  });
+  const { names, sloppy, strict } = splitByMode(passEmitterOptions(lines.join("\n")));
   const source = `(function (require) { var ${names.join()};
-${sloppy}return (function () { "use strict"; return (async () => {\n${strict}})(); })();\n})`;
+${sloppy}return (function () { "use strict"; return (async () => { ${hostName}Register();\n${strict}})(); })();\n})`;
   const linesPerPart = sloppy.split("\n").length;
   let sourceMap: SourceMap | undefined;
   return {
     file,
     script: new Script(guardLoops(source), { filename: scriptName, lineOffset: -1 }),
     packages: [...new Set([...files.values()].map(findPackageFolder))],
+    findCaller() {
+      const site = captureCallSites(10).find((each) => each.getFileName() === scriptName);
+      return owners[((site?.getLineNumber() ?? 0) - 1) % linesPerPart] ?? file;
+    },
     mapPositions: (text) =>
       text.replaceAll(new RegExp(`${scriptName}:(\\d+):(\\d+)`, "g"), (position, line, column) => {
         sourceMap ??= new SourceMap(JSON.parse(map));
@@ -128,17 +153,8 @@ ${sloppy}return (function () { "use strict"; return (async () => {\n${strict}})(
 
 const virtualModule = /^(<|data:|\(disabled\):)/;
 
-/** Stands for a module's `import.meta`, until `locateModules` has added its path. */
+/** Stands for a module's `import.meta` until its path is known. */
 const ownModule = `${hostName}.ownModule`;
-
-/** esbuild writes a module's path in a comment above its code. */
-function locateModules(code: string, files: ReadonlyMap<string, string>): string {
-  let file: string | undefined;
-  return code.replaceAll(new RegExp(`^// (.+)$|${ownModule}`, "gm"), (text, path) => {
-    file = files.get(path) ?? file;
-    return path ? text : `${hostName}.getMeta(${JSON.stringify(file)})`;
-  });
-}
 
 /** The constructor of the package `events` drops the options that `events-additions.ts` needs. */
 const passEmitterOptions = (code: string): string =>

@@ -1,15 +1,14 @@
 /** The globals and built-in modules of a node: Node.js, but deterministic and without I/O. */
 
 import { createRequire, isBuiltin } from "node:module";
-import { basename, dirname, isAbsolute, resolve } from "node:path";
+import { basename, isAbsolute } from "node:path";
 import util from "node:util";
 import { createUnsupportedError } from "../../sim/kernel/assert.ts";
-import { toPath } from "../clock/call-source.ts";
 import { createTemporalNow, createVirtualDate, hrtime, performanceNow } from "../clock/date.ts";
 import { random } from "../clock/random.ts";
 import { scheduler, timeout, timerPromises } from "../clock/timer-promises.ts";
 import { timers } from "../clock/timers.ts";
-import { addOnLoaders } from "./bundle.ts";
+import { addOnLoaders, type CompiledProgram } from "./bundle.ts";
 import { copyData } from "./copy-data.ts";
 import type { EventLoop } from "./event-loop.ts";
 import { createFileReaders } from "./package-files.ts";
@@ -17,12 +16,16 @@ import { createFileReaders } from "./package-files.ts";
 export interface GlobalsHost {
   readonly loop: EventLoop;
   readonly hostname: string;
-  readonly packages: readonly string[];
+  readonly bundle: CompiledProgram;
+  /** Evaluates the bundled files that are loaded by a computed name. */
+  readonly loaders: ReadonlyMap<string, () => unknown>;
   print(text: string): void;
   /** Throws, because the program used something that cannot be simulated. */
   reject(problem: string): never;
   /** True if this add-on or object is created as a placeholder, which is rejected only on use. */
   isDeferred(name: string): boolean;
+  /** Reports an installed file that is not in the bundle. */
+  onMissingFile(file: string): void;
 }
 
 const loadBuiltin = createRequire(import.meta.url);
@@ -83,7 +86,7 @@ export function installGlobals(host: GlobalsHost): (name: string) => unknown {
     const use = forbid(`the native add-on ${basename(name)}`);
     return host.isDeferred(name) ? createPlaceholder(use) : use();
   };
-  const files = createFileReaders(host.packages, loop.Promise, forbid);
+  const files = createFileReaders(host.bundle.packages, loop.Promise, forbid);
   const { random: mathRandom, ...randomFunctions } = random;
   const { getRandomValues, randomUUID } = random;
   const subtle = new Proxy({}, { get: (_, key) => forbid(`crypto.subtle.${String(key)}`) });
@@ -144,10 +147,7 @@ export function installGlobals(host: GlobalsHost): (name: string) => unknown {
   };
   const overrides: Readonly<Record<string, object>> = {
     crypto: { ...randomFunctions, webcrypto, subtle, pseudoRandomBytes: random.randomBytes },
-    module: {
-      createRequire: (base: unknown) => (name: string) =>
-        require(name.startsWith(".") ? resolve(dirname(toPath(String(base))), name) : name),
-    },
+    module: { createRequire: (base: string) => (name: string) => require(name, base) },
     os: createOs(host.hostname),
     fs: { ...files, promises: restrictModule("fs/promises", files.promises) },
     "fs/promises": files.promises,
@@ -159,23 +159,30 @@ export function installGlobals(host: GlobalsHost): (name: string) => unknown {
       deprecate: (f: object) => f,
     },
   };
-  function require(specifier: string): unknown {
+  function require(specifier: string, base?: string): unknown {
     const name = specifier.replace(/^node:/, "");
     if (addOnLoaders.includes(name))
       return (option: unknown) => loadAddOn(typeof option === "string" ? option : name);
-    if (name.endsWith(".node")) return loadAddOn(name);
-    if (name.endsWith(".json") && files.existsSync(name))
-      return realm.JSON.parse(files.readFileSync(name, "utf8") as string);
     if (name === "quorate") reject('a program can import only types from "quorate"');
-    if (!(name in modules) && !isBuiltin(specifier)) {
-      const text = `Cannot find module '${specifier}'. It is not installed, or it is loaded by a computed name, which a program cannot do`;
-      if (isAbsolute(name) && host.isDeferred(name))
-        return createPlaceholder(forbid(basename(name), "it is loaded by a computed name"));
-      const cause = createUnsupportedError(text);
-      throw Object.assign(new realm.Error(text, { cause }), { code: "MODULE_NOT_FOUND" });
-    }
+    if (!(name in modules) && !isBuiltin(specifier))
+      return requireFile(specifier, base ?? host.bundle.findCaller());
     modules[name] ??= restrictModule(name, overrides[name]);
     return modules[name];
+  }
+  function requireFile(specifier: string, base: string): unknown {
+    const file = findModule(specifier, base);
+    const path = file ?? specifier;
+    if (path.endsWith(".node")) return loadAddOn(path);
+    if (host.loaders.has(path)) return host.loaders.get(path)!();
+    const problem = file
+      ? "a computed name can be required only while the modules load"
+      : "it is not installed or not built";
+    if (file) host.onMissingFile(file);
+    else if ((path.startsWith(".") || isAbsolute(path)) && host.isDeferred(path))
+      return createPlaceholder(forbid(basename(path), problem));
+    const text = `Cannot find module '${specifier}': ${problem}`;
+    const cause = createUnsupportedError(text);
+    throw Object.assign(new realm.Error(text, { cause }), { code: "MODULE_NOT_FOUND" });
   }
   function restrictModule(name: string, own: object = {}): object {
     const allowed = pureFunctions[name.split("/")[0]!];
@@ -184,6 +191,14 @@ export function installGlobals(host: GlobalsHost): (name: string) => unknown {
     );
   }
   return require;
+}
+
+function findModule(specifier: string, base: string): string | undefined {
+  try {
+    return createRequire(base).resolve(specifier);
+  } catch {
+    return undefined;
+  }
 }
 
 /** Returns a view of a module with its functions filtered. Changes to it stay in the view. */

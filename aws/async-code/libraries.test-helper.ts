@@ -1,12 +1,22 @@
 /** Scenarios with random faults for npm libraries that run unmodified. */
 
+import { copyFileSync } from "node:fs";
+import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import * as q from "../../api/index.ts";
 import { defineFinalCheck } from "../../properties/property.ts";
+import { findLibraries } from "../../scripts/requirements.js";
 import { createScenario } from "./programs.test-helper.ts";
 
-const load = (file: string) =>
-  q.program<never>(new URL(`../../docs/example/libraries/${file}`, import.meta.url));
+const locate = (file: string) => new URL(`../../docs/example/libraries/${file}`, import.meta.url);
+const load = (file: string) => q.program<never>(locate(file));
+
+/** Loads an adapter beside the large libraries, which only the full tier installs. */
+function loadLarge(file: string) {
+  const copy = join(findLibraries()!, file);
+  copyFileSync(locate(file), copy);
+  return q.program<never>(copy);
+}
 
 const converges = (node: q.ProgramRole<{ items: object }>): q.FinalProperty =>
   defineFinalCheck({
@@ -55,5 +65,33 @@ export const libraries = {
     });
     const checks = { invariants: [electionSafety!] };
     return createScenario(node, underFaults("cut", "packet-loss", "pause"), { timing, checks });
+  },
+};
+
+export const largeLibraries = {
+  automerge(): q.Scenario {
+    const node = loadLarge("automerge.mjs");
+    const input = underFaults("crash", "cut", "packet-loss");
+    return createScenario(node, input, { timing }, [q.holds(converges(node))]);
+  },
+  pouchdb(): q.Scenario {
+    const node = loadLarge("pouchdb.cjs");
+    const input = underFaults("cut", "packet-loss", "pause");
+    return createScenario(node, input, { timing }, [q.holds(converges(node))]);
+  },
+  skiff: (): q.Scenario =>
+    createScenario(loadLarge("skiff.cjs"), underFaults("cut"), { timing }, [
+      q.holds(q.recoversAfterHealing),
+    ]),
+  "broadcast-channel"(): q.Scenario {
+    const node: q.ProgramRole<{ isLeader: boolean }> = loadLarge("broadcast-channel.mjs");
+    const hasOneLeader = defineFinalCheck({
+      ...{ name: "one-leader", statement: "One node is the leader.", source: "test" },
+      check(world) {
+        const { length } = world.instancesOf(node).filter(({ state }) => state.view.isLeader);
+        return { verdict: length === 1 ? "holds" : "broken", checked: 3, reason: `${length}` };
+      },
+    });
+    return createScenario(node as never, { zones: "abc" }, { timing }, [q.holds(hasOneLeader)]);
   },
 };

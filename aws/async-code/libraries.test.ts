@@ -1,16 +1,21 @@
 import test from "ava";
 import { simulate } from "../../api/index.ts";
-import { libraries } from "./libraries.test-helper.ts";
+import { largeLibraries, libraries } from "./libraries.test-helper.ts";
 
 /** Recorded on Node 20. CI runs slow tests on Node 24. */
 const fingerprints = {
   yjs: "c68fe973b031b603",
   scuttlebutt: "ef7bf256171e497d",
   tinyraft: "542c7a713de05479",
+  automerge: "141766044b94deef",
+  pouchdb: "53e8e4d4097ee00d",
+  skiff: "8ef86080fa77925b",
+  "broadcast-channel": "35809a1cb08c4745",
 };
 
-for (const [name, create] of Object.entries(libraries)) {
-  test(`${name} runs unmodified, holds under faults and is deterministic`, (t) => {
+for (const [name, create] of Object.entries({ ...libraries, ...largeLibraries })) {
+  const tag = name in largeLibraries ? " [needs libraries]" : "";
+  test(`${name} runs unmodified, holds and is deterministic${tag}`, (t) => {
     const scenario = create();
     const results = [1, 2, 3].map((seed) => simulate(scenario, { seed }));
     t.deepEqual(

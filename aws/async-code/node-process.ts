@@ -15,7 +15,7 @@ import { setStepRuntime, type VirtualRuntime } from "../clock/process-context.ts
 import { type CompiledProgram, hostName } from "./bundle.ts";
 import { copyData } from "./copy-data.ts";
 import { EventLoop, type StepFailure } from "./event-loop.ts";
-import { installGlobals } from "./globals.ts";
+import { type GlobalsHost, installGlobals } from "./globals.ts";
 import type { ProgramHandlers, ProgramNode, ProgramSetup } from "./interface.ts";
 import { DiskStore, type StorageRecord } from "./storage.ts";
 
@@ -37,8 +37,7 @@ const firstArrivals = new WeakMap<object, number>();
 /** A longer chain of `setImmediate` callbacks is assumed to be endless. */
 const maxImmediateDepth = 100_000;
 
-/** Names the add-ons and objects that are placeholders while a program loads. */
-export type DeferralRule = (name: string) => boolean;
+export type LoadRules = Pick<GlobalsHost, "isDeferred" | "onMissingFile">;
 
 export class NodeProcess implements VirtualRuntime {
   readonly loop = new EventLoop();
@@ -77,7 +76,7 @@ export class NodeProcess implements VirtualRuntime {
     setup: ProgramSetup | undefined,
     at: number,
     effects: NodeEffects,
-    isDeferred: DeferralRule,
+    { isDeferred, onMissingFile }: LoadRules,
   ): StepFailure | undefined {
     const { loop, bundle } = this;
     const { nodes = [], settings = {}, immediateDelay = this.immediateDelay } = setup ?? {};
@@ -88,10 +87,13 @@ export class NodeProcess implements VirtualRuntime {
       storage: this.storage.createInterface(loop, () => this.getEffects()),
       send: (to, message) => this.send(to, message, nodes),
     } as ProgramNode;
+    const loaders = new Map();
     const require = installGlobals({
       loop,
       hostname: self,
-      packages: bundle.packages,
+      bundle,
+      loaders,
+      onMissingFile,
       isDeferred: (name) => !this.isLoaded && isDeferred(name),
       print: (text) => this.print(text),
       reject: (problem) => {
@@ -105,7 +107,7 @@ export class NodeProcess implements VirtualRuntime {
       if (setup) this.callMain(main.default?.default ?? main.default, node);
     };
     Object.defineProperty(loop.realm, hostName, {
-      value: Object.assign(loop, { require, getMeta, onLoad }),
+      value: Object.assign(loop, { require, loaders, getMeta, onLoad }),
     });
     const evaluate = bundle.script.runInContext(loop.realm);
     return this.step(at, effects, () => evaluate(require));

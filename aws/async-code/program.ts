@@ -16,7 +16,7 @@ import { bundleProgram, type CompiledProgram } from "./bundle.ts";
 import { copyData } from "./copy-data.ts";
 import type { StepFailure } from "./event-loop.ts";
 import type { ProgramOptions, ProgramSetup } from "./interface.ts";
-import { type DeferralRule, type Envelope, NodeProcess } from "./node-process.ts";
+import { type Envelope, type LoadRules, NodeProcess } from "./node-process.ts";
 import type { StorageRecord } from "./storage.ts";
 
 /** The state of a program's role, as invariants and `statusOf` see it. */
@@ -54,8 +54,7 @@ export function program<View = any>(
   const path = isPath ? resolve(dirname(toPath(caller)), file) : fileURLToPath(file);
   if (!statSync(path, { throwIfNoEntry: false })?.isFile())
     throw new RangeError(`program(): cannot read ${path}: no such file`);
-  const bundle = bundleProgram(path, resolveOptions(options, dirname(toPath(caller))));
-  let isDeferred: DeferralRule | undefined;
+  const { bundle, rules } = loadProgram(path, resolveOptions(options, dirname(toPath(caller))));
   // The effects of a failed step are discarded, so its error carries the console output.
   const check = ({ printed }: NodeProcess, failure: StepFailure | undefined): void => {
     if (failure !== undefined)
@@ -84,10 +83,7 @@ export function program<View = any>(
         },
       });
       processes.set(state, process);
-      check(
-        process,
-        process.start(self, setup, at, effects, (isDeferred ??= findDeferred(bundle))),
-      );
+      check(process, process.start(self, setup, at, effects, rules));
       return state as ProgramState<View>;
     },
     handle(state, event, effects) {
@@ -139,22 +135,33 @@ function resolveOptions(options: ProgramOptions, directory: string): ProgramOpti
 }
 
 /**
- * While it loads, a library may try a native add-on and fall back to JavaScript, so an add-on must
- * fail at first. Trial loads find the add-ons and objects without which the loading fails.
+ * Loads the modules on trial, and each time removes the last obstacle: it bundles a file with a
+ * computed name, or defers the error of an add-on or object. An add-on must fail at first, because a
+ * library may try one and fall back to JavaScript.
  */
-function findDeferred(bundle: CompiledProgram): DeferralRule {
-  const deferred = new Set<string>();
+function loadProgram(path: string, options: ProgramOptions) {
+  const [deferred, computed] = [new Set<string>(), [] as string[]];
+  const rules: LoadRules = { isDeferred: (name) => deferred.has(name), onMissingFile() {} };
   const effects = new Proxy({} as Effects<Envelope, StorageRecord>, { get: () => () => 0 });
+  let bundle = bundleProgram(path, options, computed);
   for (;;) {
-    let last: string | undefined;
+    let removeObstacle: (() => void) | undefined;
     const process = new NodeProcess(bundle, []);
-    const failure = process.start("trial", undefined, 0, effects, (name) => {
-      if (!deferred.has(name)) last = name;
-      return deferred.has(name);
+    const failure = process.start("trial", undefined, 0, effects, {
+      isDeferred(name) {
+        if (!deferred.has(name)) removeObstacle = () => deferred.add(name);
+        return deferred.has(name);
+      },
+      onMissingFile(file) {
+        if (computed.includes(file)) return;
+        removeObstacle = () => {
+          computed.push(file);
+          bundle = bundleProgram(path, options, computed);
+        };
+      },
     });
-    if (failure === undefined || process.isLoaded || last === undefined)
-      return (name) => deferred.has(name);
-    deferred.add(last);
+    if (!failure || process.isLoaded || !removeObstacle) return { bundle, rules };
+    removeObstacle();
   }
 }
 

@@ -1,6 +1,6 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import type { ExecutionContext } from "ava";
 import * as q from "../../api/index.ts";
 import { traceScenario } from "../../scenarios/engine/runner/record/trace-printer.ts";
@@ -8,12 +8,19 @@ import { traceScenario } from "../../scenarios/engine/runner/record/trace-printe
 type Files = Readonly<Record<string, string>>;
 
 /** Writes the files to a temporary folder, and returns the role that runs the first. */
-export function writeProgram(t: ExecutionContext, files: Files | string): q.ProgramRole<never> {
+export function writeProgram(
+  t: ExecutionContext,
+  files: Files | string,
+  getOptions?: (folder: string) => q.ProgramOptions,
+): q.ProgramRole<never> {
   const directory = mkdtempSync(join(tmpdir(), "quorate-program-"));
   t.teardown(() => rmSync(directory, { recursive: true }));
   const entries = Object.entries(typeof files === "string" ? { "node.mjs": files } : files);
-  for (const [name, text] of entries) writeFileSync(join(directory, name), text);
-  return q.program(join(directory, entries[0]![0]));
+  for (const [name, text] of entries) {
+    mkdirSync(dirname(join(directory, name)), { recursive: true });
+    writeFileSync(join(directory, name), text);
+  }
+  return q.program(join(directory, entries[0]![0]), getOptions?.(directory));
 }
 
 /** Runs one node in each of `zones`, whose disks take 1 ms to flush. */

@@ -1,7 +1,7 @@
 /** The manual's section on asynchronous code works as documented. */
 
 import { spawnSync } from "node:child_process";
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper.ts";
@@ -131,3 +131,15 @@ for (const [source, schedule] of [
     }
   });
 }
+
+for (const name of ["follower", "silent"])
+  test(`a run of 0.4.0 keeps its clients and the timing of setImmediate: ${name}`, async (t) => {
+    const { directory } = consumer(t);
+    cpSync(new URL("../../released/0.4.0/programs", import.meta.url), directory, {
+      recursive: true,
+    });
+    const cli = createTestCli(t).with({ directory });
+    const { code, out, err } = await cli.type("replay", `${name}.json`, "--json");
+    t.is(code, 0, out + err);
+    t.true(JSON.parse(out).identical, out);
+  });

@@ -38,12 +38,16 @@ export async function loadUserScenario(
   const known = loaded.get(module) ?? new Map<string, Scenario>();
   if (!known.has(name)) {
     const target = findTarget(directory, path, module);
-    const isReady = !isFuzzed && typeof target !== "function" && !isProtocol(target);
+    const isReady = !isFuzzed && !isGenerated(target);
     known.set(name, isReady ? target : await toGeneratedScenario(directory, path, name, target));
     loaded.set(module, known);
   }
   return known.get(name)!;
 }
+
+/** The runs of these targets are generated even without `fuzz`. */
+export const isGenerated = (target: CustomTarget): target is System | FuzzGenerator =>
+  typeof target === "function" || isProtocol(target);
 
 export const loadCustomTarget = async (directory: string, path: string): Promise<CustomTarget> =>
   findTarget(directory, path, await importUserModule(directory, path));

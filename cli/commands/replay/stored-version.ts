@@ -1,8 +1,12 @@
 import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
-import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { mapScenario, type Scenario } from "../../../scenarios/engine/scenario.ts";
 import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import { findScenario } from "../../catalog/catalog.ts";
-import { loadCustomTarget, validateUserScenario } from "../../catalog/user-scenario/load.ts";
+import {
+  isGenerated,
+  loadCustomTarget,
+  validateUserScenario,
+} from "../../catalog/user-scenario/load.ts";
 import { filePath, isCodeFile } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
 import { OwnCrash } from "../../own-crash.ts";
@@ -96,16 +100,21 @@ async function findReleasedFuzzScenario(
   stored: StoredRun,
 ): Promise<Scenario | undefined> {
   const { loadFuzzer } = getReleaseAdapter(stored);
-  if (loadFuzzer === undefined || !stored.scenario.startsWith(fuzzPrefix)) return undefined;
+  const isFuzzed = stored.scenario.startsWith(fuzzPrefix);
+  const name = stored.scenario.slice(isFuzzed ? fuzzPrefix.length : 0);
+  if (loadFuzzer === undefined || !(isFuzzed || isCodeFile(name))) return undefined;
   const { databases, createCustomGenerator, createScenario } = await loadFuzzer();
-  const name = stored.scenario.slice(fuzzPrefix.length);
   if (databases.has(name)) return createScenario(name, databases.get(name)!);
   // Import only the path that `locateScenario` has checked as code.
   if (directory === undefined || !isCodeFile(name) || name !== filePath(stored.scenario))
     return undefined;
   const target = await loadCustomTarget(directory, name);
+  if (!isFuzzed && !isGenerated(target)) return undefined;
   return validateUserScenario(directory, name, () =>
-    createScenario(name, createCustomGenerator(target)),
+    mapScenario(createScenario(name, createCustomGenerator(target)), (each) => ({
+      ...each,
+      name: stored.scenario,
+    })),
   );
 }
 

@@ -1,6 +1,7 @@
 /** Observes a user's protocol without faults, to scale the faults and the event budget to it. */
 
 import { defaultTiming } from "../../../properties/timing.ts";
+import { isUnsupportedError } from "../../../sim/kernel/assert.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { createSimulation, type Simulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
@@ -65,8 +66,9 @@ export function calibrate(scenario: Scenario, maxEvents: number): Calibration {
     busy = { events, now: simulation.now };
     simulation.runUntil(at((scenario.duration + seconds(1)) as Duration));
     idleEventsPerSecond = simulation.events - events;
-  } catch {
-    // The search reports the protocol's error.
+  } catch (error) {
+    // The search reports a bug of the protocol.
+    if (isUnsupportedError(error)) throw error;
   }
   busy ??= simulation;
   const isPlausible = (time: number) => time >= ms(20) && time <= defaultTiming.recovery;

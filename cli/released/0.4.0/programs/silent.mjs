@@ -1,0 +1,3 @@
+import { program, protocol } from "quorate";
+
+export default protocol({ name: "silent", deploy: program("./silent-node.mjs").deploy });

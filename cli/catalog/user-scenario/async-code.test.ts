@@ -139,7 +139,13 @@ for (const name of ["follower", "silent"])
       recursive: true,
     });
     const cli = createTestCli(t).with({ directory });
-    const { code, out, err } = await cli.type("replay", `${name}.json`, "--json");
+    const { code, out, err } = await cli.type(
+      "replay",
+      `${name}.json`,
+      "--scenario",
+      `./${name}.mjs`,
+      "--json",
+    );
     t.is(code, 0, out + err);
     t.true(JSON.parse(out).identical, out);
   });

@@ -147,9 +147,11 @@ function* checkHealthyStart(run: CaseRun) {
     5 * toMilliseconds(topology?.roundTrip ?? (listRegions(run.file).length > 1 ? "70ms" : "1ms")) >
     toMilliseconds(client?.timeout);
   if (run.system === "cassandra" && isImpatient && hasRequest(run.file, /-if-/)) return;
-  // Cassandra reports contention between lightweight transactions as a timeout.
+  // Cassandra reports contention between lightweight transactions as a timeout, unless the client
+  // times out first.
   const isContended = (attempt: Attempt) =>
-    attempt.error === "write-timeout" &&
+    run.system === "cassandra" &&
+    (attempt.error === "write-timeout" || attempt.error === "time-out") &&
     attempt.condition !== undefined &&
     run.attempts.some(
       (it) =>

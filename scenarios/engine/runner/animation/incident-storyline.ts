@@ -49,8 +49,9 @@ export function planIncidentStoryline(
         all.findLast((each) => each.from > from && each.from <= until) ??
         all.find((each) => each.from > until),
     );
-    // The last affected request may precede the takeover, if the old leader was already gone.
-    if (change && Math.min(change.successor.from, change.former?.until ?? until + 1) <= until) {
+    // The last affected request may precede the takeover, if the failover was under way.
+    const end = until + (incident.outage?.phases?.remaining ?? 0);
+    if (change && Math.min(change.successor.from, change.former?.until ?? end + 1) <= end) {
       const storyline = planLeaderChange(run, change, examples.concat(run.load), label);
       // A leader that only returns after the workload leaves nothing to show but the fault.
       if (storyline.steps.some((step) => step.until >= from)) return storyline;

@@ -9,7 +9,7 @@ import type { BuildFailure, BuildOptions, Message, Metafile } from "esbuild";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { captureCallSites } from "../clock/call-source.ts";
 import type { ProgramOptions } from "./interface.ts";
-import { findPackageFolder } from "./package-files.ts";
+import { findPackageFolder, readManifest } from "./package-files.ts";
 
 /** The global through which the script reaches its node's `ScriptHost`. */
 export const hostName = "__quorate";
@@ -64,7 +64,7 @@ const removePrefix = (name: string): string => name.replace(/^node:/, "");
 
 /**
  * @param computed the files that are loaded by a computed name, for the host's `loaders`
- * @throws RangeError with the position of a syntax error or a missing import, or for an unused alias
+ * @throws RangeError with the position of a syntax error or a missing import, or for an unused option
  */
 export function bundleProgram(
   file: string,
@@ -106,18 +106,11 @@ export function bundleProgram(
     sourcesContent: false,
     logLevel: "silent",
   });
-  const imported = Object.values(inputs).flatMap(({ imports }) =>
-    imports.map(({ original = "" }) => removePrefix(original)),
-  );
-  const unused = Object.keys(alias).find(
-    (name) => !imported.some((each) => `${each}/`.startsWith(`${removePrefix(name)}/`)),
-  );
-  if (unused !== undefined)
-    throw new RangeError(
-      `program(): no module imports the alias "${unused}"${didYouMean(unused, [...new Set(imported)])}`,
-    );
   const paths = Object.keys(inputs).filter((path) => !virtualModule.test(path));
   const files = new Map(paths.map((path) => [`// ${path}`, resolve(directory, path)]));
+  const packages = [...new Set([...files.values()].map(findPackageFolder))];
+  rejectUnusedAlias(alias, inputs);
+  rejectUnusedCondition(conditions ?? [], packages);
   // esbuild writes a module's path in a comment above its code.
   const owners: string[] = [];
   const lines = code.split("\n").map((line) => {
@@ -135,7 +128,7 @@ ${sloppy}return (function () { "use strict"; return (async () => { ${hostName}Re
   return {
     file,
     script: new Script(guardLoops(source), { filename: scriptName, lineOffset: -1 }),
-    packages: [...new Set([...files.values()].map(findPackageFolder))],
+    packages,
     findCaller() {
       const site = captureCallSites(10).find((each) => each.getFileName() === scriptName);
       return owners[((site?.getLineNumber() ?? 0) - 1) % linesPerPart] ?? file;
@@ -149,6 +142,28 @@ ${sloppy}return (function () { "use strict"; return (async () => { ${hostName}Re
         return `${resolve(directory, entry.originalSource)}:${entry.originalLine + 1}`;
       }),
   };
+}
+
+function rejectUnusedAlias(alias: object, inputs: Metafile["inputs"]): void {
+  const imported = Object.values(inputs).flatMap(({ imports }) =>
+    imports.map(({ original = "" }) => removePrefix(original)),
+  );
+  const unused = Object.keys(alias).find(
+    (name) => !imported.some((each) => `${each}/`.startsWith(`${removePrefix(name)}/`)),
+  );
+  if (unused !== undefined)
+    throw new RangeError(
+      `program(): no module imports the alias "${unused}"${didYouMean(unused, [...new Set(imported)])}`,
+    );
+}
+
+function rejectUnusedCondition(conditions: readonly string[], packages: readonly string[]): void {
+  const manifests = conditions.length === 0 ? [] : packages.map(readManifest);
+  const unused = conditions.find((name) => !manifests.some((text) => text.includes(`"${name}"`)));
+  if (unused !== undefined)
+    throw new RangeError(
+      `program(): no imported package has the condition "${unused}"${didYouMean(unused, ["browser", "worker", "development", "production"])}`,
+    );
 }
 
 const virtualModule = /^(<|data:|\(disabled\):)/;

@@ -11,7 +11,7 @@ import { timers } from "../clock/timers.ts";
 import { addOnLoaders, type CompiledProgram } from "./bundle.ts";
 import { copyData } from "./copy-data.ts";
 import type { EventLoop } from "./event-loop.ts";
-import { createFileReaders } from "./package-files.ts";
+import { createFileReaders, findPackageFolder } from "./package-files.ts";
 
 export interface GlobalsHost {
   readonly loop: EventLoop;
@@ -162,7 +162,7 @@ export function installGlobals(host: GlobalsHost): (name: string) => unknown {
   function require(specifier: string, base?: string): unknown {
     const name = specifier.replace(/^node:/, "");
     if (addOnLoaders.includes(name))
-      return (option: unknown) => loadAddOn(typeof option === "string" ? option : name);
+      return () => loadAddOn(findPackageFolder(host.bundle.findCaller()));
     if (name === "quorate") reject('a program can import only types from "quorate"');
     if (!(name in modules) && !isBuiltin(specifier))
       return requireFile(specifier, base ?? host.bundle.findCaller());

@@ -16,8 +16,8 @@ const detector = (filter: string) => `export default ({ self, nodes, peers, send
   };
 };`;
 
-function createDetector(node: q.ProgramRole<never>, hasInvariant = true) {
-  const listsItself = q.defineInvariant({
+const defineListsItself = (node: q.ProgramRole<never>) =>
+  q.defineInvariant({
     ...{ name: "lists-itself", statement: "A node lists itself.", source: "test" },
     watches: [node],
     createCheck:
@@ -28,7 +28,9 @@ function createDetector(node: q.ProgramRole<never>, hasInvariant = true) {
         return state.view.includes(address) ? undefined : `${address} is missing`;
       },
   });
-  const checks = { invariants: hasInvariant ? [listsItself] : [] };
+
+function createDetector(node: q.ProgramRole<never>, hasInvariant = true) {
+  const checks = { invariants: hasInvariant ? [defineListsItself(node)] : [] };
   return q.protocol({ name: "detector", deploy: node.deploy, timing, checks });
 }
 
@@ -54,6 +56,24 @@ test("a program that never responds keeps its clients, and fails", (t) => {
   );
   const system = q.protocol({ name: "silent", deploy: node.deploy, timing });
   t.throws(() => q.fuzz(system, { seeds: 2 }), { message: /could not be read/ });
+});
+
+test("a setting that adds onRequest also adds the clients and their checks", (t) => {
+  const node = writeProgram(
+    t,
+    `export default ({ self, settings }) => ({
+      view: () => [self],
+      ...(settings.serves && { onRequest: () => ({ value: 42 }) }),
+    });`,
+  );
+  const serves = q.onOff({ default: false, meaning: "Handles requests.", source: "test" });
+  const checks = { invariants: [defineListsItself(node)] };
+  const system = q.protocol({ name: "p", deploy: node.deploy, settings: { serves }, checks });
+  t.is(q.fuzz(system, { seeds: 2 }).writesAttempted, 0);
+  t.throws(() => q.fuzz(system, { seeds: 2, settings: { serves: "on" } }), {
+    instanceOf: q.CheckFailure,
+    message: /linearizable|acknowledged/,
+  });
 });
 
 const withLeader = (leader: string) => `export default ({ self, storage }) => ({

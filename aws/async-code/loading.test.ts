@@ -37,7 +37,7 @@ test("using an add-on names its package, the caller and the way around it", (t) 
   );
   t.throws(() => print(t, files), {
     instanceOf: RangeError,
-    message: /add-on driver.*the package driver, called by library.*alias: \{ "driver"/,
+    message: /add-on driver.*the package driver, called by library.*alias/,
   });
   const options = (folder: string) => ({ alias: { driver: `${folder}/memory.cjs` } });
   t.is(print(t, files, options), "memory");
@@ -55,7 +55,7 @@ test("conditions select another entry of a package", (t) => {
   const names = ["worker", "node", "browser"];
   const exports = Object.fromEntries(names.map((name) => [name, `./${name}.js`]));
   const files = withLibrary("", {
-    "node_modules/library/package.json": JSON.stringify({ exports }),
+    "node_modules/library/package.json": JSON.stringify({ name: "library", exports }),
     ...Object.fromEntries(
       names.map((name) => [`node_modules/library/${name}.js`, `exports.main = () => "${name}";`]),
     ),
@@ -73,6 +73,8 @@ test("invalid and unused options are rejected", (t) => {
     [{ alias: { libary: "events" } }, /no module imports the alias "libary": did you mean library/],
     [{ alias: { library: false } }, /expected an alias such as/],
     [{ alias: { library: "absent" } }, /Could not resolve "absent"/],
+    [{ alias: { library: "./absent.js" } }, /absent\.js for the alias "library": no such file/],
+    [{ conditions: ["broswer"] }, /has the condition "broswer": did you mean browser/],
     [{ conditions: "browser" }, /expected conditions such as/],
   ] as const)
     t.throws(() => writeProgram(t, withLibrary(""), () => options as never), { message });

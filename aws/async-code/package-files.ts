@@ -5,13 +5,17 @@ import { dirname, join, resolve, sep } from "node:path";
 import { toPath } from "../clock/call-source.ts";
 import { timers } from "../clock/timers.ts";
 
+/** Returns the text of the folder's package.json, which is empty if there is none. */
+export function readManifest(folder: string): string {
+  const file = join(folder, "package.json");
+  return existsSync(file) ? readFileSync(file, "utf8") : "";
+}
+
 /** Returns the folder of the file's package, or its own folder if it is in none. */
 export function findPackageFolder(file: string): string {
-  for (let folder = dirname(file); folder !== dirname(folder); folder = dirname(folder)) {
-    const manifest = join(folder, "package.json");
-    // A manifest without a name only sets the module type of a subfolder.
-    if (existsSync(manifest) && /"name"\s*:/.test(readFileSync(manifest, "utf8"))) return folder;
-  }
+  // A manifest without a name only sets the module type of a subfolder.
+  for (let folder = dirname(file); folder !== dirname(folder); folder = dirname(folder))
+    if (/"name"\s*:/.test(readManifest(folder))) return folder;
   return dirname(file);
 }
 

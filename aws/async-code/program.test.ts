@@ -318,7 +318,7 @@ const unsupported = {
     /cannot use fs\/promises\.open/,
   [atStart('await fetch("/x");')]: /cannot use fetch: sockets/,
   'import load from "node-gyp-build"; load("/x/db").open(); export default () => ({});':
-    /the native add-on db/,
+    /the native add-on quorate-program-/,
   [atStart('require("./build/addon.node");')]: /the native add-on .*addon\.node/,
   [atStart("generateKeyPairSync();", 'import { generateKeyPairSync } from "crypto";')]:
     /cannot use crypto\.generateKeyPairSync/,

@@ -1,7 +1,7 @@
 /** Runs ordinary asynchronous code as a role. */
 
-import { statSync } from "node:fs";
-import { basename, dirname, extname, relative, resolve, sep } from "node:path";
+import { existsSync, statSync } from "node:fs";
+import { basename, dirname, extname, isAbsolute, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { inspect } from "node:util";
 import { describeAny } from "../../sim/client/describe.ts";
@@ -127,10 +127,12 @@ function resolveOptions(options: ProgramOptions, directory: string): ProgramOpti
     throw new RangeError('program(): expected an alias such as { leveldown: "memdown" }');
   if (conditions !== undefined && !(Array.isArray(conditions) && conditions.every(isText)))
     throw new RangeError('program(): expected conditions such as ["browser"]');
-  const targets = Object.entries(alias).map(([name, target]) => [
-    name,
-    target.startsWith(".") ? resolve(directory, target) : target,
-  ]);
+  const targets = Object.entries(alias).map(([name, target]) => {
+    const path = target.startsWith(".") ? resolve(directory, target) : target;
+    if (isAbsolute(path) && !existsSync(path))
+      throw new RangeError(`program(): cannot read ${path} for the alias "${name}": no such file`);
+    return [name, path];
+  });
   return { ...options, alias: Object.fromEntries(targets) };
 }
 
@@ -206,5 +208,5 @@ function describeDependency(frames: readonly string[]): string {
   const [name, ...callers] = new Set(names);
   if (name === undefined) return "";
   const chain = callers.length > 0 ? `, called by ${callers.join(" and ")}` : "";
-  return ` (in the package ${name}${chain}). If no option of the library avoids this, replace the module with program(file, { alias: { "${name}": "./replacement.js" } }), or try { conditions: ["browser"] }`;
+  return ` (in the package ${name}${chain}). If no option of the library avoids this, replace the module or package that it uses, as in program(file, { alias: { NAME: "./replacement.js" } }), or try { conditions: ["browser"] }`;
 }

@@ -4,7 +4,8 @@ import { uniformKeys } from "../../sim/client/workload/keys.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { createStreams, type RandomStream } from "../../sim/kernel/random/random.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
-import { customGenerator, withDefaultChecks, withFlushTime } from "../engine/fuzz/custom-target.ts";
+import { customGenerator, withFlushTime } from "../engine/fuzz/custom-target.ts";
+import { withDefaultChecks } from "../engine/fuzz/default-checks.ts";
 import { drawNetwork } from "../engine/fuzz/draw-network.ts";
 import {
   createDrawnScenario,

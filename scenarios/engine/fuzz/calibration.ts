@@ -1,7 +1,6 @@
 /** Observes a user's protocol without faults, to scale the faults and the event budget to it. */
 
 import { defaultTiming } from "../../../properties/timing.ts";
-import { isUnsupportedError } from "../../../sim/kernel/assert.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { createSimulation, type Simulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
@@ -28,8 +27,8 @@ export interface Calibration {
  * Runs the scenario's first case and derives plausible failover times from its timers. A timer that
  * is reset or canceled before it fires is a timeout. Without any, the periodic timers decide.
  */
-export function calibrate(scenario: Scenario, maxEvents: number): Calibration {
-  const { assembled } = prepare(scenario, { seed: 1, changes: {} })[0]!;
+export function calibrate(scenario: Scenario, maxEvents: number, changes = {}): Calibration {
+  const { assembled } = prepare(scenario, { seed: 1, changes })[0]!;
   const roles = listSystemRoles(assembled.deployment);
   const pending = new Map<string, number>();
   const [timeouts, periods] = [new Set<number>(), new Set<number>()];
@@ -66,9 +65,8 @@ export function calibrate(scenario: Scenario, maxEvents: number): Calibration {
     busy = { events, now: simulation.now };
     simulation.runUntil(at((scenario.duration + seconds(1)) as Duration));
     idleEventsPerSecond = simulation.events - events;
-  } catch (error) {
-    // The search reports a bug of the protocol.
-    if (isUnsupportedError(error)) throw error;
+  } catch {
+    // The search reports the protocol's error.
   }
   busy ??= simulation;
   const isPlausible = (time: number) => time >= ms(20) && time <= defaultTiming.recovery;

@@ -3,12 +3,6 @@
  * triggered fault starts at a step of a role, instead of at a random time.
  */
 
-import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
-import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
-import {
-  recoversAfterHealing,
-  recoversWritesAfterHealing,
-} from "../../../properties/checks/histories/recovers-after-healing.ts";
 import { oneIn, pick } from "../../../properties/generators/draw.ts";
 import { computeHealDeadline } from "../../../properties/generators/fault-schedule.ts";
 import type { MessageFaultForm } from "../../../properties/generators/message-faults.ts";
@@ -30,16 +24,9 @@ import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { defaultFlushTime, region } from "../../../sim/parts/replication/region.ts";
 import { mapDeployment } from "../overrides/map-deployment.ts";
 import { mapWorkloads } from "../overrides/map-workloads.ts";
-import { isValidForPrefix } from "../overrides/shorten-scenario.ts";
-import {
-  type Case,
-  type Expectation,
-  holds,
-  readScenario,
-  type Scenario,
-  scenario,
-} from "../scenario.ts";
+import { type Case, readScenario, type Scenario, scenario } from "../scenario.ts";
 import { type Calibration, calibrate } from "./calibration.ts";
+import { allowsEarlyFinalReads, withDefaultChecks } from "./default-checks.ts";
 import { drawNetwork } from "./draw-network.ts";
 import type { FuzzGenerator } from "./fuzz-scenario.ts";
 import { type BusyPeriod, drawRunShape, largeRun, type RunShape } from "./run-shape.ts";
@@ -99,12 +86,19 @@ export function createCaseGenerator(
     swarm?.kinds?.includes(form === "isolations" ? "cut" : "reordering") ?? true;
   const { recovery } = getSystemTiming(system);
   const readsEarly = allowsEarlyFinalReads(chosen);
-  let calibration: Calibration | undefined;
-  return (random, _transport, variationStream) => {
-    calibration ??= calibrateCase(template, chosen, variationStream !== undefined);
-    const { hasHeartbeats, rejectsClients } = calibration;
-    const hasClients =
-      assumesClients || (!rejectsClients && (workload !== undefined || tenants.length > 0));
+  const calibrations = new Map<string, Calibration>();
+  return (random, _transport, variationStream, changes = {}) => {
+    const calibrateWith = (settings: object): Calibration => {
+      const key = JSON.stringify(settings);
+      if (!calibrations.has(key))
+        calibrations.set(key, calibrateCase(template, chosen, !!variationStream, settings));
+      return calibrations.get(key)!;
+    };
+    // A seed's faults must not depend on the settings, but a setting can add or remove a handler.
+    const calibration = calibrateWith({});
+    const { hasHeartbeats } = calibration;
+    const hasWorkload = workload !== undefined || tenants.length > 0;
+    const hasClients = assumesClients || (hasWorkload && !calibrateWith(changes).rejectsClients);
     const shape = variationStream ? drawRunShape(variationStream, hasHeartbeats) : largeRun;
     const failover = pick(
       random,
@@ -192,22 +186,6 @@ function drawLateDuplicates(
   return [duplication({ share: 0.1, delay, from: ms(0), until })];
 }
 
-/**
- * A linearizable store must answer a read correctly at any time. Any check of convergence needs the
- * whole recovery time.
- */
-function allowsEarlyFinalReads(chosen: Case): boolean {
-  const checks = withDefaultChecks(chosen).map(({ property }) => property);
-  return (
-    getSystemChecks(chosen.system).guarantees === undefined &&
-    checks.includes(linearizable) &&
-    checks.every(
-      (each) =>
-        each.kind === "invariant" || each === recoversAfterHealing || isValidForPrefix(each),
-    )
-  );
-}
-
 function getDeclaredFailover({ swarm }: Template, { system }: Case): Duration | undefined {
   return (
     swarm?.timing?.failover ?? getSystemChecks(system).timing?.(getSettingValues(system)).failover
@@ -218,7 +196,12 @@ function getDeclaredFailover({ swarm }: Template, { system }: Case): Duration | 
 const calibrationRate = 10;
 
 /** @param isLight false for the calibration of version 0.3.0, which used the template's own load */
-function calibrateCase(template: Template, chosen: Case, isLight: boolean): Calibration {
+function calibrateCase(
+  template: Template,
+  chosen: Case,
+  isLight: boolean,
+  changes: object,
+): Calibration {
   const { topology, workload, tenants, client } = template;
   const written = scenario({
     name: chosen.system.name,
@@ -230,11 +213,11 @@ function calibrateCase(template: Template, chosen: Case, isLight: boolean): Cali
     duration: seconds(3),
     cases: [{ ...chosen, faults: [] }],
   });
-  if (!isLight) return calibrate(written, 200_000);
+  if (!isLight) return calibrate(written, 200_000, changes);
   const arrivals = poisson({ perSecond: calibrationRate });
   const lighten = (each: Workload) => (isRecorded(each) ? each : { ...each, arrivals });
   const cases = written.cases.map((each) => mapWorkloads(each, lighten));
-  const result = calibrate({ ...mapWorkloads(written, lighten), cases }, minEventBudget);
+  const result = calibrate({ ...mapWorkloads(written, lighten), cases }, minEventBudget, changes);
   // A program's randomized timeout appears as many similar times, of which the longest matters.
   const failoverTimes = result.failoverTimes.filter(
     (time, _, all) => !all.some((other) => other > time && other <= 1.2 * time),
@@ -292,27 +275,6 @@ const defaultTemplate = (system: System): Template => ({
   }),
   cases: [{ system, expect: [] }],
 });
-
-/**
- * Adds default checks if the system declares no guarantees. It must then recover after faults end.
- * If nothing else is expected, it must also be linearizable and keep its acknowledged writes.
- */
-export function withDefaultChecks(
-  { system, expect }: Pick<Case, "system" | "expect">,
-  writeDeadline?: number,
-): readonly Expectation[] {
-  if (getSystemChecks(system).guarantees !== undefined) return expect;
-  const baseChecks =
-    expect.length > 0 ? expect : [holds(linearizable), holds(acknowledgedWritesSurvive)];
-  return [
-    ...baseChecks.filter(({ property }) => property !== recoversAfterHealing),
-    holds(
-      writeDeadline === undefined
-        ? recoversAfterHealing
-        : recoversWritesAfterHealing(writeDeadline),
-    ),
-  ];
-}
 
 /** Directs the same request types at a new number of keys, in new proportions. */
 function drawVariant(

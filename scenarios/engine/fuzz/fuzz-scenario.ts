@@ -29,11 +29,13 @@ export interface FuzzRun
  * A protocol that must tolerate lost, duplicated and reordered messages as well as connection resets
  * copies `transport` to its topology. Odd seeds get datagrams, and even seeds get connections.
  * `variationStream` is independent of `random`, so a draw from it leaves the rest of the run as it is.
+ * `changes` has the user's settings, which are applied to the run afterward.
  */
 export type FuzzGenerator = (
   random: RandomStream,
   transport?: Transport,
   variationStream?: RandomStream,
+  changes?: Readonly<Record<string, string>>,
 ) => FuzzRun;
 
 /** How many runs a seed may draw to find one that accepts the user's settings. */
@@ -45,7 +47,7 @@ export function fuzzScenario(target: string, generator: FuzzGenerator): Scenario
     const variationStream = createStreams(seed)("fuzz-variations");
     const transport = seed % 2 === 0 ? "connections" : "datagrams";
     for (let draws = 1; ; draws += 1) {
-      const run = generator(random, transport, variationStream);
+      const run = generator(random, transport, variationStream, changes);
       const triggered = pick(random, ["never", "never", "also", "only"] as const);
       const drawnScenario = createDrawnScenario(target, run, random, triggered);
       try {

@@ -119,7 +119,7 @@ export function selectSystem(columns: readonly MatrixColumn[], system: string): 
     ({ name, description }) => name === system || toList(description.systems)[0] === system,
   );
   if (listed.length > 0) return listed;
-  return Array.from(groupBy(columns, ({ caseName }) => caseName).values(), ([first]) => ({
+  return Array.from(groupBy(columns, ({ caseName = "" }) => caseName).values(), ([first]) => ({
     ...first!,
     name: first!.caseName ?? system,
     description: { ...first!.description, systems: [system] },

@@ -2,18 +2,19 @@ import test from "ava";
 import { planMatrix } from "./matrix-plan.ts";
 
 test("each column has only the keys and settings of its own system", async (t) => {
-  const text = `systems: [dynamodb, mongodb, cassandra]
+  const text = `systems: [dynamodb, mongodb:majority, cassandra]
 table: { wcu: 50, indexes: [{ partitionKey: state }] }
 topology: { routers: 2, replicationFactor: 2 }
-workload: { items: 0 }`;
+client: { sdk: java }
+workload: { items: 0, reads: eventual }`;
   const request = { faults: "each", changes: { leaderLease: "3s" }, vary: {} } as const;
   const { cells, notes } = await planMatrix({ name: "a.yaml", text, tables: [] }, request);
   const [dynamodb, mongodb, cassandra] = cells.filter(({ parts }) => parts.length === 0);
   t.regex(dynamodb!.text, /wcu: 50.*routers: 2.*leaderLease: 3s/s);
-  t.notRegex(mongodb!.text, /wcu|routers|leaderLease/);
+  t.notRegex(mongodb!.text, /wcu|routers|leaderLease|sdk|reads/);
   t.regex(cassandra!.text, /indexes.*replicationFactor: 2/s);
   t.true(cells.some(({ role }) => role?.includes("GSI leader")));
-  t.regex(notes.at(-1)!, /^Not used from the file: .*table\.wcu for "mongodb"/i);
+  t.regex(notes.at(-1)!, /^Not used from the file: .*table\.wcu for "mongodb/i);
 });
 
 const plan = (text: string, system?: string) =>
@@ -48,4 +49,5 @@ test("another system gets every case with its expectations", async (t) => {
     { column: "two", isRequired: true },
   ]);
   t.regex(crashes[1]!.text, /systems: \[ cassandra \]/);
+  t.like((await plan("systems: [mongodb]", "cassandra")).cells[0], { column: "cassandra" });
 });

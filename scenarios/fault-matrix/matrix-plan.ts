@@ -156,7 +156,10 @@ async function parseAlone(
   } catch (error) {
     const path = error instanceof EntryError ? error.path : [];
     const parent = path.slice(0, -1).reduce((node, key) => Object(node[key]), Object(description));
-    const isShared = path.length > 1 && (path[0] === "table" || path[0] === "topology");
+    const isShared =
+      error instanceof EntryError &&
+      (error.isUnused ||
+        (path.length > 1 && ["table", "topology", "client"].includes(`${path[0]}`)));
     if (!isShared || Array.isArray(parent) || !(path.at(-1)! in parent)) throw error;
     delete parent[path.at(-1)!];
     rejected.push(path.join("."));

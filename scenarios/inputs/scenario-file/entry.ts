@@ -12,6 +12,8 @@ export class EntryError extends InputError {
   isStandalone = false;
   /** For an unknown key, the schema of its mapping. */
   schema: object | undefined;
+  /** The key is valid, but has no effect. */
+  isUnused = false;
   readonly path: Path;
   /** The message without the position. */
   readonly reason: string;
@@ -65,6 +67,11 @@ export class Entry {
 
   fail(message: string, part: "key" | "value" = "value"): never {
     throw new EntryError(this.document.locate(this.path, part), this.path, message);
+  }
+
+  failAsUnused(message: string): never {
+    const error = new EntryError(this.document.locate(this.path, "key"), this.path, message);
+    throw Object.assign(error, { isUnused: true });
   }
 
   /** Like `fail`, for an error that does not depend on the rest of the file. */

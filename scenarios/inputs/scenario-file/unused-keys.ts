@@ -51,9 +51,8 @@ export function reportUnusedKeys(
       const describe = (names: readonly string[]) =>
         `${joinWithAnd(keys)} ${keys.length > 1 ? "have" : "has"} no effect on ${joinWithAnd(names)}${reason ? `: ${reason}` : ""}`;
       const isRejected = ([, isConsumed, , isMistake]: KeyUse) => !isConsumed && isMistake;
-      entries
-        .find((key) => selectUses(usesBySystem.flat(), key).every(isRejected))
-        ?.fail(describe([system]), "key");
+      const mistake = entries.find((key) => selectUses(usesBySystem.flat(), key).every(isRejected));
+      mistake?.failAsUnused(describe([system]));
       const position = entries[0]!.describe("", "key");
       return { position, system, describe, ...(reason === undefined && { unmodeled: keys }) };
     });

@@ -10,6 +10,7 @@ const replacements: readonly (readonly [imported: RegExp, file: string])[] = [
   [/^node:(?:buffer|child_process|crypto|module|process)$/, "node.js"],
   [/\/hcl-parser\.ts$/, "hcl-parser.js"],
   [/\/scratch-file\.ts$/, "scratch-file.js"],
+  [/\/check-mode\/checked\.ts$/, "checked.js"],
   [/^\.\/dbcs-data$/, "multibyte-encodings.js"],
 ];
 

@@ -14,6 +14,9 @@ import { type CaseOptions, resultOnly, runCase } from "./run-case.ts";
 /** The events of all reruns of one case. */
 const eventBudget = 1_000_000;
 
+/** A short run costs more than its events suggest, so each rerun counts as at least this many. */
+const minRerunEvents = eventBudget / 25;
+
 export function testCauses(
   { chosen, name, assembled, assembleWithout }: PreparedCase,
   result: CaseResult,
@@ -24,16 +27,13 @@ export function testCauses(
   const faults = [...origins.keys()].filter((band) => origins.indexOf(origins[band]!) === band);
   // One fault is worth a second run only for serious harm that healthy systems have too.
   const minFaults = incidents.some(({ kind }) => kind === "loss" || kind === "throttling") ? 1 : 2;
-  if (
-    faults.length < minFaults ||
-    faults.length * result.events > eventBudget ||
-    findEarlyStop(result)
-  )
+  const cost = Math.max(result.events, minRerunEvents);
+  if (faults.length < minFaults || faults.length * cost > eventBudget || findEarlyStop(result))
     return incidents;
 
   let events = 0;
   const runWithout: Rerun = (disabled, variation) => {
-    if (events + result.events > eventBudget) return undefined;
+    if (events + cost > eventBudget) return undefined;
     const options = {
       ...resultOnly,
       seed: (seed ^ variation) >>> 0,
@@ -44,7 +44,7 @@ export function testCauses(
     try {
       const changed = assembleWithout(disabled.map((band) => origins[band]!));
       const other = runCase(chosen, name, changed, options).recording.result;
-      events += other.events;
+      events += Math.max(other.events, minRerunEvents);
       return findEarlyStop(other) ? undefined : (other.facts!.incidents ?? []);
     } catch (error) {
       // The target of a fault may exist only after another fault.

@@ -6,7 +6,8 @@ import { toWalPosition } from "./log-positions.ts";
 /** As for PostgreSQL's `replay_lag`, the lag begins when the primary has flushed a record. */
 export const recordReplicaLag = defineReplicaLag(
   server,
-  { changes: ["applied", "primaryState"], events: ["persisted"] },
+  // Streamed records can change the timeline of the applied position.
+  { changes: ["applied", "primaryState"], events: ["persisted"], receives: ["stream"] },
   ({ actor: { state } }, report) => {
     const lsn = (state.primaryState ? state.disk.flushed : state.applied) as Lsn;
     const { timeline = 0 } = state.wal.starts.findLast(({ first }) => first <= lsn) ?? {};

@@ -139,14 +139,19 @@ function* checkOutage({ attempts, measures, facts, loadEnds }: CaseRun) {
   }
 }
 
+/** The most round trips between sites that a write needs in a healthy system, if more than two. */
+function countRoundTrips({ system, file }: CaseRun): number {
+  // To the coordinator, and the four phases of a lightweight transaction.
+  if (system === "cassandra" && hasRequest(file, /-if-/)) return 5;
+  // To the Region that the client uses, to the leader, and to a second Region's log.
+  return system === "dynamodb" && file.table?.consistency === "strong" ? 3 : 0;
+}
+
 function* checkHealthyStart(run: CaseRun) {
   const firstFault = findFirstFault(run);
-  // A lightweight transaction takes four round trips, which this client does not wait for.
   const { client, topology } = run.file;
-  const isImpatient =
-    5 * toMilliseconds(topology?.roundTrip ?? (listRegions(run.file).length > 1 ? "70ms" : "1ms")) >
-    toMilliseconds(client?.timeout);
-  if (run.system === "cassandra" && isImpatient && hasRequest(run.file, /-if-/)) return;
+  const roundTrip = topology?.roundTrip ?? (listRegions(run.file).length > 1 ? "70ms" : "1ms");
+  if (countRoundTrips(run) * toMilliseconds(roundTrip) > toMilliseconds(client?.timeout)) return;
   // Cassandra reports contention between lightweight transactions as a timeout, unless the client
   // times out first.
   const isContended = (attempt: Attempt) =>

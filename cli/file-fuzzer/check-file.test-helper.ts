@@ -54,13 +54,18 @@ export async function checkFile(
   const [garbled] = /.*(NaN|undefined|Infinity|\[object).*/.exec(run.out + run.err) ?? [];
   if (garbled !== undefined) failures.push({ oracle: "output", message: `garbled: ${garbled}` });
   for (const oracle of oracles) {
-    for (const each of run.cases) {
-      for (const message of historyOracles[oracle]?.(each) ?? [])
-        failures.push({ oracle, message: `${message} (${each.name})` });
+    try {
+      for (const each of run.cases) {
+        for (const message of historyOracles[oracle]?.(each) ?? [])
+          failures.push({ oracle, message: `${message} (${each.name})` });
+      }
+      for (const message of runOracles[oracle]?.(run) ?? []) failures.push({ oracle, message });
+      for await (const message of rerunOracles[oracle]?.(run) ?? [])
+        failures.push({ oracle, message });
+    } catch (error) {
+      // An oracle throws if the output that it reads is missing. Later seeds must still run.
+      failures.push({ oracle, message: `exception: ${(error as Error).stack}` });
     }
-    for (const message of runOracles[oracle]?.(run) ?? []) failures.push({ oracle, message });
-    for await (const message of rerunOracles[oracle]?.(run) ?? [])
-      failures.push({ oracle, message });
   }
   return { failures };
 }

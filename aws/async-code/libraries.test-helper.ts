@@ -92,6 +92,8 @@ export const largeLibraries = {
         return { verdict: length === 1 ? "holds" : "broken", checked: 3, reason: `${length}` };
       },
     });
-    return createScenario(node as never, { zones: "abc" }, { timing }, [q.holds(hasOneLeader)]);
+    // The library assumes a bound on message delays, so network faults can leave two leaders.
+    const input = underFaults("crash");
+    return createScenario(node as never, input, { timing }, [q.holds(hasOneLeader)]);
   },
 };

@@ -10,7 +10,7 @@ const fingerprints = {
   automerge: "141766044b94deef",
   pouchdb: "53e8e4d4097ee00d",
   skiff: "8ef86080fa77925b",
-  "broadcast-channel": "35809a1cb08c4745",
+  "broadcast-channel": "ae80f292941b7201",
 };
 
 for (const [name, create] of Object.entries({ ...libraries, ...largeLibraries })) {

@@ -42,6 +42,9 @@ function listDifferences(scenario: Scenario, seed: number, options: Partial<RunO
   }
 }
 
+/** A rerun for a cause runs no recorder, so it only takes time. */
+const recorded = { record: true, testsCauses: false };
+
 test("the comparison detects a subscription that omits steps", (t) => {
   const subscriptions = [subscribe(replica, { receives: ["heartbeat"] })];
   const property = { ...logsAgree, name: "wrongly-subscribed", subscriptions };
@@ -58,7 +61,7 @@ for (const first of [1, 11]) {
   test(`subscriptions do not change the recordings of DynamoDB's fuzz seeds ${first} to ${first + 9}`, (t) => {
     const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
     for (let seed = first; seed < first + 10; seed += 1)
-      t.deepEqual(listDifferences(scenario, seed, { record: true }), [], `seed ${seed}`);
+      t.deepEqual(listDifferences(scenario, seed, recorded), [], `seed ${seed}`);
   });
 }
 
@@ -81,7 +84,7 @@ for (const [name, bugs] of otherDatabases) {
   test(`subscriptions do not change the recordings of ${name}'s fuzz seeds`, (t) => {
     const scenario = fuzzScenario(name, fuzzGenerators.get(name)!);
     for (let seed = 1; seed <= 8; seed += 1)
-      t.deepEqual(listDifferences(scenario, seed, { record: true }), [], `seed ${seed}`);
+      t.deepEqual(listDifferences(scenario, seed, recorded), [], `seed ${seed}`);
   });
 
   test(`subscriptions do not change the findings for any injected bug of ${name}`, (t) => {

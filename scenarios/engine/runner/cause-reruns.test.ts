@@ -5,6 +5,8 @@ import { describeIncident, rankIncidents } from "../../../properties/outcome/inc
 import { describeOutcome, formatHeadline } from "../../../properties/outcome/outcome.ts";
 import { buildScenario } from "../../inputs/scenario-file/build-scenario.ts";
 import { runScenario } from "../run.ts";
+import { testCauses } from "./cause-reruns.ts";
+import { prepare } from "./prepare/prepare.ts";
 
 function run(file: string, { seed = 3, record = false, testsCauses = true } = {}) {
   const options = { seed, mode: "fast", record, testsCauses } as const;
@@ -184,6 +186,25 @@ duration: 200s`,
   const { detection, leaderless } = incidents.find(({ outage }) => outage?.phases)!.outage!.phases!;
   t.true(detection - leaderless! > 60e6 && leaderless! > 60e6);
   t.regex(texts.join(), /waiting for an election after the leader stepped down/);
+});
+
+test("a short run with many incidents gets 25 reruns", (t) => {
+  const pauses = Array.from(
+    { length: 16 },
+    (_, index) => `{ at: ${1 + 8 * index}s, pause: storage-a-1, for: 4s }`,
+  );
+  const file = `{ systems: ["cassandra:ALL"], workload: { rate: 3/s, keys: 3 }, duration: 130s, faults: [${pauses}] }`;
+  const [prepared] = prepare(buildScenario(parse(file)), { seed: 3, changes: {} });
+  let reruns = 0;
+  const assembleWithout = (disabled) => {
+    reruns += 1;
+    return prepared.assembleWithout(disabled);
+  };
+  const { result } = run(file, { testsCauses: false });
+  const incidents = testCauses({ ...prepared, assembleWithout }, result.cases[0], { seed: 3 });
+  t.is(reruns, 25);
+  t.true(incidents.some(({ cause }) => cause.test));
+  t.false(incidents.every(({ cause }) => cause.test));
 });
 
 const harmful = [

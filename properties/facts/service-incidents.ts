@@ -12,6 +12,7 @@ import {
   draftPeriods,
   type IncidentDraft,
   type IncidentSubject,
+  overlaps,
   type Period,
 } from "./incident-periods.ts";
 import type { ScopedOutage } from "./outages.ts";
@@ -62,7 +63,9 @@ export function listServiceIncidents(
     ...outages.map((each) => {
       const { outage, scope } = each;
       const period = outage.intermittent ?? outage;
-      const rank = ({ isWrite, from }: Entry) => (isWrite ? 0 : 2) + (from < period.from ? 1 : 0);
+      // A request in the margin counts, but it cannot illustrate the outage.
+      const rank = (it: Entry) =>
+        (overlaps(it, period) ? 0 : 4) + (it.isWrite ? 0 : 2) + (it.from < period.from ? 1 : 0);
       const affected = (groups.get(each) ?? []).sort(
         (one, other) => rank(one) - rank(other) || one.from - other.from,
       );

@@ -194,14 +194,14 @@ test("a short run with many incidents gets 25 reruns", (t) => {
     (_, index) => `{ at: ${1 + 8 * index}s, pause: storage-a-1, for: 4s }`,
   );
   const file = `{ systems: ["cassandra:ALL"], workload: { rate: 3/s, keys: 3 }, duration: 130s, faults: [${pauses}] }`;
-  const [prepared] = prepare(buildScenario(parse(file)), { seed: 3, changes: {} });
+  const prepared = prepare(buildScenario(parse(file)), { seed: 3, changes: {} })[0]!;
   let reruns = 0;
-  const assembleWithout = (disabled) => {
+  const assembleWithout = (disabled: readonly number[]) => {
     reruns += 1;
     return prepared.assembleWithout(disabled);
   };
   const { result } = run(file, { testsCauses: false });
-  const incidents = testCauses({ ...prepared, assembleWithout }, result.cases[0], { seed: 3 });
+  const incidents = testCauses({ ...prepared, assembleWithout }, result.cases[0]!, { seed: 3 });
   t.is(reruns, 25);
   t.true(incidents.some(({ cause }) => cause.test));
   t.false(incidents.every(({ cause }) => cause.test));

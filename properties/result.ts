@@ -61,10 +61,7 @@ export type {
 /** Results that versions 0.1.0 and 0.2.0 stored lack the fields of `CheckDescription`. */
 export interface PropertyResult extends CheckDescription {
   readonly name: string;
-  /**
-   * The kind of property (see `property.ts`). "figure" checks metrics, and "sometimes" requires a
-   * coverage mark to be reached.
-   */
+  /** See `property.ts`. "figure" checks metrics, and "sometimes" requires a coverage mark. */
   readonly kind: "invariant" | "history" | "final" | "figure" | "sometimes";
   readonly statement: string;
   readonly source: string;
@@ -73,6 +70,8 @@ export interface PropertyResult extends CheckDescription {
   readonly expected: "holds" | "broken";
   /** Whether the result meets a scenario file's requirement. Absent for other checks. */
   readonly expectation?: Verdict;
+  /** Why the system does not guarantee the property in this run. Absent if it does. */
+  readonly notGuaranteed?: string;
   /** The scenario's reason for expecting that verdict, if it gives one. */
   readonly because: string | undefined;
   /** The number of operations, replicas or instants that were checked. */

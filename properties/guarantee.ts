@@ -33,6 +33,11 @@ export interface Guarantee {
   /** Why the system does not give this guarantee in this run, or undefined if it does. */
   exemption?(run: RunConditions): string | undefined;
   /**
+   * Why a pass is no promise although the run has no exemption, as for a write that is safe only
+   * until a failover. The check still runs and must hold.
+   */
+  caveat?(run: RunConditions): string | undefined;
+  /**
    * For convergence and recovery, the time in µs by which the guarantee must hold. The default is
    * the system's recovery time after the workload or, for a recovery check of the history, after
    * the last fault.
@@ -47,6 +52,14 @@ export interface Guarantee {
    * connected, or why it promises nothing. It is called during the fault.
    */
   inspectCore?(run: RunConditions, core: ReadonlySet<string>): CoreProgress | string;
+}
+
+/** An assumption of the real system, and the invariants that can fail without it. */
+export interface InvariantExemption {
+  /** The names of the invariants. */
+  readonly invariants: readonly string[];
+  /** Why the run violates the assumption, or undefined. It gets no fault that began after the failure. */
+  exemption(run: Pick<RunConditions, "settings" | "faults" | "machines">): string | undefined;
 }
 
 /** What a set of healthy machines must achieve. It must not refer to the roles' changing states. */

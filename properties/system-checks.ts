@@ -22,7 +22,7 @@ import type { VersionRecorder } from "./examples/key-history.ts";
 import type { SystemFacts } from "./facts/case-facts.ts";
 import type { IncidentEvidence } from "./facts/incident.ts";
 import type { FaultTargetChecks } from "./fault-target-checks.ts";
-import type { Guarantee, RunConditions, SettingValues } from "./guarantee.ts";
+import type { Guarantee, InvariantExemption, RunConditions, SettingValues } from "./guarantee.ts";
 import type { TableFeature } from "./metrics/metric-scope.ts";
 import type { Invariant, Measures, Property } from "./property.ts";
 import type { PermanentFaults } from "./recorders/forced-healing.ts";
@@ -58,6 +58,8 @@ export interface SystemChecks extends AnimationChecks, ReadChecks {
   readonly highlights?: readonly Highlight[];
   /** Checked after every step of every run, in addition to the invariants of all systems. */
   readonly invariants: readonly Invariant[];
+  /** An invariant is guaranteed unless one of these names it and applies. */
+  readonly invariantExemptions?: readonly InvariantExemption[];
   /** Checked at the end of every run. */
   readonly guarantees?: readonly Guarantee[];
   /** Checks that run only if a scenario file names them. */
@@ -194,10 +196,7 @@ export interface Headline extends Partial<Headings> {
   sentence?(measures: Measures): readonly string[];
 }
 
-/**
- * Returns the writes that a step committed. Each write is reported once, and most steps commit
- * none.
- */
+/** Returns the writes that a step committed, if any. Each write is reported once. */
 export type CommitReader = ((step: Step) => readonly CommittedWrite[]) & StepSelection;
 
 export interface CommittedWrite {

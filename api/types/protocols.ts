@@ -20,6 +20,7 @@ export type {
 } from "../../properties/fault-target-checks.ts";
 export type {
   CoreProgress,
+  InvariantExemption,
   SettingValues,
   SkipCause,
   SkippedCheck,

@@ -172,6 +172,7 @@ export const cassandraChecks: SystemChecks = {
     cassandraUnavailableIsJustified,
   ],
   guarantees: cassandraGuarantees,
+  hidesCounterValues: true,
   readFinalState,
   timing: cassandraTiming,
   recorders: (loadEnds, permanent) => [

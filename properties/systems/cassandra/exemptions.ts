@@ -32,7 +32,7 @@ import { resolveLevel, toPlainLevel } from "./tracking/request-terms.ts";
 
 const getConfig = ({ world }: RunConditions): Config => getTracker(world).setup.config;
 
-const boundTimestampError = (run: RunConditions): number =>
+export const boundTimestampError = (run: RunConditions): number =>
   2 * getConfig(run).clockError + boundClockSkew(run.faults);
 
 export const explainTtl = (run: RunConditions): string | undefined =>
@@ -94,7 +94,7 @@ export function overlapsAllWrites(
 const listKeyLogs = ({ keys }: ClusterTracker, only?: string) =>
   only === undefined ? [...keys] : [[only, keys.get(only) ?? new KeyLog()] as const];
 
-const listAcknowledged = (tracker: ClusterTracker, key?: string): readonly Confirmation[] =>
+export const listAcknowledged = (tracker: ClusterTracker, key?: string): readonly Confirmation[] =>
   listKeyLogs(tracker, key).flatMap(([, { confirmations }]) =>
     confirmations.filter(({ by }) => by === "acknowledged"),
   );
@@ -212,16 +212,17 @@ export function explainWeakReads(run: RunConditions, countsLostCopies = true): s
 }
 
 export function explainStaleReads(run: RunConditions): string | undefined {
-  const tracker = getTracker(run.world);
+  const weakReads = explainWeakReads(run);
+  if (weakReads !== undefined) return weakReads;
   if (boundTimestampError(run) > 0) return "with clock error, timestamps need not follow real time";
   if (run.marks.has("paxos-finished-for-another"))
     return "a repeated Paxos proposal gets a new timestamp";
   const hasRetriedWrite = run.history.operations.some((each) => isWrite(each) && each.attempt > 0);
   if (hasRetriedWrite && getConfig(run).timestampSource === "client")
     return "a retry keeps its first timestamp, so it can lose to a write that ended before it";
-  if (tracker.ring.changedAt > 0)
+  if (getTracker(run.world).ring.changedAt > 0)
     return "a coordinator may read from former replicas until it learns of a ring change";
-  return explainWeakReads(run) ?? explainTtl(run) ?? explainResurrection(run);
+  return explainTtl(run) ?? explainResurrection(run);
 }
 
 /**

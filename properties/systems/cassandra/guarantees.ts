@@ -34,7 +34,7 @@ import { cassandraWritesKeepTheirReplicas } from "./finals/cassandra-writes-keep
 import { incrementsCountOnce } from "./histories/increments-count-once.ts";
 import { isConditionalWrite, restrictToSerial } from "./histories/serial-operations.ts";
 import { serialReadsResolveTimedOutWrites } from "./histories/serial-reads-resolve-timed-out-writes.ts";
-import { explainItemLoss } from "./loss-exemption.ts";
+import { explainItemLoss, explainWeakWrites, listPlainWrites } from "./loss-exemption.ts";
 import { cassandraProgress } from "./progress.ts";
 import { computeReconnectTime, computeRecoveryTime } from "./timing.ts";
 import { getTracker } from "./tracking/cluster-tracker.ts";
@@ -72,6 +72,8 @@ export const cassandraGuarantees: readonly Guarantee[] = [
     property: restrictToSerial(linearizable),
     scope: serialScope,
     exemption: explainNotSerial,
+    caveat: (run) =>
+      listPlainWrites(run).length > 0 ? "plain writes are ordered by timestamp" : undefined,
   },
   {
     kind: "consistency",
@@ -97,6 +99,7 @@ export const cassandraGuarantees: readonly Guarantee[] = [
         explainItemLoss(run, lost) ??
         explainResurrection(run, lost?.[0]?.key),
     ),
+    caveat: explainWeakWrites,
   },
   {
     kind: "durability",

@@ -170,6 +170,17 @@ function explainConflicts(run: RunConditions): string | undefined {
   return causes.filter(Boolean).join(", or ");
 }
 
+/** Explains how a write could be lost, whether or not one was. */
+export function explainWeakWrites(run: RunConditions): string | undefined {
+  const { conflictResolution, writeQuorumSize } = getSetup(run).config;
+  if (writeQuorumSize === 1) return "with W=1, a write can be lost with one machine's disk";
+  if (conflictResolution === "last-writer-wins")
+    return boundClockSkew(run.faults) > 0 ? "clock skew can let an earlier write win" : undefined;
+  return findDeletedKeys(run.history).size > 0
+    ? "a delete removes only the versions that its client had read"
+    : undefined;
+}
+
 /** Names everything that permits stale reads in this run. */
 export function explainStaleReads(run: RunConditions): string | undefined {
   const { config, machines } = getSetup(run);

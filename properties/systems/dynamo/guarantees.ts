@@ -16,6 +16,7 @@ import {
   explainLoss,
   explainLostSiblings,
   explainStaleReads,
+  explainWeakWrites,
   getConvergenceDueTime,
   getRecoveryDueTime,
 } from "./exemptions.ts";
@@ -57,6 +58,7 @@ export const dynamoGuarantees: readonly Guarantee[] = [
     scope:
       "Holds under all faults that leave a copy, if R + W > N or the replicas have converged. A concurrent value outlives a delete, and last-writer-wins reorders writes within the clock skew.",
     exemption: exemptEachItem(explainLoss),
+    caveat: explainWeakWrites,
   },
   {
     kind: "durability",

@@ -189,6 +189,7 @@ export const dynamodbChecks: SystemChecks = {
     consumersCaughtUp,
     noStaleRowsInQueries,
   ],
+  explainWeakRead: () => "an eventually consistent read can be stale at these settings",
   readFinalState,
   listIndexes,
   listTableFeatures,

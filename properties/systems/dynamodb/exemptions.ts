@@ -23,6 +23,7 @@ import {
 import { classifyFinalReads } from "../../checks/histories/recovers-after-healing.ts";
 import { splitTransactions } from "../../checks/histories/single-item-operations.ts";
 import { getDestroyedMachine, isClockFault } from "../../generators/fault-atlas.ts";
+import type { InvariantExemption, RunConditions } from "../../guarantee.ts";
 import { locateFleetItems } from "./groups/fleet-groups.ts";
 import { listReplicationGroups } from "./groups/replication-groups.ts";
 import { readDuration } from "./timing.ts";
@@ -32,9 +33,13 @@ export const anyOf =
   (run) =>
     exemptions.map((exemption) => exemption(run)).find((reason) => reason !== undefined);
 
+export const weakWrites = ({ settings }: Pick<RunConditions, "settings">) =>
+  settings.writeQuorum === "1"
+    ? "with writeQuorum=1, a failover can lose acknowledged writes"
+    : undefined;
+
 export const unsafeQuorum: Exemption = ({ faults, settings }) => {
-  if (settings.writeQuorum === "1" && faults.length > 0)
-    return "with writeQuorum=1, a failover can lose acknowledged writes";
+  if (settings.writeQuorum === "1" && faults.length > 0) return weakWrites({ settings });
   const lostFlushFault = faults.find(
     (fault) => fault.kind !== "wipe" && getDestroyedMachine(fault)?.startsWith("storage-"),
   );
@@ -44,7 +49,7 @@ export const unsafeQuorum: Exemption = ({ faults, settings }) => {
   );
 };
 
-export const unsafeLeases: Exemption = ({ faults, settings }) =>
+export const unsafeLeases: InvariantExemption["exemption"] = ({ faults, settings }) =>
   maxClockDivergence(faults, readDuration(settings, "leaderLease")) >
   readDuration(settings, "leaseSafetyMargin")
     ? "clocks can diverge by more than leaseSafetyMargin within one lease"

@@ -37,6 +37,7 @@ import {
   unsafeLeases,
   unsafeQuorum,
   unsafeReadTimestamps,
+  weakWrites,
 } from "./exemptions.ts";
 import { expiredItemsAreGone } from "./finals/expired-items-are-gone.ts";
 import { groupsRecover } from "./finals/groups-recover.ts";
@@ -113,6 +114,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     property: linearizable,
     scope: `Applies to writes and strongly consistent reads. It holds under ${strongScope}.`,
     exemption: anyOf(strongReadExemption, skippedWrites),
+    caveat: weakWrites,
     covers: ["no-stale-reads"],
   },
   {
@@ -121,6 +123,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope: `Applies to transactions, writes and strongly consistent reads. It holds under ${strongScope}.`,
     isRelevant: hasRequest("transact-write", "transact-get"),
     exemption: anyOf(strongReadExemption, unsafeReadTimestamps),
+    caveat: weakWrites,
     covers: [toCheckId("total-balance-is-constant")],
   },
   {
@@ -132,6 +135,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     // the whole store.
     isRelevant: (run) => isFleet(run) && hasRequest("query")(run),
     exemption: anyOf(strongReadExemption, skippedWrites),
+    caveat: weakWrites,
   },
   {
     kind: "consistency",
@@ -139,6 +143,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope: `Applies to strongly consistent scans. It holds under ${strongScope}.`,
     isRelevant: hasRequest("scan"),
     exemption: anyOf(strongReadExemption, skippedWrites),
+    caveat: weakWrites,
   },
   {
     kind: "durability",
@@ -146,6 +151,8 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope:
       "Applies to all writes, under any faults except disks that lie about flushes and two lost disks in a group. On global tables, an item that several Regions write is covered only for puts of distinct values without clock skew.",
     exemption: exemptEachItem(explainLoss),
+    caveat: (run) =>
+      hasGlobalTable(run) ? "the last writer wins if Regions write the same item" : weakWrites(run),
   },
   {
     kind: "durability",

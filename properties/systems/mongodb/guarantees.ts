@@ -97,6 +97,7 @@ export const mongodbGuarantees: readonly Guarantee[] = [
       onRewrittenHistory(linearizableGivenLog(readFinalLog(world)), withStrongWrites),
     scope: `Applies to reads with read concern linearizable, combined with ${majorityScope}.`,
     exemption: explainRollback,
+    caveat: explainWeakWrites,
   },
   {
     kind: "isolation",
@@ -105,12 +106,14 @@ export const mongodbGuarantees: readonly Guarantee[] = [
       "Applies to transactions on one replica set that write every document they read, with the write concerns that linearizability requires. Snapshot isolation is always checked.",
     isRelevant: uses("transaction", "transact-write", "transact-get"),
     exemption: (run) => explainRollback(run) ?? explainNoSerialOrder(run),
+    caveat: explainWeakWrites,
   },
   {
     kind: "durability",
     property: acknowledgedWritesSurvive,
     scope: majorityScope,
     exemption: exemptEachItem(explainLoss),
+    caveat: explainWeakWrites,
     covers: [toCheckId("transfers-apply-once"), "no-lost-updates"],
   },
   {
@@ -119,6 +122,7 @@ export const mongodbGuarantees: readonly Guarantee[] = [
     scope: "Applies to queries, under the same conditions as linearizability.",
     isRelevant: uses("query"),
     exemption: explainRollback,
+    caveat: explainWeakWrites,
   },
   {
     kind: "consistency",
@@ -127,6 +131,7 @@ export const mongodbGuarantees: readonly Guarantee[] = [
       "Applies to scans, under the same conditions as linearizability, including while ranges migrate.",
     isRelevant: uses("scan"),
     exemption: explainRollback,
+    caveat: explainWeakWrites,
   },
   {
     kind: "consistency",
@@ -135,6 +140,7 @@ export const mongodbGuarantees: readonly Guarantee[] = [
       "Applies to causally consistent sessions whose driver keeps running. Across a failover, it requires read and write concern majority.",
     isRelevant: ({ settings }) => settings.causalSessions === "on",
     exemption: (run) => explainRollback(run) ?? explainBrokenSession(run),
+    caveat: explainWeakWrites,
   },
   {
     kind: "convergence",
@@ -169,11 +175,15 @@ const hadFailover = ({ world }: RunConditions): boolean =>
 /** A paused member cannot handle its shutdown signal. */
 const disorderlyFaults = ["zone-outage", "wipe", "pause"];
 
-function explainRollback(run: RunConditions): string | undefined {
-  if (!hadFailover(run)) return undefined;
-  const { world, settings, history } = run;
-  const all = world.instancesOf(member);
-  const { members } = all[0]!.state.setup;
+const unjournaled = "with majorityJournaled off, a crash can lose majority-committed writes";
+
+function explainWeakWrites(run: RunConditions): string | undefined {
+  const isJournaled = run.settings.majorityJournaled !== "off";
+  return explainWeakConcern(run) ?? (isJournaled ? undefined : unjournaled);
+}
+
+function explainWeakConcern({ world, settings, history }: RunConditions): string | undefined {
+  const { members } = world.instancesOf(member)[0]!.state.setup;
   const arbiters = members.filter(({ isArbiter }) => isArbiter).length;
   const defaultConcern =
     settings.writeConcern === "implicit"
@@ -184,15 +194,25 @@ function explainRollback(run: RunConditions): string | undefined {
     const concern = (isWrite(operation) && operation.consistency) || defaultConcern;
     if (concern !== "majority") return `a failover can roll back writes with concern ${concern}`;
   }
+  return undefined;
+}
+
+function explainRollback(run: RunConditions): string | undefined {
+  return hadFailover(run)
+    ? (explainWeakConcern(run) ?? explainLostJournal(run) ?? explainLyingDisk(run))
+    : undefined;
+}
+
+function explainLostJournal({ world, settings, faults }: RunConditions): string | undefined {
   // The journal's buffer is in the process, so a kill loses it too. An orderly shutdown flushes it.
-  const isOrderly = run.faults.every(
+  const isOrderly = faults.every(
     (fault) =>
       fault.kind === "restart" || !(stopsMachine(fault) || disorderlyFaults.includes(fault.kind)),
   );
-  if (settings.majorityJournaled === "off" && !isOrderly && all.some(({ starts }) => starts > 1)) {
-    return "with majorityJournaled off, a crash can lose majority-committed writes";
-  }
-  return explainLyingDisk(run);
+  const hasRestarted = world.instancesOf(member).some(({ starts }) => starts > 1);
+  return settings.majorityJournaled === "off" && !isOrderly && hasRestarted
+    ? unjournaled
+    : undefined;
 }
 
 function explainNoSerialOrder({ settings, history }: RunConditions): string | undefined {

@@ -35,6 +35,11 @@ export const relationalChecks: SystemChecks = {
     relationalLeaderLockIsHonored,
   ],
   guarantees: relationalGuarantees,
+  // Without standby reads, the primary serves every read in the same way.
+  explainWeakRead: (level, { standbyReads }) =>
+    level === "eventual" && standbyReads === "on"
+      ? "a read on a standby can be stale at these settings"
+      : undefined,
   readFinalState,
   timing: relationalTiming,
   recorders: (loadEnds, permanent) => [

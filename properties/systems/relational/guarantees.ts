@@ -99,6 +99,7 @@ export const relationalGuarantees: readonly Guarantee[] = [
       onRewrittenHistory(linearizableGivenLog(readFinalLog(world)), asPrimaryHistory),
     scope: `Applies to reads on the primary, with fencing and a clock error below 5% of leaderLockTtl. It covers ${commitScope}.`,
     exemption: (run) => explainJobs(run) ?? explainLostCommits(run) ?? explainStaleReads(run),
+    caveat: (run) => explainWeakCommits(run) ?? explainUnsafeReads(run),
     covers: [
       toCheckId("strong-reads-are-monotonic"),
       toCheckId("queries-are-correct"),
@@ -116,6 +117,7 @@ export const relationalGuarantees: readonly Guarantee[] = [
       explainJobs(run) ??
       explainLostCommits(run) ??
       explainStaleReads(run),
+    caveat: (run) => explainWeakCommits(run) ?? explainUnsafeReads(run),
   },
   {
     kind: "durability",
@@ -125,6 +127,7 @@ export const relationalGuarantees: readonly Guarantee[] = [
       const recent = dropEarlierDiskFaults(run, lost);
       return explainLostCommits(recent) ?? explainNoRecovery(recent);
     }),
+    caveat: explainWeakCommits,
     covers: ["no-lost-updates"],
   },
   {
@@ -183,23 +186,40 @@ const explainJobs = ({ world }: RunConditions): string | undefined =>
     ? "the client history does not contain the writes of scheduled jobs"
     : undefined;
 
-function explainLostCommits(run: RunConditions): string | undefined {
-  const { settings, marks, history, world } = run;
-  if (!hadFailover(run)) return undefined;
-  const isSingleServer =
-    world.instancesOf(server).filter(({ state }) => !state.isWitness).length === 1;
-  const needsOnlyOwnDisk = isSingleServer || hasOnlyRestartedInPlace(run);
+const isSingleServer = ({ world }: RunConditions): boolean =>
+  world.instancesOf(server).filter(({ state }) => !state.isWitness).length === 1;
+
+function explainUnsafeCommits({ settings, history }: RunConditions, needsOnlyOwnDisk: boolean) {
   for (const operation of history.operations) {
     if (!isWrite(operation) && operation.parts === undefined) continue;
     const level = (isWrite(operation) && operation.consistency) || settings.synchronousCommit;
     const isSafe = needsOnlyOwnDisk ? level !== "off" : level === "on" || level === "remote_apply";
     if (!isSafe) return `a failover can lose commits with synchronous_commit = ${level}`;
   }
-  if (needsOnlyOwnDisk) return explainLyingDisk(run);
+  if (needsOnlyOwnDisk) return undefined;
   if (settings.synchronousStandbys === "0")
     return "a failover can lose commits because replication is asynchronous";
   if (settings.synchronousMode === "off")
     return "with synchronousMode off, a standby that lacks commits can be promoted";
+  return undefined;
+}
+
+/** Explains how a failover could lose commits, whether or not the run had one. */
+function explainWeakCommits(run: RunConditions): string | undefined {
+  const { engine, semiSyncTimeout, queryTimeout } = run.settings;
+  const reason = explainUnsafeCommits(run, isSingleServer(run));
+  if (reason !== undefined || isSingleServer(run)) return reason;
+  if (engine === "mysql")
+    return `semisynchronous replication falls back to asynchronous after its timeout of ${semiSyncTimeout}`;
+  return queryTimeout === "0s" ? undefined : "queryTimeout can cancel a commit's wait for standbys";
+}
+
+function explainLostCommits(run: RunConditions): string | undefined {
+  const { marks } = run;
+  if (!hadFailover(run)) return undefined;
+  const needsOnlyOwnDisk = isSingleServer(run) || hasOnlyRestartedInPlace(run);
+  const reason = explainUnsafeCommits(run, needsOnlyOwnDisk);
+  if (reason !== undefined || needsOnlyOwnDisk) return reason ?? explainLyingDisk(run);
   if (marks.has("semi-sync-off"))
     return "semisynchronous replication timed out, so a failover can lose commits";
   if (marks.has("commit-wait-canceled"))
@@ -208,12 +228,21 @@ function explainLostCommits(run: RunConditions): string | undefined {
 }
 
 function explainStaleReads(run: RunConditions): string | undefined {
-  const { settings, faults } = run;
-  if (!hadFailover(run)) return undefined;
+  return hadFailover(run) ? (explainUnsafeReads(run) ?? explainClockError(run)) : undefined;
+}
+
+function explainUnsafeReads({ settings }: RunConditions): string | undefined {
   if (settings.fencing === "off")
     return "without fencing, a replaced primary can serve stale reads";
   if (settings.engine === "mysql" && settings.semiSyncWaitPoint === "AFTER_COMMIT")
     return "with AFTER_COMMIT, readers see commits that a failover can lose";
+  return undefined;
+}
+
+export function explainClockError({
+  settings,
+  faults,
+}: Pick<RunConditions, "settings" | "faults">) {
   const lockDuration = parseDuration(settings.leaderLockTtl!)!;
   // The total clock error that faults can cause during one lock period from `start`.
   const sumClockError = (start: number): number =>

@@ -74,7 +74,11 @@ export function inspectFinalState(
     ...(finalState && { finalState: { ...finalState, overridesFinalReads, at: now } }),
   });
   const run = { history: history.history(), world, marks };
-  const { expect, guarantees, skipped } = selectChecks(scenarioCase, assembled, watch);
+  const { expect, guarantees, skipped, explainNoGuarantee } = selectChecks(
+    scenarioCase,
+    assembled,
+    watch,
+  );
   const staleCause = checks.explainStaleReads?.(watch.describeRun());
   const finalFindings =
     isComplete && runFinalChecks({ expect: [...expect, ...guarantees] }, run, watch.findings);
@@ -89,6 +93,7 @@ export function inspectFinalState(
   const checkInputs = {
     ...run,
     guarantees,
+    explainNoGuarantee,
     invariants,
     hasLocalVersions,
     ...(finalFindings && { finals: finalFindings }),

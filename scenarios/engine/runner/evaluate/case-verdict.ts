@@ -34,6 +34,7 @@ import { isValidForPrefix } from "../../overrides/shorten-scenario.ts";
 import type { Case, Expectation } from "../../scenario.ts";
 import { orderByCause, toPropertyResult } from "./check-result.ts";
 import { reportEarlyStop } from "./early-stop.ts";
+import type { ExplainNoGuarantee } from "./standing.ts";
 
 export interface CaseEvidence {
   readonly invariants: readonly { readonly invariant: Invariant; readonly finding: Finding }[];
@@ -53,6 +54,8 @@ export interface CaseEvidence {
   readonly cutShort: boolean;
   /** The system's guarantees that apply to this run and that the case does not name. */
   readonly guarantees?: readonly Expectation[];
+  /** By default, every check is guaranteed. */
+  readonly explainNoGuarantee?: ExplainNoGuarantee;
   /**
    * True if the versions in responses are not positions in a single log, so that they cannot refute
    * linearizability.
@@ -97,10 +100,11 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
     .filter(({ invariant }) => !named.has(invariant.name))
     .map(({ invariant }) => {
       const finding = evaluateFinishedRun(invariant, evidence);
-      const expectedReason =
-        findBreakReason(scenarioCase, invariant.name) ?? finding.allowedBecause;
+      const notGuaranteed = findStanding(invariant, finding, evidence);
+      const allowed = finding.verdict === "broken" ? notGuaranteed : undefined;
+      const expectedReason = findBreakReason(scenarioCase, invariant.name) ?? allowed;
       const expected = expectedReason === undefined ? "holds" : "broken";
-      return toPropertyResult(invariant, finding, expected, expectedReason);
+      return toPropertyResult(invariant, finding, expected, expectedReason, notGuaranteed);
     });
   const rows = [
     ...reportEarlyStop(evidence.stopped, evidence.cutShort),
@@ -140,6 +144,9 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
     })),
   };
 }
+
+const findStanding = (check: Property, finding: Finding, evidence: CaseEvidence) =>
+  finding.allowedBecause ?? evidence.explainNoGuarantee?.(check, finding);
 
 const hadNothingToCheck = ({ expected, verdict, checked, isIncomplete }: PropertyResult): boolean =>
   expected === "holds" && verdict === "unknown" && checked === 0 && isIncomplete !== true;
@@ -222,8 +229,11 @@ export function worstVerdict(verdicts: readonly Verdict[]): Verdict {
 function evaluateExpectation(expectation: Expectation, evidence: CaseEvidence): PropertyResult[] {
   const { property, expected: expectedVerdict, because: expectedReason } = expectation;
   const finding = evaluateCheck(property, evidence);
-  const row = toPropertyResult(property, finding, expectedVerdict, expectedReason);
-  if (property !== linearizable || finding.checked === 0) return [row];
+  const notGuaranteed = findStanding(property, finding, evidence);
+  const toRow = (check: Parameters<typeof toPropertyResult>[0], result: Finding) =>
+    toPropertyResult(check, result, expectedVerdict, expectedReason, notGuaranteed);
+  const row = toRow(property, finding);
+  if (property !== linearizable) return [row];
   const crossCheck = crossCheckLinearizability(finding, checkLogOrder(evidence.history));
   if (crossCheck === undefined) return [row];
   // Local versions need not be log positions, so their order cannot show or explain a violation.
@@ -236,7 +246,7 @@ function evaluateExpectation(expectation: Expectation, evidence: CaseEvidence): 
   return [
     row,
     isLogOrderCheck
-      ? toPropertyResult(crossCheck.property, crossCheckFinding, expectedVerdict, expectedReason)
+      ? toRow(crossCheck.property, crossCheckFinding)
       : toPropertyResult(crossCheck.property, crossCheckFinding, "holds", undefined),
   ];
 }

@@ -10,6 +10,7 @@ export function toPropertyResult(
   finding: Finding,
   expectedVerdict: "holds" | "broken",
   expectedReason: string | undefined,
+  notGuaranteed?: string,
 ): PropertyResult {
   const { name, kind, statement, source, label, aspect, violation } = check;
   const { verdict, checked, reason, count, anomaly, at, operations = [], order = [] } = finding;
@@ -28,6 +29,7 @@ export function toPropertyResult(
     at,
     operations,
     order,
+    ...(notGuaranteed !== undefined && { notGuaranteed }),
     ...(label !== undefined && { label }),
     ...(aspect !== undefined && { aspect }),
     ...(violation !== undefined && { violation }),

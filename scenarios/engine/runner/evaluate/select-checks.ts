@@ -10,6 +10,7 @@ import { type Case, type Expectation, holds } from "../../scenario.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import type { GuaranteeWatch } from "../simulate/guarantee-watch.ts";
 import { guardTimeline } from "./required-expectations.ts";
+import { deriveStandings, type ExplainNoGuarantee } from "./standing.ts";
 
 export interface SelectedChecks {
   /** The scenario's own expectations, without those that the system does not guarantee in a modified run. */
@@ -17,6 +18,8 @@ export interface SelectedChecks {
   /** The guarantees that the scenario does not already name. */
   readonly guarantees: readonly Expectation[];
   readonly skipped: readonly SkippedCheck[];
+  /** Works for any check, also after the states of the roles have been released. */
+  readonly explainNoGuarantee: ExplainNoGuarantee;
 }
 
 type Skip = Required<Pick<SkippedCheck, "cause" | "reason">>;
@@ -33,7 +36,14 @@ export function selectChecks(
   watch: GuaranteeWatch,
 ): SelectedChecks {
   const run = watch.describeRun();
-  const declared = getSystemChecks(assembled.system).guarantees ?? [];
+  const systemChecks = getSystemChecks(assembled.system);
+  const declared = systemChecks.guarantees ?? [];
+  const relevant = declared.filter((each) => each.isRelevant?.(run) !== false);
+  const exemptions = new Map<Guarantee, Skip | undefined>();
+  const findExemption = (each: Guarantee): Skip | undefined => {
+    if (!exemptions.has(each)) exemptions.set(each, explainExemption(each, run));
+    return exemptions.get(each);
+  };
   const skipped = [...(scenarioCase.modified?.dropped ?? [])];
   const keep = (name: string, skip: Skip | undefined): boolean => {
     if (skip !== undefined) skipped.push({ name, ...skip });
@@ -49,18 +59,18 @@ export function selectChecks(
       scenarioCase.modified === undefined ||
       declared
         .filter(({ property, covers }) => property.name === name || covers?.includes(name))
-        .every((each) => keep(name, explainExemption(each, run) ?? explainLongWait(each, watch))),
+        .every((each) => keep(name, findExemption(each) ?? explainLongWait(each, watch))),
   );
 
   const expectedNames = new Set(scenarioCase.expect.map(({ property }) => property.name));
-  const guarantees = declared
-    .filter((each) => !expectedNames.has(each.property.name) && each.isRelevant?.(run) !== false)
+  const guarantees = relevant
+    .filter((each) => !expectedNames.has(each.property.name))
     .filter((each) =>
       keep(
         each.property.name,
         explainControlRun(scenarioCase) ??
           explainLongHistory(each, run) ??
-          explainExemption(each, run) ??
+          findExemption(each) ??
           explainLongWait(each, watch),
       ),
     );
@@ -72,9 +82,22 @@ export function selectChecks(
       : each;
   };
   const checked = new Set(guarantees.map(({ property }) => property.name));
+  const selected = new Map(
+    guarantees.map((each) => [each, each.withHints?.(run) ?? each.property]),
+  );
+  const assessed = declared
+    .filter((each) => relevant.includes(each) || each.covers !== undefined)
+    .map((guarantee) => ({
+      guarantee,
+      check: selected.get(guarantee) ?? guarantee.property,
+      isRelevant: relevant.includes(guarantee),
+      exemption: findExemption(guarantee)?.reason,
+      caveat: guarantee.caveat?.(run) || undefined,
+    }));
   return {
+    explainNoGuarantee: deriveStandings(systemChecks, assessed, run),
     expect: [...expect.map(addHints), ...guardTimeline(scenarioCase, assembled)],
-    guarantees: guarantees.map((each) => holds(each.withHints?.(run) ?? each.property)),
+    guarantees: [...selected.values()].map((check) => holds(check)),
     skipped: skipped.filter(({ name }) => !checked.has(name)),
   };
 }

@@ -1,0 +1,134 @@
+/** Derives the standing of a check, guaranteed or not, from what its system declares. */
+
+import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
+import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
+import { explainWeakLevel } from "../../../../properties/checks/read-checks.ts";
+import type { Guarantee, RunConditions } from "../../../../properties/guarantee.ts";
+import type { Finding, Property } from "../../../../properties/property.ts";
+import type { SystemChecks } from "../../../../properties/system-checks.ts";
+import { isWeak, type Operation } from "../../../../sim/client/history.ts";
+
+/**
+ * Returns why the system does not guarantee a check in this run, or undefined if it does. Without a
+ * finding, the answer covers the whole workload. With one, it covers what the check examined.
+ */
+export type ExplainNoGuarantee = (check: Property, finding?: Finding) => string | undefined;
+
+/** A guarantee with everything that needs the states of the roles already evaluated. */
+export interface AssessedGuarantee {
+  readonly guarantee: Guarantee;
+  /** The guarantee's check, with its hints if the run selected it. */
+  readonly check: Property;
+  readonly isRelevant: boolean;
+  readonly exemption: string | undefined;
+  readonly caveat: string | undefined;
+}
+
+const undeclared = "the system declares no such guarantee";
+
+/** These follow from linearizability. The value says whether the check examines weak reads. */
+const impliedByLinearizability = new Map([
+  ["linearizable", true],
+  ["no-stale-reads", true],
+  ["no-stale-rows-in-queries", true],
+  ["strong-reads-are-monotonic", false],
+  ["strong-reads-are-causal", false],
+  ["eventual-reads-are-monotonic", true],
+  ["eventual-reads-are-causal", true],
+  ["index-reads-are-monotonic", true],
+  ["index-reads-are-causal", true],
+  ["writes-keep-session-order", false],
+  ["log-order-is-linearizable", false],
+]);
+
+/** These follow from linearizability or serializability, if the clients update items safely. */
+const updateChecks = ["no-lost-updates", "total-balance-is-constant"];
+
+/** The other built-in history checks of what a database may or may not promise. */
+const needDeclaration = [
+  "acknowledged-writes-survive",
+  "transactions-serializable",
+  "transfers-apply-once",
+  "queries-are-correct",
+  "scans-are-complete",
+  "recovers-after-healing",
+  "progress-during-faults",
+  "timed-out-writes-are-absent",
+  "timed-out-writes-do-nothing",
+  "set-additions-survive",
+  "set-removals-survive",
+];
+
+export function deriveStandings(
+  { invariantExemptions = [], explainWeakRead = explainWeakLevel }: SystemChecks,
+  assessed: readonly AssessedGuarantee[],
+  { settings, faults, machines, history: { operations } }: RunConditions,
+): ExplainNoGuarantee {
+  const findGuarantee = (id: string) =>
+    assessed.find(({ isRelevant, check }) => isRelevant && check.name === id) ??
+    assessed.find(({ guarantee }) => guarantee.covers?.includes(id));
+  const explain = (found: AssessedGuarantee | undefined) =>
+    found ? (found.exemption ?? found.caveat) : undeclared;
+  const linearizability = findGuarantee(linearizable.name);
+
+  function explainWeakReads(): string | undefined {
+    for (const each of operations) {
+      const reason = isWeakRead(each) && explainWeakRead(each.consistency!, settings);
+      if (reason) return reason;
+    }
+    return undefined;
+  }
+
+  function explainInvariant(name: string, failedAt = Number.POSITIVE_INFINITY) {
+    for (const { invariants, exemption } of invariantExemptions) {
+      if (!invariants.includes(name)) continue;
+      // A fault cannot excuse a violation that preceded it.
+      const earlier = faults.filter(({ from }) => from <= failedAt);
+      const reason = exemption({ settings, machines, faults: earlier });
+      if (reason) return reason;
+    }
+    return undefined;
+  }
+
+  return (check, finding) => {
+    const name = getCheckName(check.name);
+    if (check.kind === "invariant") return explainInvariant(name, finding?.at);
+    const found = findGuarantee(check.name);
+    const isAsDeclared = [found?.check, found?.guarantee.property, linearizable].includes(check);
+    if (found && finding && isAsDeclared)
+      return finding.verdict === "broken" ? found.exemption : explain(found);
+    if (check.kind !== "history") return found && explain(found);
+
+    const examinesWeakReads = impliedByLinearizability.get(name);
+    if (examinesWeakReads !== undefined) {
+      const reason =
+        explain(linearizability) ?? (examinesWeakReads ? explainWeakReads() : undefined);
+      // A guarantee of its own, such as overlapping quorums, needs no linearizability.
+      return reason && found && found !== linearizability ? explain(found) : reason;
+    }
+    if (updateChecks.includes(name)) {
+      const hasTransactions = operations.some(({ parts }) => parts !== undefined);
+      const basis = hasTransactions ? findGuarantee("transactions-serializable") : found;
+      return explainUnsafeUpdates(operations) ?? explain(basis ?? linearizability);
+    }
+    const isServiceLimit = check.isNumeric && check.aspect === "availability";
+    return found || isServiceLimit || needDeclaration.includes(name) ? explain(found) : undefined;
+  };
+}
+
+const isWeakRead = (each: Operation): boolean =>
+  each.phase === "load" &&
+  (each.kind === "get" || each.kind === "query" || each.kind === "scan") &&
+  isWeak(each);
+
+/** No database can keep a counter correct for such clients. */
+function explainUnsafeUpdates(operations: readonly Operation[]): string | undefined {
+  for (const { kind, phase, condition, argument, attempt } of operations) {
+    if (phase !== "load" || condition !== undefined) continue;
+    if (kind === "put" && typeof argument === "number")
+      return "a put without a condition can overwrite another client's update";
+    if (kind === "update" && attempt > 0)
+      return "a client retried an increment, which is not idempotent";
+  }
+  return undefined;
+}

@@ -47,6 +47,18 @@ export interface CaseFacts extends SystemFacts {
   /** Absent for a leaderless system. */
   readonly leadership?: LeadershipFacts;
   readonly writes: WriteFacts;
+  /**
+   * Whether all requests together were linearizable, at any consistency level and across Regions.
+   * Absent if the run stopped early, or if its history was too long to check.
+   */
+  readonly linearizability?: {
+    readonly verdict: "holds" | "broken" | "unknown";
+    readonly reason: string;
+    /** Why the system does not guarantee it in this run. Absent if it does. */
+    readonly notGuaranteed?: string;
+  };
+  /** Why the system does not guarantee fresh reads, or that writes survive. */
+  readonly notGuaranteed?: { readonly freshness?: string; readonly durability?: string };
   /** Absent if the staleness of reads was not measured. */
   readonly staleness?: StalenessFacts;
   /** Absent if no query, scan or read transaction succeeded. */
@@ -104,6 +116,8 @@ export interface RequestFacts {
   readonly served: number;
   /** An estimate of the requests that stopped clients did not send. They are not part of `total`. */
   readonly notSent?: number;
+  /** The part of `notSent` that was due while no client ran anywhere. */
+  readonly unobserved?: number;
   /** The most frequent failure comes first. */
   readonly failures: readonly FailureCount[];
   /** The unserved requests that had attempts left, but whose client's retry quota was empty. */
@@ -166,6 +180,8 @@ export interface QueryFacts {
   readonly withoutOwnWrite: number;
   /** Those whose omissions cannot be known, such as the segments of a parallel scan. */
   readonly unchecked: number;
+  /** Set if none observed an item that the workload had written. */
+  readonly lacksEvidence?: true;
 }
 
 export interface StalenessFacts {

@@ -1167,8 +1167,8 @@ scenarios/comparison/compare:
   scenarios/comparison/compare.ts: compare, type CompareOptions, type Contender
 scenarios/comparison/consistency:
   properties/metrics/client-partitions.ts: countDivergentKeys as divergentKeys
-  scenarios/comparison/consistency.ts: isAnsweredRead, checkLinearizable as judgeLinearizable
-  api/compat/comparison.ts: findStaleReads as staleReads
+  properties/checks/histories/all-requests-linearizable.ts: isAnsweredRead
+  api/compat/comparison.ts: findStaleReads as staleReads, checkLinearizable as judgeLinearizable
 scenarios/comparison/course:
   scenarios/comparison/availability-timeline.ts: buildAvailabilityTimeline as courseOf
 scenarios/comparison/cuts:
@@ -1193,7 +1193,7 @@ scenarios/comparison/trade-offs:
 scenarios/comparison/watch:
   api/compat/run-monitor.ts: type RunObservations as Seen, type RunMonitor as Watch, withRunMonitor as watched, createRunMonitor as watchRun
 scenarios/comparison/what-came-out:
-  scenarios/comparison/system-summary.ts: summarizeSystemRun as whatCameOut
+  api/compat/comparison.ts: summarizeObservedRun as whatCameOut
 scenarios/comparison/without-writes:
   scenarios/comparison/requests.ts: hasWritten
   api/compat/write-outage.ts: isChange, hasOnlyWrites as onlyChanges, measureWriteOutage as withoutWrites

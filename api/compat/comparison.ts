@@ -1,16 +1,19 @@
 /** Released functions of comparisons that Quorate itself no longer calls. */
 
-import { listStaleReads } from "../../properties/checks/staleness/stale-reads.ts";
+import { allRequestsLinearizable } from "../../properties/checks/histories/all-requests-linearizable.ts";
+import { checkReads, listStaleReads } from "../../properties/checks/staleness/stale-reads.ts";
 import type { LogicalRequest } from "../../properties/metrics/availability.ts";
 import type {
   ClientPartitions,
   NetworkPartition,
 } from "../../properties/metrics/client-partitions.ts";
+import type { CaseResult } from "../../properties/result.ts";
 import type {
   Comparison,
   ComparisonOverSeeds,
 } from "../../properties/results/comparison-result.ts";
 import { applyLevel, type ConsistencyLevel } from "../../scenarios/comparison/consistency-level.ts";
+import { explainLinearizability } from "../../scenarios/comparison/counterexample.ts";
 import { createComparisonStudy } from "../../scenarios/comparison/seed-statistics.ts";
 import {
   identifyRequests,
@@ -18,10 +21,12 @@ import {
   recordSharedRequests,
   type SharedSetup,
 } from "../../scenarios/comparison/shared-world.ts";
+import { summarizeSystemRun } from "../../scenarios/comparison/system-summary.ts";
 import { planTradeOffs } from "../../scenarios/comparison/trade-offs.ts";
+import { checkWholeHistory } from "../../scenarios/engine/runner/evaluate/consistency-facts.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import type { Script } from "../../scenarios/engine/shrinking/script.ts";
-import type { Operation } from "../../sim/client/history.ts";
+import type { History, Operation } from "../../sim/client/history.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { Zone } from "../../sim/kernel/system.ts";
 
@@ -29,6 +34,31 @@ export const withConsistencyLevel = (script: Script, level: ConsistencyLevel): S
   ...script,
   operations: script.operations.map((each) => ({ ...each, call: applyLevel(each.call, level) })),
 });
+
+export function checkLinearizable(
+  operations: readonly Operation[],
+  stale: readonly Operation[],
+  hidesCounterValues = false,
+) {
+  const finding = allRequestsLinearizable(hidesCounterValues).check({ operations });
+  return explainLinearizability(operations, finding, stale);
+}
+
+export function summarizeObservedRun(
+  name: string,
+  world: Parameters<typeof summarizeSystemRun>[1],
+  { history }: { readonly history: History },
+  result: CaseResult,
+) {
+  const details = {
+    history,
+    stale: checkReads(history).stale,
+    expect: [],
+    linearizability: checkWholeHistory(world.assembled.system, history, result.properties),
+    explainNoGuarantee: () => "the run did not check it as a guarantee",
+  };
+  return summarizeSystemRun(name, world, details, result);
+}
 
 export function measureTradeOffs(...options: Parameters<typeof planTradeOffs>) {
   const { count, run, finish } = planTradeOffs(...options);

@@ -17,6 +17,11 @@ export interface FileRun extends CommandOutput {
   readonly reportPath: string;
   /** Runs a command on this or a changed file, with the same seed and without a report. */
   rerun(command: string, file: FileData, ...flags: readonly string[]): Promise<CommandOutput>;
+  /** Runs a command on this file, and gives access to the files that it stored. */
+  store(
+    command: string,
+    ...flags: readonly string[]
+  ): Promise<CommandOutput & { read(name: string): string }>;
   /** Runs a changed file with the same seed, and reads its results and history. */
   runVariant(file: FileData): Promise<FileRun | CommandOutput>;
 }
@@ -72,6 +77,13 @@ export async function runFile(
       loadEnds: Number.parseFloat(file.duration ?? file.workload.length) * 1e6,
     })),
     rerun: (command, data, ...flags) => execute(command, data, "--no-report", ...flags),
+    async store(command, ...flags) {
+      const [path, out] = [join(cli.directory, "file.yaml"), join(cli.directory, command)];
+      writeFileSync(path, formatFile(file));
+      rmSync(out, { recursive: true, force: true });
+      const stored = await cli.type(command, path, "--jobs", "1", "--out", out, ...flags);
+      return { ...stored, read: (name) => readFileSync(join(out, name), "utf8") };
+    },
     runVariant: (data) => runFile(cli, data, seed, "variant"),
   };
 }

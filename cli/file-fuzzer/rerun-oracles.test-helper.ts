@@ -24,25 +24,12 @@ import type { FileRun } from "./file-run.test-helper.ts";
 import { checkMatrixCell } from "./matrix-oracle.test-helper.ts";
 import { checkCutOff, checkEqualHistories } from "./outage-oracles.test-helper.ts";
 import { checkOutcome } from "./outcome-oracle.test-helper.ts";
+import { checkSameVerdict } from "./same-verdict-oracle.test-helper.ts";
 
 type Complaints = AsyncGenerator<string, void, void>;
 
 const pickBySeed = <Value>(values: readonly Value[], seed: number): Value | undefined =>
   values[(Math.imul(seed, 0x9e3779b1) >>> 8) % values.length];
-
-async function* checkComparison({ file, cases, rerun }: FileRun): Complaints {
-  const { code, out, err } = await rerun("compare", file, "--json");
-  if (code > 2) return yield `exit code ${code}: ${err}`;
-  const columns = Object.values<FileData>(JSON.parse(out).systems);
-  for (const [index, { measures }] of cases.entries()) {
-    const metrics = Object.entries(columns[index] ?? {}).filter(([, it]) => typeof it === "number");
-    if (metrics.length === 0) yield `no metrics: column ${index + 1} is empty`;
-    for (const [name, value] of metrics) {
-      const own = measures[name] ?? measures[name.replace("RolledBack", "ThrownAway")];
-      if (value !== own?.value) return yield `${name}: ${value} in compare, ${own?.value} in run`;
-    }
-  }
-}
 
 /** An expectation that the run does not meet still fails with a flag that changes nothing. */
 async function* checkExpectation({ file, seed, cases, rerun }: FileRun): Complaints {
@@ -251,7 +238,7 @@ async function* checkReportReplay({ reportPath }: FileRun): Complaints {
 }
 
 export const rerunOracles: Readonly<Record<string, (run: FileRun) => Complaints>> = {
-  compare: checkComparison,
+  compare: checkSameVerdict,
   expectation: checkExpectation,
   "key-effect": checkKeyEffect,
   study: checkStudy,

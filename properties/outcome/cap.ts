@@ -1,31 +1,36 @@
 /** Names what one run gave up during a network partition, in the terms of the CAP theorem. */
 
-import type { SideFacts } from "../facts/table-facts.ts";
-import type { Verdict } from "../property.ts";
+import type { CaseFacts } from "../facts/case-facts.ts";
 import type { ScorecardCell } from "./scorecard.ts";
 
-export const minAvailableShare = 0.95;
-
 export const capDefinition =
-  "CP and AP describe this run. C means linearizable. A means that each side served 95 % of its reads and writes in the last quarter of the network partition.";
+  "CP and AP describe one run. C means linearizable. A means that no side had an outage that lasted until the network partition healed.";
 
-/**
- * The last quarter leaves out failure detection, which interrupts even an AP system.
- * Returns undefined unless every side sent requests then, and the run shows a trade-off.
- */
-export function classifyCap(
-  consistency: Verdict,
-  sides: readonly Pick<SideFacts, "finalShare">[] = [],
-): ScorecardCell | undefined {
-  const shares = sides.flatMap(({ finalShare }) => finalShare ?? []);
-  if (shares.length < Math.max(2, sides.length)) return undefined;
-  if (Math.min(...shares) >= minAvailableShare)
-    return consistency === "broken" ? { text: "AP", detail: "gave up consistency" } : undefined;
-  return {
-    holds: { text: "CP", detail: "gave up availability" },
-    broken: { text: "neither", detail: "gave up both availability and consistency" },
-    unknown: { text: "not AP", detail: "gave up availability, with linearizability unconfirmed" },
-  }[consistency];
+/** Returns undefined if the sides' requests do not show it. */
+export function isAvailableOnAllSides({ sides = [] }: CaseFacts): boolean | undefined {
+  if (sides.some(({ isAvailable }) => isAvailable === false)) return false;
+  return (sides.length > 0 && sides.every(({ isAvailable }) => isAvailable)) || undefined;
+}
+
+/** The linearizability check leaves out queries, and misses a lost write that no read looked for. */
+export function isConsistent({ linearizability, writes, staleness, queries }: CaseFacts) {
+  const isViolated =
+    linearizability?.verdict === "broken" ||
+    staleness?.share ||
+    queries?.some(({ stale }) => stale > 0) ||
+    // Clients can also overwrite each other's updates in a linearizable store.
+    writes.losses.some(({ kind }) => kind !== "lost-updates");
+  return isViolated ? false : linearizability?.verdict === "holds" || undefined;
+}
+
+/** Returns undefined unless the run decided both properties, and shows a trade-off. */
+export function classifyCap(facts: CaseFacts): ScorecardCell | undefined {
+  const [availability, consistency] = [isAvailableOnAllSides(facts), isConsistent(facts)];
+  if (availability === undefined || consistency === undefined) return undefined;
+  if (availability) return consistency ? undefined : { text: "AP", detail: "gave up consistency" };
+  return consistency
+    ? { text: "CP", detail: "gave up availability" }
+    : { text: "neither", detail: "gave up both availability and consistency" };
 }
 
 export const withCapLabel = (name: string, cap: ScorecardCell | undefined): string =>

@@ -1,11 +1,12 @@
 /** The standard columns of a scorecard, which describe any case of any scenario. */
 
+import { measureSides } from "../facts/sides.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
 import { areClose } from "../metrics/bounds.ts";
 import { getMetrics } from "../metrics/metric-aliases.ts";
 import { classifyCap } from "./cap.ts";
 import { describeCaseOutcome } from "./case-outcome.ts";
-import { describeConsistency, guaranteeNames } from "./consistency.ts";
+import { guaranteeNames } from "./consistency.ts";
 import {
   countFailures,
   describeOutages,
@@ -16,19 +17,11 @@ import {
   getOutageBounds,
   groupFailures,
 } from "./fact-text.ts";
-import {
-  capitalize,
-  formatProblem,
-  hasPassed,
-  lowerFirst,
-  type MeasuredCase,
-  readMetric,
-} from "./findings.ts";
+import { capitalize, formatProblem, lowerFirst, type MeasuredCase } from "./findings.ts";
 import { isAssumed, listNotableLags } from "./lag-text.ts";
 import { countOf, countText, lengthText, shareText } from "./number-text.ts";
-import { isProblem, type ScorecardColumn } from "./scorecard.ts";
+import type { ScorecardColumn } from "./scorecard.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
-import { listViolations } from "./violations.ts";
 
 type Describe = ScorecardColumn<MeasuredCase>["describe"];
 
@@ -124,15 +117,25 @@ const describeThrottling: Describe = (result) => {
   return "writeUnits" in getMetrics(result) ? { tone: "good", text: "None" } : undefined;
 };
 
-export const describeCap: Describe = (result) => {
-  const facts = getCaseFacts(result);
-  const { entry, weakReads } = describeConsistency(result, facts, listViolations(result));
-  // A linearizable store can still apply a retry twice, or let clients overwrite each other.
-  if (hasPassed(result, "linearizable") && weakReads.length === 0 && !readMetric(result, "lost"))
-    return classifyCap(facts.staleness ? "unknown" : "holds", facts.sides);
-  const isViolated = isProblem(entry) || facts.writes.losses.length > 0;
-  return classifyCap(isViolated ? "broken" : "unknown", facts.sides);
-};
+export const describeCap: Describe = (result) => classifyCap(getCaseFacts(result));
+
+/** The share of a side's requests that was served before the network partition healed. */
+export const sideColumns = (["minority", "majority"] as const).map(
+  (position): ScorecardColumn<MeasuredCase> => ({
+    heading: `${capitalize(position)} side served`,
+    describe(result) {
+      const metrics = measureSides(getCaseFacts(result).sides ?? []);
+      const shares = ["Writes", "Reads"].flatMap((kind) => {
+        const share = metrics[`${position}${kind}Served`]?.value;
+        return share === undefined ? [] : { kind: lowerFirst(kind), share };
+      });
+      if (shares.length === 0) return undefined;
+      const texts = shares.map(({ kind, share }) => `${kind}\u00a0${shareText(share)}`);
+      const tone = shares.every(({ share }) => share === 1) ? "good" : "degraded";
+      return { tone, text: capitalize(texts.join(", ")) };
+    },
+  }),
+);
 
 /** A column whose key is the name of a metric replaces that metric's column. */
 export const standardColumns = {

@@ -15,10 +15,10 @@ import { isOmittedAtZero } from "../metrics/metric-values.ts";
 import type { CaseResult, RunResult } from "../result.ts";
 import { getCaseLabel, getCheckLabel } from "../results/lead.ts";
 import { capDefinition, withCapLabel } from "./cap.ts";
-import { describeCap, standardColumns } from "./case-cells.ts";
+import { describeCap, sideColumns, standardColumns } from "./case-cells.ts";
 import { guaranteeNames } from "./consistency.ts";
 import { describeVerdict, isControlRun } from "./expectations.ts";
-import { capitalize } from "./findings.ts";
+import { capitalize, type MeasuredCase } from "./findings.ts";
 import { countOf } from "./number-text.ts";
 import {
   describeCaseOutcome,
@@ -39,7 +39,8 @@ export function createRunScorecard(run: RunResult): Scorecard {
   const { lead, figures, capacity } = run;
   const others = (lead?.metrics ? [] : (figures ?? listKeyMetrics(run))).filter((name) => {
     const { topic, states } = findMetricRecord(name) ?? {};
-    const isStandard = states === "outage" || topic === "throttling" || name.endsWith("LagMax");
+    const isStandard =
+      states === "outage" || topic === "throttling" || topic === "sides" || name.endsWith("LagMax");
     // The capacity answer states the cost in the table's own mode.
     return !isStandard && !(capacity && topic === "on-demand-cost");
   });
@@ -48,6 +49,7 @@ export function createRunScorecard(run: RunResult): Scorecard {
     [
       ...listMetricColumns(run, lead?.metrics ?? []),
       ...Object.values(standardColumns),
+      ...(lead?.metrics ? [] : sideColumns),
       ...listMetricColumns(run, others),
     ],
   );
@@ -125,23 +127,31 @@ export function summarizeRuns(runs: readonly RunResult[]) {
 
 function createScorecard(runs: readonly RunResult[], candidates: readonly Column[]): Scorecard {
   const finished = runs.flatMap(listScoredCases).filter((each) => !findEarlyStop(each));
-  const columns = [...new Set(candidates)].filter((column) =>
-    finished.map(column.describe).some(column === standardColumns.throttling ? isProblem : Boolean),
-  );
+  const columns = selectColumns(candidates, finished);
   return {
     subject: "Case",
     columns: columns.map(({ heading }) => heading),
     rows: runs.flatMap((run) => listScoredCases(run).map((each) => createRow(run, each, columns))),
-    notes: [
-      ...(finished.some(describeCap) ? [capDefinition] : []),
-      ...(finished.some(hasOnlyFreshReads)
-        ? ['"No stale reads" does not imply linearizability.']
-        : []),
-    ],
+    notes: listDefinitions(finished),
   };
 }
 
-const hasOnlyFreshReads = (result: CaseResult): boolean =>
+/** Keeps the columns that have something to show for one of the cases. */
+export const selectColumns = <Result extends MeasuredCase>(
+  candidates: readonly ScorecardColumn<Result>[],
+  cases: readonly Result[],
+): readonly ScorecardColumn<Result>[] =>
+  [...new Set(candidates)].filter((column) =>
+    cases.map(column.describe).some(column === standardColumns.throttling ? isProblem : Boolean),
+  );
+
+/** Explains the terms in the cells and labels of these cases. */
+export const listDefinitions = (cases: readonly MeasuredCase[]): readonly string[] => [
+  ...(cases.some(describeCap) ? [capDefinition] : []),
+  ...(cases.some(hasOnlyFreshReads) ? ['"No stale reads" does not imply linearizability.'] : []),
+];
+
+const hasOnlyFreshReads = (result: MeasuredCase): boolean =>
   describeCaseOutcome(result).consistency?.text === capitalize(guaranteeNames["fresh-reads"]);
 
 function createRow(run: RunResult, result: CaseResult, columns: readonly Column[]): ScorecardRow {

@@ -3,6 +3,7 @@
 import type { CaseFacts, LeadershipFacts } from "../facts/case-facts.ts";
 import type { SideFacts } from "../facts/table-facts.ts";
 import type { SeedEvidence } from "../outcome/evidence.ts";
+import type { MeasuredCase } from "../outcome/findings.ts";
 import type { CheckAspect, Measures, Verdict } from "../property.ts";
 import type { FaultBand } from "../result.ts";
 import type { CaseSample } from "../study/study-types.ts";
@@ -19,9 +20,7 @@ export interface Comparison {
   readonly loadEnds: number;
   /** Each system is a case with its own workload and faults. */
   readonly differsByCase?: true;
-  /**
-   * A request counts as served if it completes within this many milliseconds, including retries.
-   */
+  /** The deadline of the availability metrics, in milliseconds. */
   readonly deadline: number;
   /** The length of one window of each system's time series, in microseconds. */
   readonly window: number;
@@ -56,6 +55,8 @@ export interface ComparedExpectation {
 export interface ComparedSystem {
   /** "dynamodb", or "cassandra:ONE" if a consistency level was selected. */
   readonly name: string;
+  /** The result of the column's run. Absent if it did not run, and up to version 0.5.0. */
+  readonly result?: MeasuredCase;
   /** The system's metrics by name. */
   readonly figures: Measures;
   readonly linearizable: LinearizabilityResult;
@@ -73,6 +74,8 @@ export interface ComparedSystem {
    * scenario expects.
    */
   readonly broken: readonly string[];
+  /** The other checks that leave the verdict of its run unknown, with their reasons. */
+  readonly undecided?: readonly string[];
   readonly expectations?: readonly ComparedExpectation[];
   readonly sides?: readonly Pick<SideFacts, "finalShare">[];
   readonly faultEffects?: CaseFacts["faultEffects"];

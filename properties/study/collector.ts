@@ -1,6 +1,7 @@
 /** Collects the runs of a study in columns. The result does not depend on the order of arrival. */
 
 import { findMetricRecord } from "../metrics/metric-labels.ts";
+import { classifyCap } from "../outcome/cap.ts";
 import type { OutcomeTone } from "../outcome/outcome-types.ts";
 import type { Verdict } from "../property.ts";
 import { estimateDifference, summarizeMetric } from "./distribution.ts";
@@ -28,13 +29,15 @@ class PointColumns {
     { unit: string; values: number[]; open: [seed: number, upper: number | null][] }
   >();
   readonly findings = new Map<string, FindingCount>();
+  readonly capLabels = new Map<string, number>();
   expectation: Record<Verdict, number> | undefined;
   /** The lowest seed describes the point. */
   first!: { seed: number; position: number; system: string | undefined; name: PointName };
 
   add({ scenario, values, baseline, seed }: RunSample, sample: CaseSample, position: number): void {
     if (this.rows.has(seed)) return;
-    const { verdict, tone, expectation, metrics, findings = [], system, ...description } = sample;
+    const { verdict, tone, expectation, metrics, findings = [], system, ...rest } = sample;
+    const { fingerprint: _, facts, ...description } = rest;
     const row = this.rows.size;
     if (row === 0 || seed < this.first.seed) {
       const name = { scenario, values, ...(baseline && { baseline }), ...description };
@@ -43,6 +46,8 @@ class PointColumns {
     this.rows.set(seed, row);
     this.verdicts.push(verdict);
     this.tones.push(tone);
+    const label = facts && classifyCap(facts)?.text;
+    if (label) this.capLabels.set(label, (this.capLabels.get(label) ?? 0) + 1);
     if (expectation) {
       this.expectation ??= { holds: 0, broken: 0, unknown: 0 };
       this.expectation[expectation] += 1;
@@ -158,7 +163,7 @@ export class StudyCollector {
     const columns = sorted.map(({ runs }) => runs);
     const names = all.map(({ first }) => first.name);
     const points = all.map(
-      ({ first: { name, position }, expectation, findings }, index): StudyPoint => {
+      ({ first: { name, position }, expectation, findings, capLabels }, index): StudyPoint => {
         const { runs, units } = sorted[index]!;
         const start = all.find(
           ({ first }) =>
@@ -181,6 +186,11 @@ export class StudyCollector {
           ...name,
           ...links,
           runs: runs.seeds.length,
+          ...(capLabels.size > 0 && {
+            capLabels: Object.fromEntries(
+              [...capLabels].sort(([one], [other]) => (one < other ? -1 : 1)),
+            ),
+          }),
           ...(expectation && { expectation: { ...expectation } }),
           findings: [...findings.values()]
             .map(({ narrowName, ...each }) => ({ ...each, name: narrowName ?? each.name }))

@@ -35,7 +35,7 @@ export function sampleCases(result: RunResult): CaseSample[] {
 }
 
 export function sampleCase(result: CaseResult): CaseSample {
-  const { name, system, verdict, properties, deadline } = result;
+  const { name, system, verdict, properties, deadline, fingerprint } = result;
   const measured = getMetrics(result);
   const facts = getCaseFacts(result);
   const examined = examineCase(result);
@@ -59,6 +59,7 @@ export function sampleCase(result: CaseResult): CaseSample {
   for (const { topic, metric = "", amount } of findings)
     if (topic === "loss" && amount?.isLowerBound && metrics[metric])
       metrics[metric] = { isLowerBound: true, ...metrics[metric] };
+  const { incidents: _, ...kept } = facts;
   return {
     case: name,
     system,
@@ -66,6 +67,8 @@ export function sampleCase(result: CaseResult): CaseSample {
     ...(expectation && { expectation, keyMetrics }),
     ...(deadline !== undefined && { deadline }),
     tone: examined.outcome.tone,
+    fingerprint,
+    facts: kept,
     findings,
     metrics,
   };

@@ -1,6 +1,7 @@
 /** The main table of a study: a row for each case and value, with medians over the seeds. */
 
 import { getMetricLabel } from "../metrics/metric-labels.ts";
+import { capDefinition } from "../outcome/cap.ts";
 import { capitalize } from "../outcome/findings.ts";
 import { countOf } from "../outcome/number-text.ts";
 import type { Scorecard, ScorecardCell, ScorecardRow } from "../outcome/scorecard.ts";
@@ -42,6 +43,7 @@ export function createStudyScorecard(
     shown.some(({ runs }) => runs > 1) && "Values are medians, and colors show the worst seed.",
     shown.some((each) => metrics.some((name) => each.metrics[name]?.atLeast?.length)) &&
       "≥ marks a lower bound.",
+    shown.some(({ capLabels }) => capLabels) && capDefinition,
   ].filter((note) => note !== false);
   const subjects = [...points, { hasMinority: points.some((each) => each.metrics.minorityOutage) }];
   const columns = metrics.map((name) => capitalize(getMetricLabel(name, undefined, subjects)));
@@ -51,7 +53,15 @@ export function createStudyScorecard(
 export const formatRowName = (point: StudyPoint, points: readonly StudyPoint[]): string =>
   (formatPointName(point, points) || (point.label ?? point.case)) +
   (point.isControl ? " (control)" : "") +
-  (point.baseline ? ", no faults" : "");
+  (point.baseline ? ", no faults" : "") +
+  formatCapLabels(point);
+
+function formatCapLabels({ capLabels = {}, runs }: StudyPoint): string {
+  const labels = Object.entries(capLabels).map(([label, count]) =>
+    count === runs ? label : `${label} on ${countOf(count, "seed")}`,
+  );
+  return labels.length === 0 ? "" : ` (${labels.join(", ")})`;
+}
 
 function describeMetric(
   point: StudyPoint,

@@ -1,5 +1,6 @@
 /** A study runs scenarios with many seeds, for each combination of varied values. */
 
+import type { CaseFacts } from "../facts/case-facts.ts";
 import type { OutcomeTone, Topic } from "../outcome/outcome-types.ts";
 import type { Measure, Verdict } from "../property.ts";
 
@@ -56,6 +57,10 @@ export interface CaseSample {
   /** The verdict of a file's `expect` alone. Absent if it has none. */
   readonly expectation?: Verdict;
   readonly tone: OutcomeTone;
+  /** This field and the next are absent in results up to version 0.5.0. */
+  readonly fingerprint?: string;
+  /** The incidents are left out, because their number grows with the length of the run. */
+  readonly facts?: Omit<CaseFacts, "incidents">;
   readonly findings?: readonly SampleFinding[];
   readonly metrics: Readonly<Record<string, SampleMeasure>>;
 }
@@ -115,6 +120,8 @@ export interface StudyPoint
   /** The most serious finding comes first. */
   readonly findings?: readonly FindingCount[];
   readonly runs: number;
+  /** The number of runs with each label, such as "CP". Absent if no run had one. */
+  readonly capLabels?: Readonly<Record<string, number>>;
   /** The number of runs with each verdict of a file's `expect`. */
   readonly expectation?: Readonly<Record<Verdict, number>>;
   readonly metrics: Readonly<Record<string, MetricDistribution>>;

@@ -30,10 +30,10 @@ export const getCheckResult = ({ result, verdict }: CheckOutcome): CheckResult =
 export const isPromised = ({ result, notGuaranteed }: CheckOutcome): boolean =>
   result !== undefined && result !== "not-seen" && notGuaranteed === undefined;
 
-export const checkResultLabels: Readonly<Record<CheckResult, string>> = {
+const checkResultLabels: Readonly<Record<CheckResult, string>> = {
   guaranteed: "guaranteed",
   violated: "violated",
-  "not-seen": "not violated",
+  "not-seen": "none seen",
   unknown: "unknown",
 };
 
@@ -46,4 +46,4 @@ export const formatCheckResult = (
   `${checkResultLabels[getCheckResult(outcome)]}${control?.decides.includes(name) ? "*" : ""}`;
 
 export const checkResultLegend =
-  '"Guaranteed" means promised at these settings and checked. "Not violated" means that it held in this run, but is not promised.';
+  '"Guaranteed" means promised at these settings and checked. "None seen" means that this run had no violation, but that one is possible.';

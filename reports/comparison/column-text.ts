@@ -1,11 +1,7 @@
 /** Describes the setup and events of each column of a comparison. A column is one database configuration. */
 
-import {
-  countOf,
-  instantText,
-  lengthText,
-  shareText,
-} from "../../properties/outcome/number-text.ts";
+import { survivalCheck } from "../../properties/facts/losses.ts";
+import { countOf, instantText, shareText } from "../../properties/outcome/number-text.ts";
 import type { FaultBand } from "../../properties/result.ts";
 import type {
   CheckResult,
@@ -19,7 +15,6 @@ import type {
   SystemOverSeeds,
 } from "../../properties/results/comparison-result.ts";
 import { getCheckLabel } from "../../properties/results/lead.ts";
-import { checkResultLabels } from "./check-names.ts";
 
 /** Longer lists of takeovers and faults end with the number of the others. */
 const maxListed = 3;
@@ -146,6 +141,13 @@ export const listViolatedChecks = ({
     )
     .map((check) => `violates "${getCheckLabel(check)}": ${check.reason}`);
 
+/** Names the failed checks that only a comparison makes, and that the scorecard therefore lacks. */
+export const listFurtherViolations = ({ checks, result }: ComparedSystem): readonly string[] =>
+  checks
+    .filter(({ name, verdict }) => verdict === "broken" && name !== survivalCheck)
+    .filter(({ name }) => result?.properties.every((each) => each.name !== name))
+    .map((check) => `violates "${getCheckLabel(check)}", which is not guaranteed`);
+
 /**
  * Describes faults on machines that only some databases have. Returns undefined if every fault
  * applied to all databases.
@@ -158,7 +160,7 @@ export function describeInapplicableFaults(systems: readonly ComparedSystem[]): 
 
 /** Describes the checks and assumptions of a comparison over many seeds, with failures first. */
 export function describeSeedResults(
-  { systems, notes = [], deadline }: ComparisonOverSeeds,
+  { systems, notes = [] }: ComparisonOverSeeds,
   listsPassed = false,
 ) {
   const list = (describe: (system: SystemOverSeeds) => readonly (string | undefined)[]) =>
@@ -173,7 +175,9 @@ export function describeSeedResults(
         const count = results?.[name]?.[result];
         return count ? [`(${countOf(count, "seed")})`] : [];
       }).join(", ");
-      return found ? `"${labels[name] ?? name}" is ${checkResultLabels[result]}: ${found}` : [];
+      const predicate =
+        result === "not-seen" ? "is not guaranteed, with no violation seen" : `is ${result}`;
+      return found ? `"${labels[name] ?? name}" ${predicate}: ${found}` : [];
     });
   return [
     ...list(({ violation: first, expectations }) => [
@@ -188,7 +192,6 @@ export function describeSeedResults(
     ]),
     ...notes.map((note) => `note: ${note}`),
     ...(["violated", "unknown"] as const).flatMap(listChecks),
-    `"served" means successful within ${lengthText(deadline * 1_000)}, including retries`,
     ...(listsPassed ? (["not-seen", "guaranteed"] as const).flatMap(listChecks) : []),
   ];
 }

@@ -33,6 +33,7 @@ import {
   describeExpectations,
   describeInapplicableFaults,
   describeSetup,
+  listFurtherViolations,
   listViolatedChecks,
 } from "./column-text.ts";
 import { summarizeComparison } from "./findings.ts";
@@ -61,10 +62,11 @@ export function renderComparison(
 
 function renderBanner(comparison: Comparison): Markup {
   const { scenario, seed, question, systems } = comparison;
-  const expectations = systems.flatMap(({ name, expectations: all }) =>
-    describeExpectations(all?.filter(({ verdict }) => verdict !== "holds")).map(
-      (text) => markup`<p class="small"><b>${name}</b> ${text}.</p>`,
-    ),
+  const expectations = systems.flatMap((system) =>
+    [
+      ...listFurtherViolations(system),
+      ...describeExpectations(system.expectations?.filter(({ verdict }) => verdict !== "holds")),
+    ].map((text) => markup`<p class="small"><b>${system.name}</b> ${text}.</p>`),
   );
   const { headline: label, rows } = createScorecard(comparison);
   const tones = rows.flatMap(({ cells }) => cells.map((cell) => cell?.tone));
@@ -96,7 +98,7 @@ function renderReplay(comparison: Comparison, replay: string): Markup {
 }
 
 const renderFindings = (comparison: Comparison): Markup =>
-  renderCollapsedPanel("findings", "Findings", "Which databases behaved alike, and how?", [
+  renderCollapsedPanel("findings", "Findings", "What was the outcome on each database?", [
     markup`<ul>${summarizeComparison(comparison).map((text) => markup`<li>${text}</li>`)}</ul>`,
   ]);
 
@@ -211,7 +213,7 @@ function renderViolations({ systems }: Comparison): Markup | undefined {
 }
 
 const renderFooter = ({ deadline, systems, requests, differsByCase }: Comparison): Markup =>
-  markup`<footer>${asSentence(describeInapplicableFaults(systems))}${!differsByCase && `All databases received the same ${requests.differBySystem ? "workload" : "requests at the same times"}, each through its own driver, under the same faults. `}A request counts as served if it succeeded within ${lengthText(deadline * 1_000)}, including retries. A dash means that the metric does not apply to that database. Times are simulated, and the same version, scenario and seed reproduce this page byte for byte.</footer>
+  markup`<footer>${asSentence(describeInapplicableFaults(systems))}${!differsByCase && `All databases received the same ${requests.differBySystem ? "workload" : "requests at the same times"}, each through its own driver, under the same faults. `}The chart counts the requests that were served within ${lengthText(deadline * 1_000)}, including retries. A dash means that the metric does not apply to that database. Times are simulated, and the same version, scenario and seed reproduce this page byte for byte.</footer>
 `;
 
 const asSentence = (sentence: string | undefined): string =>

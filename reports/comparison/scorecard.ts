@@ -1,15 +1,17 @@
 /** Summarizes a comparison as a table of the availability, consistency and loss of each database. */
 
-import { capDefinition, classifyCap, withCapLabel } from "../../properties/outcome/cap.ts";
-import {
-  countOf,
-  countText,
-  instantText,
-  lengthText,
-} from "../../properties/outcome/number-text.ts";
+import { survivalCheck } from "../../properties/facts/losses.ts";
+import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
+import { withCapLabel } from "../../properties/outcome/cap.ts";
+import { describeCap, sideColumns, standardColumns } from "../../properties/outcome/case-cells.ts";
+import { describeCaseOutcome, findEarlyStop } from "../../properties/outcome/case-outcome.ts";
+import { capitalize, type MeasuredCase } from "../../properties/outcome/findings.ts";
+import { countOf, countText, instantText } from "../../properties/outcome/number-text.ts";
+import { listDefinitions, selectColumns } from "../../properties/outcome/run-scorecard.ts";
 import {
   isProblem,
   type Scorecard,
+  type ScorecardCell,
   type ScorecardColumn,
 } from "../../properties/outcome/scorecard.ts";
 import type { FaultBand } from "../../properties/result.ts";
@@ -17,75 +19,43 @@ import type { ComparedSystem, Comparison } from "../../properties/results/compar
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { groupBy } from "../collections.ts";
 import { describeFaultBand } from "../fault-descriptions.ts";
+import { getColumnResult } from "./column-result.ts";
 import { describeMissingFeatures } from "./column-text.ts";
-import {
-  describeAvailability,
-  describeConsistency,
-  describeIndexLag,
-  describeLoss,
-  describeOutage,
-  describeSide,
-  describeThrottling,
-} from "./scorecard-cells.ts";
+import { formatSystemMetric } from "./metric-text.ts";
 
-type Column = ScorecardColumn<ComparedSystem>;
-
-/** The headline counts the configurations that stayed available, stayed consistent and lost writes. */
+/** Has the cells of `run`, and the share that each database served within one common deadline. */
 export function createScorecard({
   systems,
   deadline,
   faults,
 }: Comparison): Scorecard & { readonly headline: string } {
-  const compared = systems.filter(({ notComparable }) => notComparable === undefined);
-  const isMeasured = ({ describe }: Column) => compared.some((system) => describe(system));
-  const sides = (["Minority", "Majority"] as const)
-    .map(
-      (side): Column => ({
-        heading: `${side} side served`,
-        describe: (system) => describeSide(system, side),
-      }),
-    )
-    .filter(isMeasured);
-  const hasFaults = compared.some(({ figures: metrics }) => "availabilityDuringFaults" in metrics);
-  const overall: Column = {
-    heading: hasFaults ? "Served during the faults" : "Requests served",
-    describe: (system) => describeAvailability(system, hasFaults),
-  };
-  const sidesCoverFaults = sides.length > 0 && faults.every(({ name }) => name === "cut");
-  // Without faults, a request fails because of a conflict or a limit, which is no outage.
-  const availabilityColumns = hasFaults && !sidesCoverFaults ? [...sides, overall] : sides;
-  const deadlineText = lengthText(deadline * 1_000);
-  const columns = [
-    ...(availabilityColumns.length === 0 ? [overall] : availabilityColumns),
-    ...(hasFaults && sides.length === 0
-      ? [{ heading: "Longest write outage", describe: describeOutage }]
-      : []),
-    { heading: "Throttled", describe: describeThrottling },
-    { heading: "GSI lag", describe: describeIndexLag },
-    { heading: "Consistency", describe: describeConsistency },
-    { heading: "Lost writes", describe: describeLoss },
-  ].filter(isMeasured);
+  const compared = systems.filter((each) => explainAbsence(each) === undefined);
+  const results = compared.map(getColumnResult);
+  const columns = selectColumns([...Object.values(standardColumns), ...sideColumns], results);
+  const timely = getMetricLabel("availability", undefined, [{ deadline: deadline * 1_000 }]);
   return {
-    headline:
-      writeHeadline(compared, availabilityColumns, sides.length > 0) + countCapLabels(compared),
+    headline: writeHeadline(results, columns) + countCapLabels(results),
     subject: "Database",
-    columns: columns.map(({ heading }) => heading),
-    rows: systems.map((system) => ({
-      name: withCapLabel(system.name, describeCap(system)),
-      detail: describeSettings(system),
-      cells: columns.map(({ describe }) =>
-        compared.includes(system) ? describe(system) : undefined,
-      ),
-      absence: system.notComparable && `Not compared, because ${system.notComparable}`,
-    })),
+    columns: [...columns.map(({ heading }) => heading), capitalize(timely)],
+    rows: systems.map((system) => {
+      const result = results[compared.indexOf(system)];
+      const share = result && formatSystemMetric(system, "availability");
+      const violations = result && describeCaseOutcome(result).otherViolations;
+      return {
+        name: withCapLabel(system.name, result && describeCap(result)),
+        detail: [describeSettings(system), violations?.text].filter(Boolean).join("; "),
+        cells: [
+          ...columns.map((each) => result && markAssumption(each.describe(result), each, system)),
+          share === undefined ? undefined : { text: share },
+        ],
+        absence: explainAbsence(system),
+      };
+    }),
     notes: [
       ...describeFaults(faults),
-      `A request counts as served if it succeeded within ${deadlineText}${availabilityColumns.length > 0 ? ", and available means that at least 95 % were served" : ""}.`,
-      ...(compared.some(describeCap) ? [capDefinition] : []),
-      ...(compared.some(describeThrottling)
-        ? [
-            "Throttling is not an outage. Only DynamoDB has capacity limits, and the other databases' throughput is not modeled.",
-          ]
+      ...listDefinitions(results),
+      ...(columns.includes(standardColumns.throttling)
+        ? ["Throttling is not an outage, and only DynamoDB has capacity limits."]
         : []),
       ...listMissingFeatures(compared),
       ...new Set(compared.flatMap(describeAssumption)),
@@ -93,47 +63,47 @@ export function createScorecard({
   };
 }
 
-const describeCap = (system: ComparedSystem) =>
-  classifyCap(
-    (system.linearizable.verdict === "unknown" || system.figures.lost?.value) &&
-      [describeConsistency(system), describeLoss(system)].some(isProblem)
-      ? "broken"
-      : system.linearizable.verdict,
-    system.sides,
-  );
+const explainAbsence = ({ notComparable, result }: ComparedSystem): string | undefined =>
+  notComparable ? `Not compared, because ${notComparable}` : result && findEarlyStop(result)?.text;
 
-function countCapLabels(systems: readonly ComparedSystem[]): string {
+/** Adds an asterisk to a violation that disappears when an assumed setting changes. */
+function markAssumption(
+  cell: ScorecardCell | undefined,
+  column: ScorecardColumn<MeasuredCase>,
+  { control }: ComparedSystem,
+): ScorecardCell | undefined {
+  const { lost, consistency } = standardColumns;
+  const columns = control?.decides.map((check) => (check === survivalCheck ? lost : consistency));
+  return cell && isProblem(cell) && columns?.some((each) => each === column)
+    ? { ...cell, text: `${cell.text}*`, brief: cell.brief && `${cell.brief}*` }
+    : cell;
+}
+
+function countCapLabels(results: readonly MeasuredCase[]): string {
   const labels = groupBy(
-    systems.flatMap((each) => describeCap(each) ?? []),
+    results.flatMap((each) => describeCap(each) ?? []),
     ({ text, detail }) => `${detail} (${text})`,
   );
   const counts = [...labels].map(([label, { length }]) => `${length} ${label}`);
   return counts.length === 0 ? "" : ` By the end of the network partition, ${joinWithAnd(counts)}.`;
 }
 
+/** Counts the problems in each column. It says "none" only if no result there is undecided. */
 function writeHeadline(
-  systems: readonly ComparedSystem[],
-  availability: readonly Column[],
-  hasPartition: boolean,
+  results: readonly MeasuredCase[],
+  columns: readonly ScorecardColumn<MeasuredCase>[],
 ): string {
-  if (systems.length === 0) return "None of these databases can run the workload.";
-  const isAvailable = (system: ComparedSystem) =>
-    availability.every(({ describe }) => describe(system)?.tone === "good");
-  const isConsistent = (system: ComparedSystem) => describeConsistency(system).tone === "good";
-  const count = (test: (system: ComparedSystem) => boolean): string => {
-    const { length } = systems.filter(test);
-    return length === 0 ? "none" : countText(length);
-  };
-  const parts = [
-    availability.length > 0 &&
-      `${count(isAvailable)} stayed available${hasPartition ? " on both sides throughout" : ""}`,
-    systems.some(describeThrottling) &&
-      `${count((system) => describeThrottling(system) !== undefined)} exceeded a capacity limit`,
-    `${count(isConsistent)} stayed consistent as guaranteed`,
-    systems.some(describeLoss) &&
-      `${count((system) => isProblem(describeLoss(system)))} lost acknowledged writes in this run`,
-  ].filter((part) => part !== false);
-  return `Of ${countOf(systems.length, "configuration")}, ${joinWithAnd(parts)}.`;
+  if (results.length === 0) return "None of these databases completed the workload.";
+  const counts = Object.values(standardColumns)
+    .filter((each) => columns.includes(each))
+    .flatMap(({ describe, problem }) => {
+      const cells = results.map(describe);
+      const { length } = cells.filter(isProblem);
+      if (length > 0) return `${countText(length)} had ${problem}`;
+      return cells.every((cell) => cell?.tone === "good") ? `none had ${problem}` : [];
+    });
+  const findings = joinWithAnd(counts) || "none showed a problem";
+  return `Of ${countOf(results.length, "configuration")}, ${findings} in this run.`;
 }
 
 /** Longer lists of settings are left to the page's Setup panel. */

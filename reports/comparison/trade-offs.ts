@@ -1,10 +1,13 @@
 /**
- * Classifies what a database gives up (its PACELC trade-off), based on its metrics. `inCut` is the
+ * Classifies what a database gives up (its PACELC trade-off), from the facts of its runs. `inCut` is the
  * run with a network partition, and `otherwise` is the run without one.
  */
 
+import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
+import { isAvailableOnAllSides, isConsistent } from "../../properties/outcome/cap.ts";
 import type { Measure, Measures } from "../../properties/property.ts";
 import type { TradeOff } from "../../properties/results/comparison-result.ts";
+import { getColumnResult } from "./column-result.ts";
 
 /** A database that is 50% slower than a single server is assumed to wait for another zone. */
 const slowFactor = 1.5;
@@ -24,26 +27,18 @@ export function summarizeTradeOff(
   baseline: Measures = {},
 ): TradeOffSummary {
   if (otherwise.notComparable !== undefined) return { inCut: "–", otherwise: "–" };
-  const served = availabilityMetrics.map((name) => inCut.figures[name]?.value ?? 1);
+  const partitioned = getCaseFacts(getColumnResult(inCut));
   return {
     inCut: listTrueFlags({
-      availability: Math.min(...served) < 0.5,
-      consistency: inCut.linearizable.verdict === "broken",
+      availability: isAvailableOnAllSides(partitioned) === false,
+      consistency: isConsistent(partitioned) === false,
     }),
     otherwise: listTrueFlags({
       latency: latencyMetrics.some((name) => isSlow(otherwise.figures[name], baseline[name])),
-      consistency: otherwise.linearizable.verdict === "broken",
+      consistency: isConsistent(getCaseFacts(getColumnResult(otherwise))) === false,
     }),
   };
 }
-
-/** A database that rejects most reads or most writes on either side has given up availability. */
-const availabilityMetrics = [
-  "writeAvailabilityMinority",
-  "readAvailabilityMinority",
-  "writeAvailabilityMajority",
-  "readAvailabilityMajority",
-];
 
 const latencyMetrics = ["writeLatencyP50", "readLatencyP50"];
 

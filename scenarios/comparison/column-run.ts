@@ -13,7 +13,6 @@ import type {
   ComparedSystem,
   ControlRun,
 } from "../../properties/results/comparison-result.ts";
-import { getCheckLabel } from "../../properties/results/lead.ts";
 import { sampleCase } from "../../properties/study/sample.ts";
 import type { CaseSample } from "../../properties/study/study-types.ts";
 import { getSettingValues, type SystemUnderTest } from "../../properties/system-checks.ts";
@@ -108,14 +107,12 @@ export function runColumn(
   const capacity = evaluateCapacity(setup.scenario, prepared, result, { seed });
   skipFaultGuards({ cases: [result] });
   const { faultEffects = [] } = result.facts!;
-  const { regions, strong } = column.setup.table ?? {};
-  const hasAsyncRegions = regions !== undefined && strong === undefined;
   const isListed = column.ownCase?.column !== undefined;
   const context = {
     ...setup,
     ...details.availability.partitions,
     assembled,
-    hasAsyncRegions,
+    isReplayed: setup.script !== undefined,
     isListed,
   };
   const summary = summarizeSystemRun(name, context, details, result);
@@ -212,24 +209,11 @@ function describeSetup(
   };
 }
 
-// Converts a column of a comparison to a case of a study.
-
+/** Converts a column of a comparison to a case of a study. */
 function sampleColumn(column: ComparedSystem, result: CaseResult): CaseSample {
-  const { keyMetrics = [], ...sample } = sampleCase(result);
-  const findings = [...(sample.findings ?? [])];
-  // A comparison also checks properties that the system does not guarantee.
-  for (const { aspect: topic = "other", ...check } of column.checks) {
-    if (check.verdict !== "broken" || findings.some((each) => each.topic === topic)) continue;
-    const tone = topic === "loss" || topic === "consistency" ? "bad" : "degraded";
-    findings.push({ name: `"${getCheckLabel(check)}" violated`, topic, tone });
-  }
-  if (column.linearizable.verdict === "broken")
-    findings.push({ name: "history not linearizable", topic: "other", tone: "degraded" });
-  const tones = [sample.tone, ...findings.map(({ tone }) => tone)];
+  const { keyMetrics = [], ...sample } = sampleCase({ ...result, ...column.result });
   return {
     ...sample,
-    tone: tones.includes("bad") ? "bad" : (tones.find((tone) => tone !== "good") ?? "good"),
-    findings,
     keyMetrics: [...new Set([...keyMetrics, "longestOutage", "availability"])],
     metrics: Object.fromEntries(
       Object.entries(sample.metrics).filter(

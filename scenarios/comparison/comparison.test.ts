@@ -19,7 +19,7 @@ import moneyMovesOnce from "../catalog/generated/money-moves-once.generated.ts";
 import { listedSystems } from "../systems/databases.ts";
 import { explainNotComparable } from "./comparable.ts";
 import { compare } from "./compare.ts";
-import { checkLinearizable } from "./consistency.ts";
+import { checkLinearizable } from "../../api/compat/comparison.ts";
 import { parseConsistencyLevel } from "./consistency-level.ts";
 
 const zones = ["a", "b", "c"].map((name) => ({ name, machines: 2 }));

@@ -15,7 +15,17 @@ import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { counted } from "../../sim/parts/text/counted.ts";
 
 /** @param stale the stale reads, which replace a conflict that consists of one operation */
-export function buildCounterexample(
+export function explainLinearizability(
+  history: readonly Operation[],
+  finding: Finding,
+  stale: readonly Operation[],
+): LinearizabilityResult {
+  const { verdict, reason } = finding;
+  const counterexample = verdict === "broken" && buildCounterexample(history, finding, stale);
+  return { verdict, reason, operations: [], ...counterexample };
+}
+
+function buildCounterexample(
   history: readonly Operation[],
   { operations: requests = [], key: violatedKey }: Finding,
   [stale]: readonly Operation[],

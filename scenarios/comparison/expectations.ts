@@ -37,14 +37,16 @@ export function guardFaults(systems: readonly ComparedSystem[]): readonly Compar
   const all = systems.flatMap(({ faultEffects = [] }) => faultEffects);
   return systems.map((system) => {
     const { expectations, evidence, faultEffects } = system;
-    const guard = evidence?.skipped.find(isFaultGuard) ?? checkFaultEffects(faultEffects, all);
-    if (!guard || !expectations || !evidence) return system;
+    const guard =
+      evidence?.skipped.find(isFaultGuard) ??
+      (expectations && checkFaultEffects(faultEffects, all));
+    if (!guard || !evidence) return system;
     const { name, reason } = guard;
     const skipped = [...evidence.skipped, { name, cause: "nothing-to-check" as const, reason }];
     return {
       ...system,
       expectations: [
-        ...expectations,
+        ...(expectations ?? []),
         { name, label: "the faults take effect", verdict: "unknown", reason },
       ],
       evidence: evidence.skipped.some(isFaultGuard) ? evidence : { ...evidence, skipped },
@@ -52,11 +54,12 @@ export function guardFaults(systems: readonly ComparedSystem[]): readonly Compar
   });
 }
 
-/** A weak consistency model is no failure. A violated guarantee or an unmet expectation is. */
+/** Returns the worst verdict of the columns' runs. */
 export const decideComparison = (systems: readonly ComparedSystem[]): Verdict =>
   worstVerdict(
-    systems.flatMap(({ broken, expectations = [] }): Verdict[] => [
+    systems.flatMap(({ broken, undecided, expectations = [] }): Verdict[] => [
       broken.length > 0 ? "broken" : "holds",
+      undecided ? "unknown" : "holds",
       ...expectations.map(({ verdict }) => verdict),
     ]),
   );

@@ -1,7 +1,8 @@
 /** Summarizes one system's run for a comparison. */
 
+import { isAnsweredRead } from "../../properties/checks/histories/all-requests-linearizable.ts";
 import { mergeRegionalReplicas } from "../../properties/checks/histories/history-rewrite.ts";
-import { listStaleReads } from "../../properties/checks/staleness/stale-reads.ts";
+import { survivalCheck } from "../../properties/facts/losses.ts";
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { iterateRequests, type LogicalRequest } from "../../properties/metrics/availability.ts";
 import { isPrecise } from "../../properties/metrics/bounds.ts";
@@ -14,23 +15,28 @@ import {
   selectMetrics,
 } from "../../properties/metrics/metric-labels.ts";
 import { minSample } from "../../properties/outcome/case-outcome.ts";
-import type { Measures } from "../../properties/property.ts";
-import type { CaseResult } from "../../properties/result.ts";
+import type { MeasuredCase } from "../../properties/outcome/findings.ts";
+import { createUnknownFinding, type Measures } from "../../properties/property.ts";
+import type { CaseResult, PropertyResult } from "../../properties/result.ts";
 import type { ComparedSystem } from "../../properties/results/comparison-result.ts";
+import { getCheckLabel } from "../../properties/results/lead.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { mayWrite } from "../../sim/client/request-classes.ts";
 import type { CaseDetails } from "../engine/runner/run-case.ts";
 import { buildAvailabilityTimeline } from "./availability-timeline.ts";
-import { type ColumnRun, runComparedChecks } from "./check-results.ts";
-import { isAnsweredRead } from "./consistency.ts";
+import { listComparedChecks, toCheckOutcome, toComparedCheck } from "./check-results.ts";
+import { explainLinearizability } from "./counterexample.ts";
 import { hasWritten, isUnsupported } from "./requests.ts";
+import type { SharedSetup } from "./shared-world.ts";
 
-type ColumnContext = ColumnRun["world"] &
+type ColumnContext = Pick<SharedSetup, "baseCase" | "assembled"> &
   ClientPartitions & {
     readonly deadline: number;
     readonly window: number;
     /** A file lists the system, so it has the metrics of `run` even if it lacks a request type. */
     readonly isListed?: boolean;
+    /** The column replays another case's requests, and so takes over that case's history checks. */
+    readonly isReplayed?: boolean;
   };
 
 /**
@@ -43,32 +49,33 @@ type ColumnContext = ColumnRun["world"] &
 export function summarizeSystemRun(
   name: string,
   world: ColumnContext,
-  details: Pick<CaseDetails, "history"> & Partial<CaseDetails>,
+  details: Omit<CaseDetails, "availability"> & Partial<CaseDetails>,
   result: CaseResult,
 ): ComparedSystem {
-  const { defaultChecks, availability, expect = [] } = details;
-  const history = {
-    ...details.history,
-    operations: mergeRegions(details.history.operations, world),
-  };
+  const { availability, expect } = details;
+  const operations = mergeRegionalReplicas(details.history.operations);
   const facts = getCaseFacts(result);
   const { leadership, sides } = facts;
-  const load = history.operations.filter(({ phase }) => phase === "load");
+  const load = operations.filter(({ phase }) => phase === "load");
   const requests = [...iterateRequests(load)];
   const unsupported = listUnsupportedKinds(requests);
   const isComparable = unsupported.length === 0 || world.isListed;
   // Only invariants are meaningful for a workload that the system cannot run.
-  const failedChecks = result.properties
-    .filter(({ kind }) => isComparable || kind === "invariant")
-    .filter(({ verdict, expected }) => verdict === "broken" && expected === "holds")
-    .filter((check) => !expect.some(({ property }) => property.name === check.name))
-    .map(({ name: checkName, reason }) => `${checkName}: ${reason}`);
+  const ownChecks = result.properties
+    .filter(({ kind, expected }) => (isComparable || kind === "invariant") && expected === "holds")
+    .filter((check) => !expect.some(({ property }) => property.name === check.name));
+  const failedChecks = ownChecks.flatMap((check) =>
+    check.verdict === "broken" ? `${check.name}: ${check.reason}` : [],
+  );
+  const undecided = ownChecks.flatMap((check) =>
+    check.verdict === "unknown" ? `"${getCheckLabel(check)}": ${check.reason}` : [],
+  );
   if (!isComparable) {
     const reason = explainUnsupported(requests, unsupported);
     return { ...createEmptySummary(name, reason), unsupported, broken: failedChecks };
   }
   const { loadEnds } = world.assembled.phases;
-  const staleRequests = new Set(listStaleReads(details.history));
+  const staleRequests = new Set(details.stale.map(({ request }) => request));
   const stale = load.filter(({ request }) => staleRequests.has(request));
   const metrics = selectComparedMetrics(getMetrics(result), load, world);
   const lowerBounds = Object.entries(metrics).flatMap(([metric, each]) =>
@@ -78,12 +85,21 @@ export function summarizeSystemRun(
     ...availability?.samples,
     staleReads: load.filter(isAnsweredRead).length,
   }).filter(([metric, count]) => metric in metrics && count < minSample);
+  const checks = listComparedChecks(world.baseCase, details, result);
+  const finding =
+    details.linearizability ?? createUnknownFinding("the history is incomplete or too long");
   return {
     name,
+    result: reduceResult(result, world.isReplayed ? checks : []),
     figures: withReleasedNames(metrics),
-    ...runComparedChecks({ world, history, result, stale, metrics, defaultChecks }),
+    linearizable: {
+      ...explainLinearizability(operations, finding, stale),
+      ...toCheckOutcome(facts.linearizability ?? finding),
+    },
+    checks: checks.map(toComparedCheck),
     unsupported,
     broken: failedChecks,
+    ...(undecided.length > 0 && { undecided }),
     course: buildAvailabilityTimeline({ ...world, requests, stale, loadEnds }),
     ...(lowerBounds.length > 0 && { atLeast: lowerBounds }),
     ...(smallSamples.length > 0 && {
@@ -93,6 +109,20 @@ export function summarizeSystemRun(
     ...(leadership && { leadership }),
   };
 }
+
+/** Keeps what an outcome is made from. The facts already have the result of the survival check. */
+const reduceResult = (
+  { verdict, properties, measures, faults, settings, evidence, facts }: CaseResult,
+  checks: readonly PropertyResult[],
+): MeasuredCase => ({
+  verdict,
+  properties: [...new Set([...properties, ...checks.filter(({ name }) => name !== survivalCheck)])],
+  measures,
+  faults,
+  settings: settings.filter(({ isDefault }) => !isDefault),
+  ...(evidence && { evidence }),
+  ...(facts && { facts }),
+});
 
 const explainUnsupported = (requests: readonly LogicalRequest[], kinds: readonly string[]) =>
   requests.filter(isUnsupported).every(({ first }) => first.range?.index)
@@ -124,14 +154,6 @@ function listUnsupportedKinds(requests: readonly LogicalRequest[]): readonly str
 
 const describeRequestKind = ({ first: { kind, condition } }: LogicalRequest): string =>
   condition === undefined ? kind : `${kind} with a condition`;
-
-/** A history names each Region's replica of an item separately, but clients expect one item. */
-const mergeRegions = (operations: readonly Operation[], { hasAsyncRegions }: ColumnContext) =>
-  mergeRegionalReplicas(
-    hasAsyncRegions
-      ? operations.map((each) => ({ ...each, key: each.key.slice(each.key.indexOf(":") + 1) }))
-      : operations,
-  );
 
 /** Leaves out the metrics that are 0 only because the run had nothing to measure. */
 function selectComparedMetrics(

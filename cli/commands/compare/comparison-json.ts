@@ -67,6 +67,7 @@ export function systemToJson(system: ComparedSystem): object {
     // JSON omits the fields that are undefined.
     ...{ notComparable, atLeast, smallSamples, setup, missingFeatures, leadership },
     ...{ expectations: system.expectations, fingerprint: system.fingerprint },
+    ...{ undecided: system.undecided, facts: system.result?.facts },
     ...(control && { control: { ...control, figures: toValues(control.figures) } }),
   };
 }

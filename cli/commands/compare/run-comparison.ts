@@ -87,8 +87,9 @@ const createSeedRunner =
   (index) => {
     const unit = units[index]!;
     const { systems, ...header } = compareWithSeed(request, unit.seed, () => {});
-    // Only the report of a single seed draws the time series.
-    const comparison = { ...header, systems: systems.map((each) => ({ ...each, course: [] })) };
+    // Only the report of a single seed needs the time series and the whole result.
+    const reduced = systems.map(({ result: _, ...each }) => ({ ...each, course: [] }));
+    const comparison = { ...header, systems: reduced };
     return { ...createEmptyLine(unit), verdict: decideComparison(systems), comparison };
   };
 

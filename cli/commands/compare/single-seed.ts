@@ -9,6 +9,7 @@ import {
   describeExpectations,
   describeInapplicableFaults,
   describeSetup,
+  listFurtherViolations,
   listViolatedChecks,
 } from "../../../reports/comparison/column-text.ts";
 import { describeComparedOperation } from "../../../reports/comparison/operation-text.ts";
@@ -115,6 +116,8 @@ function renderText(io: Io, { flags, seedFrom }: CompareRequest, comparison: Com
     [
       ...(flags.verbose ? [] : (system.setup?.notes ?? [])),
       ...system.broken.map((check) => `violates one of its own guarantees: ${getCheckName(check)}`),
+      ...(system.undecided ?? []).map((check) => `could not confirm ${check}`),
+      ...(flags.verbose ? [] : listFurtherViolations(system)),
       ...describeExpectations(system.expectations),
     ].map((text) => ({ name: system.name, text })),
   );

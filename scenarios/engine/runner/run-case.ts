@@ -2,7 +2,7 @@
 
 import { assessDurability } from "../../../properties/checks/histories/durability.ts";
 import type { Incident, StaleRequest } from "../../../properties/facts/incident.ts";
-import type { Measures } from "../../../properties/property.ts";
+import type { Finding, Measures } from "../../../properties/property.ts";
 import type { CaseRecording, CaseResult } from "../../../properties/result.ts";
 import type { History } from "../../../sim/client/history.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
@@ -18,8 +18,9 @@ import {
   measureHistory,
 } from "./evaluate/case-result.ts";
 import { evaluateCase } from "./evaluate/case-verdict.ts";
+import { checkWholeHistory, summarizeConsistency } from "./evaluate/consistency-facts.ts";
 import { listDisplayNames } from "./evaluate/place-names.ts";
-import { type SelectedChecks, selectChecks } from "./evaluate/select-checks.ts";
+import type { ExplainNoGuarantee } from "./evaluate/standing.ts";
 import { type Assembled, releaseInitialState } from "./prepare/assemble.ts";
 import { toSimulationOptions } from "./prepare/simulation-options.ts";
 import type { CaseFingerprint } from "./simulate/case-fingerprint.ts";
@@ -68,8 +69,9 @@ export interface CaseDetails extends Pick<ReturnType<typeof measureHistory>, "av
   readonly history: History;
   readonly stale: readonly StaleRequest[];
   readonly expect: Case["expect"];
-  /** The checks that the run would have had without any expectation. */
-  readonly defaultChecks: SelectedChecks;
+  /** The finding behind the fact `linearizability`. */
+  readonly linearizability: Finding | undefined;
+  readonly explainNoGuarantee: ExplainNoGuarantee;
 }
 
 export interface CaseRun {
@@ -150,8 +152,6 @@ export function* startCase(
   const run = { scenarioCase, assembled, simulation, observers, stopped, workloadTraffic };
   const inspection = inspectFinalState(run, watch, options.skipsMetrics);
   const { expect, checkInputs, metricScope } = inspection;
-  const defaultChecks =
-    options.onMeasured && selectChecks({ ...scenarioCase, expect: [] }, assembled, watch);
   const length = Math.min(assembled.phases.loadEnds, simulation.now);
   const usage = meter?.usage({ history: history.history(), world, length, stored: preloadedItems });
   const fingerprint = observers.hashes.finish(simulation, options.hashStates === true);
@@ -187,24 +187,30 @@ export function* startCase(
   const { measures, clientFacts, sides, staleness, availability } = measured;
   const { acknowledged, readBack } = assessDurability(checkInputs.history);
   const facts = { uncheckedWrites: acknowledged - readBack, metricScope, ...clientFacts };
-  if (defaultChecks)
-    options.onMeasured?.({
-      history: checkInputs.history,
-      stale: staleness.reads.stale,
-      expect,
-      defaultChecks,
-      availability,
-    });
   const others = (yield { measures })!;
 
   const verdict = evaluateCase(
     { ...scenarioCase, expect },
     { ...evidence, measures, facts, others },
   );
+  const { explainNoGuarantee } = checkInputs;
+  const linearizability =
+    stopped || cutShort || options.listsEveryLag
+      ? undefined
+      : checkWholeHistory(assembled.system, checkInputs.history, verdict.properties);
+  options.onMeasured?.({
+    history: checkInputs.history,
+    stale: staleness.reads.stale,
+    expect,
+    availability,
+    linearizability,
+    explainNoGuarantee,
+  });
+  const consistency = summarizeConsistency(linearizability, explainNoGuarantee);
   const { result, listRequests } = buildCaseResult(
     run,
     inspection,
-    measured,
+    { ...measured, clientFacts: { ...clientFacts, ...consistency } },
     verdict,
     identity,
     options.listsEveryLag,

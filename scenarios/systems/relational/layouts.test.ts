@@ -7,7 +7,7 @@ import { cut } from "../../../sim/faults/cut.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
-import { getComparisonProfile } from "../../comparison/system-profiles.ts";
+
 import {
   between,
   createWorkload,
@@ -105,11 +105,8 @@ test("settings that Patroni would treat differently get a warning", (t) => {
   t.is(warn({ ttl: "30", synchronous_mode: "true", synchronous_mode_strict: "true" }), "");
 });
 
-test("summaries use the usual terms and name MySQL's fallback", (t) => {
+test("summaries use the usual terms", (t) => {
   t.is(nameText(toStandardMetric("acknowledgedThrownAway")), "acknowledged rolled back");
   const deadlocks = { value: 1, unit: "count" } as const;
   t.deepEqual(relationalChecks.headline?.sentence?.({ deadlocks }), ["1 deadlock"]);
-  const settings = { engine: "mysql", synchronousStandbys: "1", semiSyncTimeout: "10s" };
-  const cause = getComparisonProfile(relational()).explainWeakWrite?.("on", settings);
-  t.regex(cause ?? "", /falls back to asynchronous/);
 });

@@ -28,7 +28,7 @@ type Skip = Required<Pick<SkippedCheck, "cause" | "reason">>;
  * A long request log does not fit in memory. Only the durability check can examine a history in
  * parts.
  */
-const maxOperations = 200_000;
+export const maxOperations = 200_000;
 
 export function selectChecks(
   scenarioCase: Case,

@@ -3,6 +3,10 @@
 import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
 import { splitsRaiseThroughput } from "../../../../properties/checks/figures/splits-raise-throughput.ts";
 import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import {
+  allRequestsLinearizable,
+  asStrong,
+} from "../../../../properties/checks/histories/all-requests-linearizable.ts";
 import { allServed } from "../../../../properties/checks/histories/all-served.ts";
 import {
   mergeRegionalReplicas,
@@ -30,7 +34,6 @@ import { defineHistoryCheck, type Property } from "../../../../properties/proper
 import { getSystemChecks } from "../../../../properties/system-checks.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
-import { asStrong } from "../../../comparison/consistency.ts";
 
 /**
  * After two overlapping writes, either one may be the newer. The reads that follow are fresh if one
@@ -55,14 +58,6 @@ export const noObservableStaleReads = defineHistoryCheck({
 
 /** The checks that apply to any system, whether or not it guarantees them. */
 const commonChecks: readonly Property[] = [
-  // The usual check skips requests at weaker levels, so it would pass without examining them.
-  {
-    ...onRewrittenHistory(linearizable, (operations) =>
-      mergeRegionalReplicas(operations).map(asStrong),
-    ),
-    statement:
-      "All reads and writes of a key, at any consistency level, appear to take effect one at a time, each between its request and its response.",
-  },
   acknowledgedWritesSurvive,
   includeQueries(onRewrittenHistory(noObservableStaleReads, mergeRegionalReplicas)),
   noLostUpdates,
@@ -85,9 +80,10 @@ const optionalChecks: readonly Property[] = [
 
 /** Returns the system's checks by their standard names. */
 export function listChecks(system: System): ReadonlyMap<string, Property> {
-  const { guarantees = [], invariants, optional = [] } = getSystemChecks(system);
+  const { guarantees = [], invariants, optional = [], hidesCounterValues } = getSystemChecks(system);
   const checks = new Map<string, Property>([["strong-reads-linearizable", linearizable]]);
   for (const check of [
+    allRequestsLinearizable(hidesCounterValues),
     ...commonChecks,
     ...guarantees.map(({ property }) => property),
     ...invariants,

@@ -1,0 +1,55 @@
+/** Whether clients observed a single copy of the data, whatever their consistency levels promise. */
+
+import type { Operation } from "../../../sim/client/history.ts";
+import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../property.ts";
+import { mergeRegionalReplicas } from "./history-rewrite.ts";
+import { linearizable } from "./linearizable.ts";
+import { findCounterBounds, groupByCounter } from "./repeated-increments.ts";
+
+/**
+ * Unlike `linearizable`, it includes the requests at weaker levels, and all Regions share an item.
+ *
+ * @param hidesCounterValues ignores the values in responses to increments
+ */
+export const allRequestsLinearizable = (hidesCounterValues = false): HistoryCheck =>
+  defineHistoryCheck({
+    ...linearizable,
+    statement:
+      "All reads and writes of a key, at any consistency level, appear to take effect one at a time, each between its request and its response.",
+    check(history) {
+      const operations = mergeRegionalReplicas(history.operations).map(asStrong);
+      return hidesCounterValues
+        ? checkWithoutCounterValues(operations)
+        : linearizable.check({ operations });
+    },
+  });
+
+/**
+ * The checker accepts an increment without a value only if its outcome is unknown. Reads that miss
+ * an acknowledged increment are therefore found separately.
+ */
+function checkWithoutCounterValues(operations: readonly Operation[]): Finding {
+  for (const [key, counter] of groupByCounter(operations)) {
+    const read = counter.find(
+      (each) =>
+        isAnsweredRead(each) && Number(each.result ?? 0) < findCounterBounds(each, counter).min,
+    );
+    if (read === undefined) continue;
+    const reason = `the history of ${key} is not linearizable: read r${read.request} missed an acknowledged increment`;
+    return { verdict: "broken", checked: counter.length, reason, operations: [read.request] };
+  }
+  const hideValue = (each: Operation): Operation =>
+    each.kind === "update" && each.outcome === "ok"
+      ? { ...each, outcome: "info", result: undefined }
+      : each;
+  return linearizable.check({ operations: operations.map(hideValue) });
+}
+
+export const isAnsweredRead = ({ kind, outcome }: Operation): boolean =>
+  kind === "get" && outcome === "ok";
+
+/** Removes an operation's level, so that checks treat it as linearizable. */
+export const asStrong = (operation: Operation): Operation => {
+  const { promised: _, consistency: __, ...rest } = operation;
+  return { ...rest, consistency: operation.kind === "get" ? "strong" : undefined };
+};

@@ -1,0 +1,64 @@
+/** Returns the run behind a column. Comparisons up to version 0.5.0 kept only its metrics and checks. */
+
+import { summarizeWrites } from "../../properties/facts/losses.ts";
+import { estimateStaleness } from "../../properties/facts/staleness.ts";
+import type { SideFacts } from "../../properties/facts/table-facts.ts";
+import { getBounds } from "../../properties/metrics/bounds.ts";
+import { withStandardNames } from "../../properties/metrics/metric-aliases.ts";
+import type { MeasuredCase } from "../../properties/outcome/findings.ts";
+import type { PropertyResult } from "../../properties/result.ts";
+import type { ComparedCheck, ComparedSystem } from "../../properties/results/comparison-result.ts";
+import { minOutage } from "../../sim/client/outage.ts";
+import { isPromised } from "./check-names.ts";
+
+export const getColumnResult = (system: ComparedSystem): MeasuredCase =>
+  system.result ?? restoreResult(system);
+
+function restoreResult(system: ComparedSystem): MeasuredCase {
+  const { figures: measures, atLeast = [], evidence } = system;
+  const metrics = withStandardNames(measures);
+  const linearizability = restoreCheck({
+    name: "linearizable",
+    statement: "",
+    ...system.linearizable,
+  });
+  const properties = [linearizability, ...system.checks.map(restoreCheck)];
+  const [outage, minorityOutage] = ["longestOutage", "minorityOutage"].map((name) => {
+    const until = metrics[name] ? 1_000 * getBounds(metrics[name]).lower : 0;
+    const isLowerBound = atLeast.includes(name);
+    return until >= minOutage && { from: 0, until, ...(isLowerBound && { isLowerBound }) };
+  });
+  const lost = Array(metrics.lost?.value ?? 0).fill({ loss: "missing" });
+  const counts = evidence && { evidence };
+  const staleness = estimateStaleness(metrics);
+  return {
+    verdict: system.broken.length > 0 ? "broken" : "holds",
+    properties,
+    measures,
+    facts: {
+      linearizability,
+      writes: summarizeWrites({ measures, properties, lost, ...counts }),
+      ...(outage && { outage }),
+      ...(minorityOutage && { minorityOutage }),
+      ...(!outage && atLeast.includes("longestOutage") && { endsInOutage: true }),
+      ...(staleness && { staleness }),
+      sides: (system.sides ?? []).filter((each): each is SideFacts => "places" in each),
+    },
+  };
+}
+
+function restoreCheck(check: ComparedCheck): PropertyResult {
+  const { verdict, notGuaranteed = "the comparison did not record a guarantee" } = check;
+  return {
+    ...check,
+    ...(!isPromised(check) && { notGuaranteed }),
+    kind: "history",
+    source: "",
+    expected: verdict === "broken" && !isPromised(check) ? "broken" : "holds",
+    because: undefined,
+    checked: 0,
+    at: undefined,
+    operations: [],
+    order: [],
+  };
+}

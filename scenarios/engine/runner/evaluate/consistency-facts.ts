@@ -1,0 +1,53 @@
+/** Finds what the history shows about consistency, whether or not the system guarantees it. */
+
+import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
+import { allRequestsLinearizable } from "../../../../properties/checks/histories/all-requests-linearizable.ts";
+import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
+import { noStaleReads } from "../../../../properties/checks/histories/no-stale-reads.ts";
+import type { CaseFacts } from "../../../../properties/facts/case-facts.ts";
+import type { Finding } from "../../../../properties/property.ts";
+import { stripKeyHashes } from "../../../../properties/recorders/readable-keys.ts";
+import type { PropertyResult } from "../../../../properties/result.ts";
+import { getSystemChecks } from "../../../../properties/system-checks.ts";
+import { type History, isWeak, type Operation } from "../../../../sim/client/history.ts";
+import type { System } from "../../../../sim/kernel/system.ts";
+import { maxOperations } from "./select-checks.ts";
+import type { ExplainNoGuarantee } from "./standing.ts";
+
+/** Returns undefined if the history is too long. `checked` are the results of the run's checks. */
+export function checkWholeHistory(
+  system: System,
+  history: History,
+  checked: readonly PropertyResult[],
+): Finding | undefined {
+  const { operations } = history;
+  if (operations.length > maxOperations) return undefined;
+  const own = checked.find(({ name }) => name === linearizable.name);
+  return own && own.verdict !== "broken" && !operations.some(isWeakOrRegional)
+    ? { verdict: own.verdict, checked: own.checked, reason: own.reason }
+    : allRequestsLinearizable(getSystemChecks(system).hidesCounterValues).check(history);
+}
+
+const isWeakOrRegional = (each: Operation): boolean =>
+  isWeak(each) || (each.parts?.[0] ?? each).item?.table?.includes(":") === true;
+
+export function summarizeConsistency(
+  finding: Finding | undefined,
+  explainNoGuarantee: ExplainNoGuarantee,
+): Pick<CaseFacts, "linearizability" | "notGuaranteed"> {
+  const notGuaranteed = explainNoGuarantee(linearizable);
+  const freshness = explainNoGuarantee(noStaleReads);
+  const durability = explainNoGuarantee(acknowledgedWritesSurvive);
+  return {
+    ...(finding && {
+      linearizability: {
+        verdict: finding.verdict,
+        reason: stripKeyHashes(finding.reason),
+        ...(notGuaranteed && { notGuaranteed }),
+      },
+    }),
+    ...((freshness ?? durability) && {
+      notGuaranteed: { ...(freshness && { freshness }), ...(durability && { durability }) },
+    }),
+  };
+}

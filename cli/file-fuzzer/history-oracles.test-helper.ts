@@ -1,5 +1,6 @@
 /** Oracles that compare one case's result with its history and its file. Each yields complaints. */
 
+import { getBounds } from "../../properties/metrics/bounds.ts";
 import { type FileData, hasRequest, listRegions } from "./file-data.test-helper.ts";
 import type { CaseRun } from "./file-run.test-helper.ts";
 import {
@@ -105,14 +106,38 @@ function* checkStaleReads({ attempts, facts: { staleness }, measures }: CaseRun)
 function* checkOutage({ attempts, measures, facts, loadEnds }: CaseRun) {
   const { longestOutage, minorityOutage } = measures;
   const reported = 1e3 * Math.max(longestOutage?.value ?? 0, minorityOutage?.value ?? 0);
+  const possible =
+    1e3 *
+    Math.max(0, ...[longestOutage, minorityOutage].map((it) => (it ? getBounds(it).upper : 0)));
+  // One slow attempt counts only toward the upper bound if another was served while it waited.
+  const provesOutage = (waiting: readonly Attempt[]): boolean => {
+    const [slow, second] = waiting.filter(
+      (it) => !isServed(it) || Math.min(it.completed, loadEnds) - it.invoked >= 250e3,
+    );
+    if (slow === undefined || second !== undefined) return true;
+    return !selectWorkload(attempts).some(
+      (it) =>
+        isServed(it) &&
+        isWrite(it) === isWrite(slow) &&
+        slow.invoked < it.completed &&
+        it.completed < slow.completed,
+    );
+  };
   // A client's name is its zone followed by a number.
   const zones = groupBy(selectWorkload(attempts), ({ client }) => client.replace(/-\d+$/, ""));
   for (const [scope, own] of [...zones, ...(minorityOutage ? [] : [["all", attempts] as const])]) {
-    const { from, length } = findLongestStall(own, loadEnds);
+    if (possible < findLongestStall(own, loadEnds).length - 1)
+      yield `too short: the upper bound of ${formatTime(possible)} omits a wait of ${scope}`;
+    const { from, length } = findLongestStall(own, loadEnds, isWrite, provesOutage);
     if (reported < length - 1)
       yield `too short: ${formatTime(reported)} reported, but the writes of ${scope} stalled for ${formatTime(length)} from ${formatTime(from)}`;
   }
-  const readStall = findLongestStall(attempts, loadEnds, (each) => !isWrite(each)).length;
+  const readStall = findLongestStall(
+    attempts,
+    loadEnds,
+    (each) => !isWrite(each),
+    provesOutage,
+  ).length;
   const { readOutage } = facts;
   const reportedForReads = Math.max(reported, readOutage ? readOutage.until - readOutage.from : 0);
   // Reads that stall on the minority side appear in that side's row.

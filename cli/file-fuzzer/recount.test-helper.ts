@@ -222,6 +222,7 @@ export function findLongestStall(
   attempts: readonly Attempt[],
   loadEnds: number,
   selects = isWrite,
+  provesOutage = (_waiting: readonly Attempt[]) => true,
 ) {
   const writes = selectWorkload(attempts).filter((it) => selects(it) && it.invoked < loadEnds);
   const responses = writes.filter(isServed).map(({ completed }) => completed);
@@ -233,6 +234,7 @@ export function findLongestStall(
   );
   let longest = { from: 0, length: 0 };
   for (const [limit, waiting] of byNextResponse) {
+    if (!provesOutage(waiting)) continue;
     let [from, until] = [0, Number.NEGATIVE_INFINITY];
     for (const write of waiting) {
       if (write.invoked - until > (isServed(write) ? 0 : 5e6)) from = write.invoked;

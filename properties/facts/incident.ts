@@ -162,7 +162,7 @@ export interface FailoverPhases {
   readonly detection: number;
   /** The part of `detection` after the old leader had stepped down. */
   readonly leaderless?: number;
-  /** While at least half of the replicas were down. Absent if a majority was up. */
+  /** While crashes, pauses or network partitions left no majority of the replicas connected. */
   readonly withoutMajority?: number;
   readonly election: number;
   /** Until the winner served requests. */

@@ -29,6 +29,8 @@ export interface LeadershipRecorder {
   ): FailoverPhases | undefined;
 }
 
+type SeparationTest = (one: string, other: string, time: number) => boolean;
+
 type Leader = { readonly machine: string; readonly epoch: number; steppedDownAt?: number };
 
 interface Group {
@@ -39,7 +41,7 @@ interface Group {
   /** The times at which replicas began an election since the last takeover. */
   electionStarts: number[];
   readonly machines: Set<string>;
-  /** When a machine last returned while at least half of the group's machines were down. */
+  /** When a fault last ended while no running machine could reach a majority of the group. */
   majorityReturned?: number;
 }
 
@@ -72,17 +74,20 @@ interface LeaderLog {
 /**
  * @param roles the roles that may have a status
  * @param loadEnds the run heals all faults at this time, so later elections are not reported
+ * @param areSeparated true if a network partition lies between two machines at that time
  */
 export function recordLeadership(
   { status: readStatus, member }: SystemChecks,
   roles: readonly AnyRole[],
   loadEnds = Number.POSITIVE_INFINITY,
+  areSeparated: SeparationTest = () => false,
 ): LeadershipRecorder {
   const watches = member === undefined ? roles : [member.role];
   const replicas = new WeakMap<object, Replica>();
   const groups = new Map<string, Group>();
   const log: LeaderLog = { first: new Set(), takeovers: [], faultStarts: [] };
   const { first, takeovers, faultStarts } = log;
+  const { onMachine, onRepair } = watchMajorities(groups, areSeparated);
   let title: string | undefined;
 
   const onStep: Observer["onStep"] = (step, { now }) => {
@@ -129,9 +134,10 @@ export function recordLeadership(
         onStep,
         subscriptions: getStepSelection(readStatus).subscriptions ?? [],
       }),
-      onMachine: watchMajorities(groups),
+      onMachine,
       onFault(_fault, phase, now) {
         if (phase === "begin") faultStarts.push(now);
+        else onRepair(now);
       },
     },
     summarize: () =>
@@ -200,18 +206,24 @@ const createGroup = (name: string, firstEpoch: number): Group => ({
   machines: new Set(),
 });
 
-function watchMajorities(groups: ReadonlyMap<string, Group>): NonNullable<Observer["onMachine"]> {
+function watchMajorities(groups: ReadonlyMap<string, Group>, areSeparated: SeparationTest) {
   const down = new Set<string>();
-  return (machine, change, now) => {
+  const onRepair = (now: number): void => {
+    for (const group of groups.values()) {
+      const running = [...group.machines].filter((each) => !down.has(each));
+      const reachesMajority = (one: string) =>
+        2 * running.filter((other) => !areSeparated(one, other, now - 1)).length >
+        group.machines.size;
+      if (!running.some(reachesMajority)) group.majorityReturned = now;
+    }
+  };
+  const onMachine: Observer["onMachine"] = (machine, change, now) => {
     if (change === "crash" || change === "pause") down.add(machine);
     if ((change !== "restart" && change !== "resume") || !down.has(machine)) return;
-    for (const group of groups.values()) {
-      const { machines } = group;
-      const missing = [...machines].filter((each) => down.has(each)).length;
-      if (machines.has(machine) && missing * 2 >= machines.size) group.majorityReturned = now;
-    }
+    onRepair(now);
     down.delete(machine);
   };
+  return { onMachine, onRepair };
 }
 
 const isSameStatus = (one: RoleStatus | undefined, other: RoleStatus): boolean =>

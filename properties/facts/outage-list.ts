@@ -130,7 +130,7 @@ function createScopeFinder(
 }
 
 /** Names Regions if the zones have all of their clients. */
-function namePlaces(
+export function namePlaces(
   { scopes }: History,
   zones: ReadonlySet<string>,
 ): NonNullable<OutageFacts["places"]> {

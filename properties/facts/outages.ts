@@ -57,7 +57,10 @@ export function measureOutages(
     ? joinRelapses(listOutages(history, gaps, minority).map(toPartial))
     : [];
   const reads = listReadOutages(history, loadEnds, writes);
-  const { lower, upper, stalls, troubles } = connected;
+  const { lower, upper, stalls, troubles, unobserved } = connected;
+  const hasMinorityWrites =
+    minority &&
+    (minority.stalls.length > 0 || gaps.attempts.some((it) => it.isWaiting && isIsolated(it)));
   const isLocal = local[0] && getLength(local[0]) === getLength(writes[0]!);
   return {
     ...(general[0] && { outage: summarizeSeries(general) }),
@@ -66,7 +69,7 @@ export function measureOutages(
     ...(reads[0] && { readOutage: summarizeSeries(reads) }),
     ...(Number.isFinite(upper)
       ? upper > lower && { possibleOutage: upper }
-      : troubles.length > 0 && { endsInOutage: true }),
+      : troubles.length + unobserved.length > 0 && { endsInOutage: true }),
     outages: [
       ...scopeOutages(reads, { access: "read" }),
       ...scopeOutages(local, { access: "write" }),
@@ -79,7 +82,7 @@ export function measureOutages(
       ...(writes.some((each) => each.isUnfinished) && {
         unfinishedOutages: { value: 1, unit: "count" },
       }),
-      ...(minority?.stalls[0] && { minorityOutage: toTimeMetric(minority) }),
+      ...(hasMinorityWrites && { minorityOutage: toTimeMetric(minority) }),
       ...(stalls[0] && {
         ninesPerMonth: measureNines(minority ? [connected, minority] : [connected], loadEnds),
       }),

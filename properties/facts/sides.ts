@@ -1,7 +1,14 @@
 /** Measures what the clients on each side of a network partition were served. */
 
 import type { History, Operation } from "../../sim/client/history.ts";
-import { Gaps, selectConnected } from "../../sim/client/outage.ts";
+import {
+  Gaps,
+  getLength,
+  maxSilence,
+  minOutage,
+  selectConnected,
+} from "../../sim/client/outage.ts";
+import type { Attempt } from "../../sim/client/outage-attempts.ts";
 import { classifyFailure, isServed, mayWrite } from "../../sim/client/request-classes.ts";
 import {
   groupAttemptsByRequest,
@@ -13,7 +20,7 @@ import { quantile } from "../metrics/quantile.ts";
 import { listWorkloadOperations } from "../metrics/workload-operations.ts";
 import type { Measures } from "../property.ts";
 import type { NetworkSide } from "../results/client-impact.ts";
-import { overlaps } from "./incident-periods.ts";
+import { overlaps, type Period } from "./incident-periods.ts";
 import { getShortestOutage, listOutages } from "./outage-list.ts";
 import { toPartial } from "./outages.ts";
 import type { SideFacts } from "./table-facts.ts";
@@ -29,11 +36,11 @@ export function summarizeSides(
   const divisions = groupBy(sides[0]?.partitions.keys() ?? [], (index) =>
     sides.map(({ partitions: { [index]: each } }) => `${each!.group} ${each!.position}`).join(),
   );
-  let gaps: Gaps | undefined;
+  let gaps: readonly Gaps[] | undefined;
   return [...divisions.values()].flatMap((indexes) => {
     const own = joinSides(sides, indexes).filter(({ clients }) => clients.length > 0);
     if (own.length < 2) return [];
-    gaps ??= new Gaps(history, 0, loadEnds);
+    gaps ??= [new Gaps(history, 0, loadEnds), new Gaps(history, 0, loadEnds, "read")];
     const periods = own[0]!.partitions.map(({ from, until }) => ({ from, until }));
     return own.map((side) => ({
       ...(divisions.size > 1 && { periods }),
@@ -63,7 +70,7 @@ function joinSides(sides: readonly NetworkSide[], indexes: readonly number[]): r
   }));
 }
 
-function summarizeSide(history: History, side: Side, gaps: Gaps): SideFacts {
+function summarizeSide(history: History, side: Side, gaps: readonly Gaps[]): SideFacts {
   const { partitions } = side;
   const clients = new Set(side.clients);
   const operations = listWorkloadOperations(history.operations).filter(({ process }) =>
@@ -86,14 +93,6 @@ function summarizeSide(history: History, side: Side, gaps: Gaps): SideFacts {
   const read = selectDuringPartitions(reads, side, shortestOutage);
   const written = selectDuringPartitions(writes, side, shortestOutage);
   const { position } = partitions[0]!;
-  const isConnected = position === "majority" ? selectConnected(history) : undefined;
-  const outages = gaps.findOutages(
-    (all) =>
-      all.some(({ operation }) => clients.has(operation.process)) && isConnected?.(all) !== false,
-  );
-  const outage = listOutages(history, gaps, outages).find(({ facts }) =>
-    partitions.some((each) => overlaps(each, facts)),
-  );
   const rolledBack = written.served.filter(({ last }) =>
     history.scopes?.rolledBack?.has(last.request),
   ).length;
@@ -136,8 +135,67 @@ function summarizeSide(history: History, side: Side, gaps: Gaps): SideFacts {
     ...(throttledWrites > 0 && { throttledWrites }),
     ...(rolledBack > 0 && { rolledBack }),
     ...(written.served.length > 0 && { writeLatency: findLatency(written.served, 0.5) }),
-    ...(outage && { outage: toPartial(outage) }),
+    ...summarizeOutages(
+      gaps.map((each) => findSideOutages(history, side, each)),
+      partitions,
+    ),
   };
+}
+
+function findSideOutages(history: History, side: Side, gaps: Gaps) {
+  const clients = new Set(side.clients);
+  const isOwn = ({ operation }: Attempt) => clients.has(operation.process);
+  const isConnected =
+    side.partitions[0]!.position === "majority" ? selectConnected(history) : undefined;
+  const outages = gaps.findOutages((all) => all.some(isOwn) && isConnected?.(all) !== false);
+  const listed = listOutages(history, gaps, outages)
+    .map(toPartial)
+    .filter((outage) => side.partitions.some((each) => overlaps(each, outage)));
+  return { ...outages, listed, attempts: gaps.attempts.filter((it) => it.isWaiting && isOwn(it)) };
+}
+
+type SideOutages = ReturnType<typeof findSideOutages>;
+
+/** @param byAccess the outages of writes, and then those of reads */
+function summarizeOutages(
+  byAccess: readonly SideOutages[],
+  partitions: readonly Period[],
+): Pick<SideFacts, "outage" | "outageCount" | "isAvailable"> {
+  const { listed } = byAccess[0]!;
+  const outageCount = listed.filter((one) => listed.find((it) => overlaps(it, one)) === one).length;
+  const results = partitions.flatMap((partition) =>
+    byAccess
+      .filter(({ attempts }) => attempts.length > 0)
+      .map((outages) => isServedAtHealing(outages, partition)),
+  );
+  const isDecided = results.includes(false) || (results.length > 0 && results.every(Boolean));
+  return {
+    ...(listed[0] && { outage: listed[0] }),
+    ...(outageCount > 1 && { outageCount }),
+    ...(isDecided && { isAvailable: !results.includes(false) }),
+  };
+}
+
+/** False if an outage continued until the healing, and undefined if only its upper bound did. */
+function isServedAtHealing(
+  { stalls, troubles, listed, attempts }: SideOutages,
+  { from, until: healedAt }: Period,
+): boolean | undefined {
+  const lastServed = attempts.findLast((it) => it.isSuccess && it.until < healedAt)?.from ?? -1;
+  const isOpen = (start: number, end: number) => start <= healedAt - minOutage && end >= healedAt;
+  const isDown = stalls.some(
+    (stall) =>
+      isOpen(stall.from, stall.gap.until) &&
+      getLength(stall) >= minOutage &&
+      // Rarely used keys can lack a success long after they have recovered.
+      (stall.until + maxSilence >= healedAt || lastServed < stall.from) &&
+      listed.some((outage) => overlaps(outage, stall)),
+  );
+  if (isDown) return false;
+  const mayBeDown = troubles.some(
+    (each) => isOpen(each.from, each.extent.until) && each.attempts.some((it) => it.isWaiting),
+  );
+  return lastServed >= from && !mayBeDown ? true : undefined;
 }
 
 /** An unsupported request can time out before it is rejected, so it is also recognized by its type. */

@@ -125,8 +125,15 @@ export interface SideFacts {
   /**
    * The lower of the shares of reads and of writes that were served, among those sent in the last
    * quarter of the network partition. Absent if none was sent, apart from throttled or aborted ones.
+   *
+   * @deprecated No label depends on it. See `isAvailable`.
    */
   readonly finalShare?: number;
+  /**
+   * False if a read or write outage, even of some keys, lasted until the network partition healed.
+   * True if the side was being served by then. Absent if its requests show neither.
+   */
+  readonly isAvailable?: boolean;
   /** The requests served only after the heal, including those too fast to count as `sent`. */
   readonly servedAfterHeal?: number;
   readonly throttledWrites?: number;
@@ -143,7 +150,12 @@ export interface SideFacts {
     readonly isLowerBound?: true;
     /** The side could still write to other partitions of the table. */
     readonly isPartial?: true;
+    /** Set if clients elsewhere, on any side, could write. */
+    readonly places?: SideFacts["places"];
+    readonly hasRolledBackWrites?: true;
   };
+  /** The number of successive write outages, if `outage` is the longest of several. */
+  readonly outageCount?: number;
 }
 
 /** A request that had to wait for the network partition to heal was not served during it. */

@@ -1,6 +1,7 @@
 /** The one rule for limits. A metric that a run could not fully observe lies between two bounds. */
 
 import type { Finding, Measure, Verdict } from "../property.ts";
+import { toStandardMetric } from "./metric-aliases.ts";
 
 export interface Bounds {
   readonly lower: number;
@@ -70,20 +71,24 @@ export function formatBounds(
     : `at least ${lower}`;
 }
 
-/** @param describe builds the reason from the text of the measured value or bounds */
+/**
+ * @param describe builds the reason from the text of the measured value or bounds
+ * @param explain replaces the general explanation of an unknown result
+ */
 export function checkMetric(
   name: string,
   measure: Measure,
   limit: Limit,
   format: (value: number) => string,
   describe: (measured: string) => string,
+  explain?: () => string | undefined,
 ): Finding {
   const bounds = getBounds(measure);
   const verdict = checkLimit(bounds, limit);
   const isOneNumber = verdict !== "unknown" && areClose(bounds);
   const shown = isOneNumber ? { ...bounds, lower: Math.max(bounds.lower, measure.value) } : bounds;
   const reason = describe(formatBounds(shown, format, isOneNumber));
-  const advice = verdict === "unknown" ? `, but ${explainBounds(name, bounds)}` : "";
+  const advice = verdict === "unknown" ? `, but ${explain?.() ?? explainBounds(name, bounds)}` : "";
   return { verdict, checked: 1, reason: reason + advice };
 }
 
@@ -103,14 +108,35 @@ export function divideMetrics(dividend: Measure, divisor: Measure): Measure {
   return withBounds({ value: dividend.value / divisor.value, unit: "ratio" }, bounds);
 }
 
+export const keepClientsRunning = "apply the fault only to servers, or add clients elsewhere";
+
+/**
+ * Names a latency that failures leave exact. These have no p95 and no periods.
+ *
+ * @param findMetric looks up another metric of the run
+ */
+export function explainLatencyBounds(
+  metric: string,
+  findMetric?: (name: string) => Measure | undefined,
+): string {
+  const name = toStandardMetric(metric);
+  const rename = (type: string) =>
+    name.replace(/Latency\w*(P\d\d|Max)/, `${type}$1`).replace("P95", "P99");
+  const withFailures = rename("LatencyWithFailures");
+  return withFailures === name || findMetric?.(withFailures)?.upper === null
+    ? `some requests were still waiting when the workload ended: end the faults earlier, or limit ${rename("AttemptLatency")} and requestsServed instead`
+    : `some requests failed, so they have no latency: limit ${withFailures} and requestsServed instead`;
+}
+
 /** Says why a limit on the metric is unknown, and what to change. */
 function explainBounds(metric: string, { lower, upper }: Bounds): string {
   if (/Outage$|^nines/.test(metric))
     return (metric.endsWith("Outage") ? Number.isFinite(upper) : lower > 0)
-      ? "the writes did not measure it more exactly: raise the write rate"
-      : "no served write showed a recovery before the workload ended: raise the duration or the write rate";
-  if (/Latency/.test(metric))
-    return "some requests failed: raise the client's attempts or timeout, or limit requestsServed and a LatencyWithFailures metric";
+      ? "too few requests were sent at that time to measure it more exactly: raise the rate, and keep some clients running"
+      : "the workload ended before every affected client zone showed a recovery: raise the duration or the rate";
+  if (/Served$|(^|\.)availability/.test(toStandardMetric(metric)))
+    return `no client ran for part of the workload: ${keepClientsRunning}`;
+  if (/Latency/.test(metric)) return explainLatencyBounds(metric);
   return /^lost/.test(metric)
     ? "the survival of some acknowledged writes could not be checked: use more keys, so that fewer are overwritten"
     : "the run did not show its end: raise the duration, or give each fault an end";

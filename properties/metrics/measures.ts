@@ -20,7 +20,7 @@ import { computeSessionMetrics } from "./session-metrics.ts";
 import { listWorkloadOperations } from "./workload-operations.ts";
 import { tallyWorkload } from "./workload-tally.ts";
 
-export type UnsentRequests = Pick<RequestFacts, "notSent" | "retriesDenied">;
+export type UnsentRequests = Pick<RequestFacts, "notSent" | "unobserved" | "retriesDenied">;
 
 export interface Observed {
   readonly history: History;

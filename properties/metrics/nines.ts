@@ -22,7 +22,7 @@ export function measureNines(sides: readonly Outages[], duration: number): Measu
   return withBounds(
     { value, unit: "nines" },
     {
-      lower: isOpen ? 0 : toNines([...stalls, ...extents]),
+      lower: isOpen ? 0 : toNines([...stalls, ...extents, ...sides[0]!.unobserved]),
       upper: stalls.length > 0 ? value : Number.POSITIVE_INFINITY,
     },
   );

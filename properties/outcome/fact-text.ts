@@ -1,7 +1,9 @@
 /** The wording of a case's facts, which the outcome, the verdict and the terminal share. */
 
+import { getLength } from "../../sim/client/outage.ts";
 import type { FailureCause } from "../../sim/client/request-classes.ts";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import type {
   CaseFacts,
   FailureCount,
@@ -11,6 +13,7 @@ import type {
   WriteFacts,
 } from "../facts/case-facts.ts";
 import type { LossKind, OutageFacts } from "../facts/incident.ts";
+import { overlaps } from "../facts/incident-periods.ts";
 import type { SideFacts } from "../facts/table-facts.ts";
 import { areClose, type Bounds, formatBounds } from "../metrics/bounds.ts";
 import { countOf, countText, lengthText, shareText } from "./number-text.ts";
@@ -94,9 +97,6 @@ export function describeSeries({ from, until, series, intermittent }: OutageFact
   return notes.length === 0 ? "" : ` (${notes.join("; ")})`;
 }
 
-const describeSideCount = ({ sideCount }: OutageFacts): string =>
-  sideCount === undefined ? "one side" : countOf(sideCount, "side");
-
 export const describePlaces = ({ kind, names }: SideFacts["places"]): string =>
   `${kind === "region" ? "" : `zone${names.length > 1 ? "s" : ""} `}${joinWithAnd(names.map(formatZone))}`;
 
@@ -104,49 +104,107 @@ export const describePlaces = ({ kind, names }: SideFacts["places"]): string =>
 const formatZone = (zone: string): string =>
   zone.replace(/^\w+_\d(?=-)/, (region) => region.replaceAll("_", "-"));
 
-/** Returns undefined if there was no write outage. */
+/** Returns undefined if there was no write outage. A side of a network partition has one length. */
 export function describeOutages(facts: CaseFacts): string | undefined {
-  const { localOutage: local } = facts;
-  if (local === undefined) return describeSideOutages(facts);
-  const { places, from, partitions, hasRolledBackWrites } = local;
+  const { outage, localOutage: local } = facts;
+  const sides = listSideOutages(facts);
+  if (sides.length > 0) return describeSideOutages(facts, sides);
+  const general = outage && describeOutage(outage, facts) + describeSeries(outage);
+  if (local === undefined) return general;
+  const { places, from, partitions } = local;
   const worst = places.names.length > 1 ? " in the worst case" : "";
   const notes = describeSeries(local) || ` (starting at ${lengthText(from)})`;
-  const text = `writes from ${describePlaces(places)}${partitions ? " to some keys" : ""} unavailable${hasRolledBackWrites ? " or rolled back" : ""} for ${formatOutageLength(local)}${worst}${notes}`;
-  return [text, describeSideOutages(facts)].filter(Boolean).join(", and ");
+  const text = `writes from ${describePlaces(places)}${partitions ? " to some keys" : ""} ${describeState(local)} for ${formatOutageLength(local)}${worst}${notes}`;
+  return general ? `${text}, and ${general}` : text;
 }
 
-function describeSideOutages(facts: CaseFacts): string | undefined {
-  const { outage, minorityOutage } = facts;
-  const state = (each: OutageFacts): string =>
-    each.hasRolledBackWrites ? "unavailable or rolled back" : "unavailable";
-  const formatLength = (each: OutageFacts): string =>
-    `${(each.partitions?.affected ?? each.sideCount ?? 0) > 1 && areClose(getOutageBounds(each)) ? "up to " : ""}${formatOutageLength(each)}`;
-  const describeAlone = (each: OutageFacts, side: string): string => {
-    const keys = describeKeys(each, facts);
-    return `writes${keys ? ` to ${keys}` : ""} ${state(each)} for ${formatLength(each)}${side}${describeSeries(each)}`;
-  };
-  const oneSide = outage?.isOneSide && ` on ${describeSideCount(outage)} of the network partition`;
-  if (minorityOutage === undefined) return outage && describeAlone(outage, oneSide ?? "");
-  if (outage === undefined)
-    return describeAlone(
-      minorityOutage,
-      ` on the minority side${facts.localOutage ? "" : " only"}`,
-    );
-  // The affected keys differ between the sides.
-  const describeSide = (each: OutageFacts, side: string): string => {
-    const keys = describeKeys(each, facts);
-    return `${formatLength(each)}${side}${keys ? ` (${keys})` : ""}${describeSeries(each)}`;
-  };
-  const place = outage.isOutsidePartition
-    ? ` in a separate outage at ${lengthText(outage.from)}`
-    : ` on the ${facts.localOutage ? "whole " : ""}majority side`;
-  const [first, second] = outage.isOutsidePartition
-    ? [minorityOutage, outage]
-    : [outage, minorityOutage];
-  const describe = (each: OutageFacts): string =>
-    describeSide(each, each === outage ? (oneSide ?? place) : " on the minority side");
-  const otherState = state(second) === state(first) ? "" : `${state(second)} for `;
-  return `writes ${state(first)} for ${describe(first)} and ${otherState}${describe(second)}`;
+const describeState = ({ hasRolledBackWrites }: OutageFacts): string =>
+  hasRolledBackWrites ? "unavailable or rolled back" : "unavailable";
+
+function describeOutage(outage: OutageFacts, facts: CaseFacts): string {
+  const keys = describeKeys(outage, facts);
+  const isWorst = (outage.partitions?.affected ?? 0) > 1 && areClose(getOutageBounds(outage));
+  return `writes${keys ? ` to ${keys}` : ""} ${describeState(outage)} for ${isWorst ? "up to " : ""}${formatOutageLength(outage)}`;
+}
+
+interface SideOutage {
+  readonly outage: OutageFacts;
+  /** For example, "on the majority side" or "in zone a". */
+  readonly location: string;
+  /** True if `minorityOutage` covers it, rather than `longestOutage`. */
+  readonly isIsolated?: boolean;
+  /** Set if only some of the side's clients had the outage. */
+  readonly places?: SideFacts["places"] | undefined;
+  readonly count?: number | undefined;
+}
+
+/** Sides in the same position of different network partitions share their longest outage. */
+function listSideOutages({
+  sides = [],
+  outage: general,
+  minorityOutage,
+}: CaseFacts): readonly SideOutage[] {
+  const all = sides.flatMap(
+    ({ position, periods, places, outage, outageCount: count }): SideOutage[] => {
+      if (outage === undefined || position === undefined) return [];
+      const isUnique =
+        periods !== undefined || sides.filter((each) => each.position === position).length === 1;
+      const isNamed = isUnique && (position === "majority" || position === "minority");
+      const place = periods ? "on one side of a network partition" : `in ${describePlaces(places)}`;
+      const isWhole = places.names.every((name) => outage.places?.names.includes(name));
+      // Only the case's own outage counts the affected partitions of the table.
+      const isGeneral =
+        general?.from === outage.from && general.until === outage.until && outage.isPartial;
+      return [
+        {
+          outage: isGeneral ? { ...general, ...outage } : outage,
+          location: isNamed ? `on the ${position} side` : place,
+          isIsolated: minorityOutage !== undefined && position === "minority",
+          places: isWhole ? undefined : outage.places,
+          count,
+        },
+      ];
+    },
+  );
+  // The results of earlier releases can lack their sides.
+  if (minorityOutage && !all.some(({ outage }) => overlaps(outage, minorityOutage))) {
+    if (general && !general.isOutsidePartition && all.length === 0)
+      all.push({ outage: general, location: "on the majority side" });
+    all.push({ outage: minorityOutage, location: "on the minority side", isIsolated: true });
+  }
+  return [...groupBy(all, ({ location }) => location).values()]
+    .map((own) => ({
+      ...own.reduce((one, other) =>
+        getLength(other.outage) > getLength(one.outage) ? other : one,
+      ),
+      count: own
+        .filter((one) => own.find((it) => overlaps(it.outage, one.outage)) === one)
+        .reduce((sum, { count = 1 }) => sum + count, 0),
+    }))
+    .sort((one, other) => Number(one.isIsolated ?? 0) - Number(other.isIsolated ?? 0));
+}
+
+function describeSideOutages(facts: CaseFacts, sides: readonly SideOutage[]): string {
+  const { localOutage: longest = facts.outage } = facts;
+  const all = [...sides];
+  if (longest && !sides.some(({ outage, isIsolated }) => !isIsolated && overlaps(outage, longest)))
+    all.push({
+      outage: longest,
+      location: `in a separate outage at ${lengthText(longest.from)}`,
+      places: longest.places,
+    });
+  const texts = all.map(({ outage, location, isIsolated, places, count = 1 }, index) => {
+    const notes = [
+      places && `from ${describePlaces(places)}`,
+      describeKeys(outage, facts),
+      count > 1 && `longest of ${countOf(count, "outage")}`,
+    ].filter(Boolean);
+    const state = describeState(outage);
+    const isNewState = index === 0 || state !== describeState(all[index - 1]!.outage);
+    const only = isIsolated && all.length === 1 ? " only" : "";
+    return `${isNewState ? `${state} for ` : ""}${formatOutageLength(outage)} ${location}${only}${notes.length > 0 ? ` (${notes.join("; ")})` : ""}`;
+  });
+  return `writes ${joinWithAnd(texts)}`;
 }
 
 export const describeReadOutage = ({ readOutage }: CaseFacts): string | undefined =>

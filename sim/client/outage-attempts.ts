@@ -22,6 +22,8 @@ export interface Attempt {
   readonly isWaiting: boolean;
   /** A hung attempt proves nothing once its zone has had a success. */
   provenUntil: number;
+  /** Another attempt, in any scope, succeeded while this one waited. */
+  isOvertaken: boolean;
 }
 
 /** Returns the attempts that overlap [start, end], in order of invocation. */
@@ -67,6 +69,7 @@ export function listAttempts(
         isTroubled,
         isWaiting,
         provenUntil: until,
+        isOvertaken: false,
       });
   }
   return attempts.filter(({ zone }) => activeZones.has(zone));

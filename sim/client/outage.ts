@@ -4,6 +4,7 @@
  */
 
 import type { Duration, SimTime } from "../kernel/time.ts";
+import { listCommonStops } from "./client-stops.ts";
 import type { History, Operation, OutageScopes } from "./history.ts";
 import { type Attempt, listAttempts } from "./outage-attempts.ts";
 
@@ -11,7 +12,7 @@ import { type Attempt, listAttempts } from "./outage-attempts.ts";
 export const minOutage = 250_000;
 
 /** Troubled attempts that are further apart may have different causes. */
-const maxSilence = 5_000_000;
+export const maxSilence = 5_000_000;
 
 export interface Outage {
   readonly from: SimTime;
@@ -50,6 +51,8 @@ export interface Outages {
   /** The longest stall, followed by the other troubled ones by length. Those of different scopes overlap. */
   readonly stalls: readonly Stall[];
   readonly troubles: readonly Trouble[];
+  /** The time between the successes around each period in which no client ran. */
+  readonly unobserved: readonly Trouble["extent"][];
   /** The bounds of the longest outage. */
   readonly lower: number;
   readonly upper: number;
@@ -63,6 +66,7 @@ export class Gaps {
   /** Each attempt is in one gap of its pair or, if it has no partition, of its zone. */
   private readonly narrowest: Gap[];
   private readonly all: readonly Gap[];
+  private readonly unobserved: Outages["unobserved"];
   private readonly scopes: OutageScopes | undefined;
   private readonly end: number;
 
@@ -84,11 +88,16 @@ export class Gaps {
       }
       if (attempts.length > 0) this.narrowest.push({ from, until, attempts });
     }
-    this.all = split(this.attempts).concat(zoneGaps, partitions.flatMap(split), pairGaps);
+    const tableGaps = split(this.attempts);
+    for (const { attempts, until } of tableGaps)
+      for (const each of attempts) each.isOvertaken = until < each.until;
+    this.all = tableGaps.concat(zoneGaps, partitions.flatMap(split), pairGaps);
+    this.unobserved = listUnobserved(history, this.attempts, zones, start, end);
   }
 
   /** @param includes selects a gap by its troubled attempts or, if it has none, by all of them */
   findOutages(includes?: (attempts: readonly Attempt[]) => boolean): Outages {
+    const { unobserved } = this;
     const excluded = new Set<Attempt>();
     const troubles: Trouble[] = [];
     for (const gap of this.narrowest) {
@@ -99,19 +108,44 @@ export class Gaps {
         const until = attempts.reduce((last, each) => Math.max(last, each.provenUntil), 0);
         const { from, operation } = attempts[0]!;
         const restart = this.scopes?.findClientRestart?.(operation.process, from) ?? 0;
-        const extent = { from: Math.max(gap.from, restart), until: gap.until };
+        const stop = unobserved.find((each) => each.from <= restart && restart <= each.until);
+        const extent = { from: Math.max(gap.from, stop?.from ?? restart), until: gap.until };
         troubles.push({ from, until, attempts, gap, extent });
       }
     }
     shareSuccesses(troubles);
-    const stalls = findStalls(this.all, excluded);
+    const { stalls, longest } = findStalls(this.all, excluded);
     const lower = stalls[0] ? getLength(stalls[0]) : 0;
-    const hasEnded = stalls[0]?.until !== this.end && this.attempts.some((it) => it.isSuccess);
+    const hasEnded = longest?.until !== this.end && this.attempts.some((it) => it.isSuccess);
+    const extents = troubles.map(({ extent }) => extent).concat(unobserved, longest ?? []);
     const upper = hasEnded
-      ? troubles.reduce((max, { extent }) => Math.max(max, getLength(extent)), lower)
+      ? extents.reduce((max, each) => Math.max(max, getLength(each)), 0)
       : Number.POSITIVE_INFINITY;
-    return { stalls, troubles, lower, upper };
+    return { stalls, troubles, unobserved, lower, upper };
   }
+}
+
+/** Clients in a zone that sends no such requests would not notice an outage, so they do not count. */
+function listUnobserved(
+  { scopes = {} }: History,
+  attempts: readonly Attempt[],
+  zones: readonly (readonly Attempt[])[],
+  start: number,
+  end: number,
+): Outages["unobserved"] {
+  const clients = [...(scopes.clientPlaces ?? [])]
+    .filter(([, { zone }]) => zones.some(([first]) => first!.zone === zone))
+    .map(([client]) => client);
+  return listCommonStops(scopes, clients)
+    .filter(({ from, until }) => from < end && until > start)
+    .map((stop) => {
+      let [from, until] = [start, Number.POSITIVE_INFINITY];
+      for (const { isSuccess, until: time } of attempts) {
+        if (isSuccess && time <= stop.from) from = Math.max(from, time);
+        else if (isSuccess) until = Math.min(until, time);
+      }
+      return { from, until };
+    });
 }
 
 function divide(attempts: readonly Attempt[], field: "zone" | "partition"): Attempt[][] {
@@ -140,28 +174,49 @@ function splitAtSuccesses(attempts: readonly Attempt[], start: number): Gap[] {
   return gaps;
 }
 
-function findStalls(gaps: readonly Gap[], excluded: ReadonlySet<Attempt>): Stall[] {
+/** `longest` can be a wait that proves no outage, which the upper bound must still cover. */
+function findStalls(gaps: readonly Gap[], excluded: ReadonlySet<Attempt>) {
   const stalls = new Set<Stall>();
   let longest: Stall | undefined;
+  let longestProven: Stall | undefined;
   for (const gap of gaps) {
-    let stall: Stall | undefined;
-    let pendingUntil = 0;
-    for (const attempt of gap.attempts) {
-      if (excluded.has(attempt)) continue;
-      const { from, until, provenUntil, isTroubled } = attempt;
-      const latest =
-        isTroubled && stall?.troubled.length ? pendingUntil + maxSilence : stall?.until;
-      if (from > latest!) stall = undefined;
-      pendingUntil = Math.max(pendingUntil, until);
-      if (!attempt.isWaiting) continue;
-      stall ??= { from, until: from, troubled: [], gap };
-      stall.until = Math.max(stall.until, Math.min(provenUntil, gap.until));
-      if (isTroubled && stall.troubled.push(attempt) === 1) stalls.add(stall);
-      if (!longest || stall.until - stall.from > longest.until - longest.from) longest = stall;
+    for (const stall of splitIntoStalls(gap, excluded)) {
+      const length = stall.until - stall.from;
+      if (!longest || length > longest.until - longest.from) longest = stall;
+      if (length >= minOutage && isOneSlowAttempt(gap, excluded)) continue;
+      if (stall.troubled.length > 0) stalls.add(stall);
+      if (!longestProven || length > longestProven.until - longestProven.from)
+        longestProven = stall;
     }
   }
-  if (longest) stalls.add(longest);
-  return [...stalls].sort((one, other) => getLength(other) - getLength(one));
+  if (longestProven) stalls.add(longestProven);
+  return { stalls: [...stalls].sort((one, other) => getLength(other) - getLength(one)), longest };
+}
+
+function splitIntoStalls(gap: Gap, excluded: ReadonlySet<Attempt>): readonly Stall[] {
+  const stalls: Stall[] = [];
+  let stall: Stall | undefined;
+  let pendingUntil = 0;
+  for (const attempt of gap.attempts) {
+    if (excluded.has(attempt)) continue;
+    const { from, until, provenUntil, isTroubled } = attempt;
+    const latest = isTroubled && stall?.troubled.length ? pendingUntil + maxSilence : stall?.until;
+    if (from > latest!) stall = undefined;
+    pendingUntil = Math.max(pendingUntil, until);
+    if (!attempt.isWaiting) continue;
+    if (stall === undefined) stalls.push((stall = { from, until: from, troubled: [], gap }));
+    stall.until = Math.max(stall.until, Math.min(provenUntil, gap.until));
+    if (isTroubled) stall.troubled.push(attempt);
+  }
+  return stalls;
+}
+
+/** An attempt that waited alone while others were served may only have met a dead server. */
+function isOneSlowAttempt({ attempts }: Gap, excluded: ReadonlySet<Attempt>): boolean {
+  const isDelayed = (it: Attempt) =>
+    it.isWaiting && (it.isTroubled || getLength(it) >= minOutage) && !excluded.has(it);
+  const first = attempts.find(isDelayed);
+  return first?.isOvertaken === true && first.operation === attempts.findLast(isDelayed)!.operation;
 }
 
 /** A rarely written pair has long gaps, so pairs that were down together bound each other. */

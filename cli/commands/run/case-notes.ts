@@ -86,8 +86,14 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
     if (unsent && explainsCase) add(unsent, "degraded", noteRanks.failures);
     const outage = findEarlyStop(each) ? undefined : describeOutages(facts);
     const phases = each === leadCase && facts.outage && describePhases(facts.outage);
-    if (outage && phases) add(`${outage} (${phases})`, "degraded", noteRanks.explainedOutage);
-    else if (outage && explainsCase && (facts.outage?.partitions || facts.outage?.isPartial))
+    const isPartial = facts.outage?.partitions || facts.outage?.isPartial;
+    if (outage && phases)
+      add(
+        facts.sides ? `${outage}; the failover took ${phases}` : `${outage} (${phases})`,
+        "degraded",
+        noteRanks.explainedOutage,
+      );
+    else if (outage && explainsCase && (isPartial || facts.sides))
       add(outage, "degraded", noteRanks.failures);
     const readOutage =
       lead?.metrics === undefined && !findEarlyStop(each) && describeReadOutage(facts);

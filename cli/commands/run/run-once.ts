@@ -7,6 +7,7 @@ import {
 import type { Bills, CaseBill } from "../../../properties/capacity/bills.ts";
 import { hasTargets } from "../../../properties/capacity/capacity-verdict.ts";
 import { getMetrics, toReleasedMetric } from "../../../properties/metrics/metric-aliases.ts";
+import { getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
 import { applyDisplayNames } from "../../../properties/outcome/display-names.ts";
 import {
   bytesText,
@@ -291,9 +292,11 @@ export function formatRequestedMetrics(
         ],
       ];
     }
+    // The name of such a share does not tell it from the requests served.
+    const hasDeadline = /availability/i.test(name);
     return matchingCases.map((each, index): readonly [string, string] => [
       index === 0 ? name : "",
-      `${valueText(toReleasedMetric(name), getMetrics(each)[name]!)}${cases.length === 1 ? "" : ` (${getCaseLabel(result, each)})`}`,
+      `${valueText(toReleasedMetric(name), getMetrics(each)[name]!)}${hasDeadline ? ` ${getMetricLabel(name, undefined, [each])}` : ""}${cases.length === 1 ? "" : ` (${getCaseLabel(result, each)})`}`,
     ]);
   });
 }

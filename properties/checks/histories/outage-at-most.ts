@@ -1,5 +1,11 @@
 import type { History } from "../../../sim/client/history.ts";
-import { Gaps, isOnMinoritySide, selectConnected } from "../../../sim/client/outage.ts";
+import {
+  Gaps,
+  getLength,
+  isOnMinoritySide,
+  type Outages,
+  selectConnected,
+} from "../../../sim/client/outage.ts";
 import { mayWrite } from "../../../sim/client/request-classes.ts";
 import {
   type Duration,
@@ -8,8 +14,8 @@ import {
   toMs,
   toSeconds,
 } from "../../../sim/kernel/time.ts";
-import { listOutages } from "../../facts/outage-list.ts";
-import { checkMetric, withBounds } from "../../metrics/bounds.ts";
+import { listOutages, namePlaces } from "../../facts/outage-list.ts";
+import { checkMetric, keepClientsRunning, withBounds } from "../../metrics/bounds.ts";
 import { describePlaces } from "../../outcome/fact-text.ts";
 import { lengthText } from "../../outcome/number-text.ts";
 import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../property.ts";
@@ -57,15 +63,33 @@ export function checkOutage(
     listOutages(history, gaps, outages).find((it) => it.facts.from === at)?.facts ?? {};
   const hasMinority = scopes.isolatedSides?.some(({ hasOtherClients }) => hasOtherClients);
   const side = hasMinority ? " outside the minority side" : "";
+  const location = `${places ? ` in ${describePlaces(places)}` : ""}, starting at ${toSeconds(at)} s`;
+  const doubt = outages.lower <= limit ? explainUpperBound(history, outages, limit) : undefined;
   const finding = checkMetric(
     "longestOutage",
     withBounds({ value: outages.lower, unit: "µs" }, outages),
     { atMost: limit },
     (length) => formatRoundedDuration(length, limit),
-    (length) =>
-      `the longest write outage${side} was ${length}${places ? ` in ${describePlaces(places)}` : ""}, starting at ${toSeconds(at)} s`,
+    (length) => `the longest write outage${side} was ${length}${doubt ? "" : location}`,
+    () => doubt,
   );
   return { ...finding, checked, ...(finding.verdict === "broken" && { at }) };
+}
+
+/** The upper bound can come from another time and other clients than the lower one. */
+function explainUpperBound(history: History, { troubles, unobserved }: Outages, limit: number) {
+  const describeGap = ({ from, until }: { from: number; until: number }) =>
+    `from ${lengthText(from)} ${Number.isFinite(until) ? `to ${lengthText(until)}` : "until the workload ended"}`;
+  const stop = unobserved.find((each) => getLength(each) > limit);
+  if (stop)
+    return `a fault stopped all clients, and no write was served ${describeGap(stop)}: ${keepClientsRunning}`;
+  const longest = troubles.reduce((max, { extent }) => Math.max(max, getLength(extent)), 0);
+  if (longest <= limit) return undefined;
+  const { from, extent, attempts } = troubles.find((each) => getLength(each.extent) === longest)!;
+  const { zone, partition, hasFailed } = attempts[0]!;
+  const clients = zone && ` in ${describePlaces(namePlaces(history, new Set([zone])))}`;
+  const keys = partition === undefined ? "" : " to the same replicas";
+  return `the clients${clients} had a ${hasFailed ? "failed" : "slow"} request at ${lengthText(from)}, and no served write${keys} ${describeGap(extent)}: raise ${Number.isFinite(longest) ? "" : "the duration or "}the write rate`;
 }
 
 function toSingleScope({ operations, scopes: all = {} }: History): History {

@@ -101,6 +101,27 @@ export function listIsolatedSides(
   });
 }
 
+/** The test reads the schedule when it is called, because a run resolves targets such as "leader". */
+export function createSeparationTest(
+  schedule: readonly FaultSpec[],
+  machines: readonly MachineSpec[],
+) {
+  const locate = (machine: string): Endpoint => ({
+    machine,
+    zone: machines.find(({ name }) => name === machine)?.zone ?? "",
+  });
+  let [active, listedAt] = [[] as readonly NetworkPartition[], -1];
+  return (one: string, other: string, time: number): boolean => {
+    if (time !== listedAt)
+      active = listPartitions(schedule, time).filter(({ until }) => time < until);
+    listedAt = time;
+    return active.some((partition) => {
+      const groups = [one, other].map((machine) => findGroup(partition, locate(machine)));
+      return groups[0] !== groups[1] && !groups.includes(unaffected);
+    });
+  };
+}
+
 /** While a clog between two groups lasts, it separates them just as a cut does. */
 export const listPartitions = (schedule: readonly FaultSpec[], loadEnds: number) =>
   schedule

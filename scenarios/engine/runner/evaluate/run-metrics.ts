@@ -3,11 +3,16 @@
 import { assessDurability } from "../../../../properties/checks/histories/durability.ts";
 import type { LeadershipRecorder } from "../../../../properties/facts/leadership.ts";
 import { measureRun, type UnsentRequests } from "../../../../properties/metrics/measures.ts";
-import { withBothNames, withReleasedNames } from "../../../../properties/metrics/metric-aliases.ts";
+import {
+  toReleasedMetric,
+  withBothNames,
+  withReleasedNames,
+} from "../../../../properties/metrics/metric-aliases.ts";
 import { computeRequestMetrics } from "../../../../properties/metrics/request-metrics.ts";
 import type { Measure, Measures } from "../../../../properties/property.ts";
 import type { HistoryRecorder } from "../../../../properties/recorders/history-recorder.ts";
 import type { Recorder } from "../../../../properties/system-checks.ts";
+import type { History } from "../../../../sim/client/history.ts";
 import type { Traffic } from "../../../../sim/kernel/observer.ts";
 import type { Simulation } from "../../../../sim/kernel/simulation.ts";
 import { at, type SimTime } from "../../../../sim/kernel/time.ts";
@@ -38,6 +43,16 @@ export function measureFinalCopies(
   for (const texts of copies.values()) if (texts.some((text) => text !== texts[0])) value += 1;
   return { divergentKeysAtEnd: { value, unit: "count" } };
 }
+
+const servedShares = ["requestsServed", "writesServed", "availability", "availabilityDuringFaults"];
+
+const countSentDuring = ({ operations }: History, faults: Assembled["faults"]): number =>
+  operations.filter(
+    ({ phase, retryOf, invoked }) =>
+      phase === "load" &&
+      retryOf === undefined &&
+      faults.some(({ from, until }) => from <= invoked && invoked < until),
+  ).length;
 
 /**
  * Returns the common metrics merged with `systemMetrics`, under the keys that results have, and
@@ -88,6 +103,18 @@ export function measureCase(
       const { value = 0 } = all[name] ?? {};
       all[name] &&= { ...all[name], lower: value, upper: value + acknowledged - readBack };
     }
+  }
+  // Each request that was due while no client ran might have been served, or not.
+  const { total = 0 } = facts.requests ?? {};
+  const { unobserved = 0 } = unsent;
+  for (const name of unobserved > 0 ? servedShares : []) {
+    const share = all[toReleasedMetric(name)];
+    if (share === undefined) continue;
+    const unknown =
+      unobserved /
+      (unobserved + (name.endsWith("DuringFaults") ? countSentDuring(history, faults) : total));
+    const lower = share.value * (1 - unknown);
+    all[toReleasedMetric(name)] = { ...share, lower, upper: Math.min(1, lower + unknown) };
   }
   const measures = withBothNames(all);
   return { measures, outages, facts: { ...facts, ...(leadership && { leadership }) } };

@@ -1,6 +1,8 @@
 /** Counts what a history lacks: the requests of stopped clients, and retries beyond the quota. */
 
+import type { Span } from "../../../../properties/metrics/latency-around-faults.ts";
 import type { UnsentRequests } from "../../../../properties/metrics/measures.ts";
+import { listCommonStops } from "../../../../sim/client/client-stops.ts";
 import type { RetryDenied } from "../../../../sim/client/facts.ts";
 import type { History } from "../../../../sim/client/history.ts";
 import {
@@ -39,29 +41,46 @@ export function recordUnsentRequests(groups: readonly ClientGroup[]) {
     findRestart: (client: string, before: number): number | undefined =>
       stops.get(machines.get(client) ?? "")?.findLast(({ until }) => until <= before)?.until,
     count(history: History): UnsentRequests {
-      const notSent = Math.round(
-        groups.reduce((sum, group) => sum + estimateUnsent(group, stops, history), 0),
-      );
-      return { ...(notSent > 0 && { notSent }), ...(retriesDenied > 0 && { retriesDenied }) };
+      const estimate = (periods?: readonly Span[]) =>
+        Math.round(
+          groups.reduce((sum, group) => sum + estimateUnsent(group, stops, history, periods), 0),
+        );
+      const notSent = estimate();
+      const unobserved = notSent && estimate(listCommonStops(history.scopes!, machines.keys()));
+      return {
+        ...(notSent > 0 && { notSent }),
+        ...(unobserved > 0 && { unobserved }),
+        ...(retriesDenied > 0 && { retriesDenied }),
+      };
     },
   };
 }
 
+/** Counts only the requests that were due in `periods`. */
 function estimateUnsent(
   group: ClientGroup,
   stops: ReadonlyMap<string, readonly Period[]>,
   { operations, scopes }: History,
+  periods: readonly Span[] = [group],
 ): number {
   if (group.clients.every(({ machine }) => stops.get(machine)!.length === 0)) return 0;
   const end = Math.min(group.until, scopes?.loadEnds ?? group.until);
-  let [planned, missed] = [0, 0];
+  let [planned, missed, selected] = [0, 0, 0];
   for (const [peer, { machine }] of group.clients.entries()) {
     planned += measureDemand(group, peer, group.from, end);
     for (const { from, until, isPause } of stops.get(machine)!) {
       // A paused client sends the overdue entries of a recording when it resumes.
       const { workload } = group;
       if (isRecorded(workload) && isPause && until < end) continue;
-      missed += measureDemand(group, peer, Math.max(from, group.from), Math.min(until, end));
+      const measure = (period: Span) => {
+        const [first, last] = [
+          Math.max(from, group.from, period.from),
+          Math.min(until, end, period.until),
+        ];
+        return first < last ? measureDemand(group, peer, first, last) : 0;
+      };
+      missed += measure(group);
+      for (const period of periods) selected += measure(period);
     }
   }
   // One arrival can be several requests, such as the items of a batch.
@@ -69,7 +88,9 @@ function estimateUnsent(
   for (const { phase, retryOf, tenant } of operations)
     if (phase === "load" && retryOf === undefined && tenant === group.tenant) sent += 1;
   const minSample = group.workload.arrivals.kind === "open" ? 20 : 0;
-  return sent > 0 && planned - missed > minSample ? (sent * missed) / (planned - missed) : missed;
+  return sent > 0 && planned - missed > minSample
+    ? (sent * selected) / (planned - missed)
+    : selected;
 }
 
 /** Returns a client's expected arrivals or, in a closed loop, which has no rate, the seconds. */

@@ -17,6 +17,7 @@ import type { Stored } from "../../../../sim/kernel/system.ts";
 import { at, us } from "../../../../sim/kernel/time.ts";
 import type { Case } from "../../scenario.ts";
 import { recordFaultBands } from "../evaluate/fault-bands.ts";
+import { createSeparationTest } from "../evaluate/network-sides.ts";
 import { selectInvariants } from "../evaluate/select-checks.ts";
 import { recordTopologyFacts } from "../evaluate/topology-facts.ts";
 import { recordUnsentRequests } from "../evaluate/unsent-requests.ts";
@@ -49,7 +50,8 @@ export function observeCase(
   const unsent = recordUnsentRequests(assembled.clientGroups);
   const topology = recordTopologyFacts(assembled);
   const hashes = recordFingerprint();
-  const leaders = recordLeadership(checks, roles, loadEnds);
+  const areSeparated = createSeparationTest(assembled.schedule, assembled.deployment.machines);
+  const leaders = recordLeadership(checks, roles, loadEnds, areSeparated);
   const faults = options.skipsMetrics ? undefined : recordFaultBands(assembled, getWorld);
   /** The time at which a role last reported each named event (mark). */
   const lastMarked = new Map<string, number>();

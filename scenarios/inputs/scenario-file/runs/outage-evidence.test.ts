@@ -12,7 +12,7 @@ async function run(seed: number, ...lines: readonly string[]) {
   return { ...facts!, verdict };
 }
 
-test("one hung write is an outage of its zone until the zone's next success", async (t) => {
+test("one hung write gives its zone only an upper bound", async (t) => {
   const { localOutage, verdict } = await run(
     90021,
     "systems: mysql",
@@ -22,7 +22,7 @@ test("one hung write is an outage of its zone until the zone's next success", as
     "duration: 15s",
     "expect: {maxOutage: 1s}",
   );
-  t.deepEqual([localOutage!.places.names.length, verdict], [1, "broken"]);
+  t.deepEqual([localOutage, verdict], [undefined, "unknown"]);
 });
 
 for (const [bound, expected] of [
@@ -87,5 +87,5 @@ test("an outage of two sides is not said to be on one", async (t) => {
     "faults: [{at: 2s, cut: [east, north, west], for: 3s}]",
     "duration: 8s",
   );
-  t.regex(describeOutages(facts)!, /up to .* on 2.sides of the network partition$/);
+  t.regex(describeOutages(facts)!, /for 3\.\d+.s in west and 3\.\d+.s in north$/);
 });

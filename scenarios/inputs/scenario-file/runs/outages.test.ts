@@ -52,7 +52,7 @@ test("if one link between zones fails, the outage is that of the worse side", as
   );
   t.regex(
     text,
-    /^writes to 3 of 4 written partitions unavailable for 7\.\d+ s to 8\.\d+ s on 2 sides/,
+    /^writes unavailable for 7\..* in zone a .* and 7\..* in zone b \(3 of 4 written partitions\)$/,
   );
   t.deepEqual(
     sides!.map(({ position }) => position),

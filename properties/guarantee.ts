@@ -58,8 +58,14 @@ export interface Guarantee {
 export interface InvariantExemption {
   /** The names of the invariants. */
   readonly invariants: readonly string[];
-  /** Why the run violates the assumption, or undefined. It gets no fault that began after the failure. */
-  exemption(run: Pick<RunConditions, "settings" | "faults" | "machines">): string | undefined;
+  /**
+   * Why the run violates the assumption, or undefined. If the invariant failed, `failedAt` is the
+   * time in µs, and `run` lacks the later faults.
+   */
+  exemption(
+    run: Pick<RunConditions, "settings" | "faults" | "machines">,
+    failedAt?: number,
+  ): string | undefined;
 }
 
 /** What a set of healthy machines must achieve. It must not refer to the roles' changing states. */
@@ -167,5 +173,7 @@ export interface SkippedCheck {
   readonly cause?: SkipCause;
   /** Set if the check examines the final reads, and they gave it nothing to check. */
   readonly needsAudit?: true;
+  /** Set if the cause "too-large" refers to the wait for the system, and not to the history. */
+  readonly needsLongWait?: true;
   readonly reason: string;
 }

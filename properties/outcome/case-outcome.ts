@@ -17,12 +17,13 @@ import {
   type ConsistencyFindings,
   describeConsistency,
   describeLag,
-  guaranteeNames,
+  nameGuarantee,
 } from "./consistency.ts";
 import { describeMissedFaults, describeSurvivors } from "./fact-text.ts";
 import {
   capitalize,
   formatProblem,
+  lowerFirst,
   type MeasuredCase,
   type Problem,
   summarizeProblems,
@@ -34,6 +35,7 @@ import { describeSurvival, listLosses, summarizeLosses } from "./loss.ts";
 import { countOf } from "./number-text.ts";
 import type { CaseOutcome, OutcomeTone } from "./outcome-types.ts";
 import { areRegionsWritable } from "./side-text.ts";
+import { describeStanding } from "./standing-text.ts";
 import { describeUntestedEvent } from "./topology-text.ts";
 import { listViolations, type Violation } from "./violations.ts";
 
@@ -90,9 +92,10 @@ export function examineCase(result: MeasuredCase): CaseFindings {
   const detail = earlyStop
     ? ""
     : [describeOtherAspects(label, aspects), test].filter(Boolean).join("; ");
+  const notGuaranteed = facts.notGuaranteed?.durability;
   const loss =
     summarizeLosses(losses, facts.writes) ??
-    (earlyStop ? undefined : describeSurvival(facts.writes));
+    (earlyStop ? undefined : describeSurvival(facts.writes, notGuaranteed));
   const otherSummary = summarizeProblems(otherViolations);
   const isConsistencyShown = earlyStop === undefined || consistency.entry?.tone !== "good";
   const outcome = {
@@ -102,7 +105,7 @@ export function examineCase(result: MeasuredCase): CaseFindings {
     ...(detail !== "" && { detail }),
     ...(availability && { availability: availability.entry }),
     ...(isConsistencyShown && consistency.entry && { consistency: consistency.entry }),
-    ...(loss && { loss }),
+    ...(loss && { loss: { ...loss, ...(notGuaranteed && { notGuaranteed }) } }),
     ...(otherSummary && { otherViolations: otherSummary }),
   };
   return { outcome, problems: listProblems(aspects), stated: label.statedProblems ?? [] };
@@ -165,7 +168,7 @@ function listProblems(aspects: Aspects): readonly Problem[] {
  */
 function describeOtherAspects({ tone, statedProblems = [] }: Label, aspects: Aspects): string {
   const { facts, availability, consistency, losses, lags } = aspects;
-  const { anomalies, weakReads, guarantee, isComplete } = consistency;
+  const { anomalies, weakReads, guarantee, isComplete, entry } = consistency;
   // Writes that a replica still has, but that the final reads missed, are named after a worse loss.
   const hasUnreadWrites = facts.writes.losses.some(({ kind }) => kind === "unread");
   const secondLoss = losses.slice(1).find((each) => hasUnreadWrites && each.tone === "degraded");
@@ -179,15 +182,17 @@ function describeOtherAspects({ tone, statedProblems = [] }: Label, aspects: Asp
     .filter((each) => each !== undefined)
     .filter(({ text }) => !statedProblems.some((stated) => stated.text === text));
   const showsGuarantees = tone === "degraded" && problems.every((each) => each.tone !== "bad");
-  const isGuaranteeStated = guarantee === "serializable" && availability?.isContention === true;
+  const isGuaranteeStated =
+    guarantee === "serializable" && !entry?.notGuaranteed && availability?.isContention === true;
   const guarantees = [
-    isComplete && !isGuaranteeStated && guarantee && guaranteeNames[guarantee],
+    isComplete && !isGuaranteeStated && guarantee && nameGuarantee(guarantee, entry?.notGuaranteed),
     losses.length === 0 && facts.writes.checked > 0 && describeSurvivors(facts.writes),
   ];
   const total = facts.requests?.total ?? 0;
   return [
     ...problems.map(formatProblem),
     ...(showsGuarantees ? guarantees : []),
+    tone === "good" && isComplete && describeStanding(entry!),
     tone !== "unknown" && describeMissedFaults(facts),
     tone === "good" && total < minSample && `only ${countOf(total, "request")}`,
   ]
@@ -216,7 +221,8 @@ function labelServiceProblem(aspects: Aspects): Label | undefined {
   const hasOutage = last !== undefined && availability?.entry.writeOutage !== undefined;
   if (otherViolations.length > 0 && !hasOutage) return toLabel(otherViolations[0]);
   if (last === undefined) return labelAvailableCase(aspects, readLabel);
-  const isSerializable = consistency.guarantee === "serializable";
+  const isSerializable =
+    consistency.guarantee === "serializable" && !consistency.entry?.notGuaranteed;
   const prefix = availability?.isContention && isSerializable ? "serializable, " : "";
   return {
     tone: problems[0]!.tone,
@@ -257,7 +263,9 @@ function labelHealthyCase(
   if (untested !== undefined) return { tone: "unknown", text: untested };
   const lag = describeLag(result);
   if (lag !== undefined) return { tone: "good", text: `available, ${lag}` };
-  const { isComplete, guarantee } = consistency;
+  const { isComplete, guarantee, entry } = consistency;
+  if (isComplete && entry?.notGuaranteed !== undefined)
+    return { tone: "good", text: `available, ${lowerFirst(entry.text)}` };
   // These two guarantees show that reads were fresh, but not that all requests were linearizable.
   if (isComplete && (guarantee === "fresh-reads" || guarantee === "strong-reads"))
     return { tone: "good", text: "available, no stale reads" };

@@ -10,6 +10,7 @@ import {
   capitalize,
   degraded,
   hasPassed,
+  lowerFirst,
   type MeasuredCase,
   type Problem,
   readMetric,
@@ -19,6 +20,7 @@ import { findAssumedDelay } from "./lag-text.ts";
 import { countOf, lengthText } from "./number-text.ts";
 import type { OutcomeEntry } from "./outcome-types.ts";
 import { describeStaleQueries } from "./query-text.ts";
+import { describeNoGuarantee } from "./standing-text.ts";
 import type { Violation } from "./violations.ts";
 import { hasInjectedBug } from "./violations.ts";
 
@@ -44,6 +46,17 @@ export const guaranteeNames = {
   "fresh-reads": "no stale reads",
 } as const;
 
+/** A pass that the system does not guarantee only says what this run saw. */
+export function nameGuarantee(
+  guarantee: keyof typeof guaranteeNames,
+  notGuaranteed: string | undefined,
+): string {
+  if (notGuaranteed === undefined) return guaranteeNames[guarantee];
+  return guarantee.endsWith("reads") ? "no stale reads seen" : "no violation seen";
+}
+
+export const notLinearizable = degraded("not linearizable", "staleness");
+
 export function describeConsistency(
   result: MeasuredCase,
   facts: CaseFacts,
@@ -61,31 +74,97 @@ export function describeConsistency(
     ),
     ...describeCounts(result, anomalyMetrics).map((text) => bad(text, "consistency")),
   ];
-  const weakReads = listWeakReads(result, facts, violations);
-  const hasFailedCheck = violations.some(({ aspect }) => aspect === "staleness");
-  const findings = { anomalies, weakReads, hasFailedCheck, isComplete: false };
-  const problems = summarizeProblems([...anomalies, ...weakReads]);
+  const stale = listStaleReads(result, facts, violations);
+  const conflicts = describeCounts(result, conflictMetrics).map((text) =>
+    degraded(text, "staleness"),
+  );
+  const hasWrongResults = anomalies.length + stale.length > 0;
+  const isUnexplained =
+    facts.linearizability?.verdict === "broken" && !hasWrongResults && conflicts.length === 0;
+  const unordered = isUnexplained ? [notLinearizable] : conflicts;
+  const findings = {
+    anomalies,
+    // A headline that states a loss need not add that the history is not linearizable.
+    weakReads: [...stale, ...(facts.writes.losses.length > 0 ? conflicts : unordered)],
+    hasFailedCheck: violations.some(({ aspect }) => aspect === "staleness"),
+    isComplete: false,
+  };
+  const problems = summarizeProblems([...anomalies, ...stale, ...unordered]);
+  const freshness = facts.notGuaranteed?.freshness;
   if (problems !== undefined) {
     const isStrongIntact =
       anomalies.length === 0 && !facts.staleness?.includesStrong && hasLinearizableReads(result);
+    const isFresh = !hasWrongResults && hasCheckedFreshness(result, facts);
+    const text = isFresh
+      ? `${nameGuarantee("fresh-reads", freshness)}, but ${lowerFirst(problems.text)}`
+      : problems.text;
     const details = [
-      problems.detail ?? [],
-      isStrongIntact ? "strong reads linearizable" : [],
-    ].flat();
-    return {
-      ...findings,
-      entry: { ...problems, ...(details.length > 0 && { detail: details.join("; ") }) },
-    };
+      problems.detail,
+      isStrongIntact && "strong reads linearizable",
+      isFresh && freshness && `freshness is ${describeNoGuarantee(freshness)}`,
+    ];
+    const notGuaranteed = explainProblem(anomalies[0] ?? stale[0], facts);
+    return { ...findings, entry: createEntry(problems.tone, text, details, notGuaranteed) };
   }
   const guarantee = findGuarantee(result, facts);
-  if (guarantee === undefined) return findings;
+  if (guarantee === undefined) {
+    const entry = describeMissingEvidence(result, facts);
+    return { ...findings, ...(entry && { entry }) };
+  }
+  const notGuaranteed = {
+    serializable: findCheck(result, "transactions-serializable")?.notGuaranteed,
+    linearizable: (facts.linearizability ?? findCheck(result, "linearizable"))?.notGuaranteed,
+    "strong-reads": freshness,
+    "fresh-reads": freshness,
+  }[guarantee];
   const gaps = listCoverageGaps(result, facts);
-  const entry: OutcomeEntry = {
-    tone: "good",
-    text: capitalize(guaranteeNames[guarantee]),
-    ...(gaps.length > 0 && { detail: gaps.join(", ") }),
-  };
+  const details = [
+    notGuaranteed && describeNoGuarantee(notGuaranteed),
+    notGuaranteed && guarantee === "strong-reads" && "strong reads linearizable",
+    gaps.join(", "),
+  ];
+  const entry = createEntry(
+    "good",
+    nameGuarantee(guarantee, notGuaranteed),
+    details,
+    notGuaranteed,
+  );
   return { ...findings, entry, guarantee, isComplete: gaps.length === 0 };
+}
+
+function createEntry(
+  tone: OutcomeEntry["tone"],
+  text: string,
+  details: readonly (string | false | undefined)[],
+  notGuaranteed: string | undefined,
+): OutcomeEntry {
+  const detail = details.filter(Boolean).join("; ");
+  return {
+    tone,
+    text: capitalize(text),
+    ...(detail && { detail }),
+    ...(notGuaranteed && { notGuaranteed }),
+  };
+}
+
+/** Returns why the system allows a wrong result or, without one, a history that is not linearizable. */
+function explainProblem(problem: Problem | Violation | undefined, facts: CaseFacts) {
+  if (problem === undefined) return facts.linearizability?.notGuaranteed;
+  if ("check" in problem) return problem.check.notGuaranteed;
+  if (problem.aspect !== "staleness") return problem.cause;
+  return facts.notGuaranteed?.freshness;
+}
+
+const findCheck = ({ properties }: MeasuredCase, name: string) =>
+  properties.find((each) => each.name === name);
+
+function describeMissingEvidence(result: MeasuredCase, facts: CaseFacts): OutcomeEntry | undefined {
+  if (facts.linearizability?.verdict !== "unknown" || findCheck(result, "linearizable")?.checked)
+    return undefined;
+  const hasReads =
+    facts.queries !== undefined ||
+    ["strong", "eventual"].some((type) => readMetric(result, `${type}ReadAttemptsServed`) > 0);
+  return { tone: "unknown", text: hasReads ? "No reads of written items" : "No reads" };
 }
 
 const repeatCause = "clients retried after a response was lost";
@@ -103,6 +182,10 @@ const anomalyMetrics: readonly CountMetric[] = [
   ["streamRecordsOutOfOrder", "stream record", "out of order"],
 ];
 
+const conflictMetrics: readonly CountMetric[] = [
+  ["siblingReads", "read", "returned conflicting versions"],
+];
+
 const describeCounts = (result: MeasuredCase, metrics: readonly CountMetric[]): string[] =>
   metrics
     .filter(([name]) => readMetric(result, name) > 0)
@@ -115,7 +198,7 @@ const curveSubjects: Readonly<Record<StalenessCurve["reads"], string>> = {
   region: "reads across Regions",
 };
 
-function listWeakReads(
+function listStaleReads(
   result: MeasuredCase,
   { staleness, queries = [] }: CaseFacts,
   violations: readonly Violation[],
@@ -158,15 +241,11 @@ function listWeakReads(
     ({ check }) =>
       measured.length + staleQueries.length === 0 || !freshnessChecks.includes(check.name),
   );
-  const siblings = describeCounts(result, [
-    ["siblingReads", "read", "returned conflicting versions"],
-  ]);
   return [
     ...measured,
     ...otherChecks,
     ...staleQueries,
     ...(otherChecks.length === 0 ? fromCurves : []),
-    ...siblings.map((text) => createProblem(text, "staleness")),
   ];
 }
 
@@ -177,15 +256,22 @@ const curveCauses: Partial<Record<StalenessCurve["reads"], string>> = staleCause
 
 function findGuarantee(result: MeasuredCase, facts: CaseFacts): ConsistencyFindings["guarantee"] {
   if (hasPassed(result, "transactions-serializable")) return "serializable";
-  if (hasPassed(result, "linearizable")) {
-    // That check leaves out eventual reads, which are only checked for staleness.
-    if (hasLinearizableReads(result)) return facts.staleness ? "strong-reads" : "linearizable";
-    const hasOtherReads =
-      facts.staleness || facts.queries?.some(({ source }) => source === "table");
-    return hasOtherReads ? "fresh-reads" : "linearizable";
-  }
-  return hasPassed(result, "no-stale-reads") || facts.staleness ? "fresh-reads" : undefined;
+  const { linearizability, staleness, queries = [] } = facts;
+  const isLinearizable = linearizability?.verdict === "holds";
+  if (isLinearizable && linearizability.notGuaranteed === undefined) return "linearizable";
+  // That check leaves out eventual reads, which are only checked for staleness.
+  if (hasLinearizableReads(result)) return staleness ? "strong-reads" : "linearizable";
+  const hasOtherReads =
+    staleness || queries.some(({ source, lacksEvidence }) => source === "table" && !lacksEvidence);
+  if (!hasOtherReads && (isLinearizable || hasPassed(result, "linearizable")))
+    return "linearizable";
+  return hasCheckedFreshness(result, facts) ? "fresh-reads" : undefined;
 }
+
+const hasCheckedFreshness = (result: MeasuredCase, { staleness, queries = [] }: CaseFacts) =>
+  staleness !== undefined ||
+  queries.some(({ lacksEvidence }) => !lacksEvidence) ||
+  freshnessChecks.some((name) => hasPassed(result, name));
 
 /** Lists what the passed checks do not cover. */
 function listCoverageGaps(result: MeasuredCase, facts: CaseFacts): readonly string[] {

@@ -2,12 +2,16 @@
 
 import { getCheckName } from "../checks/check-aliases.ts";
 import type { CaseResult, RunEvidence } from "../result.ts";
+import { describeCaseOutcome } from "./case-outcome.ts";
 import { countOf, countText } from "./number-text.ts";
+import { describeNoneSeen, qualifyCheck } from "./standing-text.ts";
 
 /** The evidence of all cases of one seed. */
 export interface SeedEvidence extends RunEvidence {
   /** The checks that reached a verdict. */
   readonly checks: readonly string[];
+  /** The results that are not guaranteed or that rest on an assumption. Absent if there are none. */
+  readonly caveats?: readonly { readonly name: string; readonly reason: string }[];
 }
 
 /** The evidence of many seeds. */
@@ -22,6 +26,8 @@ export interface SearchEvidence extends Omit<RunEvidence, "skipped"> {
     readonly runs: number;
     readonly reason: string;
   }[];
+  /** For each result with a caveat, the number of runs that had one, and the most frequent one. */
+  readonly caveats?: SearchEvidence["skipped"];
 }
 
 type Counts = Omit<RunEvidence, "skipped">;
@@ -48,11 +54,34 @@ export function seedEvidence(cases: readonly CaseResult[]): SeedEvidence {
     .flatMap(({ properties }) => properties)
     .filter(({ verdict }) => verdict !== "unknown");
   const skipped = new Map(all.flatMap((each) => each.skipped).map((each) => [each.name, each]));
+  const caveats = cases.flatMap((each) =>
+    listCaveats(each).map(({ name, reason }) => ({
+      name: cases.length > 1 ? `${name} (${each.name})` : name,
+      reason,
+    })),
+  );
   return {
     ...all.reduce(addCounts, noCounts),
     checks: [...new Set(decided.map(({ name }) => name))],
     skipped: [...skipped.values()],
+    ...(caveats.length > 0 && { caveats }),
   };
+}
+
+function listCaveats(result: CaseResult): NonNullable<SeedEvidence["caveats"]> {
+  const caveats = result.properties.flatMap((check) => {
+    // An invariant that passed says nothing to the application.
+    const isMinor = check.kind === "invariant" && check.verdict === "holds";
+    const reason = !isMinor && qualifyCheck(check, result);
+    return reason ? { name: check.name, reason } : [];
+  });
+  // Freshness is measured even if the run has no check for it.
+  if (result.facts?.notGuaranteed?.freshness === undefined) return caveats;
+  const entry = describeCaseOutcome(result).consistency;
+  if (entry?.tone !== "good" || entry.notGuaranteed === undefined) return caveats;
+  const reason = describeNoneSeen(entry.notGuaranteed);
+  const isStated = caveats.some((each) => each.reason === reason);
+  return isStated ? caveats : [{ name: "consistency violations", reason }, ...caveats];
 }
 
 export class EvidenceTotals {
@@ -61,12 +90,15 @@ export class EvidenceTotals {
   private runsWithFaults = 0;
   private readonly checks = new Map<string, number>();
   private readonly reasons = new Map<string, Map<string, number>>();
+  private readonly caveats = new Map<string, Map<string, number>>();
 
   add(seed: SeedEvidence): void {
     this.counts = addCounts(this.counts, seed);
     this.runs += 1;
     if (seed.faults > 0) this.runsWithFaults += 1;
     for (const name of seed.checks) increment(this.checks, name);
+    for (const { name, reason } of seed.caveats ?? [])
+      this.caveats.set(name, increment(this.caveats.get(name) ?? new Map(), reason));
     for (const { name, reason } of seed.skipped) {
       this.reasons.set(name, increment(this.reasons.get(name) ?? new Map(), reason));
     }
@@ -80,16 +112,20 @@ export class EvidenceTotals {
       runsWithFaults,
       ...counts,
       checks: sortByKey(this.checks).map(([name, count]) => ({ name, runs: count })),
-      skipped: sortByKey(this.reasons).map(([name, reasons]) => ({
-        name,
-        runs: [...reasons.values()].reduce((sum, count) => sum + count),
-        reason:
-          (reasons.size > 1 ? "most often because " : "") +
-          sortByKey(reasons).reduce((top, each) => (each[1] > top[1] ? each : top))[0],
-      })),
+      skipped: summarizeReasons(this.reasons, "most often because "),
+      ...(this.caveats.size > 0 && { caveats: summarizeReasons(this.caveats, "most often ") }),
     };
   }
 }
+
+const summarizeReasons = (byName: ReadonlyMap<string, Map<string, number>>, prefix: string) =>
+  sortByKey(byName).map(([name, reasons]) => ({
+    name,
+    runs: [...reasons.values()].reduce((sum, count) => sum + count),
+    reason:
+      (reasons.size > 1 ? prefix : "") +
+      sortByKey(reasons).reduce((top, each) => (each[1] > top[1] ? each : top))[0],
+  }));
 
 const increment = (counts: Map<string, number>, key: string): Map<string, number> =>
   counts.set(key, (counts.get(key) ?? 0) + 1);
@@ -160,8 +196,17 @@ export function describeSearchEvidence(
       "never checked",
       skipped.filter(({ name }) => !ran.has(name)),
     ),
+    ...describeCaveats(evidence),
   ];
 }
+
+export const describeCaveats = ({ caveats = [], runs }: SearchEvidence): EvidenceLines =>
+  describeSkipped(
+    "caveats",
+    caveats.map((each) =>
+      each.runs === runs ? each : { ...each, name: `${each.name} (${countOf(each.runs, "run")})` },
+    ),
+  );
 
 const describeWrites = ({
   writesAttempted,

@@ -2,7 +2,7 @@
 
 import type { Verdict } from "../property.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../result.ts";
-import { expectsFailure, getCaseLabel } from "../results/lead.ts";
+import { expectsFailure, getCaseLabel, isAllowedFailure } from "../results/lead.ts";
 import { examineCase } from "./case-outcome.ts";
 import { describeOutcome } from "./outcome.ts";
 import { hasInjectedBug, isPrediction } from "./violations.ts";
@@ -18,8 +18,13 @@ export function describeVerdict({ verdict, cases }: Pick<RunResult, "verdict" | 
   const hasPredictions = cases.some(
     (each) => expectsFailure(each) || each.properties.some(isMetricPrediction),
   );
-  return hasPredictions ? "As the scenario predicts" : "No check failed";
+  return hasPredictions ? "As the scenario predicts" : describeNoFailure(cases);
 }
+
+export const describeNoFailure = (cases: readonly CaseResult[]): string =>
+  cases.some(({ properties }) => properties.some(isAllowedFailure))
+    ? "No guaranteed check failed"
+    : "No check failed";
 
 /** The text of the `verdict:` line. After a bad outcome, it says why the verdict still holds. */
 export function explainVerdict(result: RunResult): string {
@@ -37,6 +42,8 @@ function explainBadOutcome(result: RunResult, main: CaseResult): string {
   if (hasInjectedBug(main)) return `${subject} has a deliberate bug.`;
   if (isControlRun(result, main))
     return `The database allows this as configured in the control case "${label}".`;
+  const allowed = main.properties.find(isAllowedFailure);
+  if (allowed) return `The database allows this outcome, because ${allowed.notGuaranteed}.`;
   return examineCase(main).problems.some(({ tone }) => tone === "bad")
     ? "The database allows this outcome under these conditions."
     : "The database allows this: its guarantees do not cover capacity or cost.";
@@ -68,11 +75,12 @@ export interface CheckStatus {
  * @param canMark false if the case lost data or was throttled
  */
 export function describeCheckStatus(
-  check: Pick<PropertyResult, "kind" | "verdict" | "expected">,
+  check: Pick<PropertyResult, "kind" | "verdict" | "expected"> & Partial<PropertyResult>,
   canMark: boolean,
 ): CheckStatus {
   const { kind, verdict, expected } = check;
   if (verdict === "unknown") return { symbol: verdict, text: verdict, color: verdict, rank: 1 };
+  if (isAllowedFailure(check)) return { symbol: verdict, text: "allowed", color: verdict, rank: 2 };
   if (expected === "broken") {
     if (verdict === "holds")
       return { symbol: "unknown", text: "did not fail", color: "unknown", rank: 1 };
@@ -82,5 +90,6 @@ export function describeCheckStatus(
   }
   if (verdict === "broken") return { symbol: verdict, text: verdict, color: verdict, rank: 0 };
   if (isPrediction(check)) return { text: kind === "figure" ? "as predicted" : "reached", rank: 3 };
+  if (check.notGuaranteed !== undefined) return { text: "none seen", rank: 3 };
   return { ...(canMark && { symbol: verdict }), text: verdict, color: verdict, rank: 3 };
 }

@@ -15,6 +15,7 @@ import {
 } from "./findings.ts";
 import { countOf, countText } from "./number-text.ts";
 import type { OutcomeEntry } from "./outcome-types.ts";
+import { describeNoGuarantee } from "./standing-text.ts";
 import type { Violation } from "./violations.ts";
 
 /**
@@ -82,9 +83,18 @@ export function summarizeLosses(problems: readonly Problem[], { losses }: WriteF
 }
 
 /** For a case without losses. Returns undefined if no acknowledged write was checked. */
-export function describeSurvival({ acknowledged, checked }: WriteFacts): OutcomeEntry | undefined {
+export function describeSurvival(
+  { acknowledged, checked }: WriteFacts,
+  notGuaranteed?: string,
+): OutcomeEntry | undefined {
   if (checked === 0) return undefined;
   const total = `of ${countOf(acknowledged, "write")}`;
+  if (checked === acknowledged && notGuaranteed !== undefined)
+    return {
+      tone: "good",
+      text: "None seen",
+      detail: `${total}; ${describeNoGuarantee(notGuaranteed)}`,
+    };
   return checked === acknowledged
     ? { tone: "good", text: "None lost", detail: total }
     : {

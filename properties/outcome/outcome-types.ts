@@ -24,6 +24,8 @@ export interface OutcomeEntry {
   readonly text: string;
   /** Further findings, such as "writes unavailable for 1.49 s". */
   readonly detail?: string;
+  /** For consistency and loss, why the system does not guarantee a good result in this run. */
+  readonly notGuaranteed?: string;
 }
 
 export interface Availability extends OutcomeEntry {

@@ -65,11 +65,21 @@ export function getCaseLabel(
 
 interface CaseChecks {
   readonly verdict: string;
-  readonly properties: readonly { readonly expected: string }[];
+  readonly properties: readonly ExpectedCheck[];
 }
 
+interface ExpectedCheck {
+  readonly expected: string;
+  readonly because?: string | undefined;
+  readonly notGuaranteed?: string;
+}
+
+/** True for a failure that the system's guarantees allow, and that the scenario did not predict. */
+export const isAllowedFailure = ({ expected, because, notGuaranteed }: ExpectedCheck): boolean =>
+  expected === "broken" && notGuaranteed !== undefined && because === notGuaranteed;
+
 export const expectsFailure = ({ properties }: CaseChecks): boolean =>
-  properties.some(({ expected }) => expected === "broken");
+  properties.some((each) => each.expected === "broken" && !isAllowedFailure(each));
 
 /**
  * Returns the index of the case that the headline describes, followed by the index of the case to

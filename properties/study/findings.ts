@@ -8,6 +8,7 @@ import { getMetrics, toStandardMetric } from "../metrics/metric-aliases.ts";
 import { isHigherBetter } from "../metrics/metric-labels.ts";
 import { describeSlowdown } from "../outcome/availability.ts";
 import { type CaseFindings, findEarlyStop } from "../outcome/case-outcome.ts";
+import { notLinearizable } from "../outcome/consistency.ts";
 import { getOutageBounds, groupFailures, lossWordings } from "../outcome/fact-text.ts";
 import { findAssumedDelay, findAssumedLag, listNotableLags } from "../outcome/lag-text.ts";
 import { getLossTone } from "../outcome/loss.ts";
@@ -73,7 +74,8 @@ export function listFindings(
       else add({ name: describeViolation(check), topic, tone });
     } else {
       const index = findings.findIndex((each) => each.topic === topic);
-      if (index < 0) add({ name: topicNames[topic], topic, tone });
+      if (index < 0)
+        add({ name: problem === notLinearizable ? problem.text : topicNames[topic], topic, tone });
       else if (topic === "staleness") findings[index] = { ...findings[index]!, tone };
     }
   }

@@ -1,7 +1,9 @@
 import { getCheckName } from "../../properties/checks/check-aliases.ts";
 import { type CheckStatus, describeCheckStatus } from "../../properties/outcome/expectations.ts";
 import { countText, instantText } from "../../properties/outcome/number-text.ts";
+import { describeStanding } from "../../properties/outcome/standing-text.ts";
 import type { PropertyResult } from "../../properties/result.ts";
+import { isAllowedFailure } from "../../properties/results/lead.ts";
 import { type Markup, markup } from "../escape.ts";
 import { linkRequest } from "../inspector/path-text.ts";
 import { timeId } from "../links.ts";
@@ -48,7 +50,7 @@ function renderCheckRow(
   const attentionClass = rank < 2 ? ` off ${color}` : "";
   return markup`<tr class="check${attentionClass}"><td><span class="${color === undefined ? "soft" : `badge ${color}`}">${symbol && markup`<span aria-hidden="true">${getVerdictGlyph(symbol)}</span>`}${text}</span></td>
 <td>${label !== undefined && markup`<b>${label}</b><br>`}${statement}<span class="under"><code>${getCheckName(name)}</code> · ${kindLabels[kind]}</span></td>
-<td>${expected === "broken" ? markup`<span class="meant">expected to fail</span>` : expected}</td><td>${verdict}</td>
+<td>${expected === "broken" ? markup`<span class="meant">${isAllowedFailure(property) ? "allowed" : "expected"} to fail</span>` : expected}</td><td>${verdict}</td>
 <td class="number">${countText(checked)}</td>
 <td class="number">${renderFirstViolation(property, context)}</td>
 <td class="reason">${property.reason}${renderExpectedReason(property)}${renderWitnessLinks(property, context)}</td></tr>
@@ -66,8 +68,11 @@ function renderFirstViolation(
   return markup`<span class="soft">${verdict === "broken" ? "whole run" : "never"}</span>`;
 }
 
-const renderExpectedReason = ({ because: reason }: PropertyResult): Markup | undefined =>
-  reason === undefined ? undefined : markup`<span class="under">expected because ${reason}</span>`;
+function renderExpectedReason(check: PropertyResult): Markup | undefined {
+  const isPredicted = check.because !== undefined && !isAllowedFailure(check);
+  const text = isPredicted ? `expected because ${check.because}` : describeStanding(check);
+  return text === undefined ? undefined : markup`<span class="under">${text}</span>`;
+}
 
 const maxLinkedOperations = 6;
 

@@ -4,8 +4,9 @@ import { describeRunEvidence } from "../../../properties/outcome/evidence.ts";
 import { describeCheckStatus, describeVerdict } from "../../../properties/outcome/expectations.ts";
 import { countText, valueText } from "../../../properties/outcome/number-text.ts";
 import { allowsCheckMark, describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
+import { describeStanding } from "../../../properties/outcome/standing-text.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
-import { getCaseLabel } from "../../../properties/results/lead.ts";
+import { getCaseLabel, isAllowedFailure } from "../../../properties/results/lead.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   type Cell,
@@ -80,12 +81,12 @@ function checkRow(property: PropertyResult, canMark: boolean, paint: Paint): rea
   const { symbol, text, color } = describeCheckStatus(property, canMark);
   return [
     { text: getCheckName(name) },
-    { text: expected },
+    { text: isAllowedFailure(property) ? "either" : expected },
     {
       text: symbol === undefined ? text : `${verdictSymbols[symbol]} ${text}`,
       ...(color && { paint: paint.verdict[color] }),
     },
     { text: countText(checked) },
-    { text: formatReason(property) },
+    { text: [formatReason(property), describeStanding(property)].filter(Boolean).join("; ") },
   ];
 }

@@ -3,23 +3,34 @@
 import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import { survivalCheck } from "../../../properties/facts/losses.ts";
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
-import type { SkipCause } from "../../../properties/guarantee.ts";
+import type { SkipCause, SkippedCheck } from "../../../properties/guarantee.ts";
+import { capitalize } from "../../../properties/outcome/findings.ts";
 import { countOf, countText, instantText } from "../../../properties/outcome/number-text.ts";
+import { describeStanding, qualifyCheck } from "../../../properties/outcome/standing-text.ts";
 import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
-import { getCaseLabel, getCheckLabel } from "../../../properties/results/lead.ts";
+import { getCaseLabel, getCheckLabel, isAllowedFailure } from "../../../properties/results/lead.ts";
 import { indented, type Paint, renderParagraph, verdictSymbols } from "../../terminal/terminal.ts";
 
-const skipWordings: Readonly<Record<SkipCause, string>> = {
+const skipWordings: Readonly<Record<SkipCause | "long-wait", string>> = {
   "not-guaranteed": "not guaranteed here",
   "control-run": "in control runs",
   "nothing-to-check": "had nothing to check",
   "modified-scenario": "only for the unmodified scenario",
   "too-large": "with a history that is too long",
+  "long-wait": "with a recovery that may take too long",
 };
+
+const classifySkip = ({ cause, needsLongWait }: SkippedCheck) =>
+  needsLongWait ? "long-wait" : cause;
 
 /** For example, "17 checks passed, none skipped. Details: --verbose". */
 export function summarizeChecks({ cases }: Pick<RunResult, "cases">): string {
-  const checks = cases.flatMap(({ properties }) => properties);
+  const all = cases.flatMap(({ properties }) => properties);
+  const checks = all.filter((each) => !isAllowedFailure(each));
+  const allowed = all.length - checks.length;
+  const unguaranteed = checks.filter(
+    (each) => each.expected === "holds" && each.verdict === "holds" && each.notGuaranteed,
+  ).length;
   const count = (expected: string, verdict: string): number =>
     checks.filter((each) => each.expected === expected && each.verdict === verdict).length;
   const [held, predicted, failed] = [
@@ -29,7 +40,8 @@ export function summarizeChecks({ cases }: Pick<RunResult, "cases">): string {
   ];
   const undecided = checks.length - held - predicted - failed;
   const results = [
-    `${countOf(held, "check")} passed`,
+    `${countOf(held, "check")} passed${unguaranteed > 0 ? ` (${countText(unguaranteed)} not guaranteed)` : ""}`,
+    allowed > 0 && `${countText(allowed)} failed as the database allows`,
     predicted > 0 &&
       `${countText(predicted)} failed as predicted${predicted === 1 ? ` ("${getCheckLabel(checks.find((each) => each.verdict === "broken" && each.expected === "broken")!)}")` : ""}`,
     failed > 0 && `${countText(failed)} failed unexpectedly`,
@@ -39,7 +51,7 @@ export function summarizeChecks({ cases }: Pick<RunResult, "cases">): string {
   const causes = Object.entries(skipWordings)
     .map(([cause, text]) => ({
       text,
-      count: skipped.filter((each) => each.cause === cause).length,
+      count: skipped.filter((each) => classifySkip(each) === cause).length,
     }))
     .filter(({ count }) => count > 0);
   const reasons = causes.map(({ text, count }) =>
@@ -75,6 +87,8 @@ export function renderFailedChecks(result: RunResult, paint: Paint, width: numbe
       const reason = formatReason(check);
       const texts =
         verdict === "broken" ? [`Expected: ${check.statement}`, `Found: ${reason}`] : [reason];
+      const qualifier = describeStanding(check) ?? qualifyCheck(check, each);
+      if (qualifier !== undefined) texts.push(`${capitalize(qualifier)}.`);
       const body = texts.map((text) => indented(renderParagraph(text, width - 2)));
       return renderParagraph(heading, width, paint.verdict[verdict]) + body.join("");
     });

@@ -34,7 +34,8 @@ export class Tally {
 
 function countCase(rows: Map<string, TallyRow>, { name, properties }: CaseVerdicts): void {
   for (const { name: property, expected, verdict } of properties) {
-    const id = JSON.stringify([name, property]);
+    // An invariant can be allowed to fail on some seeds, and still has to hold on the others.
+    const id = JSON.stringify([name, property, expected]);
     const row = rows.get(id) ?? { case: name, property, expected, holds: 0, broken: 0, unknown: 0 };
     rows.set(id, { ...row, [verdict]: row[verdict] + 1 });
   }

@@ -1,7 +1,7 @@
 /** Formats the new failures, the failure groups and the verdict of a sweep for the terminal. */
 
 import { getCheckName } from "../../../properties/checks/check-aliases.ts";
-import { describeSearchEvidence } from "../../../properties/outcome/evidence.ts";
+import { describeCaveats, describeSearchEvidence } from "../../../properties/outcome/evidence.ts";
 import { countOf, countText, instantText } from "../../../properties/outcome/number-text.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import type { Study } from "../../../properties/study/study-types.ts";
@@ -44,6 +44,8 @@ export function createNewFailureRenderer(paint: Paint): (line: SeedLine, replay:
   };
 }
 
+const maxCaveats = 3;
+
 /** Counts the passed checks and those that never ran. */
 export function renderCheckSummary(
   summary: Summary,
@@ -62,14 +64,19 @@ export function renderCheckSummary(
   let dropped = 0;
   for (const { name, cause } of seeds[0]?.evidence?.skipped ?? [])
     if (cause === "modified-scenario" && unchecked.delete(name)) dropped += 1;
+  const caveats = describeCaveats(evidence);
   const counts = [
     `${countText(passed.length)} as expected`,
     unchecked.size > 0 && `${unchecked.size} never ran`,
     dropped > 0 && `${dropped} skipped because the scenario was modified`,
     evidence.faults === 0 && "no fault was injected",
+    caveats.length > maxCaveats && countOf(caveats.length - maxCaveats, "more caveat"),
     "--verbose lists them",
   ];
-  return renderFields([["checks", counts.filter(Boolean).join("; ")]], width);
+  return renderFields(
+    [["checks", counts.filter(Boolean).join("; ")], ...caveats.slice(0, maxCaveats)],
+    width,
+  );
 }
 
 /** Renders one row per scenario, followed by the evidence. */

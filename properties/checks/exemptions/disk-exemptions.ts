@@ -7,7 +7,10 @@ import type { RunConditions } from "../../guarantee.ts";
  * it had reported as flushed (`confirmedToo`). This applies to protocols that trust a completed
  * flush.
  */
-export function explainLyingDisk({ faults, machines }: RunConditions): string | undefined {
+export function explainLyingDisk({
+  faults,
+  machines,
+}: Pick<RunConditions, "faults" | "machines">): string | undefined {
   for (const disk of faults) {
     if (disk.kind !== "lost-unsynced-writes" || !disk.confirmedToo) continue;
     const zone = machines.find(({ name }) => name === disk.machine)?.zone;
@@ -20,6 +23,15 @@ export function explainLyingDisk({ faults, machines }: RunConditions): string | 
         fault.from <= disk.until,
     );
     if (crashes) return `the disk of ${disk.machine} lost writes that it had reported as flushed`;
+  }
+  return undefined;
+}
+
+/** Returns a reason if a disk lied about its flushes, whether or not a crash followed. */
+export function explainFalseFlushes({ faults }: Pick<RunConditions, "faults">): string | undefined {
+  for (const disk of faults) {
+    if (disk.kind === "lost-unsynced-writes" && disk.confirmedToo)
+      return `the disk of ${disk.machine} reported writes as flushed before they were durable`;
   }
   return undefined;
 }

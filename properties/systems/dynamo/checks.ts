@@ -6,6 +6,7 @@ import { loadBalancer } from "../../../sim/systems/dynamo/load-balancer.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import { getHomeReplicas, preferenceList } from "../../../sim/systems/dynamo/preference-list.ts";
 import { recordDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";
+import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
 import type { VersionStamp } from "../../examples/example-data.ts";
 import { maxStamps, type VersionRecorder } from "../../examples/key-history.ts";
 import { groupByRole } from "../../fault-target-checks.ts";
@@ -84,6 +85,13 @@ export const dynamoChecks: SystemChecks = {
     dynamoDropsOnlyReplacedVersions,
     dynamoReadsMergeRReplicas,
     dynamoRejectionsAreJustified,
+  ],
+  invariantExemptions: [
+    {
+      // A machine that has lost its version counter reuses version numbers.
+      invariants: ["dynamo-version-ids-are-unique", "dynamo-vector-clocks-match-context"],
+      exemption: explainLyingDisk,
+    },
   ],
   guarantees: dynamoGuarantees,
   readFinalState,

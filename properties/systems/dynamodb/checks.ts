@@ -49,6 +49,7 @@ import { RangeIndex } from "./groups/range-index.ts";
 import { findNewestReplica, listReplicationGroups } from "./groups/replication-groups.ts";
 import { dynamodbGuarantees } from "./guarantees.ts";
 import { listIndexes } from "./indexes/index-definitions.ts";
+import { invariantExemptions } from "./invariant-exemptions.ts";
 import { getLeaseEnd } from "./leader-lease-end.ts";
 import { computeDynamodbMetrics } from "./measures.ts";
 import { computePathMetrics } from "./path-metrics.ts";
@@ -182,6 +183,7 @@ const faultTargets: FaultTargetChecks = {
 
 export const dynamodbChecks: SystemChecks = {
   invariants,
+  invariantExemptions,
   guarantees: dynamodbGuarantees,
   optional: [
     partitionsWithinSize,

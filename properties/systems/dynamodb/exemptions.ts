@@ -23,7 +23,7 @@ import {
 import { classifyFinalReads } from "../../checks/histories/recovers-after-healing.ts";
 import { splitTransactions } from "../../checks/histories/single-item-operations.ts";
 import { getDestroyedMachine, isClockFault } from "../../generators/fault-atlas.ts";
-import type { InvariantExemption, RunConditions } from "../../guarantee.ts";
+import type { RunConditions } from "../../guarantee.ts";
 import { locateFleetItems } from "./groups/fleet-groups.ts";
 import { listReplicationGroups } from "./groups/replication-groups.ts";
 import { readDuration } from "./timing.ts";
@@ -49,7 +49,7 @@ export const unsafeQuorum: Exemption = ({ faults, settings }) => {
   );
 };
 
-export const unsafeLeases: InvariantExemption["exemption"] = ({ faults, settings }) =>
+export const unsafeLeases = ({ faults, settings }: Pick<RunConditions, "faults" | "settings">) =>
   maxClockDivergence(faults, readDuration(settings, "leaderLease")) >
   readDuration(settings, "leaseSafetyMargin")
     ? "clocks can diverge by more than leaseSafetyMargin within one lease"

@@ -6,6 +6,7 @@ import {
   mapDocumentName,
 } from "../../../sim/systems/mongodb/sharding/cluster-map.ts";
 import { router } from "../../../sim/systems/mongodb/sharding/router.ts";
+import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
 import { groupByRole } from "../../fault-target-checks.ts";
 import type { SystemChecks } from "../../system-checks.ts";
 import {
@@ -70,6 +71,19 @@ export const mongodbChecks: SystemChecks = {
     mongodbMigrationsUseCommittedData,
     mongodbTransactionsExpire,
     mongodbMigrationsAreComplete,
+  ],
+  invariantExemptions: [
+    {
+      // Elections and the commit point assume that journaled entries and stored votes survive a crash.
+      invariants: [
+        "mongodb-documents-match-oplog",
+        "mongodb-commit-point-is-safe",
+        "mongodb-majority-writes-survive",
+        "mongodb-votes-are-binding",
+        "mongodb-one-primary-per-term",
+      ],
+      exemption: explainLyingDisk,
+    },
   ],
   guarantees: mongodbGuarantees,
   readFinalState,

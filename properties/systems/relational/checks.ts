@@ -1,12 +1,15 @@
 import { counted } from "../../../sim/parts/text/counted.ts";
+import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { proxy } from "../../../sim/systems/relational/proxy.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import type { ServerSetup } from "../../../sim/systems/relational/state.ts";
+import { keepRecentClockFaults } from "../../checks/exemptions/clock-exemptions.ts";
+import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
 import { groupByRole } from "../../fault-target-checks.ts";
 import type { SystemChecks } from "../../system-checks.ts";
 import { describeRelationalCopies } from "./copies.ts";
 import { readFinalState, recordJobCommits } from "./final-state.ts";
-import { relationalGuarantees, relationalTiming } from "./guarantees.ts";
+import { explainClockError, relationalGuarantees, relationalTiming } from "./guarantees.ts";
 import { relationalCommitsMeetDurabilityLevel } from "./invariants/relational-commits-meet-durability-level.ts";
 import { relationalIndexesNeverLag } from "./invariants/relational-indexes-never-lag.ts";
 import { relationalLeaderLockIsHonored } from "./invariants/relational-leader-lock-is-honored.ts";
@@ -33,6 +36,21 @@ export const relationalChecks: SystemChecks = {
     relationalResponsesMatchLog,
     relationalLockWaitsEnd,
     relationalLeaderLockIsHonored,
+  ],
+  invariantExemptions: [
+    {
+      // PostgreSQL manual, "Reliability": a commit is only as durable as the disk's flush.
+      invariants: ["relational-synchronous-commits-survive"],
+      exemption: explainLyingDisk,
+    },
+    {
+      // A primary fences itself by its own clock.
+      invariants: ["relational-old-primaries-are-fenced", "relational-promotions-are-safe"],
+      exemption: (run, failedAt) =>
+        explainClockError(
+          keepRecentClockFaults(run, parseDuration(run.settings.leaderLockTtl!)!, failedAt),
+        ),
+    },
   ],
   guarantees: relationalGuarantees,
   // Without standby reads, the primary serves every read in the same way.

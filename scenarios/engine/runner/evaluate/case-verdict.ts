@@ -94,7 +94,11 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
   const guarantees = (evidence.guarantees ?? []).flatMap((each) =>
     evaluateExpectation(each, evidence),
   );
-  const named = new Set(scenarioCase.expect.map(({ property }) => property.name));
+  // A scenario can expect more than the system guarantees only under its own faults and workload.
+  const expectations = scenarioCase.expect.filter(
+    (each) => each.isRequired || !scenarioCase.modified || !isExempt(each.property, evidence),
+  );
+  const named = new Set(expectations.map(({ property }) => property.name));
   const invariants = evidence.invariants
     .filter(wasExercised)
     .filter(({ invariant }) => !named.has(invariant.name))
@@ -108,7 +112,7 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
     });
   const rows = [
     ...reportEarlyStop(evidence.stopped, evidence.cutShort),
-    ...scenarioCase.expect.flatMap((expectation) => evaluateExpectation(expectation, evidence)),
+    ...expectations.flatMap((expectation) => evaluateExpectation(expectation, evidence)),
     ...guarantees,
     ...invariants,
   ];
@@ -147,6 +151,9 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
 
 const findStanding = (check: Property, finding: Finding, evidence: CaseEvidence) =>
   finding.allowedBecause ?? evidence.explainNoGuarantee?.(check, finding);
+
+const isExempt = (check: Property, { explainNoGuarantee }: CaseEvidence): boolean =>
+  check.kind === "invariant" && explainNoGuarantee?.(check) !== undefined;
 
 const hadNothingToCheck = ({ expected, verdict, checked, isIncomplete }: PropertyResult): boolean =>
   expected === "holds" && verdict === "unknown" && checked === 0 && isIncomplete !== true;

@@ -12,7 +12,7 @@ import {
 } from "../../../../properties/outcome/fact-text.ts";
 import { countOf } from "../../../../properties/outcome/number-text.ts";
 import type { Measure, PropertyResult } from "../../../../properties/result.ts";
-import { quoteCheckLabel } from "../../../../properties/results/lead.ts";
+import { isAllowedFailure, quoteCheckLabel } from "../../../../properties/results/lead.ts";
 import type { Headline } from "../../../../properties/system-checks.ts";
 import { withPlainSpaces } from "./answer.ts";
 import type { CaseVerdict } from "./case-verdict.ts";
@@ -47,6 +47,8 @@ export function summarizeCase(
       : endSentence(`The result of ${nameCheck(unmet)} is unknown: ${unmet.reason}`);
   }
   const [failure] = expectedFailures;
+  if (failure !== undefined && isAllowedFailure(failure))
+    return `The database allows ${nameCheck(failure)} to fail, because ${failure.notGuaranteed}.`;
   if (failure !== undefined)
     return endSentence(`As expected, ${nameCheck(failure)} fails: ${failure.reason}`);
   return withPlainSpaces(summarizeFacts(facts, measures, headline?.sentence?.(measures) ?? []));

@@ -5,6 +5,7 @@
  */
 
 import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
+import { describeNoFailure } from "../../../../properties/outcome/expectations.ts";
 import {
   describeLoss,
   describeMissedFaults,
@@ -17,7 +18,8 @@ import {
 } from "../../../../properties/outcome/fact-text.ts";
 import { capitalize } from "../../../../properties/outcome/findings.ts";
 import { countOf, shareText } from "../../../../properties/outcome/number-text.ts";
-import type { CaseResult, RunResult } from "../../../../properties/result.ts";
+import { qualifyCheck } from "../../../../properties/outcome/standing-text.ts";
+import type { CaseResult, PropertyResult, RunResult } from "../../../../properties/result.ts";
 import {
   expectsFailure,
   getCaseLabel,
@@ -25,6 +27,7 @@ import {
   selectLeadCases,
 } from "../../../../properties/results/lead.ts";
 import { mergeClientChanges } from "../../../../sim/client/sdk.ts";
+import { groupBy } from "../../../../sim/parts/collections/group-by.ts";
 import { findAlias } from "../../../../sim/parts/settings/resolve-aliases.ts";
 import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import type { Scenario } from "../../scenario.ts";
@@ -159,7 +162,8 @@ function describeDroppedExpectations({ isDemonstration, generate, cases }: Scena
   return ` Left out of this modified run: ${[...new Set(names)].join("; ")}.`;
 }
 
-function describeChecks(scenario: Scenario, { cases }: RunCases): string {
+function describeChecks(scenario: Scenario, run: RunCases): string {
+  const { cases } = run;
   const fileChecks = scenario.cases.flatMap(({ column, expect }, index) =>
     (column ? cases[index]!.properties : []).filter(
       ({ name }) =>
@@ -171,11 +175,31 @@ function describeChecks(scenario: Scenario, { cases }: RunCases): string {
       (check) => `${check.expected === "broken" ? "violated: " : ""}${getCheckLabel(check)}`,
     ),
   );
-  const checks = cases.some(expectsFailure) ? "Checks failed only as predicted" : "No check failed";
+  const checks = cases.some(expectsFailure)
+    ? "Checks failed only as predicted"
+    : describeNoFailure(cases);
   const expectations = `, and the run met the file's ${countOf(labels.size, "expectation")}: ${[...labels].join("; ")}`;
   return withPlainSpaces(
-    `${checks}${labels.size > 0 ? expectations : ""}.${describeDroppedExpectations(scenario)}`,
+    `${checks}${labels.size > 0 ? expectations : ""}.${qualifyPasses(fileChecks, run)}${describeDroppedExpectations(scenario)}`,
   );
+}
+
+/** Names the expectations that were met without a guarantee, or only with an assumed delay. */
+function qualifyPasses(checks: readonly PropertyResult[], run: RunCases): string {
+  const passes = run.cases.flatMap((each) =>
+    each.properties.flatMap((check) => {
+      const text = checks.includes(check) && check.verdict === "holds" && qualifyCheck(check, each);
+      return text
+        ? { text, check: `"${getCheckLabel(check)}"`, name: getCaseLabel(run, each) }
+        : [];
+    }),
+  );
+  const sentences = [...groupBy(passes, ({ text }) => text)].map(([text, group]) => {
+    const list = (field: "check" | "name") => [...new Set(group.map((each) => each[field]))];
+    const scope = list("name").length < run.cases.length ? ` in ${list("name").join(", ")}` : "";
+    return ` ${list("check").join(", ")}${scope}: ${text}.`;
+  });
+  return sentences.join("");
 }
 
 function listWriteFindings(result: CaseResult): readonly (string | false | undefined)[] {

@@ -22,7 +22,7 @@ export interface SelectedChecks {
   readonly explainNoGuarantee: ExplainNoGuarantee;
 }
 
-type Skip = Required<Pick<SkippedCheck, "cause" | "reason">>;
+type Skip = Omit<SkippedCheck, "name">;
 
 /**
  * A long request log does not fit in memory. Only the durability check can examine a history in
@@ -138,6 +138,7 @@ const explainLongWait = (guarantee: Guarantee, { abandoned }: GuaranteeWatch): S
   abandoned.has(guarantee)
     ? {
         cause: "too-large",
+        needsLongWait: true,
         reason: "at these settings, the system may need over 30 minutes to recover",
       }
     : undefined;

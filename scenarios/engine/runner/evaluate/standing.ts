@@ -79,12 +79,12 @@ export function deriveStandings(
     return undefined;
   }
 
-  function explainInvariant(name: string, failedAt = Number.POSITIVE_INFINITY) {
+  function explainInvariant(name: string, failedAt: number | undefined) {
     for (const { invariants, exemption } of invariantExemptions) {
       if (!invariants.includes(name)) continue;
       // A fault cannot excuse a violation that preceded it.
-      const earlier = faults.filter(({ from }) => from <= failedAt);
-      const reason = exemption({ settings, machines, faults: earlier });
+      const earlier = faults.filter(({ from }) => from <= (failedAt ?? from));
+      const reason = exemption({ settings, machines, faults: earlier }, failedAt);
       if (reason) return reason;
     }
     return undefined;

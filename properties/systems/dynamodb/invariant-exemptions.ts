@@ -1,0 +1,44 @@
+/** The assumptions behind DynamoDB's invariants. */
+
+import { keepRecentClockFaults } from "../../checks/exemptions/clock-exemptions.ts";
+import { explainFalseFlushes, explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
+import type { InvariantExemption } from "../../guarantee.ts";
+import { unsafeLeases, weakWrites } from "./exemptions.ts";
+import { readDuration } from "./timing.ts";
+
+export const invariantExemptions: readonly InvariantExemption[] = [
+  {
+    // These inspect the disks, so they fail even without a crash.
+    invariants: [
+      "acknowledged-is-durable",
+      "acknowledged-records-are-kept",
+      "commits-reach-a-quorum",
+      "propagated-positions-are-durable",
+      "stream-responses-are-durable",
+      "votes-are-valid",
+    ],
+    exemption: explainFalseFlushes,
+  },
+  // The leader acknowledges a write before a majority has it.
+  { invariants: ["acknowledged-is-durable", "commits-reach-a-quorum"], exemption: weakWrites },
+  // Paxos assumes that an acceptor remembers its ballot.
+  { invariants: ["promises-are-kept", "one-leader-per-ballot"], exemption: explainLyingDisk },
+  {
+    // A new leader reuses the positions of lost commits, which a GSI or a stream may already have.
+    invariants: [
+      "leader-has-all-committed",
+      "elections-reach-a-quorum",
+      "logs-agree",
+      "gsi-entries-match-writes",
+      "stream-has-each-change-once",
+    ],
+    exemption: (run) =>
+      explainLyingDisk(run) ?? (run.faults.length > 0 ? weakWrites(run) : undefined),
+  },
+  {
+    // A replaced leader serves, without the later commits, for as long as its clock shows a lease.
+    invariants: ["lease-exclusion", "leader-has-all-committed"],
+    exemption: (run, failedAt) =>
+      unsafeLeases(keepRecentClockFaults(run, readDuration(run.settings, "leaderLease"), failedAt)),
+  },
+];

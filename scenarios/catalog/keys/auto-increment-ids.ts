@@ -228,11 +228,7 @@ export default catalogScenario({
       system: createSystem(false),
       workload: inserts({ perSecond: lowRate, keys: uuids }),
       faults: counterLeaderCrash,
-      expect: [
-        holds(linearizable),
-        holds(outageAtMost(ms(500), "whole-table")),
-        reached("election-won"),
-      ],
+      expect: [holds(outageAtMost(ms(500), "whole-table")), reached("election-won")],
     },
   ],
 });

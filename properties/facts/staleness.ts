@@ -11,14 +11,17 @@ export const staleCauses = {
   rollback: "the missed write was rolled back",
 } as const;
 
-/** The share is of the eventual reads, unless it would then omit a stale read. */
+/**
+ * The share is of the eventual reads, unless it would then omit a stale read. There is none if no
+ * such read could have been stale.
+ */
 export function summarizeStaleness(
-  { total, eventual, hasPositions, stale }: CheckedReads,
+  { total, eventual, hasPositions, hasEvidence, stale }: CheckedReads,
   systemCause: string | undefined,
   rolledBack?: ReadonlySet<number>,
 ): StalenessFacts | undefined {
   const includesStrong = stale.some(({ isEventual }) => !isEventual);
-  if (eventual === 0 && !includesStrong) return undefined;
+  if (stale.length === 0 && !hasEvidence) return undefined;
   const reads = hasPositions && !includesStrong ? "eventual" : "all";
   const lagCause =
     2 * stale.filter(({ isRemote }) => isRemote).length >= stale.length

@@ -53,3 +53,25 @@ test("an account that vanishes changes the total", (t) => {
     reason: "the total of 1 account was 100 at 0.093 s, but 200 was deposited",
   });
 });
+
+test("final reads can refute linearizability, but cannot confirm it", (t) => {
+  const check = (value: number) =>
+    linearizable.check(history("client-1 put k=1 0..1 ok", `audit get k -> ${value} 8..9 ok`));
+  t.like(check(1), { verdict: "unknown", checked: 0 });
+  t.is(check(2).verdict, "broken");
+});
+
+test("a request is evidence only if its response depends on a write of the workload", (t) => {
+  for (const [request, verdict] of [
+    ["get j 6..7 ok", "unknown"],
+    ["get k 0..1 ok", "unknown"],
+    ["get k 3..4 ok", "unknown"],
+    ["put j=2 if absent 6..7 ok", "unknown"],
+    ["get k -> 1 3..4 ok", "holds"],
+    ["get k -> 1 6..7 ok", "holds"],
+    ["put k=2 if absent 3..4 ok", "holds"],
+  ] as const) {
+    const found = linearizable.check(history("client-1 put k=1 2..5 ok", `client-2 ${request}`));
+    t.is(found.verdict, verdict, request);
+  }
+});

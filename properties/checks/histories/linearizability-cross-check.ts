@@ -34,6 +34,8 @@ export function crossCheckLinearizability(
     const reason = isHidden ? `${finding.reason}; ${undetectableNote}` : finding.reason;
     return { property: logOrderIsLinearizable, finding: { ...finding, reason } };
   }
+  // Both checks need the same evidence for a pass.
+  if (searched.verdict === "unknown" && searched.checked === 0) return undefined;
   if (searched.verdict !== "broken") return { property: logOrderIsLinearizable, finding };
   if (!isComplete) return undefined;
   const reason = `${checkerBugNote}: ${finding.reason}, but the search reports that ${searched.reason}`;

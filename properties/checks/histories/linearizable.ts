@@ -5,17 +5,13 @@ import { toSeconds } from "../../../sim/kernel/time.ts";
 import { appendTo } from "../../../sim/parts/collections/group-by.ts";
 import type { Value } from "../../../sim/parts/items/condition.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import {
-  createUnknownFinding,
-  defineHistoryCheck,
-  type Finding,
-  type HistoryCheck,
-} from "../../property.ts";
+import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../property.ts";
 import { checkLinearizable } from "../linearizability/check.ts";
 import { explainEarliestViolation } from "../linearizability/explain.ts";
 import { isLegalInLoggedOrder, type LoggedWrite } from "../linearizability/logged-order.ts";
 import { keyValue } from "../linearizability/models/key-value.ts";
 import { createPart, type Part } from "../linearizability/part.ts";
+import { observesState, requireObservedWrite } from "./observed-writes.ts";
 import { splitTransactions } from "./single-item-operations.ts";
 
 /**
@@ -33,7 +29,7 @@ export const linearizable = defineHistoryCheck({
     "Writes and strongly consistent reads of a key appear to take effect one at a time, each between its request and its response.",
   source: "Herlihy and Wing 1990; claim R3",
 
-  check: ({ operations }) => checkHistory(operations),
+  check: ({ operations }) => requireStrongObservation(searchLinearization(operations), operations),
 });
 
 /** Returns an item's writes in the order of the system's final log. */
@@ -46,16 +42,29 @@ type LogReader = (item: string) => readonly LoggedWrite[];
 export const linearizableGivenLog = (readLog: LogReader): HistoryCheck =>
   defineHistoryCheck({
     ...linearizable,
-    check: ({ operations }) => checkHistory(operations, readLog),
+    check: ({ operations }) =>
+      requireStrongObservation(searchLinearization(operations, readLog), operations),
   });
 
-function checkHistory(operations: readonly Operation[], readLog?: LogReader): Finding {
+/** Requires evidence from the requests that linearizability and serializability cover. */
+export function requireStrongObservation(
+  finding: Finding,
+  operations: readonly Operation[],
+): Finding {
+  const hasOtherReads = operations.some((each) => each.kind === "get" && !isStrong(each));
+  const noun = `${hasOtherReads ? "linearizable" : "single-item"} read or conditional write`;
+  return requireObservedWrite(finding, operations, operations.filter(isCheckable), noun);
+}
+
+export function searchLinearization(
+  operations: readonly Operation[],
+  readLog?: LogReader,
+): Finding {
   const keys = groupByKey(operations);
   const checked = keys.reduce((sum, [, calls]) => sum + calls.length, 0);
-  if (checked === 0)
-    return createUnknownFinding("the history has no writes or strongly consistent reads to check");
-  if (!keys.some(([, calls]) => calls.some(observesState)))
-    return createUnknownFinding("no linearizable read or conditional write completed");
+  const reason = `found a valid linearization of ${counted(checked, "operation")} on ${counted(keys.length, "key")}`;
+  const pass: Finding = { verdict: "holds", checked, reason };
+  if (!keys.some(([, calls]) => calls.some(observesState))) return pass;
   const firstAttempts = new Map<number, number>();
   for (const { request, retryOf } of readLog ? operations : [])
     if (retryOf !== undefined) firstAttempts.set(request, retryOf);
@@ -67,11 +76,7 @@ function checkHistory(operations: readonly Operation[], readLog?: LogReader): Fi
   const result = checkWithLoggedOutcomes(operations) ?? checkLinearizable(unresolved, keyValue);
   switch (result.verdict) {
     case "holds":
-      return {
-        verdict: "holds",
-        checked,
-        reason: `found a valid linearization of ${counted(checked, "operation")} on ${counted(keys.length, "key")}`,
-      };
+      return pass;
     case "unknown":
       return {
         verdict: "unknown",
@@ -98,13 +103,6 @@ function checkWithLoggedOutcomes(operations: readonly Operation[]) {
   const result = assumed && checkLinearizable(splitIntoKeyHistories(assumed), keyValue);
   return result?.verdict === "holds" ? result : undefined;
 }
-
-/**
- * Whether the operation observed the item's state. A history needs at least one such operation,
- * because blind writes are legal in any order.
- */
-export const observesState = ({ kind, condition, outcome }: Operation): boolean =>
-  outcome !== "info" && (kind === "get" || kind === "update" || condition !== undefined);
 
 /** Groups the checkable operations by item. */
 export const splitIntoKeyHistories = (operations: readonly Operation[]): Part<Operation>[] =>

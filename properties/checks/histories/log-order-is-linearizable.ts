@@ -7,7 +7,7 @@ import type { ItemOrder, LogOrderViolation } from "../log-order/item-order.ts";
 import { replayItemOrder } from "../log-order/log-replay.ts";
 import { buildItemOrders } from "../log-order/order-builder.ts";
 import { checkUnpositioned } from "../log-order/unpositioned-operations.ts";
-import { describeOperation } from "./linearizable.ts";
+import { describeOperation, requireStrongObservation } from "./linearizable.ts";
 
 /**
  * Checks linearizability with information that only a simulation has: the log position of each
@@ -25,7 +25,7 @@ export const logOrderIsLinearizable = defineHistoryCheck({
     "The log's order of the writes and strongly consistent reads of a key respects real time and explains every response.",
   source: "Herlihy and Wing 1990; claim R3",
 
-  check: (history) => checkLogOrder(history).finding,
+  check: (history) => requireStrongObservation(checkLogOrder(history).finding, history.operations),
 });
 
 export interface LogOrderResult {

@@ -8,7 +8,8 @@ import {
   type HistoryCheck,
 } from "../../property.ts";
 import { toCheckId } from "../check-aliases.ts";
-import type { ReadType } from "./read-results.ts";
+import { requireObservedWrite } from "./observed-writes.ts";
+import { getReadType, type ReadType } from "./read-results.ts";
 import {
   checkSessionGuarantees,
   type SessionGuarantee,
@@ -100,11 +101,13 @@ function checkReads(
   }
   const checked = itemsRead[type];
   if (checked === 0 && unversioned === 0) {
-    return { verdict: "unknown", checked, reason: `no ${type} read succeeded` };
+    return { verdict: "unknown", checked, reason: `no ${type} read returned an item` };
   }
   const violations = all.filter((one) => one.type === type && guarantees.includes(one.guarantee));
   const problem = "returned an older version than the client had already seen";
-  return createFinding(violations, { checked, unversioned }, "read", problem);
+  const finding = createFinding(violations, { checked, unversioned }, "read", problem);
+  const reads = operations.filter((each) => getReadType(each) === type);
+  return requireObservedWrite(finding, operations, reads, `${type} read`);
 }
 
 function createFinding(

@@ -59,7 +59,48 @@ test("other keys and unknown outcomes are ignored, and the verdict is unknown wi
   const lines = ["client-1 put other=5 0..5 ok", "client-1 put k=2 6.. info"];
   t.is(noStaleReads.check(parseVersionedHistory(...lines)).verdict, "unknown");
   t.is(
-    noStaleReads.check(parseVersionedHistory(...lines, "client-2 get k 10..12 ok")).verdict,
+    noStaleReads.check(
+      parseVersionedHistory(
+        ...lines,
+        "client-2 get k 10..12 ok",
+        "client-2 get other -> 5 13..14 ok",
+      ),
+    ).verdict,
     "holds",
   );
+});
+
+/** Each read lists the values that it returned, after the writes. No response has a version. */
+function checkOverlap(writes: readonly string[], ...reads: (readonly number[])[]) {
+  const lines = reads.map((_, index) => `client-9 get k ${50 + 2 * index}..${51 + 2 * index} ok`);
+  const operations = parseVersionedHistory(...writes, ...lines).operations.map((each, index) => {
+    const values = reads[index - writes.length];
+    const returned = values && (values.length > 1 ? { siblings: values } : { result: values[0] });
+    return { ...each, ...returned, version: undefined };
+  });
+  return noStaleReads.check({ operations });
+}
+
+const overlapping = ["client-1 put k=1 0..9 ok", "client-2 put k=2 1..4 ok"];
+
+test("reads after overlapping writes are fresh only if they agree on an order", (t) => {
+  t.like(checkOverlap(overlapping, [1], [1]), { verdict: "holds", checked: 2 });
+  t.is(checkOverlap(overlapping, [2], [2]).verdict, "holds");
+  t.like(checkOverlap(overlapping, [1], [2]), { verdict: "broken", operations: [3, 4] });
+});
+
+test("a read must return both overlapping writes if the database keeps both", (t) => {
+  t.is(checkOverlap(overlapping, [1, 2], [1, 2]).verdict, "holds");
+  t.like(checkOverlap(overlapping, [1], [1, 2]), { verdict: "broken", operations: [3] });
+});
+
+test("a read may miss an unacknowledged write that an earlier read returned", (t) => {
+  t.is(checkOverlap([...overlapping, "client-3 put k=3 5..90 ok"], [3], [1]).verdict, "holds");
+});
+
+test("a value that no write explains, or that a conditional write replaced, does not pass", (t) => {
+  t.like(checkOverlap(overlapping, [7]), { verdict: "unknown", isIncomplete: true });
+  const conditional = ["client-1 put k=1 if absent 0..9 ok", overlapping[1]!];
+  t.is(checkOverlap(conditional, [2]).verdict, "holds");
+  t.is(checkOverlap(conditional, [1]).verdict, "unknown");
 });

@@ -1,16 +1,27 @@
 import { getStart } from "../../../sim/client/event-order.ts";
-import type { Operation } from "../../../sim/client/history.ts";
+import { type History, isPaged, type Operation } from "../../../sim/client/history.ts";
 import { type SimTime, toMs } from "../../../sim/kernel/time.ts";
+import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { defineHistoryCheck, type HistoryCheck } from "../../property.ts";
+import {
+  createUnknownFinding,
+  defineHistoryCheck,
+  type Finding,
+  type HistoryCheck,
+} from "../../property.ts";
 import {
   createVersionResolver,
   findLastAcknowledgedBefore,
   indexAcknowledgedWrites,
 } from "../staleness/acknowledged-writes.ts";
 import { indexFreshness } from "../staleness/freshness-by-value.ts";
+import { indexWrittenItems, mayHold } from "../staleness/item-states.ts";
 import { checkQueries } from "../staleness/stale-queries.ts";
 import { listStaleReads } from "../staleness/stale-reads.ts";
+import { findConflictingReads } from "../staleness/write-order.ts";
+import { getRegionlessItemName } from "./global-item-name.ts";
+import { searchLinearization } from "./linearizable.ts";
+import { observesState, requireObservedWrite } from "./observed-writes.ts";
 import { findItemsWithoutPositions } from "./positions.ts";
 
 /**
@@ -28,7 +39,8 @@ export const noStaleGets = defineHistoryCheck({
   check(history) {
     const { operations, finalState } = history;
     const reads = operations.filter(isCheckedRead);
-    if (reads.length === 0) return { verdict: "unknown", checked: 0, reason: "no read succeeded" };
+    if (reads.length === 0)
+      return createUnknownFinding("the workload completed no read; add such requests");
     const proven = new Set(listStaleReads(history));
     const classify = createFreshnessClassifier(operations);
     const results = reads.map((read) => {
@@ -39,14 +51,17 @@ export const noStaleGets = defineHistoryCheck({
       return result === "stale" && mayHaveExpired ? "fresh" : result;
     });
     const stale = reads.filter((_, index) => results[index] === "stale");
-    const undecided = results.filter((freshness) => freshness === "unknown").length;
-    const checked = reads.length - undecided;
-    const reason = `${stale.length} of ${counted(reads.length, "read")} missed a previously acknowledged write`;
+    const checked = reads.length;
+    const reason = describeStaleCount(stale.length, checked);
     const [first] = stale;
     if (first === undefined) {
-      if (undecided === 0) return { verdict: "holds", checked, reason };
-      const explanation = `${undecided} could not be checked, because the responses do not identify a write`;
-      return { verdict: "unknown", checked, reason: `${reason}; ${explanation}` };
+      const ambiguous = reads.filter((_, index) => results[index] === "unknown");
+      const finding = checkAmbiguousReads(history, ambiguous, checked) ?? {
+        verdict: "holds",
+        checked,
+        reason,
+      };
+      return requireObservedWrite(finding, operations, reads, "read");
     }
     const { request, key, invoked } = first;
     return {
@@ -69,7 +84,7 @@ export const includeQueries = (gets: HistoryCheck): HistoryCheck =>
       const { facts, stale } = checkQueries(history, history.indexDefinitions ?? []);
       if (facts.length === 0) return finding;
       const checked = facts.reduce((sum, { total }) => sum + total, finding.checked);
-      const reason = `${stale.length} of ${counted(checked, "read")} missed a previously acknowledged write`;
+      const reason = describeStaleCount(stale.length, checked);
       const [first] = stale;
       if (first !== undefined) {
         return {
@@ -80,9 +95,20 @@ export const includeQueries = (gets: HistoryCheck): HistoryCheck =>
           operations: stale.slice(0, 10).map(({ request }) => request),
         };
       }
-      if (finding.verdict === "unknown" && history.operations.some(isCheckedRead)) return finding;
+      if (finding.isIncomplete) return finding;
       const unchecked = facts.reduce((sum, each) => sum + each.unchecked, 0);
-      if (unchecked === 0) return { verdict: "holds", checked, reason };
+      if (unchecked === 0) {
+        const { operations } = history;
+        const reads = operations.filter(
+          (each) => isPaged(each) || each.kind === "get" || each.kind === "transact-get",
+        );
+        return requireObservedWrite(
+          { verdict: "holds", checked, reason },
+          operations,
+          reads,
+          "read",
+        );
+      }
       return {
         verdict: "unknown",
         checked,
@@ -96,10 +122,56 @@ export const noStaleReads = includeQueries(noStaleGets);
 const isCheckedRead = ({ kind, outcome, phase }: Operation): boolean =>
   kind === "get" && outcome === "ok" && phase === "load";
 
-/** Finds the reads whose freshness depends on an order of writes that the responses do not give. */
-export function findUndecidedReads(operations: readonly Operation[]): ReadonlySet<Operation> {
-  const classify = createFreshnessClassifier(operations);
-  return new Set(operations.filter((each) => isCheckedRead(each) && classify(each) === "unknown"));
+const describeStaleCount = (stale: number, total: number): string =>
+  `${stale} of ${counted(total, "read")} missed a previously acknowledged write`;
+
+/**
+ * Checks the reads whose freshness depends on the order of overlapping writes. Returns undefined if
+ * all are fresh.
+ */
+function checkAmbiguousReads(
+  history: History,
+  ambiguous: readonly Operation[],
+  total: number,
+): Finding | undefined {
+  if (ambiguous.length === 0) return undefined;
+  const items = indexWrittenItems(history);
+  const allReads = groupBy(history.operations, (each) =>
+    each.kind === "get" && each.outcome === "ok" ? getRegionlessItemName(each) : undefined,
+  );
+  let undecided = 0;
+  for (const [key, reads] of groupBy(ambiguous, getRegionlessItemName)) {
+    const writes = items.writes.get(key) ?? [];
+    // The results of increments and conditions restrict the order further, which takes a search.
+    if (writes.some(observesState)) {
+      const strong = [...writes, ...reads].map(
+        (each): Operation => ({ ...each, promised: "linearizable" }),
+      );
+      if (searchLinearization(strong).verdict !== "holds") undecided += reads.length;
+      continue;
+    }
+    const states = items.getStates(key);
+    const conflicting = findConflictingReads(states, allReads.get(key)!);
+    if (conflicting.length > 0) {
+      const operations = conflicting.map(({ request }) => request);
+      const reason = `in every order of the overlapping writes to ${key}, read r${operations.join(" or r")} missed a previously acknowledged write`;
+      return {
+        verdict: "broken",
+        checked: total,
+        reason,
+        at: conflicting.at(-1)!.completed!,
+        operations,
+      };
+    }
+    const isExplained = (read: Operation): boolean =>
+      states
+        .listCurrent(read)
+        .some((state) => (read.siblings ?? [read.result]).some((value) => mayHold(state, value)));
+    undecided += reads.filter((read) => !isExplained(read)).length;
+  }
+  if (undecided === 0) return undefined;
+  const reason = `${describeStaleCount(0, total)}; ${undecided} could not be checked, because no order of the writes was found that produces their values`;
+  return { verdict: "unknown", checked: total - undecided, reason, isIncomplete: true };
 }
 
 /**

@@ -3,6 +3,7 @@ import { itemName } from "../../../sim/client/item-key.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { defineHistoryCheck } from "../../property.ts";
 import { indexFreshness } from "../staleness/freshness-by-value.ts";
+import { requireObservedWrite } from "./observed-writes.ts";
 
 /**
  * Rows that a query omits are not checked, because the history does not record each item's indexed
@@ -19,14 +20,21 @@ export const noStaleRowsInQueries = defineHistoryCheck({
 
   check({ operations }) {
     const classify = indexFreshness(operations);
-    const returned = operations.filter(isIndexQuery).flatMap(toRowReads);
+    const queries = operations.filter(isIndexQuery);
+    const returned = queries.flatMap(toRowReads);
     const stale = returned.filter((row) => classify(row) === "stale");
     const checked = returned.length;
     if (checked === 0)
       return { verdict: "unknown", checked, reason: "no index query returned a row" };
     const reason = `${stale.length} of ${counted(checked, "returned row")} missed a previously acknowledged write`;
     const [first] = stale;
-    if (first === undefined) return { verdict: "holds", checked, reason };
+    if (first === undefined)
+      return requireObservedWrite(
+        { verdict: "holds", checked, reason },
+        operations,
+        queries,
+        "index query",
+      );
     return {
       verdict: "broken",
       checked,

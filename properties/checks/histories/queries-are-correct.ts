@@ -6,6 +6,7 @@ import { counted } from "../../../sim/parts/text/counted.ts";
 import { defineHistoryCheck, type HistoryCheck } from "../../property.ts";
 import { toCheckId } from "../check-aliases.ts";
 import { findLsiPageError, type LocalIndex } from "./lsi-page-errors.ts";
+import { requireObservedWrite } from "./observed-writes.ts";
 import { getCollectionName, getOperationItem } from "./possible-writes.ts";
 import { type CollectionWrites, findPageError } from "./query-page-errors.ts";
 import { splitTransactions } from "./single-item-operations.ts";
@@ -69,11 +70,9 @@ export const queriesAgreeGivenIndexes = (localIndexes: readonly LocalIndex[]): H
           operations: [request, ...pageError.writes.slice(0, 9).map((write) => write.request)],
         };
       }
-      return {
-        verdict: "holds",
-        checked: queries.length,
-        reason: `checked ${counted(queries.length, "page")} with ${counted(items, "item")}; all match the writes`,
-      };
+      const reason = `checked ${counted(queries.length, "page")} with ${counted(items, "item")}; all match the writes`;
+      const pass = { verdict: "holds", checked: queries.length, reason } as const;
+      return requireObservedWrite(pass, operations, queries, "strongly consistent query");
     },
   });
 

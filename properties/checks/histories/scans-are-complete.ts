@@ -6,6 +6,7 @@ import { appendTo } from "../../../sim/parts/collections/group-by.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { createUnknownFinding, defineHistoryCheck } from "../../property.ts";
 import { toCheckId } from "../check-aliases.ts";
+import { requireObservedWrite } from "./observed-writes.ts";
 import {
   findPossibleWrites,
   getOperationItem,
@@ -49,11 +50,9 @@ export const scansAreComplete = defineHistoryCheck({
       };
     }
     const pages = scans.reduce((sum, { length }) => sum + length, 0);
-    return {
-      verdict: "holds",
-      checked: scans.length,
-      reason: `checked ${counted(scans.length, "scan")} with ${counted(pages, "page")}; no item is missing`,
-    };
+    const reason = `checked ${counted(scans.length, "scan")} with ${counted(pages, "page")}; no item is missing`;
+    const pass = { verdict: "holds", checked: scans.length, reason } as const;
+    return requireObservedWrite(pass, operations, scans.flat(), "strongly consistent scan");
   },
 });
 

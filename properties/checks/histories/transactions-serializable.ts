@@ -19,6 +19,7 @@ import {
   transactionModels,
 } from "../transactions/transaction-history.ts";
 import { findMisplacedIncrement } from "./increment-order.ts";
+import { requireStrongObservation } from "./linearizable.ts";
 import { mergeTokenAttempts } from "./single-item-operations.ts";
 
 type RegisterTransaction = Transaction<RegisterOperation>;
@@ -79,7 +80,10 @@ export const transactionsSerializable = defineHistoryCheck({
     const worst = anomalies.find(violatesSerializability);
     if (verdict !== "broken" || worst === undefined) {
       const reason = `checked ${counted(checked, "transaction")} and ${counted(transactions.length - checked, "single-item request")}`;
-      return { verdict: verdict === "broken" ? "unknown" : verdict, checked, reason };
+      return requireStrongObservation(
+        { verdict: verdict === "broken" ? "unknown" : verdict, checked, reason },
+        history.operations,
+      );
     }
     const commonName = worst.called ?? commonNames[worst.name];
     const first = transactions[worst.transactions[0] ?? 0];

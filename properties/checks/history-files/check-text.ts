@@ -4,7 +4,7 @@ import { isPaged, isStrong, type Operation } from "../../../sim/client/history.t
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { splitHistoryByItem } from "../histories/by-item.ts";
-import { observesState } from "../histories/linearizable.ts";
+import { observesState } from "../histories/observed-writes.ts";
 import { checkRegisters } from "../transactions/registers.ts";
 import type { RegisterHistory } from "../transactions/transaction-history.ts";
 import { readAwditText } from "./awdit-text.ts";

@@ -3,6 +3,7 @@
  * began: they returned an outdated or deleted item, or omitted one. All pages count as one query.
  */
 
+import { hasObservedWrite } from "../histories/observed-writes.ts";
 import { getStart } from "../../../sim/client/event-order.ts";
 import { type History, isPaged, type Operation } from "../../../sim/client/history.ts";
 import { type ItemKey, itemName, toItemKey } from "../../../sim/client/item-key.ts";
@@ -81,6 +82,8 @@ export function checkQueries(
       incomplete: count(({ omitted }) => omitted?.count),
       withoutOwnWrite: count(({ omitted }) => omitted?.own),
       unchecked: count(({ omitted }) => omitted === undefined),
+      ...(stale.length === before &&
+        !hasObservedWrite(history.operations, group.flat()) && { lacksEvidence: true }),
     };
   });
   return { facts, stale, missing, revisedPages };

@@ -8,6 +8,7 @@ import { type History, isWeak, type Operation } from "../../../sim/client/histor
 import type { StaleRequest } from "../../facts/incident.ts";
 import { splitHistoryByItem } from "../histories/by-item.ts";
 import { getRegionlessItemName } from "../histories/global-item-name.ts";
+import { hasObservedWrite } from "../histories/observed-writes.ts";
 import { createWriteIndex, findMissedWrites, type WriteIndex } from "./acknowledged-writes.ts";
 import { type ItemState, indexWrittenItems, mayHold, type WrittenItems } from "./item-states.ts";
 
@@ -28,6 +29,8 @@ export interface CheckedReads {
   eventual: number;
   /** False for a system without a log, whose levels do not divide into strong and eventual. */
   hasPositions: boolean;
+  /** Whether an eventual read observed an item that the workload had written. */
+  hasEvidence?: boolean;
   readonly stale: StaleRead[];
 }
 
@@ -59,6 +62,11 @@ export function checkReads(
       const { request, invoked: from, completed: until = from } = read;
       if (miss !== undefined) reads.stale.push({ request, from, until, isEventual, ...miss });
     }
+    if (reads.eventual > 0)
+      reads.hasEvidence ||= hasObservedWrite(
+        part.operations,
+        part.operations.filter((each) => each.kind === "get" && isWeak(each)),
+      );
   }
   return reads;
 }

@@ -3,10 +3,7 @@
 import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
 import { splitsRaiseThroughput } from "../../../../properties/checks/figures/splits-raise-throughput.ts";
 import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
-import {
-  allRequestsLinearizable,
-  asStrong,
-} from "../../../../properties/checks/histories/all-requests-linearizable.ts";
+import { allRequestsLinearizable } from "../../../../properties/checks/histories/all-requests-linearizable.ts";
 import { allServed } from "../../../../properties/checks/histories/all-served.ts";
 import {
   mergeRegionalReplicas,
@@ -20,7 +17,6 @@ import {
 } from "../../../../properties/checks/histories/never-back-in-time.ts";
 import { noLostUpdates } from "../../../../properties/checks/histories/no-lost-updates.ts";
 import {
-  findUndecidedReads,
   includeQueries,
   noStaleGets,
 } from "../../../../properties/checks/histories/no-stale-reads.ts";
@@ -30,36 +26,14 @@ import { totalBalanceIsConstant } from "../../../../properties/checks/histories/
 import { transactionsSerializable } from "../../../../properties/checks/histories/transactions-serializable.ts";
 import { transfersApplyOnce } from "../../../../properties/checks/histories/transfers-apply-once.ts";
 import { unitsAgree } from "../../../../properties/checks/histories/units-agree.ts";
-import { defineHistoryCheck, type Property } from "../../../../properties/property.ts";
+import type { Property } from "../../../../properties/property.ts";
 import { getSystemChecks } from "../../../../properties/system-checks.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
-import { counted } from "../../../../sim/parts/text/counted.ts";
-
-/**
- * After two overlapping writes, either one may be the newer. The reads that follow are fresh if one
- * order of the writes explains all of them, which is a question of linearizability.
- */
-export const noObservableStaleReads = defineHistoryCheck({
-  ...noStaleGets,
-  check(history) {
-    const finding = noStaleGets.check(history);
-    if (finding.verdict !== "unknown") return finding;
-    const undecided = findUndecidedReads(history.operations);
-    if (undecided.size === 0) return finding;
-    const operations = history.operations
-      .filter((each) => each.kind !== "get" || undecided.has(each))
-      .map(asStrong);
-    if (linearizable.check({ operations }).verdict !== "holds") return finding;
-    const checked = finding.checked + undecided.size;
-    const reason = `0 of ${counted(checked, "read")} missed a previously acknowledged write`;
-    return { verdict: "holds", checked, reason };
-  },
-});
 
 /** The checks that apply to any system, whether or not it guarantees them. */
 const commonChecks: readonly Property[] = [
   acknowledgedWritesSurvive,
-  includeQueries(onRewrittenHistory(noObservableStaleReads, mergeRegionalReplicas)),
+  includeQueries(onRewrittenHistory(noStaleGets, mergeRegionalReplicas)),
   noLostUpdates,
   onRewrittenHistory(transactionsSerializable, mergeRegionalReplicas),
   recoversAfterHealing,
@@ -80,7 +54,12 @@ const optionalChecks: readonly Property[] = [
 
 /** Returns the system's checks by their standard names. */
 export function listChecks(system: System): ReadonlyMap<string, Property> {
-  const { guarantees = [], invariants, optional = [], hidesCounterValues } = getSystemChecks(system);
+  const {
+    guarantees = [],
+    invariants,
+    optional = [],
+    hidesCounterValues,
+  } = getSystemChecks(system);
   const checks = new Map<string, Property>([["strong-reads-linearizable", linearizable]]);
   for (const check of [
     allRequestsLinearizable(hidesCounterValues),

@@ -2,7 +2,6 @@
 
 import test from "ava";
 import { measureTradeOffs } from "../../../../api/compat/comparison.ts";
-import { readSample } from "../../../../properties/checks/samples/read-sample.test-helper.ts";
 import { getSettingValues } from "../../../../properties/system-checks.ts";
 import { describeEvents } from "../../../../reports/comparison/column-text.ts";
 import { formatSystemMetric } from "../../../../reports/comparison/metric-text.ts";
@@ -11,7 +10,6 @@ import { loadContenders } from "../../../comparison/contenders.ts";
 import { portScenario } from "../../../comparison/port-scenario.ts";
 import { runScenario } from "../../../engine/run.ts";
 import { dynamodb } from "../../../systems/dynamodb.ts";
-import { noObservableStaleReads } from "../expect/checks.ts";
 import { parseScenario } from "../scenario-file.ts";
 
 const run = async (text: string) =>
@@ -29,22 +27,6 @@ test("the first election is not a failover", async (t) => {
 
 test("a crash of the leader is one failover", async (t) => {
   t.deepEqual(await countFailovers("duration: 50s\nfaults: [{at: 3s, crash: leader}]"), [1, 1, 1]);
-});
-
-test("reads after overlapping writes are fresh only if they agree on an order", (t) => {
-  const check = (last: number) => {
-    const { operations } = readSample(
-      `# by hand
-client-1 put k=1 0..9 ok
-client-2 put k=2 1..8 ok
-client-1 get k -> 1 10..11 ok
-client-1 get k -> ${last} 12..13 ok`,
-    ).history;
-    return noObservableStaleReads.check({
-      operations: operations.map((each) => ({ ...each, version: undefined })),
-    }).verdict;
-  };
-  t.deepEqual([check(1), check(2)], ["holds", "unknown"]);
 });
 
 const tooFewNodes = "systems: cassandra:ALL\ntopology: {replicationFactor: 5}\nduration: 1s";

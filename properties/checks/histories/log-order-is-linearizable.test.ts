@@ -14,7 +14,9 @@ client-1 put k=1 0.. info at 4
 client-2 get k -> 1 5..6 ok at 4`,
   "what is not in the log need not have happened": `
 client-1 put k=1 0.. info
-client-2 get k 5..6 ok`,
+client-2 get k 5..6 ok
+client-3 put j=1 20..21 ok at 1
+client-3 get j -> 1 22..23 ok at 1`,
   "a refusal is right if its condition was false at some instant of it": `
 client-1 put k=1 0..4 ok at 1
 client-2 put k=2 if absent 1..6 fail

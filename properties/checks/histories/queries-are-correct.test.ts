@@ -231,6 +231,7 @@ function checkIndexPage(entries: string, range: Partial<PageRange> = {}) {
     [3, 20, 0],
   ].map(([sort, total, from]) => ({
     ...put(sort!, 7, from!, from! + 1),
+    key: `t/k/${sort}`,
     item: { table: "t", key: "k", sort: sort! },
     attributes: { total: total! },
   }));

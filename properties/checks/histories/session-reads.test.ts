@@ -88,6 +88,7 @@ test("a read after its client's own write must return that write", (t) => {
 
 test("a read that began before the write was acknowledged may return an older version", (t) => {
   const history = [operation("put", 0, 10, 5), operation("get", 9, 20, 4, eventual)];
+  history.push(operation("get", 21, 22, 5, eventual));
   t.deepEqual(checkSessionGuarantees(history).found, []);
   t.is(neverBackInTime("eventual").check({ operations: history }).verdict, "holds");
 });

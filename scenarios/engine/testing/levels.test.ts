@@ -65,7 +65,7 @@ test("requests carry the level's name, and weak levels are checked against their
   t.is(quorum.verdict, "holds");
   t.true(quorum.measures.strongReadOk!.value > 50);
   const one = run("ONE");
-  t.is(one.verdict, "holds");
+  t.is(one.verdict, "unknown", "weak reads neither violate nor confirm linearizability");
   t.is(one.measures.strongReadOk, undefined);
   t.true(one.measures.eventualReadOk!.value > 50);
 });

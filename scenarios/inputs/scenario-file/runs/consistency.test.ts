@@ -31,7 +31,7 @@ expect: { violated: [no-stale-reads], metrics: { staleShare: { max: 2% } } }`,
   t.is(outcome.consistency!.detail, "Regions replicate asynchronously, after an assumed delay");
 });
 
-test("a read of a preloaded item of a global table is linearizable", async (t) => {
+test("a read of a preloaded item of a global table is neither a violation nor evidence", async (t) => {
   const { verdict } = await run(
     "dynamodb",
     `${twoRegions}
@@ -39,7 +39,7 @@ duration: 3s
 workload: { rate: 5/s, keys: 100, reads: strong, writes: 30% }
 expect: { holds: [linearizable, no-stale-reads] }`,
   );
-  t.is(verdict, "holds");
+  t.is(verdict, "unknown");
 });
 
 test("strong reads can be stale across Regions", async (t) => {

@@ -55,6 +55,7 @@ export type {
   SplitFacts,
   ThrottlingFacts,
 } from "../../properties/facts/table-facts.ts";
+export type { ZoneFacts } from "../../properties/facts/zone-facts.ts";
 export type {
   CellImpact,
   CellRun,
@@ -82,6 +83,7 @@ export type {
   OutcomeTone,
   Topic as OutcomeTopic,
 } from "../../properties/outcome/outcome-types.ts";
+export type { ScorecardCell } from "../../properties/outcome/scorecard.ts";
 export type {
   CaseRecording,
   FaultBand,

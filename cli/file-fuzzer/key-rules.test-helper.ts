@@ -316,6 +316,7 @@ export const keyRules: KeyRules = {
   tenants: { when: () => false },
   phases: { when: () => false },
   randomFaults: { when: () => false },
+  requireFaultEffects: { when: () => false },
   failureRates: { when: () => false },
   ending: { chance: 0.05, value: oneOf({ settle: "15s" }, { read: "written" }) },
   source: { value: oneOf("a <i>paper</i>") },

@@ -13,6 +13,7 @@ import type {
   SplitFacts,
   ThrottlingFacts,
 } from "./table-facts.ts";
+import type { ZoneFacts } from "./zone-facts.ts";
 
 /** The facts that only a system's own recorders know. An empty list is omitted. */
 export interface SystemFacts {
@@ -44,6 +45,8 @@ export interface CaseFacts extends SystemFacts {
   readonly possibleOutage?: number;
   /** The sides of each network partition that divided the clients. */
   readonly sides?: readonly SideFacts[];
+  /** Absent if a fault started after another had been repaired. */
+  readonly zones?: readonly ZoneFacts[];
   /** Absent for a leaderless system. */
   readonly leadership?: LeadershipFacts;
   readonly writes: WriteFacts;

@@ -1,9 +1,16 @@
-/** Classifies and words the impact of one cell. */
+/** Selects the findings of a cell's run that the grid shows, and classifies the cell by the worst. */
 
 import { slowWait } from "../../sim/client/outage-attempts.ts";
-import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import type { CaseFacts } from "../facts/case-facts.ts";
+import { countFailures, describeOutages, describeReadOutage } from "../outcome/fact-text.ts";
+import { lowerFirst } from "../outcome/findings.ts";
+import { listNotableLags } from "../outcome/lag-text.ts";
 import { countOf, lengthText } from "../outcome/number-text.ts";
-import type { CellImpact, MatrixCell, ZoneImpact } from "./matrix-types.ts";
+import { describeUnavailableZones, nameClients } from "../outcome/zone-text.ts";
+import { nameLagSubject, replicaSubject } from "./cell-impact.ts";
+import type { CellImpact, CellRun, MatrixCell, ZoneImpact } from "./matrix-types.ts";
+
+type Finding = readonly [MatrixCell["class"], string | false | undefined];
 
 /** Healthy systems lag too, so staleness counts only if it clearly exceeds that without faults. */
 const isStale = (age = 0, usual = 0): boolean => age >= Math.max(slowWait, 1.5 * usual);
@@ -15,7 +22,7 @@ export const findMax = (
 
 /** @param usual the impact of the run without faults */
 export function summarizeImpact(
-  impact: CellImpact | undefined,
+  { impact, facts, scorecard = {} }: CellRun,
   usual: CellImpact | undefined,
 ): Pick<MatrixCell, "class" | "summary"> {
   const running = impact?.clients.filter(({ state }) => state !== "clients-down") ?? [];
@@ -25,32 +32,39 @@ export function summarizeImpact(
     clients.filter(({ state }) => states.includes(state));
   const describe = (subset: readonly ZoneImpact[], text: string) =>
     subset.length > 0 && text + nameClients(subset, running);
-  const unavailable = inState("unavailable").filter(({ share }) => share === 1);
-  const partial = inState("unavailable").filter(({ share }) => share !== 1);
-  const percent = Math.ceil(
-    partial.reduce((sum, { share }) => sum + 100 * share!, 0) / partial.length,
-  );
-  const [recovering, interrupted] = [
-    clients.filter((it) => it.recovery),
-    inState("no-effect", "recovers").filter((it) => it.afterRepair),
-  ];
+  const describeTime = (field: "recovery" | "afterRepair", format: (time: string) => string) => {
+    const own = inState("no-effect", "recovers", "slow").filter((each) => each[field]);
+    return describe(own, format(lengthText(findMax(own, field))));
+  };
+  // Release 0.5.0 stored only the impact.
+  const interruptions = facts
+    ? listInterruptions(facts, scorecard, clients)
+    : [
+        describeTime("recovery", (time) => `recovers after ${time}`),
+        describeTime("afterRepair", (time) => `affected up to ${time} after the repair`),
+      ];
+  const { lost: loss, consistency } = scorecard;
   const stale = clients.filter((it) =>
     isStale(it.staleness, findMax(usual?.clients ?? [], "staleness")),
   );
-  const lagging = Object.entries(lags).filter(([name, lag]) => isStale(lag, usual?.lags[name]));
-  const findings: (readonly [MatrixCell["class"], string | false])[] = [
-    ["loses-writes", lost > 0 && `loses ${countOf(lost, "write")}`],
+  const lagging = Object.entries(lags).filter(
+    ([name, lag]) => (!facts || name === replicaSubject) && isStale(lag, usual?.lags[name]),
+  );
+  const findings: Finding[] = [
+    [
+      "loses-writes",
+      loss?.tone === "bad" ? lowerFirst(loss.text) : lost > 0 && `${countOf(lost, "write")} lost`,
+    ],
     [
       "unavailable",
       running.length === 0 && clients.length > 0 && "every client is down until repair",
     ],
-    ["unavailable", describe(unavailable, "unavailable until repair")],
-    ["unavailable", describe(partial, `${percent} % unavailable until repair`)],
+    ["unavailable", describeUnavailableZones(running)],
     [
       "unknown",
       clients.length === 0
         ? "no requests"
-        : describe(inState("unknown"), "too few requests to tell"),
+        : describe(inState("unknown"), "too few served requests to tell"),
     ],
     [
       "slow",
@@ -60,17 +74,14 @@ export function summarizeImpact(
       ),
     ],
     ["slow", saturated !== undefined && `${saturated} is saturated`],
-    [
-      "recovers",
-      describe(recovering, `recovers after ${lengthText(findMax(recovering, "recovery"))}`),
-    ],
-    [
-      "recovers",
-      describe(
-        interrupted,
-        `affected up to ${lengthText(findMax(interrupted, "afterRepair"))} after the repair`,
-      ),
-    ],
+    ...interruptions.map((text): Finding => ["recovers", text]),
+    ["stale", consistency?.tone === "bad" && loss?.tone !== "bad" && lowerFirst(consistency.text)],
+    ...(facts ? listNotableLags(facts) : []).map(
+      (lag): Finding => [
+        "stale",
+        `${nameLagSubject(lag)} lagged by ${lag.pending || lag.isLowerBound ? "at least" : "up to"} ${lengthText(lag.max)}`,
+      ],
+    ),
     ["stale", describe(stale, `stale by ${lengthText(findMax(stale, "staleness"))}`)],
     ...lagging.map(([name, lag]) => ["stale", `${name} is stale by ${lengthText(lag)}`] as const),
   ];
@@ -84,20 +95,21 @@ export function summarizeImpact(
   };
 }
 
-/** Returns a suffix such as " for writes in east", which is empty for all requests of all clients. */
-function nameClients(subset: readonly ZoneImpact[], all: readonly ZoneImpact[]): string {
-  const places = [...groupBy(subset, ({ access }) => access)].map(([access, own]) => {
-    const others = all.filter((each) => each.access === access && !own.includes(each));
-    const names = own.map(({ zone, region }) =>
-      region && others.every((each) => each.region !== region) ? region : zone,
-    );
-    return { access, text: others.length === 0 ? "" : ` in ${[...new Set(names)].join(", ")}` };
-  });
-  places.sort((one, other) => other.text.length - one.text.length);
-  const isForBoth = places.length === 2 && places[0]!.text === places[1]!.text;
-  if (isForBoth) return places[0]!.text;
-  const names = places.map(
-    ({ access, text }) => `${places.length > 1 && !text ? "all " : ""}${access}s${text}`,
-  );
-  return ` for ${names.join(" and ")}`;
+/** Conflicts and invalid requests are left out, because a working database has them too. */
+function listInterruptions(
+  facts: CaseFacts,
+  { requestsServed, throttling }: NonNullable<CellRun["scorecard"]>,
+  clients: readonly ZoneImpact[],
+) {
+  const { requests } = facts;
+  const throttled = Boolean(requests?.throttledAttempts) && `${throttling!.text} throttled`;
+  // The length of an outage until the repair only repeats that of the fault.
+  if (clients.some(({ share }) => share) && !clients.some(({ recovery }) => recovery))
+    return [throttled];
+  const texts = [describeOutages(facts), describeReadOutage(facts), throttled];
+  if (texts.some(Boolean)) return texts;
+  if (countFailures(requests, "failed") > 0) return [`${requestsServed!.text} served`];
+  return [
+    requests?.isDelayedByFault && `requests waited up to ${lengthText(requests.longestWait)}`,
+  ];
 }

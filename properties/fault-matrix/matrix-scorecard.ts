@@ -1,6 +1,7 @@
 /** The grid of a fault matrix, for the terminal and the page. */
 
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { capDefinition } from "../outcome/cap.ts";
 import { countOf, lengthText } from "../outcome/number-text.ts";
 import type { Scorecard, ScorecardCell, ScorecardRow } from "../outcome/scorecard.ts";
 import { getCellTone, healthyRow } from "./matrix.ts";
@@ -18,10 +19,11 @@ export function createMatrixScorecards(
     const own = similar[0]!;
     const [role, otherRole] = new Set(own.map((each) => each.role ?? ""));
     const toCell = (cell: MatrixCell): ScorecardCell => {
-      const { summary, verdict, reason } = cell;
-      const failure =
-        verdict === "holds" ? "" : ` (${verdict}${reason === summary ? "" : `: ${reason}`})`;
-      const text = `${otherRole !== undefined && cell.role ? `(${cell.role}) ` : ""}${summary}${failure}`;
+      const { summary, verdict, reason, cap } = cell;
+      // A check's reason follows its label.
+      const isStated = summary.split("; ").some((part) => reason?.endsWith(part));
+      const failure = verdict === "holds" ? "" : ` (${verdict}${isStated ? "" : `: ${reason}`})`;
+      const text = `${otherRole !== undefined && cell.role ? `(${cell.role}) ` : ""}${cap ? `${cap.text}: ` : ""}${summary}${failure}`;
       const replay = formatReplay && { file: cell.file, command: formatReplay(cell) };
       // Only lasting harm stands out.
       const isBrief = cell.class === "recovers" && verdict === "holds";
@@ -55,6 +57,7 @@ export function createMatrixScorecards(
       `${countOf(pairs.length, "other pair")} caused no loss or lasting harm beyond their parts.`,
     yearly?.length &&
       `Write downtime per year at your failure rates, if faults are independent: ${yearly.join("; ")}.`,
+    cells.some(({ cap }) => cap) && capDefinition,
   ].filter((each) => typeof each === "string");
   const grid = { subject: "Fault", columns, notes: [...sentences, ...notes] };
   const notable = rows.filter(isNotable);
@@ -71,7 +74,8 @@ function getSimilarityKey(row: readonly MatrixCell[]): string {
   const { parts, isSimultaneous, machine, row: name } = row[0]!;
   const kind = parts[0]?.kind;
   const isStop = kind === "crash" || kind === "pause" || kind === "isolate";
-  const results = row.map(({ column, verdict, reason, summary, impact }) => [
+  const results = row.map(({ column, verdict, reason, summary, impact, cap }) => [
+    cap,
     column,
     verdict,
     reason,

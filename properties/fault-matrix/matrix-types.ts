@@ -1,6 +1,8 @@
 /** A fault matrix runs each generated fault (a row) on each deployment (a column). Times are in µs. */
 
+import type { CaseFacts } from "../facts/case-facts.ts";
 import type { OutcomeTone } from "../outcome/outcome-types.ts";
+import type { ScorecardCell } from "../outcome/scorecard.ts";
 import type { Verdict } from "../property.ts";
 
 /** A gateway is the load balancer or proxy through which the clients of a zone connect. */
@@ -70,15 +72,15 @@ export interface ZoneImpact {
   readonly access: "read" | "write";
   /** "slow" and "unavailable" last until the repair. "unknown" means that no request shows the state. */
   readonly state: "no-effect" | "recovers" | "slow" | "unavailable" | "clients-down" | "unknown";
-  /** The time from the fault until requests no longer failed or stalled. */
+  /** The time from the fault to the end of the last outage before the repair. */
   readonly recovery?: number;
   /** With "slow", the longest wait. */
   readonly latency?: number;
   /** With "unavailable", the share of the requests that fail. */
   readonly share?: number;
-  /** How long after the repair a request was last affected. */
+  /** How long after the repair the last outage ended. */
   readonly afterRepair?: number;
-  /** The time from each failed request to the next request, from the fault on. */
+  /** The total length of the outages from the fault on, weighted by their share of the partitions. */
   readonly downtime: number;
   /** The greatest age of a write that a read missed. */
   readonly staleness?: number;
@@ -102,6 +104,15 @@ export interface CellRun {
   /** Explains a verdict other than "holds". */
   readonly reason?: string | undefined;
   readonly impact?: CellImpact | undefined;
+  readonly fingerprint?: string | undefined;
+  /** This and the following fields are absent in the results of 0.5.0. No cause is tested by a rerun. */
+  readonly facts?: CaseFacts | undefined;
+  /** The label of the run's outcome. */
+  readonly label?: string | undefined;
+  /** The run's cells in the standard columns of a scorecard, such as `longestOutage`. */
+  readonly scorecard?: Readonly<Record<string, ScorecardCell | undefined>> | undefined;
+  /** The run's CP or AP label, if it has one. */
+  readonly cap?: ScorecardCell | undefined;
 }
 
 /** From the least to the most serious. */

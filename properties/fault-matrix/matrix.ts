@@ -74,7 +74,7 @@ function summarizeColumn(runs: readonly CellRun[]): readonly MatrixCell[] {
             cell: { file, text, column, row, machine, role, parts, isSimultaneous },
             ...result
           } = run;
-          const summary = summarizeImpact(run.impact, usual.get(run.seed));
+          const summary = summarizeImpact(run, usual.get(run.seed));
           return {
             column,
             row,
@@ -84,7 +84,6 @@ function summarizeColumn(runs: readonly CellRun[]): readonly MatrixCell[] {
             isSimultaneous,
             ...summary,
             ...result,
-            ...checkSurvival(run, summary),
             file,
             text,
           };
@@ -96,21 +95,6 @@ function summarizeColumn(runs: readonly CellRun[]): readonly MatrixCell[] {
     const singles = cells.filter(({ row }) => parts.some((part) => part.row === row));
     return parts.length < 2 ? each : { ...each, isWorseThanParts: isWorse(each, singles) };
   });
-}
-
-/** An outage until the repair exceeds any limit, except on the minority side of a network partition. */
-function checkSurvival(
-  { cell, impact, verdict }: CellRun,
-  { summary: reason }: Pick<MatrixCell, "summary">,
-) {
-  if (!cell.isRequired || impact === undefined) return {};
-  const running = impact.clients.filter(({ state }) => state !== "clients-down");
-  const connected = running.filter(({ zone }) => !cell.minority.includes(zone));
-  const states = (connected.length > 0 ? connected : running).map(({ state }) => state);
-  if (impact.lost > 0 || states.includes("unavailable"))
-    return { verdict: "broken", reason } as const;
-  const isOpen = verdict === "holds" && (states.length === 0 || states.includes("unknown"));
-  return isOpen ? ({ verdict: "unknown", reason } as const) : {};
 }
 
 const getRank = (cell: MatrixCell): number => cellClasses.indexOf(cell.class);

@@ -249,7 +249,7 @@ function buildResult(
   runs: readonly CaseRun[],
 ): RunRecording["result"] {
   const results = runs.map(({ recording }) => recording.result);
-  guardFaultEffects(results);
+  if (scenario.file?.requireFaultEffects !== false) guardFaultEffects(results);
   const lead = chooseLead(scenario, results);
   const verdict = worstVerdict(results.map((result) => result.verdict));
   const answer = answerRun(

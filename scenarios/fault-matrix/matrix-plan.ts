@@ -1,6 +1,7 @@
 /** Writes the scenario file of each cell of a fault matrix. Its times are in whole seconds. */
 
 import { stringify } from "yaml";
+import { recoversBeforeRepair } from "../../properties/checks/histories/recovers-before-repair.ts";
 import { survivalCheck } from "../../properties/facts/losses.ts";
 import { healthyRow } from "../../properties/fault-matrix/matrix.ts";
 import type { MatrixPlan, PlannedCell } from "../../properties/fault-matrix/matrix-types.ts";
@@ -179,7 +180,7 @@ function planCells(
   const from = start + (faults.length > 1 && !isSimultaneous ? (2 * hold) / 3 : 0);
   const [until, pause] = [from + hold, hold / 3];
   const isRequired = single !== undefined && mustSurvive(column, single);
-  const holds = [...new Set([expect.holds ?? [], survivalCheck].flat())];
+  const holds = [...new Set([expect.holds ?? [], survivalCheck, recoversBeforeRepair.name].flat())];
   const limits = isRequired ? { ...expect, holds } : single && survives.length === 0 ? expect : {};
   const toPart = (fault: GeneratedFault) => ({
     kind: fault.kind,
@@ -199,6 +200,8 @@ function planCells(
       })),
       duration: `${until + Math.max(1, faults.length) * pause}s`,
       expect: omitIfEmpty(limits),
+      // A deployment survives the loss of a link that it does not use.
+      requireFaultEffects: omitIfEmpty(limits) && false,
     }),
     column: column.name,
     row,

@@ -1,18 +1,17 @@
-import { measureCellImpact } from "../../properties/fault-matrix/cell-impact.ts";
+import { toCellImpact } from "../../properties/fault-matrix/cell-impact.ts";
 import { summarizeMatrix } from "../../properties/fault-matrix/matrix.ts";
 import type {
   CellRun,
   FaultMatrix,
   PlannedCell,
 } from "../../properties/fault-matrix/matrix-types.ts";
-import { findEarlyStop } from "../../properties/outcome/case-outcome.ts";
+import { describeCap, standardColumns } from "../../properties/outcome/case-cells.ts";
+import { describeCaseOutcome, findEarlyStop } from "../../properties/outcome/case-outcome.ts";
 import { getCheckLabel } from "../../properties/results/lead.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
 import { type RunOptions, runScenario } from "../engine/run.ts";
-import { skipFaultGuards } from "../engine/runner/evaluate/fault-effects.ts";
-import type { CaseDetails } from "../engine/runner/run-case.ts";
+import { expectationVerdict } from "../engine/runner/evaluate/case-verdict.ts";
 import type { Scenario } from "../engine/scenario.ts";
-import { seedVerdict } from "../engine/search-verdict.ts";
 import { fileEditors } from "../engine/study/edit-scenario.ts";
 import { getFileVariation } from "../engine/study/variants.ts";
 import { SeedSearch } from "../engine/testing/seed-search.ts";
@@ -64,23 +63,23 @@ export async function runCell(
   options: Pick<RunOptions, "seed" | "maxEvents">,
 ) {
   const scenario = await parseContent({ name: cell.file, text: cell.text, tables });
-  let details!: Pick<CaseDetails, "history" | "stale">;
-  const onMeasured = (measured: typeof details) => {
-    details = measured;
+  const { result } = runScenario(scenario, { ...options, mode: "fast", record: false }).recording;
+  const { verdict, fingerprint, cases } = result;
+  const only = cases[0]!;
+  const check = only.properties.find(
+    (it) => verdict !== "holds" && expectationVerdict(it) === verdict,
+  );
+  const outcome = {
+    verdict,
+    reason: check && `${getCheckLabel(check)}: ${check.reason}`,
+    impact: findEarlyStop(only) ? undefined : toCellImpact(only, cell),
+    fingerprint,
+    facts: only.facts,
+    label: describeCaseOutcome(only).label,
+    scorecard: Object.fromEntries(
+      Object.entries(standardColumns).map(([name, { describe }]) => [name, describe(only)]),
+    ),
+    cap: describeCap(only),
   };
-  const { recording } = runScenario(scenario, {
-    ...options,
-    mode: "fast",
-    record: false,
-    onMeasured,
-  });
-  const result = skipFaultGuards(recording.result);
-  const [only, verdict] = [result.cases[0]!, seedVerdict(result)];
-  const check =
-    verdict === "holds" ? undefined : only.properties.find((each) => each.verdict === verdict);
-  const impact = findEarlyStop(only) ? undefined : measureCellImpact(details, only, cell);
-  return {
-    result,
-    outcome: { verdict, reason: check && `${getCheckLabel(check)}: ${check.reason}`, impact },
-  };
+  return { result, outcome };
 }

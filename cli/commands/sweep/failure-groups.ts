@@ -126,7 +126,7 @@ export const formatReproCommand = (
   { scenarios, seeds, manner: sharedOptions, guided, matrix }: SweepPlan,
 ): string =>
   matrix
-    ? formatCellReplay({ file: unit.variant!.values!.file!, seed: unit.seed })
+    ? formatCellReplay({ file: unit.variant!.values!.file!, seed: unit.seed }, sharedOptions)
     : guided
       ? formatSearchCommand(scenarios, { first: seeds.first, last: unit.seed }, sharedOptions)
       : formatUnitReplay(unit, sharedOptions);

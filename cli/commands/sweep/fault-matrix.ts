@@ -90,7 +90,9 @@ export async function runMatrix(
     renderEnding(report) {
       const worst = report.summary.matrix?.cells[0];
       const replay =
-        worst && report.folder && formatCellReplay(worst, displayPath(io, report.folder.path));
+        worst &&
+        report.folder &&
+        formatCellReplay(worst, options, displayPath(io, report.folder.path));
       return formatter.renderEnding(report) + (replay ? `replay: ${printable(replay)}\n` : "");
     },
   });

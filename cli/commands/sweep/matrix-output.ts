@@ -12,8 +12,10 @@ import type { SweepPlan } from "./plan.ts";
 
 export const formatCellReplay = (
   { file, seed }: Pick<MatrixCell, "file" | "seed">,
+  { maxEvents }: SweepPlan["manner"],
   folder = "",
-): string => `npx quorate run ${shellQuote(join(folder, file))} --seed ${seed}`;
+): string =>
+  `npx quorate run ${shellQuote(join(folder, file))} --seed ${seed}${maxEvents ? ` --max-events ${maxEvents}` : ""}`;
 
 export function renderMatrixText(
   matrix: FaultMatrix,

@@ -27,7 +27,7 @@ import type { CaseVerdicts } from "../run/tally.ts";
 import type { SweepUnit } from "./plan.ts";
 
 /** A line has no wall-clock time or machine details, so it is the same on every machine. */
-export interface SeedLine extends SweepUnit, Pick<CellRun, "reason" | "impact"> {
+export interface SeedLine extends SweepUnit, Omit<CellRun, "cell" | "seed"> {
   /**
    * The verdict of the checks that must hold on every seed. It excludes control runs, which are
    * cases that are expected to fail a check but need not do so on every seed.
@@ -249,14 +249,20 @@ export function compactLine(line: SeedLine): SeedLine {
   if (line.samples === undefined && line.campaign === undefined) return line;
   for (const field of ["evidence", "samples", "campaign"] as const) {
     if (line[field] === undefined) continue;
-    const numbers: number[] = [];
-    const json = JSON.stringify(line[field], (_, value) =>
-      typeof value === "number" ? numbers.push(value) - 1 : value,
-    );
+    const values: (number | string)[] = [];
+    const json = JSON.stringify(line[field], (key, value) => {
+      // A sample's fingerprint and the shape of its facts differ between seeds too.
+      if (value && (key === "fingerprint" || key === "facts"))
+        return values.push(JSON.stringify(value)) - 1;
+      return typeof value === "number" ? values.push(value) - 1 : value;
+    });
+    const restore = (kept: number | string) => (typeof kept === "string" ? JSON.parse(kept) : kept);
     const template = templates.get(json) ?? json;
     templates.set(template, template);
     const get = () =>
-      JSON.parse(template, (_, value) => (typeof value === "number" ? numbers[value] : value));
+      JSON.parse(template, (_, value) =>
+        typeof value === "number" ? restore(values[value]!) : value,
+      );
     Object.defineProperty(line, field, { get });
   }
   return line;

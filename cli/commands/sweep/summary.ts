@@ -8,6 +8,7 @@ import type { Verdict } from "../../../properties/property.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import type { Study } from "../../../properties/study/study-types.ts";
 import { decideSearch, type SearchVerdict } from "../../../scenarios/engine/search-verdict.ts";
+import { upgradeCellRun } from "../../../scenarios/releases/matrix-runs.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import { estimateFailureRate, type FailureRateInterval } from "../../failure-rate.ts";
@@ -83,13 +84,11 @@ function summarizeCells(plan: SweepPlan, lines: readonly SeedLine[]): Partial<Su
   const { cells, failureRates } = plan.matrix;
   const runs = lines
     .toSorted((one, other) => (isBefore(one, other) ? -1 : 1))
-    .map(({ variant, seed, verdict, crash, reason = crash, impact }) => ({
-      cell: cells[variant!.index]!,
-      seed,
-      verdict,
-      reason,
-      impact,
-    }));
+    .map(({ variant, seed, verdict, crash, reason = crash, ...line }) => {
+      const { impact, fingerprint, facts, label, scorecard, cap } = line;
+      const results = { verdict, reason, impact, fingerprint, facts, label, scorecard, cap };
+      return upgradeCellRun({ cell: cells[variant!.index]!, seed, ...results });
+    });
   const matrix = summarizeMatrix(
     { ...plan.matrix, failureRates: plan.shard ? undefined : failureRates },
     runs,

@@ -61,7 +61,7 @@ function renderPage({ head, lines }: SweepResults, context: SweepPageContext): s
   const { groups, failureShare, ...summary } = summarizeSweep(head, lines);
   if (summary.matrix)
     return renderMatrixPage(summary.matrix, head.scenarios.join(), (cell) =>
-      formatCellReplay(cell, context.place),
+      formatCellReplay(cell, head.manner, context.place),
     );
   const { verdict, runs, planned, broken, idle: unfailedControls, coverage, evidence } = summary;
   const groupIndexes = new Map(groups.map((each, index) => [groupId(each.scenario, each), index]));

@@ -12,6 +12,8 @@ export interface ScenarioOrigin {
   readonly edits: Variant["values"];
   readonly hasSeeds: boolean;
   readonly failureRates?: FailureRates;
+  /** False if the expectations can hold although a fault had no effect. */
+  readonly requireFaultEffects?: boolean;
   /** The file has `cases`, which need not share a workload or faults. */
   readonly hasCases?: true;
   /** The default seed of a single run. */

@@ -190,6 +190,9 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
       hasSeeds: fields.seeds !== undefined,
       ...(fields.seed && { seed: fields.seed.number(seedSchema) }),
       ...(fields.failureRates && { failureRates: readFailureRates(fields.failureRates) }),
+      ...(fields.requireFaultEffects && {
+        requireFaultEffects: fields.requireFaultEffects.boolean(),
+      }),
       hash: hashDescription(opened),
       content: { name, text, tables },
     },

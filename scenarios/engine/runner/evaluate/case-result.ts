@@ -10,6 +10,7 @@ import { summarizeWrites } from "../../../../properties/facts/losses.ts";
 import { findBusiestResource } from "../../../../properties/facts/machine-load.ts";
 import { measureSides, summarizeSides } from "../../../../properties/facts/sides.ts";
 import { summarizeStaleness } from "../../../../properties/facts/staleness.ts";
+import { summarizeZones } from "../../../../properties/facts/zones.ts";
 import { filterEffectiveFaults } from "../../../../properties/generators/fault-atlas.ts";
 import type { SkippedCheck } from "../../../../properties/guarantee.ts";
 import { getMetrics, withReleasedNames } from "../../../../properties/metrics/metric-aliases.ts";
@@ -206,6 +207,7 @@ export function buildCaseResult(
     ...(missedFaults > 0 && { missedFaults }),
     ...(ineffectiveFaults > 0 && { ineffectiveFaults }),
     ...(faultEffects.length > 0 && { faultEffects }),
+    ...summarizeZones(history, staleness.reads.stale),
     ...observers.topology.facts(),
   };
   const warnings = [

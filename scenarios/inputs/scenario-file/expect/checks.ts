@@ -21,6 +21,7 @@ import {
   noStaleGets,
 } from "../../../../properties/checks/histories/no-stale-reads.ts";
 import { recoversAfterHealing } from "../../../../properties/checks/histories/recovers-after-healing.ts";
+import { recoversBeforeRepair } from "../../../../properties/checks/histories/recovers-before-repair.ts";
 import { timedOutWritesAreAbsent } from "../../../../properties/checks/histories/timed-out-writes-are-absent.ts";
 import { totalBalanceIsConstant } from "../../../../properties/checks/histories/total-balance-is-constant.ts";
 import { transactionsSerializable } from "../../../../properties/checks/histories/transactions-serializable.ts";
@@ -37,6 +38,7 @@ const commonChecks: readonly Property[] = [
   noLostUpdates,
   onRewrittenHistory(transactionsSerializable, mergeRegionalReplicas),
   recoversAfterHealing,
+  recoversBeforeRepair,
   allServed,
 ];
 

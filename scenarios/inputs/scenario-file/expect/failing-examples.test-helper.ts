@@ -73,6 +73,9 @@ export const examplesByCheck: Readonly<Record<string, Example>> = {
   "strong-reads-are-causal": fallingVersions,
   "writes-keep-session-order": fallingVersions,
   "recovers-after-healing": [neverRecovers],
+  "recovers-before-repair": [
+    "systems: cassandra:ALL, faults: [{ at: 1s, crash: storage-a-1, for: 6s }], duration: 8s",
+  ],
   "progress-during-faults": [
     `systems: dynamo, faults: [{ at: 1s, crash: storage-a }], duration: 60s,
       settings: { bug: write-waits-for-all-replicas }`,

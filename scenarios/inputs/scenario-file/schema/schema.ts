@@ -11,7 +11,7 @@ import { endingSchema, randomFaultsSchema } from "../run-options.ts";
 import { expectSchema } from "./expect-schema.ts";
 import { faultDefinitions, faultSchema, operationSchemas } from "./fault-schema.ts";
 import { boundsDefinitions } from "./metric-schema.ts";
-import { duration, integer, mapping, oneOrMore, reference, text } from "./schema-parts.ts";
+import { duration, integer, mapping, oneOrMore, reference, text, toggle } from "./schema-parts.ts";
 import { indexSchema, tableActionSchemas, tableSchema } from "./table-schema.ts";
 import { topologySchema, zoneSchema } from "./topology-schema.ts";
 import { tenantSchema, tenantsSchema, workloadSchema } from "./workload-schema.ts";
@@ -153,6 +153,9 @@ export const scenarioFileSchema = {
       maxItems: limits.faults,
     },
     randomFaults: randomFaultsSchema,
+    requireFaultEffects: toggle(
+      "Whether a fault without any effect leaves the expectations unknown. Defaults to true.",
+    ),
     failureRates: failureRatesSchema,
     workload: workloadSchema,
     tenants: tenantsSchema("Applications that run side by side, each with its own metrics."),

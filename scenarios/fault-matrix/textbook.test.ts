@@ -3,14 +3,14 @@ import { parseScenario } from "../inputs/scenario-file/scenario-file.ts";
 import { runFaultMatrix } from "./run-matrix.ts";
 
 const none = /^no effect/;
-const stops = /^(loses \d+ writes?; )?unavailable until repair(;|$| for writes)/;
+const stops = /^(\d+ writes? lost; )?unavailable until repair(;|$| for writes)/;
 const stopsAll =
-  /^(loses \d+ writes?; )?unavailable until repair( for writes| for reads in [^;]* and all writes)?(;|$)/;
-const stopsWrites = /^unavailable until repair for writes($|;(?!.*unavailable))/;
-const continues = /^(?!.*unavailable)/;
-const keepsWrites = /^(?!loses)/;
+  /^(\d+ writes? lost; )?unavailable until repair( for writes| for reads in [^;]* and all writes)?(;|$)/;
+const stopsWrites = /^unavailable until repair for writes($|;(?!.*unavailable until))/;
+const continues = /^(?!.*(unavailable until|too few))/;
+const keepsWrites = /^(?!.*lost)/;
 const stopsOnly = (place: string) =>
-  new RegExp(`^unavailable until repair (for writes )?in ${place}($|;(?!.*unavailable))`);
+  new RegExp(`^unavailable until repair (for writes )?in ${place}($|;(?!.*unavailable until))`);
 
 /** The answers come from each system's paper or manual. Every row that matches must have the summary. */
 const deployments: Record<
@@ -24,9 +24,9 @@ workload: { attributes: { state: 3 }, items: 0, writes: 100% }`,
     "pairs",
     [/^(crash|pause|isolation|outage) of (zone )?\S+$/, continues],
     [/^network partition of zone b$/, stopsOnly("b")],
-    [/^crash of storage-a-1$/, /^recovers after [12]\.\d+\ss for writes(;|$)/],
+    [/^crash of storage-a-1$/, /^writes unavailable for [12]\.\d+\ss(?!.*reads unavailable)/],
     [/^crash of storage-b-1$/, none],
-    [/^crash of storage-c-1$/, /^GSI by-state is stale by \d\./],
+    [/^crash of storage-c-1$/, /^GSI by-state lagged by up to \d\./],
     [/^crash of \S+ and crash/, stopsAll],
     [/^crash of \S+, then crash/, continues],
     [/./, keepsWrites],
@@ -34,7 +34,7 @@ workload: { attributes: { state: 3 }, items: 0, writes: 100% }`,
   "MongoDB with three members": [
     "systems: [mongodb:majority]",
     "pairs",
-    [/^crash of storage-a-1$/, /recovers after [1-3]\d\./],
+    [/^crash of storage-a-1$/, /^writes .*unavailable for [1-3]\d\./],
     [/^(crash of storage-[bc]-1|broken link [^,]+)$/, continues],
     [/^network partition of zone b$/, stopsOnly("b")],
     [/^crash .* crash/, stopsAll],
@@ -55,9 +55,12 @@ settings: { synchronous_mode: "off" }`,
     "pairs",
     [/^outage of east$/, stopsAll],
     [/^(outage of west|crash of (storage-west-1|lock\S+))$/, none],
-    [/^crash of storage-east-1$/, /^slow until repair \([^)]*\) in east;.*recovers after [23]\d\./],
+    [
+      /^crash of storage-east-1$/,
+      /^slow until repair \([^)]*\) in east;.*writes unavailable for [23]\d\./,
+    ],
     [/^crash of lock.* crash of lock/, stopsAll],
-    [/^broken link.* crash of storage-east-1$/, /^loses/],
+    [/^broken link.* crash of storage-east-1$/, /^\d+ writes? lost/],
   ],
   "Cassandra with three replicas": [
     "systems: [cassandra:QUORUM]\nsettings: { clockError: 0s }",
@@ -72,7 +75,7 @@ settings: { synchronous_mode: "off" }`,
     "pairs",
     [/^crash of \S+$/, /^[5-8]\d\s% unavailable until repair(;|$)/],
     [/^crash .* crash/, stopsAll],
-    [/^crash of storage-a-1 and crash of storage-b-1/, /^loses/],
+    [/^crash of storage-a-1 and crash of storage-b-1/, /^\d+ writes? lost/],
   ],
   "a global table": [
     "systems: [dynamodb]\ntable: { regions: [us-east-1, eu-west-1], wcu: 200, rcu: 200 }\nworkload: { items: 0 }",
@@ -80,9 +83,9 @@ settings: { synchronous_mode: "off" }`,
     [/^(crash|pause|isolation) of|^outage of .*-[abc]$/, continues],
     [
       /^outage of us-east-1$/,
-      /^(?!.*(unavailable|recovers)).*replica in us-east-1 is stale by 2\d/,
+      /^(?!.*(unavailable|served|waited)).*replica in us-east-1 lagged by up to 2\d/,
     ],
-    [/^network partition between/, /^(?!.*unavailable).*replica in eu-west-1 is stale by 2\d/],
+    [/^network partition between/, /^(?!.*unavailable).*replica in eu-west-1 lagged by up to 2\d/],
     [/./, keepsWrites],
   ],
   "a strongly consistent global table": [
@@ -91,13 +94,13 @@ settings: { synchronous_mode: "off" }`,
     [/^outage of/, continues],
     [/^(crash|pause|isolation) of/, continues],
     [/^network partition of us-west-2$/, stopsOnly("us-west-2")],
-    [/./, /^(?!.*(loses|stale by [^;]* for reads))/],
+    [/./, /^(?!.*(lost|stale by [^;]* for reads))/],
   ],
   "MongoDB with five members in three sites": [
     "systems: [mongodb:majority]\ntopology: { dataCenters: { east: 2, west: 2, north: 1 }, roundTrip: 20ms }",
     "pairs",
     [/^outage of \S+$/, continues],
-    [/^outage of east$/, /recovers after [1-3]\d\./],
+    [/^outage of east$/, /writes .*unavailable for [1-3]\d\./],
     [/^crash .* crash/, continues],
     [/^outage of (east|west), then/, stopsAll],
     [/^outage of north, then/, continues],

@@ -211,10 +211,12 @@ const lineSchema = looseObjectSchema({
       writesAcknowledged: count,
       writesReadBack: count,
       checks: listOf(text),
+      caveats: v.exactOptional(listOf(looseObjectSchema({ name: text, reason: text }))),
       skipped: listOf(
         looseObjectSchema({
           name: text,
           cause: v.exactOptional(oneOfThese(skipCauses)),
+          needsLongWait: v.exactOptional(v.literal(true)),
           needsAudit: v.exactOptional(v.literal(true)),
           reason: text,
         }),

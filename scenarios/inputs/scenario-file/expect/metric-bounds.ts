@@ -1,13 +1,21 @@
 /** Reads one entry of `expect.metrics`, and builds the check of its bounds. */
 
 import { timesThatOf } from "../../../../properties/checks/figures/figures.ts";
-import { checkMetric, getBounds } from "../../../../properties/metrics/bounds.ts";
+import {
+  checkMetric,
+  explainLatencyBounds,
+  getBounds,
+} from "../../../../properties/metrics/bounds.ts";
 import {
   toReleasedMetric,
   toStandardMetric,
   withStandardNames,
 } from "../../../../properties/metrics/metric-aliases.ts";
-import { findMetricRecord, getMetricLabel } from "../../../../properties/metrics/metric-labels.ts";
+import {
+  findMetricRecord,
+  getMetricLabel,
+  selectMetrics,
+} from "../../../../properties/metrics/metric-labels.ts";
 import type { MetricRecord } from "../../../../properties/metrics/metric-record.ts";
 import type { TableFeature } from "../../../../properties/metrics/metric-scope.ts";
 import {
@@ -132,6 +140,10 @@ export function readMetricBounds(
         limit,
         format,
         (text) => `measured ${text}, expected ${expected}`,
+        () =>
+          /Latency/.test(name)
+            ? explainLatencyBounds(key, (other) => selectMetrics(metrics, [other])[other])
+            : undefined,
       );
     },
   });

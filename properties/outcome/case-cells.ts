@@ -2,24 +2,21 @@
 
 import { measureSides } from "../facts/sides.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
-import { areClose } from "../metrics/bounds.ts";
 import { getMetrics } from "../metrics/metric-aliases.ts";
 import { classifyCap } from "./cap.ts";
 import { describeCaseOutcome } from "./case-outcome.ts";
 import { guaranteeNames } from "./consistency.ts";
 import {
   countFailures,
-  describeOutages,
   describeReadOutage,
   describeStaleness,
   describeUnsent,
-  formatOutageLength,
-  getOutageBounds,
   groupFailures,
 } from "./fact-text.ts";
 import { capitalize, formatProblem, lowerFirst, type MeasuredCase } from "./findings.ts";
 import { isAssumed, listNotableLags } from "./lag-text.ts";
 import { countOf, countText, lengthText, shareText } from "./number-text.ts";
+import { describeOutageCell } from "./outage-cell.ts";
 import type { ScorecardColumn } from "./scorecard.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
 
@@ -45,28 +42,11 @@ const describeServed: Describe = (result) => {
   };
 };
 
-/** Covers all clients, unlike the metric `longestOutage`, which leaves out a minority side. */
-const describeOutage: Describe = (result) => {
-  const facts = getCaseFacts(result);
-  const [longest] = [facts.outage, facts.localOutage, facts.minorityOutage]
-    .filter((each) => each !== undefined)
-    .sort((one, other) => other.until - other.from - (one.until - one.from));
-  if (longest === undefined) {
-    if (facts.writes.acknowledged === 0) return undefined;
-    return facts.endsInOutage
-      ? { tone: "unknown", text: "Unknown" }
-      : { tone: "good", text: "None" };
-  }
-  const [text, bounds] = [formatOutageLength(longest), getOutageBounds(longest)];
-  const detail = describeOutages(facts)!.replace("writes unavailable for ", "");
-  const brief = areClose(bounds) ? text : `≥\u00a0${lengthText(bounds.lower)}`;
-  return { tone: "degraded", text, brief, ...(detail !== text && { detail }) };
-};
-
 const describeReads: Describe = (result) => {
   const { consistency } = describeCaseOutcome(result);
   const { staleness } = getCaseFacts(result);
   if (consistency?.tone === "good") {
+    if (consistency.notGuaranteed) return { ...consistency, tone: undefined };
     const brief = formatProblem({ text: lowerFirst(consistency.text), cause: consistency.detail! });
     return {
       ...consistency,
@@ -80,7 +60,8 @@ const describeReads: Describe = (result) => {
 
 const describeLoss: Describe = (result) => {
   const { loss } = describeCaseOutcome(result);
-  if (loss?.tone === "good") return { ...loss, text: "None" };
+  if (loss?.tone === "good")
+    return loss.notGuaranteed ? { ...loss, tone: undefined } : { ...loss, text: "None" };
   const [only, ...others] = getCaseFacts(result).writes.losses;
   const isCount = loss?.tone === "bad" && only && !only.isLowerBound && others.length === 0;
   return isCount ? { ...loss, brief: countText(only.count) } : loss;
@@ -126,13 +107,10 @@ export const sideColumns = (["minority", "majority"] as const).map(
     describe(result) {
       const metrics = measureSides(getCaseFacts(result).sides ?? []);
       const shares = ["Writes", "Reads"].flatMap((kind) => {
-        const share = metrics[`${position}${kind}Served`]?.value;
-        return share === undefined ? [] : { kind: lowerFirst(kind), share };
+        const share = metrics[`${position}${kind}Served`];
+        return share ? `${lowerFirst(kind)}\u00a0${shareText(share.value)}` : [];
       });
-      if (shares.length === 0) return undefined;
-      const texts = shares.map(({ kind, share }) => `${kind}\u00a0${shareText(share)}`);
-      const tone = shares.every(({ share }) => share === 1) ? "good" : "degraded";
-      return { tone, text: capitalize(texts.join(", ")) };
+      return shares.length > 0 ? { text: capitalize(shares.join(", ")) } : undefined;
     },
   }),
 );
@@ -146,7 +124,7 @@ export const standardColumns = {
   },
   longestOutage: {
     heading: "Longest write outage",
-    describe: describeOutage,
+    describe: describeOutageCell,
     problem: "a write outage",
   },
   consistency: {

@@ -1,6 +1,6 @@
 /** Returns the run behind a column. Comparisons up to version 0.5.0 kept only its metrics and checks. */
 
-import { summarizeWrites } from "../../properties/facts/losses.ts";
+import { summarizeWrites, survivalCheck } from "../../properties/facts/losses.ts";
 import { estimateStaleness } from "../../properties/facts/staleness.ts";
 import type { SideFacts } from "../../properties/facts/table-facts.ts";
 import { getBounds } from "../../properties/metrics/bounds.ts";
@@ -29,6 +29,8 @@ function restoreResult(system: ComparedSystem): MeasuredCase {
     return until >= minOutage && { from: 0, until, ...(isLowerBound && { isLowerBound }) };
   });
   const lost = Array(metrics.lost?.value ?? 0).fill({ loss: "missing" });
+  const freshness = linearizability.notGuaranteed;
+  const durability = properties.find(({ name }) => name === survivalCheck)?.notGuaranteed;
   const counts = evidence && { evidence };
   const staleness = estimateStaleness(metrics);
   return {
@@ -42,10 +44,17 @@ function restoreResult(system: ComparedSystem): MeasuredCase {
       ...(minorityOutage && { minorityOutage }),
       ...(!outage && atLeast.includes("longestOutage") && { endsInOutage: true }),
       ...(staleness && { staleness }),
-      sides: (system.sides ?? []).filter((each): each is SideFacts => "places" in each),
+      sides: (system.sides ?? []).flatMap((side) =>
+        "places" in side ? restoreSide(side as SideFacts) : [],
+      ),
+      notGuaranteed: { ...(freshness && { freshness }), ...(durability && { durability }) },
     },
   };
 }
+
+/** Keeps the label that version 0.5.0 gave, because it saved no read outages. */
+const restoreSide = (side: SideFacts): SideFacts =>
+  side.finalShare === undefined ? side : { ...side, isAvailable: side.finalShare >= 0.95 };
 
 function restoreCheck(check: ComparedCheck): PropertyResult {
   const { verdict, notGuaranteed = "the comparison did not record a guarantee" } = check;
@@ -56,7 +65,7 @@ function restoreCheck(check: ComparedCheck): PropertyResult {
     source: "",
     expected: verdict === "broken" && !isPromised(check) ? "broken" : "holds",
     because: undefined,
-    checked: 0,
+    checked: verdict === "unknown" ? 0 : 1,
     at: undefined,
     operations: [],
     order: [],

@@ -69,22 +69,6 @@ test("the scenario's checks come first and name the databases that violate them"
   t.is(said("holds"), "Money moves once: not violated on any database in this run.");
 });
 
-test("write availability is reported for both sides of a network partition", (t) => {
-  const said = (minority: number, majority: number) => {
-    const figures = {
-      writeAvailabilityMinority: share(minority),
-      writeAvailabilityMajority: share(majority),
-    };
-    return summarizeComparison({ ...comparison, systems: [{ ...refusing, figures }] })[0]!.split(
-      ";",
-    )[0];
-  };
-  t.is(said(0, 1), "one rejected writes on the minority side of the network partition");
-  t.is(said(1, 0), "one accepted writes only on the minority side of the network partition");
-  t.is(said(0, 0), "one accepted almost no writes on either side of the network partition");
-  t.is(said(1, 1), "one accepted writes on both sides of the network partition");
-});
-
 test("a missing metric is shown as a dash, and client values are escaped", (t) => {
   const { divergentKeys: _, ...figures } = refusing.figures;
   const page = renderComparison(
@@ -98,7 +82,7 @@ test("a missing metric is shown as a dash, and client values are escaped", (t) =
   t.notRegex(shown, /<i>|NaN|undefined|\[object/);
 });
 
-test("the page separates guaranteed from not violated, and shows each column's setup and assumptions", (t) => {
+test("the page separates guaranteed from none seen, and shows each column's setup and assumptions", (t) => {
   const setup = { machines: { a: 1, b: 2 }, settings: { hints: "<off>" }, faults: [], notes: [] };
   const page = renderComparison(
     {
@@ -129,7 +113,7 @@ test("the page separates guaranteed from not violated, and shows each column's s
     "x",
   ).replace(/<script[\s\S]*?<\/script>/g, "");
   const row = /<span class="soft">linearizable[\s\S]*?<\/tr>/.exec(page)?.[0] ?? "";
-  t.regex(row, />guaranteed<.*>not violated<.*<b>–<\/b>.*>violated\*</);
+  t.regex(row, />guaranteed<.*>none seen<.*<b>–<\/b>.*>violated\*</);
   for (const text of [
     "at least 9",
     "3 nodes (a: 1, b: 2); settings hints=&lt;off&gt;",

@@ -1,3 +1,5 @@
+/** These columns have no run result, like those that releases up to 0.5.0 saved. */
+
 import test from "ava";
 import type {
   ComparedCheck,
@@ -51,22 +53,6 @@ const createComparison = (...systems: ComparedSystem[]): Comparison => ({
 const score = (...systems: ComparedSystem[]) => createScorecard(createComparison(...systems));
 const listTexts = (system: ComparedSystem) => score(system).rows[0]!.cells.map((one) => one?.text);
 
-test("a side is available only if it served both writes and reads", (t) => {
-  const describe = (writes: number, reads: number, others = {}) =>
-    listTexts(
-      createSystem({
-        writeAvailabilityMajority: writes,
-        readAvailabilityMajority: reads,
-        ...others,
-      }),
-    )[0];
-  t.is(describe(0.95, 1), "Available");
-  t.is(describe(0.94, 1), "Partly available");
-  t.is(describe(0, 1), "Unavailable for writes");
-  t.is(describe(0, 0.01), "Unavailable");
-  t.is(describe(0.5, 0.5, { availabilityMajorityAfterFailover: 1 }), "Available after failover");
-});
-
 test("the headline counts only the databases that ran the workload", (t) => {
   const createSides = (minority: number) => ({
     writeAvailabilityMinority: minority,
@@ -82,12 +68,6 @@ test("the headline counts only the databases that ran the workload", (t) => {
     "Of 2 configurations, 1 stayed available on both sides throughout, 1 stayed consistent as guaranteed and 1 lost acknowledged writes in this run.",
   );
   t.deepEqual(rows[2]!.cells, Array(4).fill(undefined));
-});
-
-test("failed requests in a run without faults are not reported as an outage", (t) => {
-  const system = createSystem({ availability: 0.8 });
-  t.regex(listTexts(system)[0]!, /^80\s%$/);
-  t.notRegex(score(system).headline, /available/);
 });
 
 test("a violation of any check outweighs linearizability, and an assumption is marked", (t) => {
@@ -195,23 +175,4 @@ test("stale index reads and conflicts between Regions are shown, with what a dat
     score(createSystem({}, { missingFeatures })).notes.at(-1),
     "Left out on db: TTL not modeled.",
   );
-});
-
-test("the CAP label follows from the end of the partition and from the history", (t) => {
-  const getName = (minority: number | undefined, verdict: "holds" | "broken" | "unknown") =>
-    score(
-      createSystem(
-        {},
-        {
-          linearizable: { ...violated, verdict },
-          sides: [{ finalShare: 1 }, minority === undefined ? {} : { finalShare: minority }],
-        },
-      ),
-    ).rows[0]!.name;
-  t.is(getName(0, "holds"), "db (CP)");
-  t.is(getName(1, "broken"), "db (AP)");
-  t.is(getName(0.5, "broken"), "db (neither)");
-  t.is(getName(0, "unknown"), "db (not AP)");
-  t.is(getName(1, "holds"), "db");
-  t.is(getName(undefined, "broken"), "db");
 });

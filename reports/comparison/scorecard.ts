@@ -100,7 +100,7 @@ function writeHeadline(
       const cells = results.map(describe);
       const { length } = cells.filter(isProblem);
       if (length > 0) return `${countText(length)} had ${problem}`;
-      return cells.every((cell) => cell?.tone === "good") ? `none had ${problem}` : [];
+      return cells.every((cell) => cell && cell.tone !== "unknown") ? `none had ${problem}` : [];
     });
   const findings = joinWithAnd(counts) || "none showed a problem";
   return `Of ${countOf(results.length, "configuration")}, ${findings} in this run.`;

@@ -93,8 +93,7 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
         "degraded",
         noteRanks.explainedOutage,
       );
-    else if (outage && explainsCase && (isPartial || facts.sides))
-      add(outage, "degraded", noteRanks.failures);
+    else if (outage && explainsCase && isPartial) add(outage, "degraded", noteRanks.failures);
     const readOutage =
       lead?.metrics === undefined && !findEarlyStop(each) && describeReadOutage(facts);
     if (readOutage) add(readOutage, "degraded", noteRanks.failures);

@@ -1,0 +1,140 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import test, { type ExecutionContext } from "ava";
+import { parse } from "yaml";
+import { createRunScorecard } from "../../../properties/outcome/run-scorecard.ts";
+import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
+import { renderComparison } from "../../../reports/comparison/page.ts";
+import { createScorecard } from "../../../reports/comparison/scorecard.ts";
+import { createCli } from "../../commands.test-helper.ts";
+import { type FileRun, runFile } from "../../file-fuzzer/file-run.test-helper.ts";
+import { checkSameVerdict } from "../../file-fuzzer/same-verdict-oracle.test-helper.ts";
+
+async function listDisagreements(run: FileRun) {
+  const found: string[] = [];
+  for await (const each of checkSameVerdict(run)) found.push(each);
+  return found;
+}
+
+/** Asserts that `run`, `compare` and a study agree, and returns their scorecard. */
+async function runEverywhere(t: ExecutionContext, text: string) {
+  const run = (await runFile(createCli(t), parse(text), 1)) as FileRun;
+  t.deepEqual(await listDisagreements(run), []);
+  return { run, ...createRunScorecard(run.result) };
+}
+
+const readColumn = ({ columns, rows }: Scorecard, heading: string) =>
+  rows.map(({ cells }) => cells[columns.indexOf(heading)]?.text.replaceAll(/\s/g, " "));
+
+const partition = `workload: { rate: 20/s, writes: 50%, keys: 20 }
+faults: [{ at: 2s, partition: [a, [b, c]], for: 30s }]
+duration: 34s`;
+
+test("one file and seed have one CP or AP label in every command", async (t) => {
+  const { rows } = await runEverywhere(
+    t,
+    `systems: [dynamo, cassandra:ONE, cassandra:QUORUM, mongodb:majority+local, postgres]
+topology: { leader: a }\n${partition}`,
+  );
+  t.deepEqual(
+    rows.map(({ name }) => name.split(" ").at(-1)),
+    ["(neither)", "(AP)", "(CP)", "(neither)", "(CP)"],
+  );
+});
+
+test("a crash has the same outage and loss cells in every command", async (t) => {
+  const scorecard = await runEverywhere(
+    t,
+    `systems: [dynamodb, "dynamo:R2W2", "cassandra:QUORUM"]
+workload: { rate: 40/s, writes: 50%, keys: 20, reads: eventual }
+faults: [{ at: 2s, crash: leader, for: 3s }]
+duration: 10s`,
+  );
+  const upper = scorecard.run.cases[2]!.measures.longestOutage!.upper!;
+  t.is(readColumn(scorecard, "Longest write outage")[2], `At most ${Math.round(upper)} ms`);
+  t.deepEqual(readColumn(scorecard, "Lost writes"), ["None", "None", "None seen"]);
+});
+
+test("a run without reads has no CP or AP label in any command", async (t) => {
+  const scorecard = await runEverywhere(
+    t,
+    `systems: [cassandra:ONE, dynamodb]
+workload: { rate: 20/s, writes: 100% }
+faults: [{ at: 2s, partition: [a, [b, c]], for: 10s }]
+duration: 15s
+expect: { holds: [linearizable] }`,
+  );
+  t.like(scorecard, { run: { code: 2 }, rows: [{ name: "cassandra:ONE" }, { name: "dynamodb" }] });
+  t.deepEqual(readColumn(scorecard, "Consistency"), ["No reads", "No reads"]);
+});
+
+test("the scorecard has one outage for each side of a network partition", async (t) => {
+  const scorecard = await runEverywhere(
+    t,
+    `systems: [mongodb]
+workload: { rate: 5/s, writes: 100% }
+faults: [{ at: 5s, partition: [east, west], for: 60s }]
+duration: 80s
+cases:
+  - name: four members
+    topology: { dataCenters: { east: { nodes: 2 }, west: { nodes: 2 } }, roundTrip: 10ms }
+  - name: five members
+    topology: { dataCenters: { east: { nodes: 2 }, west: { nodes: 3 } }, roundTrip: 10ms }`,
+  );
+  const [four, five] = readColumn(scorecard, "Longest write outage");
+  t.regex(four!, /^east 60\.\d s, west 60\.\d s$/);
+  t.regex(five!, /^majority 18\.\d s, minority 59\.\d s$/);
+  t.deepEqual(readColumn(scorecard, "Majority side served"), [undefined, "Writes 100 %"]);
+});
+
+test("the oracle reports a fact, a label and a verdict that differ", async (t) => {
+  const { run } = await runEverywhere(t, `systems: [dynamodb-partition]\n${partition}`);
+  const { facts, properties } = run.cases[0]!;
+  Object.assign(facts.linearizability!, { verdict: "broken" });
+  Object.assign(properties.find(({ name }) => name === "linearizable")!, { verdict: "broken" });
+  const kinds = (await listDisagreements(run)).map((text) => text.split(":")[0]);
+  for (const kind of [
+    "compared linearizability",
+    "compared label",
+    "linearizable",
+    "studied label",
+    "studied failed",
+  ])
+    t.true(kinds.includes(kind), kind);
+});
+
+test("a study shows the label of its runs", async (t) => {
+  const { type, directory } = createCli(t);
+  writeFileSync(
+    join(directory, "a.yaml"),
+    `systems: [dynamodb-partition, cassandra:ONE]\n${partition}`,
+  );
+  for (const command of ["run", "compare"]) {
+    const { out } = await type(command, "a.yaml", "--seeds", "1..2", "--no-report", "--jobs", "1");
+    t.regex(out, /partition \(CP\).*ONE \(AP\)/s);
+  }
+});
+
+test("the conclusion of a comparison counts the problems in its cells", async (t) => {
+  const flags = ["--systems", "mongodb:majority", "--seed", "3", "--no-report"];
+  const { out } = await createCli(t).type("compare", "conditional-writes", ...flags);
+  t.regex(out.replaceAll("\n", " "), /none had stale or wrong results/);
+});
+
+test("a comparison that 0.5.0 saved still renders, with its findings [check]", (t) => {
+  const file = new URL("../../released/0.5.0/comparison.json.gz", import.meta.url);
+  const comparison = JSON.parse(gunzipSync(readFileSync(file)).toString());
+  const scorecard = createScorecard(comparison);
+  t.deepEqual(
+    scorecard.rows.map(({ name }) => name),
+    ["dynamodb (CP)", "cassandra:ONE (AP)", "mongodb:w:1 (neither)"],
+  );
+  t.regex(readColumn(scorecard, "Consistency").join(), /^Linearizable,[\d.]+ % of reads stale,/);
+  t.regex(readColumn(scorecard, "Lost writes").join(), /^None,None seen,\d+ writes lost$/);
+  t.regex(readColumn(scorecard, "Longest write outage")[0]!, /minority 30/);
+  t.notRegex(
+    renderComparison(comparison, "").replaceAll(/<script.*?<\/script>/gs, ""),
+    /NaN|undefined/,
+  );
+});

@@ -1,0 +1,79 @@
+/** The scorecard's cell for write outages. Unlike `longestOutage`, it includes a minority side. */
+
+import { getLength, minOutage } from "../../sim/client/outage.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import type { CaseFacts } from "../facts/case-facts.ts";
+import type { OutageFacts } from "../facts/incident.ts";
+import { getCaseFacts } from "../facts/stored-facts.ts";
+import type { SideFacts } from "../facts/table-facts.ts";
+import { areClose, type Bounds, formatBounds } from "../metrics/bounds.ts";
+import { describeOutages, describePlaces, getOutageBounds } from "./fact-text.ts";
+import type { MeasuredCase } from "./findings.ts";
+import { lengthText } from "./number-text.ts";
+import type { ScorecardCell } from "./scorecard.ts";
+
+export function describeOutageCell(result: MeasuredCase): ScorecardCell | undefined {
+  const facts = getCaseFacts(result);
+  const { outage, localOutage, minorityOutage, sides = [], possibleOutage = 0 } = facts;
+  const longest = findLongest([outage, localOutage, minorityOutage]);
+  if (sides.some((side) => side.outage)) return describeSides(sides, longest);
+  if (longest === undefined) return describeNoOutage(facts);
+  // Another outage may have been longer than this one, although its lower bound is not.
+  const { lower, upper } = getOutageBounds(longest);
+  const bounds = { lower, upper: facts.endsInOutage ? Infinity : Math.max(upper, possibleOutage) };
+  const detail = describeOutages(facts)!.replace("writes unavailable for ", "");
+  return {
+    tone: "degraded",
+    text: formatBounds(bounds, lengthText),
+    brief: formatBriefly(bounds),
+    ...(detail !== formatBounds({ lower, upper }, lengthText) && { detail }),
+  };
+}
+
+const findLongest = (outages: readonly (OutageFacts | undefined)[]): OutageFacts | undefined =>
+  outages
+    .filter((each) => each !== undefined)
+    .sort((one, other) => getLength(other) - getLength(one))[0];
+
+const formatBriefly = (bounds: Bounds): string =>
+  `${areClose(bounds) ? "" : "≥\u00a0"}${lengthText(bounds.lower)}`;
+
+function describeNoOutage(facts: CaseFacts): ScorecardCell | undefined {
+  const { writes, endsInOutage, possibleOutage = 0 } = facts;
+  if (writes.acknowledged === 0) return undefined;
+  if (endsInOutage) return { tone: "unknown", text: "Unknown" };
+  if (possibleOutage < minOutage) return { tone: "good", text: "None" };
+  const length = lengthText(possibleOutage);
+  return { tone: "unknown", text: `At most ${length}`, brief: `≤\u00a0${length}` };
+}
+
+/** Gives each side of a network partition one figure, and adds a longer outage at another time. */
+function describeSides(sides: readonly SideFacts[], longest?: OutageFacts): ScorecardCell {
+  const groups = groupBy(
+    sides.filter(({ writes, outage }) => outage || writes.sent > 0),
+    ({ position, places }) =>
+      position === "majority" || position === "minority" ? position : describePlaces(places),
+  );
+  const figures = [...groups]
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .map(([name, own]) => ({ name, outage: findLongest(own.map((side) => side.outage)) }));
+  if (findLongest([...figures.map(({ outage }) => outage), longest]) === longest)
+    figures.push({ name: "overall", outage: longest });
+  const format = (formatLength: (bounds: Bounds) => string) =>
+    figures
+      .map(
+        ({ name, outage }) =>
+          `${name}\u00a0${outage ? formatLength(getOutageBounds(outage)) : "none"}`,
+      )
+      .join(", ");
+  const notes = figures.flatMap(({ name, outage }) => [
+    outage?.isPartial && `${name}: some keys`,
+    outage?.hasRolledBackWrites && `${name}: includes rolled-back writes`,
+  ]);
+  return {
+    tone: "degraded",
+    text: format((bounds) => formatBounds(bounds, lengthText)),
+    brief: format(formatBriefly),
+    detail: notes.filter(Boolean).join("; "),
+  };
+}

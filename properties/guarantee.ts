@@ -56,7 +56,7 @@ export interface Guarantee {
 
 /** An assumption of the real system, and the invariants that can fail without it. */
 export interface InvariantExemption {
-  /** The names of the invariants. */
+  /** The names of the invariants. With "assertions", a failed assertion makes the run unknown. */
   readonly invariants: readonly string[];
   /**
    * Why the run violates the assumption, or undefined. If the invariant failed, `failedAt` is the

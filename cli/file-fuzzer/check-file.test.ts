@@ -62,21 +62,6 @@ test("each history oracle notices a falsified result", async (t) => {
   }
 });
 
-test("a disk that lies excuses only later violations of invariants about flushes", (t) => {
-  const check = (name: string, at: number) => {
-    const run: FileData = {
-      file: { faults: [{ at: "2s", confirmedToo: true }] },
-      attempts: [],
-      verdict: "broken",
-      properties: [{ name, at, verdict: "broken" }],
-    };
-    return [...historyOracles.verdict!(run as CaseRun)].length;
-  };
-  t.is(check("acknowledged-is-durable", 3e6), 0);
-  t.is(check("acknowledged-is-durable", 1e6), 1);
-  t.is(check("indexes-converge", 3e6), 1);
-});
-
 test("Cassandra may lose only a write that follows another within the clock skew", (t) => {
   const check = (gap: number, settings = {}) => {
     const put = { kind: "put", key: "a", outcome: "ok" };

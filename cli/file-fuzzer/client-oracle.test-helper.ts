@@ -6,7 +6,7 @@
 import type { CaseResult, RunResult } from "../../properties/result.ts";
 import { type FileData, hasOnlySystems, listRegions } from "./file-data.test-helper.ts";
 import type { FileRun } from "./file-run.test-helper.ts";
-import { historyOracles, isBrokenByAssumption } from "./history-oracles.test-helper.ts";
+import { historyOracles } from "./history-oracles.test-helper.ts";
 
 interface Variant {
   readonly changes: FileData;
@@ -105,9 +105,7 @@ export async function* checkClients(run: FileRun): AsyncGenerator<string, void, 
   if (isSplit && result.capacity?.monthlyCost && !changed.capacity?.monthlyCost)
     yield `no plan in the capacity answer: ${keys}`;
   for (const each of changed.cases) {
-    const broken = each.properties.find(
-      (it) => it.verdict === "broken" && !isBrokenByAssumption(it, file),
-    );
+    const broken = each.properties.find((it) => it.verdict === "broken" && it.expected === "holds");
     if (broken) yield `${broken.name}: ${broken.reason} with ${keys} (${each.name})`;
     const complaint = check((name) => each.measures[name]?.value ?? 0, each);
     if (complaint) yield `${complaint} with ${keys} (${each.name})`;

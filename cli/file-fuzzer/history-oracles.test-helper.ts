@@ -30,43 +30,15 @@ const toMilliseconds = (text = "") => Number.parseFloat(text) * (text.endsWith("
 const findFirstFault = ({ faults }: CaseRun) => Math.min(...faults.map(({ from }) => from));
 
 function* checkVerdict(run: CaseRun) {
+  const { verdict, reason, notGuaranteed } = run.facts.linearizability ?? {};
+  if (verdict === "broken" && notGuaranteed === undefined) yield `guaranteed, but ${reason}`;
   const workload = selectWorkload(run.attempts);
   // A run that served none of its writes, or nothing at all, has not checked them.
   const relevant = workload.some(isWrite) ? workload.filter(isWrite) : workload;
   if (run.verdict === "unknown" && !relevant.some(isServed)) return;
   if (run.verdict === "holds") return;
-  const candidates = run.properties.filter(({ verdict }) => verdict === run.verdict);
-  const failed = candidates.find((each) => !isBrokenByAssumption(each, run.file));
-  if (failed !== undefined || candidates.length === 0)
-    yield `${run.verdict} ${failed?.name ?? ""}: ${failed?.reason ?? run.sentence}`;
-}
-
-/** These invariants state that flushed data is on disk: a log record, a vote or a version counter. */
-const flushInvariants = [
-  "acknowledged-is-durable",
-  "acknowledged-records-are-kept",
-  "commits-reach-a-quorum",
-  "promises-are-kept",
-  "propagated-positions-are-durable",
-  "votes-are-valid",
-  "dynamo-names-versions-once",
-  "dynamo-writes-descend-from-what-was-read",
-  "mongodb-documents-match-oplog",
-  "mongodb-votes-are-binding",
-];
-
-/** True if an earlier fault violates an assumption that the real system makes too. */
-export function isBrokenByAssumption(
-  { name, at = 0 }: CaseRun["properties"][number],
-  file: FileData,
-) {
-  const faults: FileData[] = file.faults ?? [];
-  const earlier = faults.filter((fault) => Number.parseFloat(fault.at) * 1e6 <= at);
-  // Leases assume a bounded clock error, which a step of whole seconds exceeds.
-  if (name === "lease-exclusion") return earlier.some(({ by }) => /\ds$/.test(by));
-  // A replaced leader whose clock steps back into its lease serves again, without the later commits.
-  if (name === "leader-has-all-committed") return earlier.some(({ by }) => /^-\d+s$/.test(by));
-  return flushInvariants.includes(name) && earlier.some(({ confirmedToo }) => confirmedToo);
+  const failed = run.properties.find((it) => it.expected === "holds" && it.verdict === run.verdict);
+  yield `${run.verdict} ${failed?.name ?? ""}: ${failed?.reason ?? run.sentence}`;
 }
 
 function* checkServedCount({ attempts, facts, faults, loadEnds }: CaseRun) {

@@ -52,11 +52,13 @@ export interface CaseFacts extends SystemFacts {
   readonly writes: WriteFacts;
   /**
    * Whether all requests together were linearizable, at any consistency level and across Regions.
-   * Absent if the run stopped early, or if its history was too long to check.
+   * Absent if the run stopped early, or if its history was too long or lacks the system's own writes.
    */
   readonly linearizability?: {
     readonly verdict: "holds" | "broken" | "unknown";
     readonly reason: string;
+    /** Set if no workload request observed an item that the workload had written. */
+    readonly lacksEvidence?: true;
     /** Why the system does not guarantee it in this run. Absent if it does. */
     readonly notGuaranteed?: string;
   };

@@ -159,8 +159,7 @@ const findCheck = ({ properties }: MeasuredCase, name: string) =>
   properties.find((each) => each.name === name);
 
 function describeMissingEvidence(result: MeasuredCase, facts: CaseFacts): OutcomeEntry | undefined {
-  if (facts.linearizability?.verdict !== "unknown" || findCheck(result, "linearizable")?.checked)
-    return undefined;
+  if (!facts.linearizability?.lacksEvidence) return undefined;
   const hasReads =
     facts.queries !== undefined ||
     ["strong", "eventual"].some((type) => readMetric(result, `${type}ReadAttemptsServed`) > 0);
@@ -269,9 +268,9 @@ function findGuarantee(result: MeasuredCase, facts: CaseFacts): ConsistencyFindi
 }
 
 const hasCheckedFreshness = (result: MeasuredCase, { staleness, queries = [] }: CaseFacts) =>
+  freshnessChecks.some((name) => hasPassed(result, name)) ||
   staleness !== undefined ||
-  queries.some(({ lacksEvidence }) => !lacksEvidence) ||
-  freshnessChecks.some((name) => hasPassed(result, name));
+  queries.some(({ lacksEvidence }) => !lacksEvidence);
 
 /** Lists what the passed checks do not cover. */
 function listCoverageGaps(result: MeasuredCase, facts: CaseFacts): readonly string[] {

@@ -2,7 +2,6 @@
 
 import { getIncrementWeight } from "../../../sim/client/workload/mix.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
-import { counted } from "../../../sim/parts/text/counted.ts";
 import { toCheckId } from "../../checks/check-aliases.ts";
 import { allowForDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";
 import { exemptEachItem, toItemLoss } from "../../checks/exemptions/item-exemptions.ts";
@@ -35,12 +34,6 @@ const quorumReadsAreFresh = defineHistoryCheck({
   statement:
     "A read returns the latest acknowledged write, or a write that is concurrent with it or later.",
   source: "DeCandia et al., SOSP 2007, §4.5 (R + W > N)",
-  check(history) {
-    const finding = noStaleGets.check(history);
-    const { verdict, checked } = finding;
-    if (verdict === "broken" || checked === 0) return finding;
-    return { verdict: "holds", checked, reason: `no stale result in ${counted(checked, "read")}` };
-  },
 });
 
 /** The check of sets needs each client to send one request at a time. */

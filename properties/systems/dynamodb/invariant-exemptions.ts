@@ -31,6 +31,8 @@ export const invariantExemptions: readonly InvariantExemption[] = [
       "logs-agree",
       "gsi-entries-match-writes",
       "stream-has-each-change-once",
+      // A follower can have committed more than its new leader has.
+      "assertions",
     ],
     exemption: (run) =>
       explainLyingDisk(run) ?? (run.faults.length > 0 ? weakWrites(run) : undefined),

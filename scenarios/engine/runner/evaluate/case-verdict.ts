@@ -111,7 +111,7 @@ export function evaluateCase(scenarioCase: Case, evidence: CaseEvidence): CaseVe
       return toPropertyResult(invariant, finding, expected, expectedReason, notGuaranteed);
     });
   const rows = [
-    ...reportEarlyStop(evidence.stopped, evidence.cutShort),
+    ...reportEarlyStop(evidence.stopped, evidence.cutShort, evidence.explainNoGuarantee),
     ...expectations.flatMap((expectation) => evaluateExpectation(expectation, evidence)),
     ...guarantees,
     ...invariants,

@@ -14,19 +14,24 @@ import type { System } from "../../../../sim/kernel/system.ts";
 import { maxOperations } from "./select-checks.ts";
 import type { ExplainNoGuarantee } from "./standing.ts";
 
-/** Returns undefined if the history is too long. `checked` are the results of the run's checks. */
+/** Returns undefined if the history is too long or incomplete. `checked` are the run's results. */
 export function checkWholeHistory(
   system: System,
   history: History,
   checked: readonly PropertyResult[],
 ): Finding | undefined {
   const { operations } = history;
-  if (operations.length > maxOperations) return undefined;
+  if (operations.length > maxOperations || lacksSystemWrites(history)) return undefined;
   const own = checked.find(({ name }) => name === linearizable.name);
-  return own && own.verdict !== "broken" && !operations.some(isWeakOrRegional)
+  return own && own.verdict !== "broken" && !own.notGuaranteed && !operations.some(isWeakOrRegional)
     ? { verdict: own.verdict, checked: own.checked, reason: own.reason }
     : allRequestsLinearizable(getSystemChecks(system).hidesCounterValues).check(history);
 }
+
+/** A read after a scheduled job or a row's expiry returns a state that no operation explains. */
+const lacksSystemWrites = ({ finalState }: History): boolean =>
+  Boolean(finalState?.serviceWrites?.length) ||
+  (finalState?.timeToLive !== undefined && finalState.timeToLive <= finalState.at);
 
 const isWeakOrRegional = (each: Operation): boolean =>
   isWeak(each) || (each.parts?.[0] ?? each).item?.table?.includes(":") === true;
@@ -43,6 +48,7 @@ export function summarizeConsistency(
       linearizability: {
         verdict: finding.verdict,
         reason: stripKeyHashes(finding.reason),
+        ...(finding.verdict === "unknown" && finding.checked === 0 && { lacksEvidence: true }),
         ...(notGuaranteed && { notGuaranteed }),
       },
     }),

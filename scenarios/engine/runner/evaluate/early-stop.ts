@@ -1,5 +1,5 @@
+import type { ExplainNoGuarantee } from "./standing.ts";
 import type { Finding, Property } from "../../../../properties/property.ts";
-import { stripKeyHashes } from "../../../../properties/recorders/readable-keys.ts";
 import type { PropertyResult } from "../../../../properties/result.ts";
 import type { InvariantViolation } from "../../../../sim/kernel/assert.ts";
 import { BudgetExceeded } from "../../../../sim/kernel/engine.ts";
@@ -21,10 +21,23 @@ export const staysWithinEventBudget: Property = {
   statement: "The generated run has at most a few times the events of a run without faults.",
 };
 
+const assertions: Property = {
+  name: "assertions",
+  label: "protocol assertions hold",
+  aspect: "other",
+  violation: "a protocol assertion failed",
+  kind: "invariant",
+  statement: "No assertion in the protocol's own code fails.",
+  source: "assertions in the protocol code",
+  // The kernel reports a failed assertion, so there is nothing to watch.
+  watch: () => ({ checked: 0, after: () => undefined }),
+};
+
 /** A failed assertion or the event limit ends the run, and is reported as a separate result row. */
 export function reportEarlyStop(
   stopped: InvariantViolation | undefined,
   cutShort: boolean,
+  explainNoGuarantee?: ExplainNoGuarantee,
 ): PropertyResult[] {
   if (stopped === undefined) return [];
   const checks = stopped instanceof BudgetExceeded ? [staysWithinEventBudget] : [];
@@ -37,23 +50,21 @@ export function reportEarlyStop(
   const { where } = stopped;
   const location =
     where === undefined ? "" : ` (${where.role}, event ${where.event}: ${where.doing})`;
+  const failure: Finding = {
+    verdict: "broken",
+    checked: 1,
+    reason: `${stopped.message}${location}`,
+    ...(where && { at: where.time }),
+  };
+  const exemption = explainNoGuarantee?.(assertions, failure);
+  if (exemption === undefined) return [toPropertyResult(assertions, failure, "holds", undefined)];
+  const reason = `the protocol cannot continue, because ${exemption}: ${stopped.message}`;
   return [
-    {
-      name: "assertions",
-      label: "protocol assertions hold",
-      aspect: "other",
-      violation: "a protocol assertion failed",
-      kind: "invariant",
-      statement: "No assertion in the protocol's own code fails.",
-      source: "assertions in the protocol code",
-      expected: "holds",
-      because: undefined,
-      verdict: "broken",
-      checked: 1,
-      reason: stripKeyHashes(`${stopped.message}${location}`),
-      at: where?.time,
-      operations: [],
-      order: [],
-    },
+    toPropertyResult(
+      finishesWithinEventLimit,
+      { verdict: "unknown", checked: 0, reason },
+      "holds",
+      undefined,
+    ),
   ];
 }

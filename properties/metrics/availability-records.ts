@@ -71,7 +71,7 @@ export const availability = {
     compared,
     {
       description:
-        "Share of requests served on the majority side, from the failover to the end of the partition.",
+        "Share of requests served within the deadline on the majority side, from the failover to the end of the partition.",
     },
   ),
   availabilityMinorityAfterPartition: share(

@@ -49,7 +49,7 @@ test("an expectation that a run cannot evaluate makes it unknown", async (t) => 
   const brief = "workload: { rate: 10/s }\nduration: 2s\nsystems:";
   for (const [file, flags, reason] of [
     [gate, "--length 3s", /before the last fault/],
-    [gate, "--for 6s", /no served write showed a recovery/],
+    [gate, "--for 6s", /no served write .*until the workload ended/],
     [gate, "--writes 0", /no write was acknowledged/],
     [`${brief} mongodb\nexpect: { violated: linearizable }`, "--rate 5/s", /expected to fail/],
     [`${brief} mongodb`, "--length 1us", /serves.requests.*sent no request/],

@@ -41,7 +41,7 @@ test("a zone whose only workers hang has an outage", async (t) => {
     "expect: {maxOutage: 6s}",
   ]);
   t.is(code, 1);
-  t.regex(text, /Writes from zone b unavailable for at least 32\.0 s/);
+  t.regex(text, /Writes unavailable for at least 32\.0 s in zone b/);
 });
 
 test("throttling does not hide the loss of a quorum", async (t) => {
@@ -80,8 +80,8 @@ test("clients that reach no server have the only outage, and are no majority", a
     "faults: [{at: 5s, partition: [clients-a, load-balancers], for: 50s}]",
     "duration: 60s",
   ]);
-  t.regex(text, /Writes from zone a unavailable for 48\.7 s.*, faults raised p99 read latency/);
-  t.notRegex(text, /majority|writes unavailable|outages/i);
+  t.regex(text, /Writes unavailable for 48\.7 s in zone a.*, faults raised p99 read latency/);
+  t.notRegex(text, /majority|in zone a,? and|separate outage|outages/i);
 });
 
 test("each network partition has its own rows", async (t) => {
@@ -235,4 +235,9 @@ test("the longest wait has no upper bound if the end of the workload cuts it off
   ];
   t.is((await run(t, file)).code, 1);
   t.is((await run(t, file, "--for=1100ms")).code, 2);
+});
+
+test("--metrics gives the deadline of availability", async (t) => {
+  const { text } = await run(t, ["systems: dynamodb", "duration: 1s"], "--metrics=availability");
+  t.regex(text, /availability 100 % served within 1 s/);
 });

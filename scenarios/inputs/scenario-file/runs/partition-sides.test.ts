@@ -10,12 +10,12 @@ async function run(seed: number, ...lines: readonly string[]) {
   return { ...facts, sides: facts.sides!, text: withPlainSpaces(describeOutages(facts) ?? "") };
 }
 
-const isolateZone = (seed: number, system: string, workload = "rate: 20/s") =>
+const isolateZone = (seed: number, system: string) =>
   run(
     seed,
     `systems: [${system}]`,
-    "topology: {leader: a}",
-    `workload: {${workload}, keys: 20}`,
+    /^(dynamodb|mongodb)/.test(system) ? "topology: {leader: a}" : "",
+    "workload: {rate: 20/s, keys: 20}",
     "faults: [{at: 2s, partition: [a, [b, c]], for: 30s}]",
     "duration: 34s",
   );

@@ -39,6 +39,22 @@ function measureHarm(incident: Incident, others: readonly Incident[]): Harm {
   return { size, isElsewhere: during.length < same.length };
 }
 
+type Period = Pick<Incident, "from" | "until">;
+
+/** Lists the parts of the period in which another run has a similar outage. */
+const listOutageParts = (
+  incident: Incident,
+  others: readonly Incident[] = [],
+  period: Period = incident,
+): readonly Period[] =>
+  others
+    .filter((each) => isSameHarm(incident, each))
+    .map(({ from, until }) => ({
+      from: Math.max(from, period.from),
+      until: Math.min(until, period.until),
+    }))
+    .filter(({ from, until }) => from < until);
+
 /**
  * Returns the incidents of the run without these faults, or undefined if it gives no result.
  * A `variation` above 0 also draws other requests, delays and timeouts.
@@ -82,12 +98,30 @@ export function testCause(
     (suspects.length > 1 && recurs(measure([fault], variation))) ||
     (isRare && recurs(measure(faults, variation, { ...incident, from: 0, until: Infinity })));
   const needed = suspects.filter((fault) => !variations.some((each) => isChance(fault, each)));
-  if (needed.length > 0)
-    return conclude(
-      !suffice(needed) ? "partial" : needed.length > 1 ? "joint" : "single",
-      needed,
-      needed.map((fault) => measure([fault])),
+  if (needed.length > 0) {
+    // Consecutive faults make one outage. A part that remains without some has its own cause.
+    const parts =
+      needed.length < faults.length && incident.outage
+        ? listOutageParts(incident, rerun(needed, 0))
+        : [];
+    const causesPart = (fault: number, part: Period): boolean =>
+      [[fault], faults.filter((each) => each === fault || needed.includes(each))].every(
+        (disabled) => {
+          const incidents = rerun(disabled, 0);
+          isComplete &&= incidents !== undefined;
+          const remaining = listOutageParts(incident, incidents, part);
+          return remaining.every(({ from, until }) => 2 * (until - from) < part.until - part.from);
+        },
+      );
+    const causes = faults.filter(
+      (fault) => needed.includes(fault) || parts.some((part) => causesPart(fault, part)),
     );
+    return conclude(
+      !suffice(causes) ? "partial" : causes.length > 1 ? "joint" : "single",
+      causes,
+      causes.map((fault) => measure([fault])),
+    );
+  }
   if (suffice([])) return conclude("none", [], [measure(faults)]);
   const sufficient = faults.filter((fault) => suffice([fault]));
   return sufficient.length > 1 && !recurs(measure(sufficient))

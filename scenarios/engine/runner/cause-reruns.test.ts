@@ -251,3 +251,16 @@ test("in 200 runs, a harmless fault at a random time is rarely named as a cause"
   t.true(wrong.length <= 0.01 * causes.length);
   t.true(right.length >= 0.9 * causes.length);
 });
+
+test("consecutive kills both cause one long outage, and a slow disk has no part in it", (t) => {
+  const { tests } = run(
+    `
+systems: [cassandra:ALL]
+settings: { clockError: 0s }
+workload: { rate: 30/s }
+faults: [{ at: 2s, kill: storage-a, for: 7s }, ${slowDisk}, { at: 8s, kill: storage-b, for: 10s }]
+duration: 24s`,
+    { seed: 1 },
+  );
+  t.like(tests[0], { relation: "joint", faults: [0, 2] });
+});

@@ -37,7 +37,13 @@ import {
 } from "./key-log.ts";
 import { listMutations, qualifyKey, resolveLevel, toPlainLevel } from "./request-terms.ts";
 import { RingTracker, type RingView } from "./ring-tracker.ts";
-import { confirmInitialItem, listInitialMutations, recordStored } from "./stored-rows.ts";
+import {
+  confirmInitialItem,
+  listInitialMutations,
+  recordKeysWithoutCopies,
+  recordLogged,
+  recordStored,
+} from "./stored-rows.ts";
 
 type NodeStep = RoleStep<NodeState, CassandraMessage, CassandraRecord>;
 
@@ -119,7 +125,8 @@ export class ClusterTracker {
     this.maxClock = Math.max(this.maxClock, event?.at ?? actor.clock);
     this.losses.observe(roleStep);
     this.hasLostData = this.losses.hasLostDisk;
-    if (this.hasLostData || this.losses.unsynced.length > 0) this.recordKeysWithoutCopies();
+    if (this.hasLostData || this.losses.unsynced.length > 0)
+      recordKeysWithoutCopies(this.keys, this.losses);
     this.ring.observe(roleStep, this.hasLostData, this.world.now);
     if (event === undefined) this.pending.set(actor.address, new Map());
     if (event?.kind !== "message")
@@ -137,16 +144,6 @@ export class ClusterTracker {
 
   listReplicas(key: string, ring = this.ring.ring): readonly Address[] {
     return getReplicas({ setup: this.setup, ring }, key);
-  }
-
-  private recordKeysWithoutCopies(): void {
-    for (const [key, log] of this.keys) {
-      const mayBeGone = ({ by, diskLosses, quorum, timestamp }: Confirmation): boolean =>
-        by === "acknowledged" &&
-        this.losses.countMachinesSince(diskLosses, key) >=
-          Math.max(1, quorum.total, log.listHolders(timestamp).length);
-      log.mayHaveLostAllCopies ||= log.confirmations.some(mayBeGone);
-    }
   }
 
   /** An upper bound on the copies of a write that may have been destroyed since it began. */
@@ -262,6 +259,7 @@ export class ClusterTracker {
 
   private followEffects({ actor, effects }: NodeStep): void {
     for (const effect of effects) {
+      if (effect.kind === "persist") recordLogged(this, actor.address, effect.record);
       if (effect.kind === "persist" && effect.record.kind === "accepted") {
         const { to, call } = effect.record.tell;
         if (to === actor.address) this.recordProposal(actor, call, effect.record.proposal);

@@ -79,9 +79,12 @@ export class DataLosses {
 
   /** The number of machines that may have lost this key since `count` had the given value. */
   countMachinesSince(count: number, key: string): number {
-    if (count === this.losses.length) return 0;
+    return count === this.losses.length ? 0 : this.listMachinesSince(count, key).size;
+  }
+
+  listMachinesSince(count: number, key: string): ReadonlySet<Address> {
     const losses = this.losses.slice(count).filter(({ keys }) => keys?.has(key) ?? true);
-    return new Set(losses.map(({ address }) => address)).size;
+    return new Set(losses.map(({ address }) => address));
   }
 }
 

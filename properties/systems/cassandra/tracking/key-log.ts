@@ -45,6 +45,10 @@ export class KeyLog {
   readonly mutations: Mutation[] = [];
   /** The latest timestamp that each node has ever flushed. */
   readonly stored = new Map<Address, number>();
+  /** By timestamp, the nodes that appended a write to their commit logs, flushed or not. */
+  readonly receivers = new Map<number, Address[]>();
+  /** Every acknowledged write, including those that later ones replaced. */
+  readonly acknowledged: Confirmation[] = [];
   latestHint = Number.NEGATIVE_INFINITY;
   /** Replaced on each change, so that a read can keep the list that it began with. */
   confirmations: readonly Confirmation[] = [];
@@ -53,6 +57,7 @@ export class KeyLog {
   mayHaveLostAllCopies = false;
 
   confirm(next: Confirmation): void {
+    if (next.by === "acknowledged") this.acknowledged.push(next);
     const index = this.confirmations.findIndex(
       ({ quorum, diskLosses, unsafeChanges }) =>
         quorum === next.quorum &&

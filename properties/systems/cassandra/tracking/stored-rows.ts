@@ -2,11 +2,13 @@
 
 import type { RequestId } from "../../../../sim/client/operation.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
+import { appendTo } from "../../../../sim/parts/collections/group-by.ts";
 import { initialTimestamp } from "../../../../sim/systems/cassandra/initial-items.ts";
 import type { CassandraRecord } from "../../../../sim/systems/cassandra/messages.ts";
 import type { NodeSetup } from "../../../../sim/systems/cassandra/state.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
-import type { KeyLog, Mutation } from "./key-log.ts";
+import type { DataLosses } from "./data-losses.ts";
+import type { Confirmation, KeyLog, Mutation } from "./key-log.ts";
 import { listMutations, listRows } from "./request-terms.ts";
 
 /** An initial item counts as a write that all its replicas have acknowledged. */
@@ -17,6 +19,7 @@ export function confirmInitialItem(
   { cluster: { dataCentres, places } }: NodeSetup,
 ): void {
   for (const address of replicas) log.stored.set(address, timestamp);
+  log.receivers.set(timestamp, [...replicas]);
   const byDataCenter = dataCentres.map(
     (name) => replicas.filter((each) => places[each]!.dataCentre === name).length,
   );
@@ -53,5 +56,33 @@ export function recordStored(
     const log = logs.getLog(key);
     const timestamp = getLatestTimestamp(row);
     if (!log.hasStored(address, timestamp)) log.stored.set(address, timestamp);
+  }
+}
+
+export function recordLogged(
+  logs: { getLog(key: string): KeyLog },
+  address: Address,
+  record: CassandraRecord,
+): void {
+  if (record.kind === "row")
+    appendTo(logs.getLog(record.key).receivers, getLatestTimestamp(record.row), address);
+}
+
+/** Call after a loss. A node that lost nothing still has the writes that it has not flushed. */
+export function recordKeysWithoutCopies(
+  keys: ReadonlyMap<string, KeyLog>,
+  losses: DataLosses,
+): void {
+  for (const [key, log] of keys) {
+    const mayLackFlushedCopy = ({ by, diskLosses, quorum, timestamp }: Confirmation): boolean =>
+      by === "acknowledged" &&
+      losses.countMachinesSince(diskLosses, key) >=
+        Math.max(1, quorum.total, log.listHolders(timestamp).length);
+    const hasIntactCopy = ({ diskLosses, timestamp }: Confirmation): boolean => {
+      const lost = losses.listMachinesSince(diskLosses, key);
+      return log.receivers.get(timestamp)?.some((address) => !lost.has(address)) === true;
+    };
+    log.mayHaveLostAllCopies ||=
+      log.confirmations.some(mayLackFlushedCopy) && !log.acknowledged.every(hasIntactCopy);
   }
 }

@@ -42,6 +42,7 @@ for (const [version, folder] of [
   ["0.1.0", "."],
   ["0.3.0", "0.3.0"],
   ["0.4.0", "0.4.0"],
+  ["0.5.0", "0.5.0"],
 ]) {
   test(`the shards of a sweep of ${version} are merged, and each run is preserved byte for byte [check]`, async (t) => {
     const { type, directory } = createCli(t);
@@ -145,12 +146,18 @@ for (const name of [
   });
 }
 
-for (const name of ["run", "template.json", "report.html.gz", "shrunk.json"]) {
-  test(`a file of 0.4.0 replays identically in any directory: ${name} [check]`, async (t) => {
-    const { type } = createCli(t);
-    const { code, out, err } = await type("replay", path(`0.4.0/${name}`), "--json");
-    t.is(code, 0, out + err);
-    t.true(JSON.parse(out).identical, out);
-    t.notRegex(out, /edited/);
-  });
-}
+const commonFiles = ["run", "report.html.gz", "shrunk.json"];
+
+for (const [version, names] of Object.entries({
+  "0.4.0": [...commonFiles, "template.json"],
+  "0.5.0": [...commonFiles, "fuzz.json", "gsi-backlog.json", "quiet-router.json"],
+}))
+  for (const name of names) {
+    test(`a file of ${version} replays identically in any directory: ${name} [check]`, async (t) => {
+      const { type } = createCli(t);
+      const { code, out, err } = await type("replay", path(`${version}/${name}`), "--json");
+      t.is(code, 0, out + err);
+      t.true(JSON.parse(out).identical, out);
+      t.notRegex(out, /edited/);
+    });
+  }

@@ -102,12 +102,22 @@ const withEarlierPrograms = (scenario: Scenario): Scenario => ({
 
 // Each adapter extends that of the next release, so a new difference is added only to the newest.
 
-const release040: ReleaseAdapter = {
+const release050: ReleaseAdapter = {
   ...current,
-  fileOptions: { sharedReadCapacity: true },
+  adaptScenario: (scenario) => ({
+    ...withEarlierSettings(scenario, { idleRouterFallback: "off" }),
+    ignoresIndexQueues: true,
+  }),
+};
+
+const release040: ReleaseAdapter = {
+  ...release050,
+  fileOptions: { ...release050.fileOptions, sharedReadCapacity: true },
   adaptScenario: (scenario) => ({
     ...withEarlierSettings(
-      withStrongIncrementReads(withSplitBurst(withEarlierPrograms(scenario))),
+      withStrongIncrementReads(
+        withSplitBurst(withEarlierPrograms(release050.adaptScenario(scenario))),
+      ),
       {
         backfillsStoredData: "off",
         healthChecks: "off",
@@ -180,6 +190,7 @@ const adapters = new Map([
   ["0.2.0", release020],
   ["0.3.0", release030],
   ["0.4.0", release040],
+  ["0.5.0", release050],
 ]);
 
 export const getReleaseAdapter = (stored: { readonly version: string }): ReleaseAdapter =>

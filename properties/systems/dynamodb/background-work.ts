@@ -73,7 +73,7 @@ export const getTransactionDueTime = (run: RunConditions): number =>
 const replicationWeight = 100;
 
 /** Counts the changes and items that GSIs lack and the stream records that consumers have not processed. */
-export function measureBacklog(world: World): number {
+export function measureBacklog(world: World, ignoresIndexQueues = false): number {
   let backlog = 0;
   for (const { state } of world.instancesOf(streamConsumer)) {
     const weight = state.setup.replication === undefined ? 1 : replicationWeight;
@@ -90,7 +90,9 @@ export function measureBacklog(world: World): number {
         unloggedPositions?.get(name) ?? loggedPositions?.get(name) ?? setup.born ?? 0;
       backlog += committed - propagated;
     }
-    for (const { scan } of state.propagating?.feeds ?? []) {
+    for (const { scan, backlog: unconfirmed } of state.propagating?.feeds ?? []) {
+      // A throttled GSI confirms entries in any order, so its position can stand still as it drains.
+      if (!ignoresIndexQueues) backlog += unconfirmed;
       backlog += scan?.underWay ?? 0;
       if (scan === undefined || scan.ended) continue;
       visitBetween(state.items, scan.next, state.range.to, () => {

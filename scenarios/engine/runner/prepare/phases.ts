@@ -23,6 +23,7 @@ export interface Phases {
   readonly recoveredAt?: Duration;
   /** If set, the run does not wait for saturated queues to drain. */
   readonly ignoresSaturation?: true;
+  readonly ignoresIndexQueues?: true;
 }
 
 /**
@@ -52,6 +53,7 @@ export function planPhases(
     auditAt: hasEarlyFinalReads ? ((loadEnds + settle) as Duration) : settledAt,
     end: (settledAt + finalReads) as Duration,
     ...(scenario.ignoresSaturation && { ignoresSaturation: true }),
+    ...(scenario.ignoresIndexQueues && { ignoresIndexQueues: true }),
     ...(drainEnds && { drainEnds }),
     ...(hasEarlyFinalReads && { recoveredAt: settledAt }),
     ...((hasEarlyFinalReads || scenario.endsAfterFinalReads) && { endsAfterReads: true }),

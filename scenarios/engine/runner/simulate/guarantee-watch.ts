@@ -147,9 +147,11 @@ export class GuaranteeWatch {
   /** Only a new low counts as progress, so a backlog that rises and falls cannot prolong the wait. */
   private updateProgress(): RunConditions {
     const run = this.describeRun();
-    const backlog = getSystemChecks(this.assembled.system).measureBacklog?.(run.world) ?? 0;
+    const { system, phases } = this.assembled;
+    const backlog =
+      getSystemChecks(system).measureBacklog?.(run.world, phases.ignoresIndexQueues) ?? 0;
     if (backlog < (this.minBacklog ?? backlog)) this.progressedAt = run.world.now;
-    if (!this.assembled.phases.ignoresSaturation) this.drainedAt = getDrainTime(run.world);
+    if (!phases.ignoresSaturation) this.drainedAt = getDrainTime(run.world);
     this.minBacklog = Math.min(backlog, this.minBacklog ?? backlog);
     return { ...run, progressedAt: this.progressedAt };
   }

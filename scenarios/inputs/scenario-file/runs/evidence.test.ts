@@ -50,3 +50,40 @@ workload: { rate: 100/s, keys: 3 }`,
       "holds",
     );
 });
+
+test("a run waits for a throttled GSI that is catching up, and reports a lag", async (t) => {
+  const { verdict, findCheck, facts } = await run(`systems: [dynamodb]
+table: { wcu: 100, indexes: [{ name: by-state, partitionKey: state, wcu: 1 }] }
+workload: { rate: 20/s, writes: 100%, itemBytes: 20KB, keys: 100, attributes: { state: 3 } }
+duration: 10s`);
+  t.deepEqual([verdict, findCheck("indexes-converge").verdict], ["holds", "holds"]);
+  t.true(facts!.incidents!.some(({ kind }) => kind === "lag"));
+});
+
+test("writes survive the outage of a data center only if the other one received them", async (t) => {
+  const check = async (faults: string) =>
+    (
+      await run(`systems: [cassandra:LOCAL_QUORUM]
+topology: { dataCenters: { east: { nodes: 3 }, west: { nodes: 3 } }, roundTrip: 40ms }
+workload: { rate: 16/s, writes: 50%, keys: 2 }
+faults: [${faults}]
+duration: 12s
+expect: { holds: acknowledged-writes-survive }`)
+    ).verdict;
+  const outage = "{ at: 3s, outage: east, for: 5s }";
+  t.is(await check(outage), "holds");
+  t.is(await check(`{ at: 1s, partition: [east, west], for: 4s }, ${outage}`), "unknown");
+});
+
+test("a quiet router keeps serving while its admission server is down", async (t) => {
+  const file = `systems: [ dynamodb ]
+table: { partitionKey: id, regions: [ us-east-1, eu-west-1 ], wcu: 100, rcu: 100 }
+topology: { placement: fixed }
+workload: { keys: 100, rate: 12/s, writes: 70% }
+faults: [ { at: 3s, crash: admission-eu-west-1-b, until: 24s } ]
+duration: 31s`;
+  const isThrottled = async (text: string) =>
+    (await run(text)).facts!.incidents?.some(({ kind }) => kind === "throttling") === true;
+  t.false(await isThrottled(file));
+  t.true(await isThrottled(`${file}\nsettings: { idleRouterFallback: off }`));
+});

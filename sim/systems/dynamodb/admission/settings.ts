@@ -123,6 +123,13 @@ export const admissionSettings = {
       "share of the table (last-share), or throttle.",
     source: "assumption, based on static stability (ATC '22, §6.5); §4.2 does not specify it",
   }),
+  idleRouterFallback: onOff({
+    default: true,
+    meaning:
+      "Whether a request router without recent demand keeps a minimum share of the table while the admission server does not respond.",
+    source:
+      "assumption, based on static stability (ATC '22, §6.5); off when a run of 0.5.0 or earlier is replayed",
+  }),
   onDemandScalingDelay: duration({
     default: minutes(30),
     meaning:

@@ -80,6 +80,8 @@ export interface VendResult {
  */
 const idleRouterFraction = 0.25;
 
+const getMinShare = ({ holders }: TableTokens): number => idleRouterFraction / holders.size;
+
 /** `initialTokens` is the number of tokens available at `at`, when the server started. */
 export function tableTokens(
   rate: number,
@@ -134,7 +136,7 @@ export function vend(
     tokens.rate > 0 && debt > tokens.rate * toSeconds(config.tokenRequestInterval) + 1;
   const result = {
     granted,
-    share: tokens.rate * share,
+    share: tokens.rate * Math.max(share, config.idleRouterFallback ? getMinShare(tokens) : 0),
     consumed,
     ...(isDeepInDebt && { debtFor: Math.ceil((debt / tokens.rate) * seconds(1)) as Duration }),
   };
@@ -246,7 +248,7 @@ function computeGrant(
   const level = available(tokens.bucket, at);
   if (level <= 0) return 0;
   const interval = toSeconds(tokenRequestInterval);
-  const minShare = idleRouterFraction / tokens.holders.size;
+  const minShare = getMinShare(tokens);
   const share = Math.max(demandShare, minShare);
   const desiredTokens =
     interval *

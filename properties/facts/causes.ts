@@ -101,7 +101,7 @@ export function testCause(
   if (needed.length > 0) {
     // Consecutive faults make one outage. A part that remains without some has its own cause.
     const parts =
-      needed.length < faults.length && incident.outage
+      incident.outage && suffice(needed) && needed.length < faults.length
         ? listOutageParts(incident, rerun(needed, 0))
         : [];
     const causesPart = (fault: number, part: Period): boolean =>

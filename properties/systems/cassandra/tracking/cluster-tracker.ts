@@ -41,7 +41,7 @@ import {
   confirmInitialItem,
   listInitialMutations,
   recordKeysWithoutCopies,
-  recordLogged,
+  recordReceived,
   recordStored,
 } from "./stored-rows.ts";
 
@@ -132,6 +132,7 @@ export class ClusterTracker {
     if (event?.kind !== "message")
       for (const record of listDurableRecords(roleStep)) recordStored(this, actor.address, record);
     else if (event.message.kind === "ask") this.beginRequest(roleStep, event.message);
+    recordReceived(this, roleStep);
     this.followEffects(roleStep);
     return roleStep;
   }
@@ -259,7 +260,6 @@ export class ClusterTracker {
 
   private followEffects({ actor, effects }: NodeStep): void {
     for (const effect of effects) {
-      if (effect.kind === "persist") recordLogged(this, actor.address, effect.record);
       if (effect.kind === "persist" && effect.record.kind === "accepted") {
         const { to, call } = effect.record.tell;
         if (to === actor.address) this.recordProposal(actor, call, effect.record.proposal);

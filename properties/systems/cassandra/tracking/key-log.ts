@@ -45,7 +45,7 @@ export class KeyLog {
   readonly mutations: Mutation[] = [];
   /** The latest timestamp that each node has ever flushed. */
   readonly stored = new Map<Address, number>();
-  /** By timestamp, the nodes that appended a write to their commit logs, flushed or not. */
+  /** By timestamp, the nodes that accepted a write, whether or not they have flushed it. */
   readonly receivers = new Map<number, Address[]>();
   /** Every acknowledged write, including those that later ones replaced. */
   readonly acknowledged: Confirmation[] = [];

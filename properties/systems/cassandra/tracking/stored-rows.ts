@@ -4,8 +4,12 @@ import type { RequestId } from "../../../../sim/client/operation.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { appendTo } from "../../../../sim/parts/collections/group-by.ts";
 import { initialTimestamp } from "../../../../sim/systems/cassandra/initial-items.ts";
-import type { CassandraRecord } from "../../../../sim/systems/cassandra/messages.ts";
-import type { NodeSetup } from "../../../../sim/systems/cassandra/state.ts";
+import type {
+  CassandraMessage,
+  CassandraRecord,
+} from "../../../../sim/systems/cassandra/messages.ts";
+import type { NodeSetup, NodeState } from "../../../../sim/systems/cassandra/state.ts";
+import type { RoleStep } from "../../../property.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import type { DataLosses } from "./data-losses.ts";
 import type { Confirmation, KeyLog, Mutation } from "./key-log.ts";
@@ -59,13 +63,21 @@ export function recordStored(
   }
 }
 
-export function recordLogged(
+export function recordReceived(
   logs: { getLog(key: string): KeyLog },
-  address: Address,
-  record: CassandraRecord,
+  { actor, event, effects }: RoleStep<NodeState, CassandraMessage, CassandraRecord>,
 ): void {
-  if (record.kind === "row")
-    appendTo(logs.getLog(record.key).receivers, getLatestTimestamp(record.row), address);
+  for (const effect of effects) {
+    if (effect.kind !== "persist" || effect.record.kind !== "row") continue;
+    const { key, row } = effect.record;
+    appendTo(logs.getLog(key).receivers, getLatestTimestamp(row), actor.address);
+  }
+  if (event?.kind !== "message" || event.message.kind !== "write") return;
+  // A node does not log a write that its row has already replaced.
+  const { key, row } = event.message;
+  const [existing, timestamp] = [actor.state.rows.get(key), getLatestTimestamp(row)];
+  if (existing !== undefined && getLatestTimestamp(existing) > timestamp)
+    appendTo(logs.getLog(key).receivers, timestamp, actor.address);
 }
 
 /** Call after a loss. A node that lost nothing still has the writes that it has not flushed. */

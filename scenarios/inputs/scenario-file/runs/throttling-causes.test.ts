@@ -23,7 +23,9 @@ faults:
   - { at: 28s, outage: us-east-2 }
   - { at: 40s, heal: all }
 duration: 48s`;
-  t.deepEqual(await listLimits(file, 195), ["read fallback", "write maximum"]);
+  t.deepEqual(await listLimits(file, 195), ["write maximum"]);
+  const withoutShare = `${file}\nsettings: { idleRouterFallback: off }`;
+  t.deepEqual(await listLimits(withoutShare, 195), ["read fallback", "write maximum"]);
 });
 
 test("throttling without admission control is not attributed to ample capacity", async (t) => {

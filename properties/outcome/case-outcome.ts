@@ -5,7 +5,7 @@
 
 import type { CaseFacts } from "../facts/case-facts.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
-import { getCheckLabel } from "../results/lead.ts";
+import { getCheckLabel, isAllowedFailure } from "../results/lead.ts";
 import {
   type AvailabilityFindings,
   describeAvailability,
@@ -118,7 +118,9 @@ function chooseLabel(result: MeasuredCase, aspects: Aspects, earlyStop: Label | 
   return (
     toLabel([...losses, ...consistency.anomalies].find(({ tone }) => tone === "bad")) ??
     earlyStop ??
-    toLabel(otherViolations.find(({ check }) => check.expected === "holds")) ??
+    toLabel(
+      otherViolations.find(({ check }) => check.expected === "holds" || isAllowedFailure(check)),
+    ) ??
     (missedFaults === undefined ? undefined : { tone: "unknown", text: missedFaults }) ??
     labelCapacityFailure(aspects) ??
     labelServiceProblem(aspects) ??

@@ -1,3 +1,5 @@
+import { simulate } from "../../../scenarios/engine/testing/simulate.ts";
+import { parseScenario } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
 import test from "ava";
 import type { CaseResult, PropertyResult } from "../../../properties/result.ts";
 import { createSampleCheck } from "../../../reports/sample/case.ts";
@@ -77,4 +79,14 @@ test("a reason has its time and its first four requests", (t) => {
     collapseSpaces(formatReason(check)),
     "at 1.500001 s: the reason for failed (r1, r2, r3, r4 and 2 more)",
   );
+});
+
+test("a long recovery is not reported as a long history", async (t) => {
+  const scenario = await parseScenario(`systems: [postgres]
+workload: { rate: 10/s }
+faults: [{ at: 5s, slow-disk: lock-servers, factor: 1000000, for: 80s }]
+duration: 90s`);
+  const summary = summarizeChecks(simulate(scenario, { seed: 2 }));
+  t.regex(summary, /with a recovery that may take too long/);
+  t.notRegex(summary, /history/);
 });

@@ -1,5 +1,6 @@
 /** What DynamoDB guarantees, at which consistency level and under which faults. */
 
+import { dynamodbTiming } from "./timing.ts";
 import { archive } from "../../../sim/systems/dynamodb/archive/archive.ts";
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
@@ -102,9 +103,27 @@ const strongScope =
 const healedScope =
   "after faults have healed, unless a disk lied about flushes or a group lost two disks at once";
 
+/**
+ * A replica measures its timeouts on its own clock, so a long step backward postpones its return to
+ * the group. The run still waits until convergence is due.
+ */
+function explainPostponedTimeouts(run: RunConditions): string | undefined {
+  const { faults, settings, world } = run;
+  const isBehind = faults.some(
+    (fault) =>
+      fault.kind === "clock-jump" &&
+      fault.machine.startsWith("storage-") &&
+      -fault.by > dynamodbTiming(settings).failover &&
+      fault.from - fault.by + dynamodbTiming(settings).recovery > world.now,
+  );
+  return isBehind && world.now >= getConvergenceDueTime(run)
+    ? "a clock stepped so far back that a replica's timeouts had not expired when the run ended"
+    : undefined;
+}
+
 const afterHealing = {
   scope: healedScope,
-  exemption: recoveryExemption,
+  exemption: anyOf(recoveryExemption, explainPostponedTimeouts),
   dueAt: getConvergenceDueTime,
 };
 
@@ -161,7 +180,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
       "Applies to archived logs, under any faults except disks that lie about flushes and the loss of the archive.",
     isRelevant: ({ world }) =>
       world.instancesOf(archive).some(({ state }) => state.segments.size > 0),
-    exemption: anyOf(unsafeQuorum, lostOnlyCopy),
+    exemption: anyOf(unsafeQuorum, lostOnlyCopy, explainPostponedTimeouts),
   },
   {
     kind: "recovery",

@@ -14,6 +14,13 @@ import { isPromised } from "./check-names.ts";
 export const getColumnResult = (system: ComparedSystem): MeasuredCase =>
   system.result ?? restoreResult(system);
 
+const staleIndexReads: ComparedCheck = {
+  name: "no-stale-rows-in-queries",
+  statement: "",
+  verdict: "broken",
+  reason: "an index query missed its client's own write",
+};
+
 function restoreResult(system: ComparedSystem): MeasuredCase {
   const { figures: measures, atLeast = [], evidence } = system;
   const metrics = withStandardNames(measures);
@@ -23,6 +30,7 @@ function restoreResult(system: ComparedSystem): MeasuredCase {
     ...system.linearizable,
   });
   const properties = [linearizability, ...system.checks.map(restoreCheck)];
+  if (metrics.indexOwnWriteMissRate?.value) properties.push(restoreCheck(staleIndexReads));
   const [outage, minorityOutage] = ["longestOutage", "minorityOutage"].map((name) => {
     const until = metrics[name] ? 1_000 * getBounds(metrics[name]).lower : 0;
     const isLowerBound = atLeast.includes(name);

@@ -46,8 +46,8 @@ const comparison: Comparison = {
 
 test("the page lists the findings, and databases that behaved the same share a sentence", (t) => {
   t.deepEqual(summarizeComparison(comparison), [
-    "one and three rejected writes on the minority side of the network partition; the history was linearizable, which is not guaranteed.",
-    "two accepted writes on both sides of the network partition; 3 keys diverged.",
+    "one and three: availability not measured.",
+    "two: not linearizable.",
   ]);
   const page = renderComparison(comparison, "npx quorate compare s --seed 7");
   for (const finding of summarizeComparison(comparison)) t.true(page.includes(finding));

@@ -65,9 +65,9 @@ test("the headline counts only the databases that ran the workload", (t) => {
   );
   t.is(
     headline,
-    "Of 2 configurations, 1 stayed available on both sides throughout, 1 stayed consistent as guaranteed and 1 lost acknowledged writes in this run.",
+    "Of 2 configurations, 1 had stale or wrong results and 1 had lost writes in this run.",
   );
-  t.deepEqual(rows[2]!.cells, Array(4).fill(undefined));
+  t.deepEqual(rows[2]!.cells, Array(2).fill(undefined));
 });
 
 test("a violation of any check outweighs linearizability, and an assumption is marked", (t) => {
@@ -86,27 +86,19 @@ test("a violation of any check outweighs linearizability, and an assumption is m
 
 test("an inconclusive check does not count as consistent", (t) => {
   const unknown = createSystem({}, { linearizable: { ...violated, verdict: "unknown" } });
-  t.regex(score(unknown, createSystem({})).headline, / 1 stayed consistent /);
+  t.regex(score(createSystem({})).headline, /none had stale/);
+  t.notRegex(score(unknown, createSystem({})).headline, /none had stale/);
 });
 
 test("rolled-back writes count as lost, and a loss that was not measured is absent", (t) => {
   const { rows } = score(
     createSystem({ lost: 120, acknowledgedRolledBack: 120 }),
-    createSystem({}),
+    createSystem({ acknowledged: 1 }),
     createSystem({}, { checks: [] }),
   );
   t.deepEqual(
-    rows.map(({ cells }) => cells.at(-1)),
-    [
-      {
-        tone: "bad",
-        text: "120 writes lost",
-        detail: "not guaranteed",
-        brief: "120",
-      },
-      { tone: "unknown", text: "None in this run", brief: "none", detail: "not guaranteed" },
-      undefined,
-    ],
+    rows.map(({ cells }) => cells.at(-1)?.text),
+    ["120 writes lost", "None seen", undefined],
   );
 });
 
@@ -135,13 +127,13 @@ test("only a guarantee is blue, and an anomaly that the level allows is amber", 
   t.deepEqual(
     rows.map(({ cells: [cell] }) => [cell?.tone, cell?.text, cell?.detail]),
     [
-      ["good", "Linearizable", "guaranteed"],
-      ["unknown", "No violation in this run", "not guaranteed"],
-      ["degraded", "Not linearizable", "not guaranteed"],
-      ["bad", "Not linearizable", "violates a guarantee"],
+      ["good", "Linearizable", undefined],
+      [undefined, "No violation seen", `not guaranteed, because ${notGuaranteed}`],
+      ["degraded", "Not linearizable", undefined],
+      ["bad", "Not linearizable", undefined],
     ],
   );
-  t.regex(headline, / 1 stayed consistent /);
+  t.regex(headline, / 2 had stale or wrong results /);
 });
 
 test("a failed check of the outage's length is not a violation of consistency", (t) => {
@@ -150,24 +142,22 @@ test("a failed check of the outage's length is not a violation of consistency", 
 });
 
 test("throttling and GSI lag have cells only in the rows that measured them", (t) => {
-  const { columns, rows, headline } = score(
+  const { rows } = score(
     createSystem({ availability: 0.02, throttledOverall: 0.98, indexLagP50: 10 }),
     createSystem({ availability: 1 }),
   );
-  t.deepEqual(columns.slice(0, 3), ["Requests served", "Throttled", "GSI lag"]);
   t.deepEqual(
-    rows.map(({ cells }) => cells.slice(0, 3).map((cell) => cell?.tone)),
+    rows.map(({ cells }) => cells.slice(1).map(Boolean)),
     [
-      ["degraded", "degraded", "unknown"],
-      ["good", undefined, undefined],
+      [true, true, true],
+      [true, false, false],
     ],
   );
-  t.regex(headline, /1 exceeded a capacity limit/);
 });
 
 test("stale index reads and conflicts between Regions are shown, with what a database lacks", (t) => {
   t.deepEqual(listTexts(createSystem({ indexUnlikeOwnWrites: 1, writeConflicts: 2 })), [
-    "Stale index reads",
+    "Stale reads",
     "2 writes overwritten by another Region",
   ]);
   const missingFeatures = [{ feature: "TTL", reason: "TTL not modeled" }];

@@ -32,21 +32,30 @@ export function createScorecard({
   const compared = systems.filter((each) => explainAbsence(each) === undefined);
   const results = compared.map(getColumnResult);
   const columns = selectColumns([...Object.values(standardColumns), ...sideColumns], results);
-  const timely = getMetricLabel("availability", undefined, [{ deadline: deadline * 1_000 }]);
+  // A comparison that an earlier release saved has only metrics for throttling and lag.
+  const saved = compared.some(({ result }) => !result)
+    ? ["throttledRequestShare", "indexLagP50"]
+    : [];
+  const metrics = ["availability", ...saved].filter((name) =>
+    compared.some((system) => formatSystemMetric(system, name)),
+  );
+  const labels = metrics.map((name) =>
+    getMetricLabel(name, undefined, [{ deadline: deadline * 1_000 }]),
+  );
   return {
     headline: writeHeadline(results, columns) + countCapLabels(results),
     subject: "Database",
-    columns: [...columns.map(({ heading }) => heading), capitalize(timely)],
+    columns: [...columns.map(({ heading }) => heading), ...labels.map(capitalize)],
     rows: systems.map((system) => {
       const result = results[compared.indexOf(system)];
-      const share = result && formatSystemMetric(system, "availability");
+      const values = metrics.map((name) => result && formatSystemMetric(system, name));
       const violations = result && describeCaseOutcome(result).otherViolations;
       return {
         name: withCapLabel(system.name, result && describeCap(result)),
         detail: [describeSettings(system), violations?.text].filter(Boolean).join("; "),
         cells: [
           ...columns.map((each) => result && markAssumption(each.describe(result), each, system)),
-          share === undefined ? undefined : { text: share },
+          ...values.map((text) => (text === undefined ? undefined : { text })),
         ],
         absence: explainAbsence(system),
       };

@@ -171,7 +171,7 @@ export function planComparison(
     finish: (results) => ({
       ...header,
       ...summarizeRequests(results),
-      systems: guardFaults(results),
+      systems: guardFaults(results, original.file?.requireFaultEffects),
     }),
   };
 }

@@ -33,13 +33,16 @@ export function withExpectations(
 }
 
 /** As in `run`, an expectation is not met without the faults that it is about. */
-export function guardFaults(systems: readonly ComparedSystem[]): readonly ComparedSystem[] {
+export function guardFaults(
+  systems: readonly ComparedSystem[],
+  requiresEffects = true,
+): readonly ComparedSystem[] {
   const all = systems.flatMap(({ faultEffects = [] }) => faultEffects);
   return systems.map((system) => {
     const { expectations, evidence, faultEffects } = system;
     const guard =
       evidence?.skipped.find(isFaultGuard) ??
-      (expectations && checkFaultEffects(faultEffects, all));
+      (requiresEffects && expectations && checkFaultEffects(faultEffects, all));
     if (!guard || !evidence) return system;
     const { name, reason } = guard;
     const skipped = [...evidence.skipped, { name, cause: "nothing-to-check" as const, reason }];

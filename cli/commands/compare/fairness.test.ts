@@ -105,7 +105,7 @@ test("a weak level that passes is not violated, and a strong one is guaranteed",
     t,
     "leader-crash --length 1s --rate 20/s --systems postgres:local,postgres:on,mysql:on",
   );
-  t.regex(out, /^linearizable +○ not violated +✔ guaranteed +○ not violated/m);
+  t.regex(out, /^linearizable +○ none seen +✔ guaranteed +○ none seen/m);
   t.regex(out, /^mysql:on\n +3 nodes \(a: 1, b: 1, c: 1\); writes at on; settings engine=mysql/m);
 });
 

@@ -7,7 +7,7 @@ import { createRunScorecard } from "../../../properties/outcome/run-scorecard.ts
 import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
 import { renderComparison } from "../../../reports/comparison/page.ts";
 import { createScorecard } from "../../../reports/comparison/scorecard.ts";
-import { createCli } from "../../commands.test-helper.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
 import { type FileRun, runFile } from "../../file-fuzzer/file-run.test-helper.ts";
 import { checkSameVerdict } from "../../file-fuzzer/same-verdict-oracle.test-helper.ts";
 
@@ -19,7 +19,7 @@ async function listDisagreements(run: FileRun) {
 
 /** Asserts that `run`, `compare` and a study agree, and returns their scorecard. */
 async function runEverywhere(t: ExecutionContext, text: string) {
-  const run = (await runFile(createCli(t), parse(text), 1)) as FileRun;
+  const run = (await runFile(createTestCli(t), parse(text), 1)) as FileRun;
   t.deepEqual(await listDisagreements(run), []);
   return { run, ...createRunScorecard(run.result) };
 }
@@ -105,7 +105,7 @@ test("the oracle reports a fact, a label and a verdict that differ", async (t) =
 });
 
 test("a study shows the label of its runs", async (t) => {
-  const { type, directory } = createCli(t);
+  const { type, directory } = createTestCli(t);
   writeFileSync(
     join(directory, "a.yaml"),
     `systems: [dynamodb-partition, cassandra:ONE]\n${partition}`,
@@ -118,7 +118,7 @@ test("a study shows the label of its runs", async (t) => {
 
 test("the conclusion of a comparison counts the problems in its cells", async (t) => {
   const flags = ["--systems", "mongodb:majority", "--seed", "3", "--no-report"];
-  const { out } = await createCli(t).type("compare", "conditional-writes", ...flags);
+  const { out } = await createTestCli(t).type("compare", "conditional-writes", ...flags);
   t.regex(out.replaceAll("\n", " "), /none had stale or wrong results/);
 });
 

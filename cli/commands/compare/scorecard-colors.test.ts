@@ -29,11 +29,11 @@ for (const { compared: _, ...source } of [networkPartition, leaderCrash]) {
     );
     const [first, ...others] = [contenders, contenders, exactClocks].map((columns, index) =>
       createScorecard(compare(scenario, columns, { seed: index + 1 })).rows.map(({ cells }) =>
-        cells.map((cell) => (cell?.tone === "good" ? "good" : "other")),
+        cells.slice(2, 4).map((cell) => (cell?.tone === "good" ? "good" : "other")),
       ),
     );
     t.deepEqual(
-      first!.map((tones) => tones.slice(-2).join(" ")),
+      first!.map((tones) => tones.join(" ")),
       Object.values(expectedTones),
     );
     for (const tones of others) t.deepEqual(tones, first);

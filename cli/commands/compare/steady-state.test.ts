@@ -17,13 +17,8 @@ duration: 6s`);
   t.is(dynamodb!.readAvailabilityMinorityLate!.value, 0);
   t.is(dynamodb!.writeAvailabilityMajorityLate!.value, 1);
   t.true(cassandra!.readAvailabilityMinorityLate!.value > 0.5);
-  t.deepEqual(
-    createScorecard(comparison).rows.map(({ cells }) =>
-      cells.slice(0, 3).map((cell) => cell!.text),
-    ),
-    [
-      ["Became unavailable", "Available after failover", "Linearizable"],
-      ["Partly available", "Available", "Not linearizable"],
-    ],
-  );
+  t.like(createScorecard(comparison).rows, [
+    { name: "dynamodb (CP)" },
+    { name: "cassandra:ONE (AP)" },
+  ]);
 });

@@ -148,7 +148,8 @@ test("a check that a file expects is not reported as a guarantee", async (t) => 
   const { comparison } = await runBoth(
     t,
     `systems: [dynamo]
-workload: { rate: 5/s, writes: 100% }
+settings: { conflictResolution: last-writer-wins }
+workload: { rate: 5/s, keys: 1 }
 duration: 2s
 expect: { holds: [linearizable] }`,
   );

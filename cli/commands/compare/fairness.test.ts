@@ -126,13 +126,13 @@ test("write and read levels apply separately", async (t) => {
 test("a level reaches transactions and the later steps of a request", async (t) => {
   const { systems } = await compareAsJson(
     t,
-    "healthy-day --requests transact-put --length 1s --rate 50/s --systems dynamodb,dynamo,relational:off,relational:on",
+    "healthy-day --requests transact-put,transact-get --keys 20 --length 1s --rate 100/s --systems dynamodb,dynamo,relational:off,relational:on",
   );
   t.true(
     systems["relational:off"].writeLatencyP50 < 0.7 * systems["relational:on"].writeLatencyP50,
   );
   t.is(systems.dynamodb.results["transactions-serializable"].result, "guaranteed");
-  t.is(systems.dynamo.notComparable, "it does not support transact-write");
+  t.regex(systems.dynamo.notComparable, /^it does not support .*transact-write/);
   const transfers = await compareAsJson(
     t,
     "money-moves-once --length 2s --systems mongodb:w:1+local,mongodb:w:3+linearizable,dynamo",

@@ -97,7 +97,7 @@ test("a database gets a table's index, and a dash with a reason for what it lack
     const { dynamodb, dynamo, "cassandra:QUORUM": cassandra } = compared.systems;
     t.true(dynamodb.indexLagP50 > 0 && dynamodb.indexLagMax >= dynamodb.indexLagP50);
     t.is(dynamodb.availability, 1);
-    t.is(dynamodb.results.linearizable.result, "not-seen");
+    t.is(dynamodb.results.linearizable.result, "unknown", "the check leaves out queries");
     t.like(cassandra, { availability: 1, indexLagP50: undefined });
     t.deepEqual(
       cassandra.missingFeatures.map(({ feature }: { feature: string }) => feature),

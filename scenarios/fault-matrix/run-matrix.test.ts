@@ -102,3 +102,10 @@ expect: { holds: recovers-before-repair }`);
   const check = cases[0]!.properties.find(({ name }) => name === "recovers-before-repair");
   t.like(check, { verdict: "broken", at: 21e6 });
 });
+
+test("the default workload gives evidence of consistency, and a cell has its run's CAP label", async (t) => {
+  const file = `systems: [dynamodb-partition]
+workload: { reads: strong }
+expect: { survives: partition, holds: [linearizable, no-stale-reads] }`;
+  t.like(await runRow(file, "network partition"), { verdict: "holds", cap: { text: "CP" } });
+});

@@ -83,7 +83,7 @@ settings: { synchronous_mode: "off" }`,
     [/^(crash|pause|isolation) of|^outage of .*-[abc]$/, continues],
     [
       /^outage of us-east-1$/,
-      /^(?!.*(unavailable|served|waited)).*replica in us-east-1 lagged by up to 2\d/,
+      /^(?!.*(eu-west-1|(reads|writes) unavailable|until repair|served|waited)).*replica in us-east-1 lagged by up to 2\d/,
     ],
     [/^network partition between/, /^(?!.*unavailable).*replica in eu-west-1 lagged by up to 2\d/],
     [/./, keepsWrites],

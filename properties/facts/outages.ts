@@ -145,7 +145,7 @@ const groupByPlace = (outages: readonly OutageFacts[]) => [
 ];
 
 /** A database that serves a burst of requests and stalls again has not recovered. Keeps the order. */
-function joinRelapses(outages: readonly OutageFacts[]): readonly OutageFacts[] {
+export function joinRelapses(outages: readonly OutageFacts[]): readonly OutageFacts[] {
   const periods = new Map<OutageFacts, { from: number; until: number }>();
   for (const own of groupByPlace(outages)) {
     let period = { from: 0, until: Number.NEGATIVE_INFINITY };

@@ -22,7 +22,7 @@ import type { Measures } from "../property.ts";
 import type { NetworkSide } from "../results/client-impact.ts";
 import { overlaps, type Period } from "./incident-periods.ts";
 import { getShortestOutage, listOutages } from "./outage-list.ts";
-import { toPartial } from "./outages.ts";
+import { joinRelapses, toPartial } from "./outages.ts";
 import type { SideFacts } from "./table-facts.ts";
 
 type Side = Pick<NetworkSide, "zones" | "regions" | "clients" | "partitions">;
@@ -161,7 +161,7 @@ function summarizeOutages(
   byAccess: readonly SideOutages[],
   partitions: readonly Period[],
 ): Pick<SideFacts, "outage" | "outageCount" | "isAvailable"> {
-  const { listed } = byAccess[0]!;
+  const listed = joinRelapses(byAccess[0]!.listed);
   const outageCount = listed.filter((one) => listed.find((it) => overlaps(it, one)) === one).length;
   const results = partitions.flatMap((partition) =>
     byAccess

@@ -153,6 +153,8 @@ export interface SideFacts {
     /** Set if clients elsewhere, on any side, could write. */
     readonly places?: SideFacts["places"];
     readonly hasRolledBackWrites?: true;
+    /** The whole period, including this outage, in which writes were served only in brief bursts. */
+    readonly intermittent?: { readonly from: number; readonly until: number };
   };
   /** The number of successive write outages, if `outage` is the longest of several. */
   readonly outageCount?: number;

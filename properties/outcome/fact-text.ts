@@ -197,6 +197,7 @@ function describeSideOutages(facts: CaseFacts, sides: readonly SideOutage[]): st
     const notes = [
       places && `from ${describePlaces(places)}`,
       describeKeys(outage, facts),
+      outage.intermittent && "recurring",
       count > 1 && `longest of ${countOf(count, "outage")}`,
     ].filter(Boolean);
     const state = describeState(outage);

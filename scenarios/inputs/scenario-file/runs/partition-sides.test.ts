@@ -53,6 +53,7 @@ test("the outcome has exactly the one length of each side", async (t) => {
   const { text, sides } = await isolateZone(1, "mongodb:majority+local");
   const lengths = sides.map(({ outage }) => withPlainSpaces(formatOutageLength(outage!)));
   t.deepEqual(text.match(/[\d.]+ m?s/g), lengths.toReversed());
+  t.regex(text, /majority side \(recurring/);
 });
 
 test("only the larger side of a replica set resumes, and an even split waits for a majority", async (t) => {

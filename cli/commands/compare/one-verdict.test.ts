@@ -118,7 +118,10 @@ test("a study shows the label of its runs", async (t) => {
 
 test("the conclusion of a comparison counts the problems in its cells", async (t) => {
   const flags = ["--systems", "mongodb:majority", "--seed", "3", "--no-report"];
-  const { out } = await createTestCli(t).type("compare", "conditional-writes", ...flags);
+  const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
+  const { out } = await createTestCli(t)
+    .with({ scenarios })
+    .type("compare", "conditional-writes", ...flags);
   t.regex(out.replaceAll("\n", " "), /none had stale or wrong results/);
 });
 
@@ -132,7 +135,7 @@ test("a comparison that 0.5.0 saved still renders, with its findings [check]", (
   );
   t.regex(readColumn(scorecard, "Consistency").join(), /^Linearizable,[\d.]+ % of reads stale,/);
   t.regex(readColumn(scorecard, "Lost writes").join(), /^None,None seen,\d+ writes lost$/);
-  t.regex(readColumn(scorecard, "Longest write outage")[0]!, /minority 30/);
+  t.regex(readColumn(scorecard, "Longest write outage")[0]!, /minority 28\.9 s/);
   t.notRegex(
     renderComparison(comparison, "").replaceAll(/<script.*?<\/script>/gs, ""),
     /NaN|undefined/,

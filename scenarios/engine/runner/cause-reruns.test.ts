@@ -90,13 +90,22 @@ duration: 22s`);
 });
 
 test("a rare conflict without faults does not hide the cause of many", (t) => {
-  const { tests, texts } = run(`
+  const { tests } = run(`
 systems: [dynamodb]
 table: { regions: [us-east-1, eu-west-1] }
 workload: { rate: 20/s, keys: 200, requests: { get: 1, add-one: 1 } }
 faults: [{ at: 3s, crash: follower, for: 14s }, { at: 5s, partition: [us-east-1, eu-west-1], for: 10s }]
 duration: 20s`);
   t.like(tests[0], { relation: "single", faults: [1] });
+});
+
+test("the cause of an outage says that the crashed follower was also a leader", (t) => {
+  const { texts } = run(`
+systems: [dynamodb]
+table: { regions: [us-east-1, eu-west-1] }
+workload: { rate: 60/s, keys: 200, writes: 100% }
+faults: [{ at: 3s, crash: follower, for: 4s }, { at: 6s, partition: [us-east-1, eu-west-1], for: 1s }]
+duration: 8s`);
   t.regex(texts.join(), /a follower that leads another partition/);
 });
 

@@ -136,12 +136,12 @@ test("eventual reads are not called linearizable", async (t) => {
   const runWith = (requests: string) =>
     run(
       t,
-      `systems: dynamodb\nworkload: {rate: 10/s, reads: eventual, requests: ${requests}}\nduration: 2s`,
+      `systems: dynamodb\nworkload: {rate: 10/s, keys: 3, reads: eventual, requests: ${requests}}\nduration: 2s`,
     );
   t.regex((await runWith("{get: 1, put: 1}")).text, /consistency no stale reads/);
   t.regex(
     (await runWith("{get: 1, put-if-unchanged: 1}")).text,
-    /consistency strong reads linearizable, no stale eventual reads/,
+    /consistency no stale reads seen \(not guaranteed, .*; strong reads linearizable\)/,
   );
 });
 

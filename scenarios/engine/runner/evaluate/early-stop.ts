@@ -3,6 +3,7 @@ import type { Finding, Property } from "../../../../properties/property.ts";
 import type { PropertyResult } from "../../../../properties/result.ts";
 import type { InvariantViolation } from "../../../../sim/kernel/assert.ts";
 import { BudgetExceeded } from "../../../../sim/kernel/engine.ts";
+import type { SimTime } from "../../../../sim/kernel/time.ts";
 import { toPropertyResult } from "./check-result.ts";
 
 export const finishesWithinEventLimit: Property = {
@@ -54,7 +55,7 @@ export function reportEarlyStop(
     verdict: "broken",
     checked: 1,
     reason: `${stopped.message}${location}`,
-    ...(where && { at: where.time }),
+    ...(where && { at: where.time as SimTime }),
   };
   const exemption = explainNoGuarantee?.(assertions, failure);
   if (exemption === undefined) return [toPropertyResult(assertions, failure, "holds", undefined)];

@@ -39,7 +39,9 @@ export async function* checkMatrixCell({
   if (!("cases" in alone)) return yield `exit code ${alone.code}: ${alone.err}`;
   const replay = alone.cases[0]!;
   // A matrix makes no reruns, so its incidents have no tested causes.
-  const incidents = replay.facts.incidents?.map((each) => relateToFaults(each, replay.faults));
+  const incidents = replay.facts.incidents?.map(({ cause: { test: _, ...cause }, ...incident }) =>
+    relateToFaults({ ...incident, cause }, replay.faults),
+  );
   const listVerdicts = ({ properties }: CaseResult) =>
     properties.map(({ name, verdict, expected }) => [name, verdict, expected]);
   const pairs = {

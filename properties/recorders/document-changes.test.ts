@@ -79,6 +79,7 @@ test("a change without a response can have taken effect only if it is in the log
   const lost = createChangeRecorder();
   lost.ask();
   lost.answer(lost.ask(), { result: item(1) });
+  lost.answer(lost.ask(), { found: item(1), result: item(2) });
   t.is(lost.verdict(), "holds");
   const kept = createChangeRecorder();
   kept.commit(kept.ask(), item(1));

@@ -61,7 +61,7 @@ expect: {violated: [no-stale-reads, linearizable]}`);
 });
 
 test("a value from another Region is no violation in itself", async (t) => {
-  const { verdict, failures } = await run(`${twoRegions}rate: 5/s, keys: 100, requests: put}
+  const { verdict, failures } = await run(`${twoRegions}rate: 3/s, keys: 4}
 expect: {holds: linearizable}`);
   t.is(verdict, "holds", failures);
 });

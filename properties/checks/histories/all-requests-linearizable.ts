@@ -14,8 +14,6 @@ import { findCounterBounds, groupByCounter } from "./repeated-increments.ts";
 export const allRequestsLinearizable = (hidesCounterValues = false): HistoryCheck =>
   defineHistoryCheck({
     ...linearizable,
-    statement:
-      "All reads and writes of a key, at any consistency level, appear to take effect one at a time, each between its request and its response.",
     check(history) {
       const operations = mergeRegionalReplicas(history.operations).map(asStrong);
       return hidesCounterValues

@@ -64,7 +64,11 @@ export function listChecks(system: System): ReadonlyMap<string, Property> {
   } = getSystemChecks(system);
   const checks = new Map<string, Property>([["strong-reads-linearizable", linearizable]]);
   for (const check of [
-    allRequestsLinearizable(hidesCounterValues),
+    {
+      ...allRequestsLinearizable(hidesCounterValues),
+      statement:
+        "All reads and writes of a key, at any consistency level, appear to take effect one at a time, each between its request and its response.",
+    },
     ...commonChecks,
     ...guarantees.map(({ property }) => property),
     ...invariants,

@@ -47,7 +47,13 @@ const readCells = ({ columns, rows }: Scorecard, index: number, headings: readon
     }),
   );
 
-async function* checkComparison({ code: runCode, seed, result, cases, store }: FileRun): Complaints {
+async function* checkComparison({
+  code: runCode,
+  seed,
+  result,
+  cases,
+  store,
+}: FileRun): Complaints {
   const { code, err, read } = await store("compare", "--seed", `${seed}`);
   if (code !== runCode) return yield `exit code ${code}: ${runCode} in run ${err}`;
   const [, json] = /id="results">(.*?)<\/script>/s.exec(read("report.html"))!;

@@ -74,6 +74,9 @@ export function renderScorecardText(
     uniform.length > 0 &&
       `In every row: ${uniform.map(({ heading, texts }) => `${heading} ${texts[0]}`).join("; ")}.`,
     omitted.length > 0 && `Omitted columns with problems: ${omitted.join("; ")}.`,
+    ...new Set(
+      [...shown, ...uniform].flatMap(({ index }) => rows.map(({ cells }) => cells[index]?.legend)),
+    ),
   ]
     .filter(Boolean)
     .join(" ");

@@ -5,6 +5,7 @@ import {
   getMetricLabel,
   isHigherBetter,
 } from "../../properties/metrics/metric-labels.ts";
+import { capDefinition } from "../../properties/outcome/cap.ts";
 import { countOf } from "../../properties/outcome/number-text.ts";
 import { toneColors } from "../../properties/outcome/outcome.ts";
 import { sortByWorst, toneOrder } from "../../properties/study/study-outcome.ts";
@@ -78,6 +79,7 @@ export function renderStudy(study: Study, options: StudyTextOptions): string {
     const notes = [
       hasSeeds && "Each cell is a median (and the worst value).",
       table.includes("≥") && "≥ marks a lower bound.",
+      scorecard.notes.includes(capDefinition) && capDefinition,
       count < points.length &&
         `Not shown: ${countOf(points.length - count, "case")}. --verbose shows all.`,
     ]

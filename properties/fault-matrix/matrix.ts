@@ -4,6 +4,7 @@ import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { capitalize } from "../outcome/findings.ts";
 import { countOf } from "../outcome/number-text.ts";
 import type { OutcomeTone } from "../outcome/outcome-types.ts";
+import { describeNoneSeen } from "../outcome/standing-text.ts";
 import { findMax, summarizeImpact } from "./cell-summary.ts";
 import {
   type CellRun,
@@ -48,7 +49,7 @@ export function summarizeMatrix(
     ? `${name(offender)}: ${offender.reason}${others.length > 0 ? ` (and ${countOf(others.length, "more cell")})` : ""}.`
     : missing > 0
       ? `the results lack ${countOf(missing, "run")}.`
-      : `${required.length > 0 ? survival : ""}no check failed in ${countOf(runs.length, "run")}.`;
+      : `${required.length > 0 ? survival : ""}no check failed in ${countOf(runs.length, "run")}.${qualifySurvival(runs, columns.length > 1)}`;
   return {
     verdict,
     sentence,
@@ -59,6 +60,19 @@ export function summarizeMatrix(
       isComplete && { downtime: byColumn.flatMap((each) => estimateDowntime(each, failureRates)) }),
     notes: plan.notes,
   };
+}
+
+/** Names the columns in which writes survived without a guarantee. */
+function qualifySurvival(runs: readonly CellRun[], namesColumns: boolean): string {
+  const lucky = runs.filter(
+    ({ cell, facts }) => cell.isRequired && facts?.notGuaranteed?.durability,
+  );
+  return [...groupBy(lucky, ({ cell }) => cell.column)]
+    .map(
+      ([column, [first]]) =>
+        ` Lost writes${namesColumns ? ` in "${column}"` : ""}: ${describeNoneSeen(first!.facts!.notGuaranteed!.durability!)}.`,
+    )
+    .join("");
 }
 
 function summarizeColumn(runs: readonly CellRun[]): readonly MatrixCell[] {

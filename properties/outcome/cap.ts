@@ -4,7 +4,7 @@ import type { CaseFacts } from "../facts/case-facts.ts";
 import type { ScorecardCell } from "./scorecard.ts";
 
 export const capDefinition =
-  "CP and AP describe one run. C means linearizable. A means that no side had an outage that lasted until the network partition healed.";
+  "In a label, C means linearizable, and A that no side's outage lasted until the network healed.";
 
 /** Returns undefined if the sides' requests do not show it. */
 export function isAvailableOnAllSides({ sides = [] }: CaseFacts): boolean | undefined {

@@ -42,11 +42,13 @@ const describeServed: Describe = (result) => {
   };
 };
 
+const unguaranteedPass = { tone: undefined, legend: '"Seen" means not guaranteed.' };
+
 const describeReads: Describe = (result) => {
   const { consistency } = describeCaseOutcome(result);
   const { staleness } = getCaseFacts(result);
   if (consistency?.tone === "good") {
-    if (consistency.notGuaranteed) return { ...consistency, tone: undefined };
+    if (consistency.notGuaranteed) return { ...consistency, ...unguaranteedPass };
     const brief = formatProblem({ text: lowerFirst(consistency.text), cause: consistency.detail! });
     return {
       ...consistency,
@@ -61,7 +63,7 @@ const describeReads: Describe = (result) => {
 const describeLoss: Describe = (result) => {
   const { loss } = describeCaseOutcome(result);
   if (loss?.tone === "good")
-    return loss.notGuaranteed ? { ...loss, tone: undefined } : { ...loss, text: "None" };
+    return loss.notGuaranteed ? { ...loss, ...unguaranteedPass } : { ...loss, text: "None" };
   const [only, ...others] = getCaseFacts(result).writes.losses;
   const isCount = loss?.tone === "bad" && only && !only.isLowerBound && others.length === 0;
   return isCount ? { ...loss, brief: countText(only.count) } : loss;
@@ -103,7 +105,7 @@ export const describeCap: Describe = (result) => classifyCap(getCaseFacts(result
 /** The share of a side's requests that was served before the network partition healed. */
 export const sideColumns = (["minority", "majority"] as const).map(
   (position): ScorecardColumn<MeasuredCase> => ({
-    heading: `${capitalize(position)} side served`,
+    heading: `Served while partitioned, ${position}`,
     describe(result) {
       const metrics = measureSides(getCaseFacts(result).sides ?? []);
       const shares = ["Writes", "Reads"].flatMap((kind) => {
@@ -130,7 +132,7 @@ export const standardColumns = {
   consistency: {
     heading: "Consistency",
     describe: describeReads,
-    problem: "stale or wrong results",
+    problem: "consistency anomalies",
   },
   lost: { heading: "Lost writes", describe: describeLoss, problem: "lost writes" },
   lag: { heading: "Max lag", describe: describeLag, problem: "a long lag" },

@@ -20,7 +20,7 @@ import { findAssumedDelay } from "./lag-text.ts";
 import { countOf, lengthText } from "./number-text.ts";
 import type { OutcomeEntry } from "./outcome-types.ts";
 import { describeStaleQueries } from "./query-text.ts";
-import { describeNoGuarantee } from "./standing-text.ts";
+import { describeNoGuarantee, describeStanding } from "./standing-text.ts";
 import type { Violation } from "./violations.ts";
 import { hasInjectedBug } from "./violations.ts";
 
@@ -101,7 +101,8 @@ export function describeConsistency(
     const details = [
       problems.detail,
       isStrongIntact && "strong reads linearizable",
-      isFresh && freshness && `freshness is ${describeNoGuarantee(freshness)}`,
+      isUnexplained && describeStanding(facts.linearizability!),
+      isFresh && !isUnexplained && freshness && `freshness is ${describeNoGuarantee(freshness)}`,
     ];
     const notGuaranteed = explainProblem(anomalies[0] ?? stale[0], facts);
     return { ...findings, entry: createEntry(problems.tone, text, details, notGuaranteed) };

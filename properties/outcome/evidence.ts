@@ -200,13 +200,21 @@ export function describeSearchEvidence(
   ];
 }
 
-export const describeCaveats = ({ caveats = [], runs }: SearchEvidence): EvidenceLines =>
-  describeSkipped(
+/** @param maxLines if there are more reasons, the last line only names the remaining results */
+export function describeCaveats(
+  { caveats = [], runs }: SearchEvidence,
+  maxLines = Number.POSITIVE_INFINITY,
+): EvidenceLines {
+  const reasons = [...new Set(caveats.map(({ reason }) => reason))];
+  const omitted = reasons.length > maxLines ? reasons.slice(maxLines - 1) : [];
+  return describeSkipped(
     "caveats",
-    caveats.map((each) =>
-      each.runs === runs ? each : { ...each, name: `${each.name} (${countOf(each.runs, "run")})` },
-    ),
+    caveats.map((each) => ({
+      name: each.runs === runs ? each.name : `${each.name} (${countOf(each.runs, "run")})`,
+      reason: omitted.includes(each.reason) ? "not guaranteed; --verbose says why" : each.reason,
+    })),
   );
+}
 
 const describeWrites = ({
   writesAttempted,

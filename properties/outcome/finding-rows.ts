@@ -7,6 +7,7 @@ import type { CaseFacts } from "../facts/case-facts.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
 import type { LagFacts, RepairFacts } from "../facts/table-facts.ts";
 import type { CaseResult } from "../result.ts";
+import { classifyCap } from "./cap.ts";
 import {
   describeAssumedSettings,
   describeBackfill,
@@ -38,7 +39,9 @@ const maxSummaries = 3;
 export function listFindingRows(result: CaseResult, maxEntries = 3): readonly FindingRow[] {
   const facts = getCaseFacts(result);
   const [sides, maxSides] = [facts.sides ?? [], 2 * maxEntries];
+  const cap = classifyCap(facts);
   const groups: readonly RowGroup[] = [
+    ["trade-off", cap ? [`${cap.detail} (${cap.text})`] : []],
     ...listThrottlingRows(facts),
     ["busiest", describeBusiestResource(facts)],
     ["replica lag", describeReplicaLag(facts)],

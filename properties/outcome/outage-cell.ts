@@ -49,10 +49,13 @@ function describeNoOutage(facts: CaseFacts): ScorecardCell | undefined {
 
 /** Gives each side of a network partition one figure, and adds a longer outage at another time. */
 function describeSides(sides: readonly SideFacts[], longest?: OutageFacts): ScorecardCell {
+  const hasMajority = sides.some(({ position }) => position === "majority");
   const groups = groupBy(
     sides.filter(({ writes, outage }) => outage || writes.sent > 0),
     ({ position, places }) =>
-      position === "majority" || position === "minority" ? position : describePlaces(places),
+      hasMajority && (position === "majority" || position === "minority")
+        ? position
+        : describePlaces(places),
   );
   const figures = [...groups]
     .sort(([one], [other]) => (one < other ? -1 : 1))
@@ -60,20 +63,22 @@ function describeSides(sides: readonly SideFacts[], longest?: OutageFacts): Scor
   if (findLongest([...figures.map(({ outage }) => outage), longest]) === longest)
     figures.push({ name: "overall", outage: longest });
   const format = (formatLength: (bounds: Bounds) => string) =>
-    figures
-      .map(
-        ({ name, outage }) =>
-          `${name}\u00a0${outage ? formatLength(getOutageBounds(outage)) : "none"}`,
-      )
-      .join(", ");
+    figures.map(({ outage }) => (outage ? formatLength(getOutageBounds(outage)) : "none"));
+  const names = figures.map(({ name }) => name);
+  const addNames = (texts: string[]) => texts.map((text, at) => `${names[at]} ${text}`).join(", ");
   const notes = figures.flatMap(({ name, outage }) => [
     outage?.isPartial && `${name}: some keys`,
     outage?.hasRolledBackWrites && `${name}: includes rolled-back writes`,
   ]);
   return {
     tone: "degraded",
-    text: format((bounds) => formatBounds(bounds, lengthText)),
-    brief: format(formatBriefly),
+    text: addNames(format((bounds) => formatBounds(bounds, lengthText))),
+    ...(names.join() === "majority,minority"
+      ? {
+          brief: format(formatBriefly).join(" / "),
+          legend: "Two outages are for the majority / minority side.",
+        }
+      : { brief: addNames(format(formatBriefly)) }),
     detail: notes.filter(Boolean).join("; "),
   };
 }

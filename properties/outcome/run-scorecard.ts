@@ -148,14 +148,8 @@ export const selectColumns = <Result extends MeasuredCase>(
 /** Explains the terms in the cells and labels of these cases. */
 export const listDefinitions = (cases: readonly MeasuredCase[]): readonly string[] => [
   ...(cases.some(describeCap) ? [capDefinition] : []),
-  ...(cases.some(hasUnguaranteedPass) ? ['"Seen" marks a result that is not guaranteed.'] : []),
   ...(cases.some(hasOnlyFreshReads) ? ['"No stale reads" does not imply linearizability.'] : []),
 ];
-
-function hasUnguaranteedPass(result: MeasuredCase): boolean {
-  const { consistency, loss } = describeCaseOutcome(result);
-  return [consistency, loss].some((each) => each?.tone === "good" && each.notGuaranteed);
-}
 
 const hasOnlyFreshReads = (result: MeasuredCase): boolean =>
   describeCaseOutcome(result).consistency?.text === capitalize(guaranteeNames["fresh-reads"]);

@@ -31,6 +31,8 @@ export interface ScorecardCell {
   readonly text: string;
   /** A shorter text for the terminal. */
   readonly brief?: string | undefined;
+  /** A sentence that explains the cell below the terminal's table, which has no details. */
+  readonly legend?: string | undefined;
   /** A second line on pages. */
   readonly detail?: string | undefined;
   /** Pages show the cell's own scenario file and command on request. */

@@ -22,12 +22,16 @@ function describeAssumption(
 
 /** Says what limits the meaning of a check's result. Returns undefined if nothing does. */
 export function qualifyCheck(check: PropertyResult, result: CaseResult): string | undefined {
-  const { verdict, notGuaranteed } = check;
+  const { verdict, expected, aspect, notGuaranteed } = check;
   if (verdict === "unknown") return undefined;
   if (notGuaranteed === undefined) return describeAssumption(check, result);
-  return verdict === "holds"
-    ? describeNoneSeen(notGuaranteed)
-    : `allowed, because ${notGuaranteed}`;
+  if (verdict === "broken")
+    return expected === "broken"
+      ? `allowed, because ${notGuaranteed}`
+      : `required by the scenario, but ${describeNoGuarantee(notGuaranteed)}`;
+  return aspect === "availability"
+    ? `met, but ${describeNoGuarantee(notGuaranteed)}`
+    : describeNoneSeen(notGuaranteed);
 }
 
 export const describeNoneSeen = (reason: string): string =>

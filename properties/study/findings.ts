@@ -166,8 +166,11 @@ function listMeasuredFindings(metrics: Measures, facts: CaseFacts): SampleFindin
       ? ["stale eventual reads", "staleEventualReadShare"]
       : ["stale reads", "staleReads"];
   reportAs("staleness")(name, measure(staleness?.share, "share"), metric);
+  const siblings = measure(metrics.siblingReads?.value, "count");
   const staleQueries = measure(metrics.staleQueries?.value, "share");
   reportAs("staleness")("stale queries", staleQueries, "staleQueries");
+  if (!findings.some(({ topic }) => topic === "staleness"))
+    reportAs("staleness")("reads with conflicting versions", siblings);
   return findings;
 }
 

@@ -23,6 +23,7 @@ export function createStudyScorecard(
   metrics: readonly string[],
 ): Scorecard {
   const hasGroups = points.some(({ scenario }) => scenario !== points[0]!.scenario);
+  const hasAnomalies = shown.some(describeAnomaly);
   const rows = shown.map((point, index): ScorecardRow => {
     const { scenario: name, expectation } = point;
     const answer =
@@ -36,7 +37,10 @@ export function createStudyScorecard(
       ),
       detail: expectation && `expect: ${countMet(point)}`,
       ...(answer && { group: { name, question: "", answer } }),
-      cells: metrics.map((metric) => describeMetric(point, metric, points)),
+      cells: [
+        ...metrics.map((metric) => describeMetric(point, metric, points)),
+        ...(hasAnomalies ? [describeAnomaly(point)] : []),
+      ],
     };
   });
   const notes = [
@@ -47,7 +51,21 @@ export function createStudyScorecard(
   ].filter((note) => note !== false);
   const subjects = [...points, { hasMinority: points.some((each) => each.metrics.minorityOutage) }];
   const columns = metrics.map((name) => capitalize(getMetricLabel(name, undefined, subjects)));
+  if (hasAnomalies) columns.push("Other anomalies");
   return { subject: "Case", columns, rows, notes };
+}
+
+/** Names the most serious finding about consistency that no metric shows. */
+function describeAnomaly({ findings = [] }: StudyPoint): ScorecardCell | undefined {
+  const found = findings.find(
+    ({ topic, metric }) => !metric && (topic === "consistency" || topic === "staleness"),
+  );
+  return (
+    found && {
+      tone: found.tone,
+      text: `${capitalize(found.name)} (${countOf(found.runs, "seed")})`,
+    }
+  );
 }
 
 export const formatRowName = (point: StudyPoint, points: readonly StudyPoint[]): string =>

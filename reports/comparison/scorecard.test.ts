@@ -65,7 +65,7 @@ test("the headline counts only the databases that ran the workload", (t) => {
   );
   t.is(
     headline,
-    "Of 2 configurations, 1 had stale or wrong results and 1 had lost writes in this run.",
+    "Of 2 configurations, 1 had consistency anomalies and 1 had lost writes in this run.",
   );
   t.deepEqual(rows[2]!.cells, Array(2).fill(undefined));
 });
@@ -86,8 +86,8 @@ test("a violation of any check outweighs linearizability, and an assumption is m
 
 test("an inconclusive check does not count as consistent", (t) => {
   const unknown = createSystem({}, { linearizable: { ...violated, verdict: "unknown" } });
-  t.regex(score(createSystem({})).headline, /none had stale/);
-  t.notRegex(score(unknown, createSystem({})).headline, /none had stale/);
+  t.regex(score(createSystem({})).headline, /none had consistency/);
+  t.notRegex(score(unknown, createSystem({})).headline, /none had consistency/);
 });
 
 test("rolled-back writes count as lost, and a loss that was not measured is absent", (t) => {
@@ -133,7 +133,7 @@ test("only a guarantee is blue, and an anomaly that the level allows is amber", 
       ["bad", "Not linearizable", undefined],
     ],
   );
-  t.regex(headline, / 2 had stale or wrong results /);
+  t.regex(headline, / 2 had consistency anomalies /);
 });
 
 test("a failed check of the outage's length is not a violation of consistency", (t) => {

@@ -1,6 +1,7 @@
 import test from "ava";
 import {
   buildSharedWorld,
+  checkLinearizable,
   findStaleReads,
   findZonePartitions,
 } from "../../api/compat/comparison.ts";
@@ -19,7 +20,6 @@ import moneyMovesOnce from "../catalog/generated/money-moves-once.generated.ts";
 import { listedSystems } from "../systems/databases.ts";
 import { explainNotComparable } from "./comparable.ts";
 import { compare } from "./compare.ts";
-import { checkLinearizable } from "../../api/compat/comparison.ts";
 import { parseConsistencyLevel } from "./consistency-level.ts";
 
 const zones = ["a", "b", "c"].map((name) => ({ name, machines: 2 }));

@@ -41,6 +41,10 @@ topology: { leader: a }\n${partition}`,
     rows.map(({ name }) => name.split(" ").at(-1)),
     ["(neither)", "(AP)", "(CP)", "(neither)", "(CP)"],
   );
+  t.like(rows[3]!.cells[2], {
+    tone: "degraded",
+    text: "No stale reads seen, but not linearizable",
+  });
 });
 
 test("a crash has the same outage and loss cells in every command", async (t) => {
@@ -85,7 +89,10 @@ cases:
   const [four, five] = readColumn(scorecard, "Longest write outage");
   t.regex(four!, /^east 60\.\d s, west 60\.\d s$/);
   t.regex(five!, /^majority 18\.\d s, minority 59\.\d s$/);
-  t.deepEqual(readColumn(scorecard, "Majority side served"), [undefined, "Writes 100 %"]);
+  t.deepEqual(readColumn(scorecard, "Served while partitioned, majority"), [
+    undefined,
+    "Writes 100 %",
+  ]);
 });
 
 test("the oracle reports a fact, a label and a verdict that differ", async (t) => {
@@ -116,13 +123,36 @@ test("a study shows the label of its runs", async (t) => {
   }
 });
 
+test("a single run and a study name the label and a history that is not linearizable", async (t) => {
+  const { type, directory } = createTestCli(t);
+  const file = `systems: [mongodb:majority+local]\ntopology: { leader: a }\n${partition}`;
+  writeFileSync(join(directory, "a.yaml"), `${file}\nexpect: { maxOutage: 1s }`);
+  const print = async (command: string, seeds: string) =>
+    (await type(command, "a.yaml", seeds, "--no-report", "--jobs=1")).out.replaceAll(/\s+/g, " ");
+  t.regex(
+    await print("run", "--seed=1"),
+    /trade-off gave up both .*\(neither\).* the history of key-\d+ is not/,
+  );
+  t.regex(
+    await print("run", "--seeds=1..2"),
+    /other anomalies.*required by the scenario, but not guaranteed/,
+  );
+  t.regex(await print("compare", "--seed=1"), /verdict: broken/);
+});
+
+test("without a majority, the scorecard names each side by its zone", async (t) => {
+  const text = `systems: [dynamodb-partition]\n${partition.replace("[b, c]", "b, c")}`;
+  const [cell] = readColumn(await runEverywhere(t, text), "Longest write outage");
+  t.regex(cell!, /^zone a \d.*, zone b \d.*, zone c \d/);
+});
+
 test("the conclusion of a comparison counts the problems in its cells", async (t) => {
   const flags = ["--systems", "mongodb:majority", "--seed", "3", "--no-report"];
   const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
   const { out } = await createTestCli(t)
     .with({ scenarios })
     .type("compare", "conditional-writes", ...flags);
-  t.regex(out.replaceAll("\n", " "), /none had stale or wrong results/);
+  t.regex(out.replaceAll("\n", " "), /none had consistency anomalies/);
 });
 
 test("a comparison that 0.5.0 saved still renders, with its findings [check]", (t) => {

@@ -124,6 +124,7 @@ function renderText(io: Io, { flags, seedFrom }: CompareRequest, comparison: Com
   const lines = [...groupBy(findings, ({ text }) => text)].map(
     ([text, group]) => `${group.map(({ name }) => name).join(", ")}: ${text}`,
   );
+  const verdict = decideComparison(systems);
   const title = `${scenario}, seed ${seed}${seedFrom === "given" ? "" : ` (${seedFrom})`}`;
   return [
     renderParagraph(title, width, paint.bold) + render([question]),
@@ -137,7 +138,7 @@ function renderText(io: Io, { flags, seedFrom }: CompareRequest, comparison: Com
       ].join(" "),
     ]),
     render(lines),
-    renderParagraph(scorecard.headline, width, paint.bold),
+    `${renderParagraph(scorecard.headline, width, paint.bold)}verdict: ${paint.verdict[verdict](verdict)}\n`,
   ]
     .filter(Boolean)
     .join("\n");

@@ -10,6 +10,8 @@ import {
   listScenarioMetrics,
 } from "../../../properties/metrics/metric-labels.ts";
 import { isOmittedAtZero } from "../../../properties/metrics/metric-values.ts";
+import { examineCase } from "../../../properties/outcome/case-outcome.ts";
+import { notLinearizable } from "../../../properties/outcome/consistency.ts";
 import {
   describeDeniedRetries,
   describeOutages,
@@ -22,11 +24,7 @@ import { listFindingRows } from "../../../properties/outcome/finding-rows.ts";
 import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
 import { describeRecurrences } from "../../../properties/outcome/incidents.ts";
 import { countOf, countText, measureText } from "../../../properties/outcome/number-text.ts";
-import {
-  describeCaseOutcome,
-  findEarlyStop,
-  type OutcomeEntry,
-} from "../../../properties/outcome/outcome.ts";
+import { findEarlyStop, type OutcomeEntry } from "../../../properties/outcome/outcome.ts";
 import type { Measures } from "../../../properties/property.ts";
 import type { CaseResult, RunResult } from "../../../properties/result.ts";
 import { type Field, labelFirst } from "../../terminal/terminal.ts";
@@ -40,12 +38,14 @@ export function listCaseRows(
 ): readonly Field[] {
   const [onlyCase] = result.cases as [CaseResult];
   const metrics = getMetrics(onlyCase);
-  const { consistency, loss, otherViolations } = describeCaseOutcome(onlyCase);
+  const { outcome, problems } = examineCase(onlyCase);
+  const { consistency, loss, otherViolations } = outcome;
   const findings: readonly (Field | false)[] = [
     (facts.writes.acknowledged > 0 || loss !== undefined) && ["data loss", formatEntry(loss)],
     facts.writes.appliedTwice === 0 &&
       onlyCase.faults.length > 0 && ["increments", "none found to be applied twice"],
     ["consistency", formatEntry(consistency)],
+    problems.includes(notLinearizable) && ["", facts.linearizability!.reason],
     otherViolations !== undefined && ["other", formatEntry(otherViolations)],
   ];
   const checkRows = findings.filter((line) => line !== false);

@@ -51,7 +51,7 @@ test("an expectation that a run cannot evaluate makes it unknown", async (t) => 
     [gate, "--length 3s", /before the last fault/],
     [gate, "--for 6s", /no served write .*until the workload ended/],
     [gate, "--writes 0", /no write was acknowledged/],
-    [`${brief} mongodb\nexpect: { violated: linearizable }`, "--rate 5/s", /expected to fail/],
+    [`${brief} mongodb\nexpect: { violated: linearizable }`, "--keys 2", /expected to fail/],
     [`${brief} mongodb`, "--length 1us", /serves.requests.*sent no request/],
     [
       `${brief} dynamodb\ntable: { indexes: [{ partitionKey: a }] }\nexpect: { metrics: { indexLagMax: { max: 5s } } }`,

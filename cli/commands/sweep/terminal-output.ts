@@ -64,19 +64,15 @@ export function renderCheckSummary(
   let dropped = 0;
   for (const { name, cause } of seeds[0]?.evidence?.skipped ?? [])
     if (cause === "modified-scenario" && unchecked.delete(name)) dropped += 1;
-  const caveats = describeCaveats(evidence);
+  const caveats = describeCaveats(evidence, maxCaveats);
   const counts = [
     `${countText(passed.length)} as expected`,
     unchecked.size > 0 && `${unchecked.size} never ran`,
     dropped > 0 && `${dropped} skipped because the scenario was modified`,
     evidence.faults === 0 && "no fault was injected",
-    caveats.length > maxCaveats && countOf(caveats.length - maxCaveats, "more caveat"),
     "--verbose lists them",
   ];
-  return renderFields(
-    [["checks", counts.filter(Boolean).join("; ")], ...caveats.slice(0, maxCaveats)],
-    width,
-  );
+  return renderFields([["checks", counts.filter(Boolean).join("; ")], ...caveats], width);
 }
 
 /** Renders one row per scenario, followed by the evidence. */

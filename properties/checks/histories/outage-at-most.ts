@@ -35,7 +35,7 @@ export const outageAtMost = (
     aspect: "availability",
     violation: "write outage above the limit",
     metric: "longestOutage",
-    statement: `No write outage${scope === "whole-table" ? " of the whole table" : ""} lasts longer than ${toMs(length)} ms, except on the minority side of a network partition.`,
+    statement: `No write outage${scope === "whole-table" ? " of the whole table" : ""} lasts longer than ${toMs(length)} ms, except on the minority side of a network partition that leaves a majority.`,
     source: "ATC '22, §6.2 (failure detection); claims F2, O1",
 
     check: (history) => checkOutage(history, 0 as SimTime, length, scope),

@@ -27,7 +27,7 @@ const createCheck = (options: Parameters<typeof writesResume>[0]): HistoryCheck 
     label: `writes resume within ${toSeconds(options.within)} s`,
     aspect: "availability",
     violation: "write outage above the limit",
-    statement: `From ${toSeconds(options.after)} s on, no write outage lasts longer than ${toSeconds(options.within)} s, except on the minority side of a network partition.`,
+    statement: `From ${toSeconds(options.after)} s on, no write outage lasts longer than ${toSeconds(options.within)} s, except on the minority side of a network partition that leaves a majority.`,
     source: "claim F2; ATC '22, §6.2",
 
     check: (history) => checkOutage(history, at(options.after), options.within),

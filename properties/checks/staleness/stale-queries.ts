@@ -3,7 +3,6 @@
  * began: they returned an outdated or deleted item, or omitted one. All pages count as one query.
  */
 
-import { hasObservedWrite } from "../histories/observed-writes.ts";
 import { getStart } from "../../../sim/client/event-order.ts";
 import { type History, isPaged, type Operation } from "../../../sim/client/history.ts";
 import { type ItemKey, itemName, toItemKey } from "../../../sim/client/item-key.ts";
@@ -13,6 +12,7 @@ import type { QueryFacts } from "../../facts/case-facts.ts";
 import type { StaleRequest } from "../../facts/incident.ts";
 import type { MissingItems } from "../../metrics/session-metrics.ts";
 import { getRegionlessItemName } from "../histories/global-item-name.ts";
+import { hasObservedWrite } from "../histories/observed-writes.ts";
 import { getEffectDeadline, getOperationItem } from "../histories/possible-writes.ts";
 import { getReadType } from "../histories/read-results.ts";
 import { compareSortKeys, matchesSortCondition } from "../histories/sort-order.ts";

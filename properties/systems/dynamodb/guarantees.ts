@@ -1,6 +1,5 @@
 /** What DynamoDB guarantees, at which consistency level and under which faults. */
 
-import { dynamodbTiming } from "./timing.ts";
 import { archive } from "../../../sim/systems/dynamodb/archive/archive.ts";
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
@@ -51,6 +50,7 @@ import { replicationGroupsCoverAllKeys } from "./finals/replication-groups-cover
 import { routesConverge } from "./finals/routes-converge.ts";
 import { streamConsumersMatchTables } from "./finals/stream-consumers-match-tables.ts";
 import { dynamodbProgress } from "./progress.ts";
+import { dynamodbTiming } from "./timing.ts";
 
 /** True if the run has a cluster of storage nodes rather than a single replication group. */
 const isFleet = ({ world }: RunConditions): boolean => world.instancesOf(storageNode).length > 0;

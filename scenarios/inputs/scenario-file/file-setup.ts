@@ -139,8 +139,10 @@ function describeDefaults(
   const assumed = (Object.keys(isUsed) as (keyof typeof isUsed)[])
     .filter((name) => isUsed[name] && fields[name] === undefined)
     .map((name) => `${name} ${workloadOptions[name].default.replaceAll("`", "")}`);
+  const hasDefaultReads = isUsed.reads && fields.reads === undefined;
+  const exception = hasDefaultReads ? " (unless the system names a level)" : "";
   return [
-    ...(assumed.length > 0 ? [`Assumed in the workload: ${assumed.join(", ")}.`] : []),
+    ...(assumed.length > 0 ? [`Assumed in the workload: ${assumed.join(", ")}${exception}.`] : []),
     ...(regions && !everywhere ? [`Clients are only in ${regions[0]} (allRegions).`] : []),
   ];
 }

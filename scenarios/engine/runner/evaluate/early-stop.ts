@@ -1,10 +1,10 @@
-import type { ExplainNoGuarantee } from "./standing.ts";
 import type { Finding, Property } from "../../../../properties/property.ts";
 import type { PropertyResult } from "../../../../properties/result.ts";
 import type { InvariantViolation } from "../../../../sim/kernel/assert.ts";
 import { BudgetExceeded } from "../../../../sim/kernel/engine.ts";
 import type { SimTime } from "../../../../sim/kernel/time.ts";
 import { toPropertyResult } from "./check-result.ts";
+import type { ExplainNoGuarantee } from "./standing.ts";
 
 export const finishesWithinEventLimit: Property = {
   kind: "sometimes",

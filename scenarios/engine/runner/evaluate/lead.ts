@@ -100,9 +100,9 @@ export function chooseLead(
   return worst === 0 ? lead : { ...lead, cases: [worst, 0] };
 }
 
-/** Returns tie-breakers for equally severe cases: lost writes, affected requests, then outage. */
+/** Ranks equally severe cases by lost writes, affected requests, outage, then overload. */
 function measureHarm(result: CaseResult): readonly number[] {
-  const { writes, outage, requests, incidents = [] } = getCaseFacts(result);
+  const { writes, outage, requests, failsCapacity, incidents = [] } = getCaseFacts(result);
   const delayed = incidents
     .filter(({ kind }) => kind === "outage")
     .reduce((sum, { count, unserved = 0 }) => sum + count - unserved, 0);
@@ -110,6 +110,7 @@ function measureHarm(result: CaseResult): readonly number[] {
     writes.losses.reduce((sum, { count }) => sum + count, writes.appliedTwice ?? 0),
     requests === undefined ? 0 : 1 - (requests.served - delayed) / requests.total,
     outage === undefined ? 0 : outage.until - outage.from,
+    failsCapacity ? 1 : 0,
   ];
 }
 

@@ -83,10 +83,7 @@ test("repeated outages have a count and a total", async (t) => {
     (await repeat("crash: routers", "2s")).text,
     /for [34]\.\d+ s \(longest of 2 outages, [56]\.\d+ s in total\)$/,
   );
-  t.regex(
-    (await repeat("isolate: c")).text,
-    /minority side only \(longest of 2 outages\)$/,
-  );
+  t.regex((await repeat("isolate: c")).text, /minority side only \(longest of 2 outages\)$/);
 });
 
 test("an outage among throttled writes has wide bounds", async (t) => {

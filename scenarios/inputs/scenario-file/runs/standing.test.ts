@@ -1,6 +1,6 @@
 import test from "ava";
 import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
-import { detailedInvariants } from "../../../../properties/systems/dynamodb/detailed-invariants.ts";
+import { defineInvariant } from "../../../../properties/invariant.ts";
 import {
   describeCaveats,
   EvidenceTotals,
@@ -12,12 +12,12 @@ import type { CaseResult, RunResult } from "../../../../properties/result.ts";
 import { isAllowedFailure } from "../../../../properties/results/lead.ts";
 import {
   getSystemChecks,
-  underTest,
   getSystemDriver,
+  underTest,
 } from "../../../../properties/system-checks.ts";
-import { defineInvariant } from "../../../../properties/invariant.ts";
-import { parseScenario } from "../scenario-file.ts";
+import { detailedInvariants } from "../../../../properties/systems/dynamodb/detailed-invariants.ts";
 import { simulate } from "../../../engine/testing/simulate.ts";
+import { parseScenario } from "../scenario-file.ts";
 
 const run = async (text: string, seed = 1) => simulate(await parseScenario(text), { seed });
 const listEntries = ({ cases }: RunResult) =>

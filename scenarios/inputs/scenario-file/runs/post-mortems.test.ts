@@ -207,9 +207,13 @@ test("a global table with clients in one Region has its initial items in all", a
   const reads = ", items: 10, writes: 0%, reads: strong";
   for (const faults of ["", "{ at: 5s, switch-region: west }"]) {
     const phases = "phases: { first: { until: 10s }, second: {} }";
-    const text = `${globalTable(faults, "", reads)}\nexpect: { holds: linearizable }`;
-    t.is((await run(text)).verdict, "holds");
-    t.is((await run(`${text}\n${phases}`)).verdict, "holds");
+    const text = globalTable(faults, "", reads);
+    // A read that missed an initial item would be a violation. Without writes, there is no pass.
+    for (const file of [text, `${text}\n${phases}`])
+      t.like(await run(file), {
+        verdict: "holds",
+        facts: { linearizability: { lacksEvidence: true } },
+      });
   }
 });
 

@@ -105,7 +105,7 @@ worst seed: npx quorate run docs/example/study-lease.yaml --seed 2 --set leaderL
 const baselineStudy = `$ npx quorate run docs/example/isolated-region.yaml --baseline --seeds 1..5
 …
   case                 updates overwritten  cross-Region lag max  requests served
-✖ dynamodb             318 (335)            20.9 s (21.4 s)       100 %
+✖ dynamodb (AP)        318 (335)            20.9 s (21.4 s)       100 %
 ✖ dynamodb, no faults  241 (247)            832 ms (994 ms)       100 %
 …`;
 

@@ -17,7 +17,8 @@ import { capitalize, formatProblem, lowerFirst, type MeasuredCase } from "./find
 import { isAssumed, listNotableLags } from "./lag-text.ts";
 import { countOf, countText, lengthText, shareText } from "./number-text.ts";
 import { describeOutageCell } from "./outage-cell.ts";
-import type { ScorecardColumn } from "./scorecard.ts";
+import type { OutcomeEntry } from "./outcome-types.ts";
+import type { ScorecardCell, ScorecardColumn } from "./scorecard.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
 
 type Describe = ScorecardColumn<MeasuredCase>["describe"];
@@ -42,31 +43,40 @@ const describeServed: Describe = (result) => {
   };
 };
 
-const unguaranteedPass = { tone: undefined, legend: '"Seen" means not guaranteed.' };
+/** Only a guaranteed pass gets the tone of a good result. */
+function withStanding({ notGuaranteed, ...entry }: OutcomeEntry): ScorecardCell {
+  if (notGuaranteed === undefined) return entry;
+  const explanation = entry.detail ?? notGuaranteed;
+  return entry.tone === "good"
+    ? {
+        text: entry.text,
+        detail: "not guaranteed",
+        explanation,
+        legend: '"Seen" means not guaranteed.',
+      }
+    : { ...entry, detail: "not guaranteed", explanation };
+}
 
 const describeReads: Describe = (result) => {
   const { consistency } = describeCaseOutcome(result);
   const { staleness } = getCaseFacts(result);
-  if (consistency?.tone === "good") {
-    if (consistency.notGuaranteed) return { ...consistency, ...unguaranteedPass };
-    const brief = formatProblem({ text: lowerFirst(consistency.text), cause: consistency.detail! });
-    return {
-      ...consistency,
-      brief: brief.replace(guaranteeNames["strong-reads"], "no stale reads"),
-    };
+  const cell = consistency && withStanding(consistency);
+  if (cell?.tone === "good") {
+    const brief = formatProblem({ text: lowerFirst(cell.text), cause: cell.detail! });
+    return { ...cell, brief: brief.replace(guaranteeNames["strong-reads"], "no stale reads") };
   }
-  return staleness && consistency?.text === capitalize(describeStaleness(staleness))
-    ? { ...consistency, brief: `${shareText(staleness.share)} stale` }
-    : consistency;
+  return staleness && cell?.text === capitalize(describeStaleness(staleness))
+    ? { ...cell, brief: `${shareText(staleness.share)} stale` }
+    : cell;
 };
 
 const describeLoss: Describe = (result) => {
   const { loss } = describeCaseOutcome(result);
-  if (loss?.tone === "good")
-    return loss.notGuaranteed ? { ...loss, ...unguaranteedPass } : { ...loss, text: "None" };
+  const cell = loss && withStanding(loss);
+  if (cell?.tone === "good") return { ...cell, text: "None" };
   const [only, ...others] = getCaseFacts(result).writes.losses;
-  const isCount = loss?.tone === "bad" && only && !only.isLowerBound && others.length === 0;
-  return isCount ? { ...loss, brief: countText(only.count) } : loss;
+  const isCount = cell?.tone === "bad" && only && !only.isLowerBound && others.length === 0;
+  return isCount ? { ...cell, brief: countText(only.count) } : cell;
 };
 
 const describeLag: Describe = (result) => {

@@ -5,7 +5,6 @@ import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import type { CaseFacts } from "../facts/case-facts.ts";
 import type { OutageFacts } from "../facts/incident.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
-import type { SideFacts } from "../facts/table-facts.ts";
 import { areClose, type Bounds, formatBounds } from "../metrics/bounds.ts";
 import { describeOutages, describePlaces, getOutageBounds } from "./fact-text.ts";
 import type { MeasuredCase } from "./findings.ts";
@@ -16,7 +15,7 @@ export function describeOutageCell(result: MeasuredCase): ScorecardCell | undefi
   const facts = getCaseFacts(result);
   const { outage, localOutage, minorityOutage, sides = [], possibleOutage = 0 } = facts;
   const longest = findLongest([outage, localOutage, minorityOutage]);
-  if (sides.some((side) => side.outage)) return describeSides(sides, longest);
+  if (sides.some((side) => side.outage)) return describeSides(facts, longest);
   if (longest === undefined) return describeNoOutage(facts);
   // Another outage may have been longer than this one, although its lower bound is not.
   const { lower, upper } = getOutageBounds(longest);
@@ -48,7 +47,8 @@ function describeNoOutage(facts: CaseFacts): ScorecardCell | undefined {
 }
 
 /** Gives each side of a network partition one figure, and adds a longer outage at another time. */
-function describeSides(sides: readonly SideFacts[], longest?: OutageFacts): ScorecardCell {
+function describeSides(facts: CaseFacts, longest?: OutageFacts): ScorecardCell {
+  const { sides = [] } = facts;
   const hasMajority = sides.some(({ position }) => position === "majority");
   const groups = groupBy(
     sides.filter(({ writes, outage }) => outage || writes.sent > 0),
@@ -62,23 +62,18 @@ function describeSides(sides: readonly SideFacts[], longest?: OutageFacts): Scor
     .map(([name, own]) => ({ name, outage: findLongest(own.map((side) => side.outage)) }));
   if (findLongest([...figures.map(({ outage }) => outage), longest]) === longest)
     figures.push({ name: "overall", outage: longest });
-  const format = (formatLength: (bounds: Bounds) => string) =>
-    figures.map(({ outage }) => (outage ? formatLength(getOutageBounds(outage)) : "none"));
+  const texts = figures.map(({ outage }) =>
+    outage ? formatBriefly(getOutageBounds(outage)) : "none",
+  );
   const names = figures.map(({ name }) => name);
-  const addNames = (texts: string[]) => texts.map((text, at) => `${names[at]} ${text}`).join(", ");
-  const notes = figures.flatMap(({ name, outage }) => [
-    outage?.isPartial && `${name}: some keys`,
-    outage?.hasRolledBackWrites && `${name}: includes rolled-back writes`,
-  ]);
+  const detail = names.join(" / ");
   return {
     tone: "degraded",
-    text: addNames(format((bounds) => formatBounds(bounds, lengthText))),
-    ...(names.join() === "majority,minority"
-      ? {
-          brief: format(formatBriefly).join(" / "),
-          legend: "Two outages are for the majority / minority side.",
-        }
-      : { brief: addNames(format(formatBriefly)) }),
-    detail: notes.filter(Boolean).join("; "),
+    text: texts.join(" / "),
+    detail,
+    explanation: describeOutages(facts),
+    ...(detail === "majority / minority"
+      ? { legend: `Two outages are for the ${detail} side.` }
+      : { brief: texts.map((text, index) => `${names[index]} ${text}`).join(", ") }),
   };
 }

@@ -35,6 +35,8 @@ export interface ScorecardCell {
   readonly legend?: string | undefined;
   /** A second line on pages. */
   readonly detail?: string | undefined;
+  /** Pages show it on request, below the detail. */
+  readonly explanation?: string | undefined;
   /** Pages show the cell's own scenario file and command on request. */
   readonly replay?: { readonly file: string; readonly command: string } | undefined;
 }

@@ -128,8 +128,8 @@ test("only a guarantee is blue, and an anomaly that the level allows is amber", 
     rows.map(({ cells: [cell] }) => [cell?.tone, cell?.text, cell?.detail]),
     [
       ["good", "Linearizable", undefined],
-      [undefined, "No violation seen", `not guaranteed, because ${notGuaranteed}`],
-      ["degraded", "Not linearizable", undefined],
+      [undefined, "No violation seen", "not guaranteed"],
+      ["degraded", "Not linearizable", "not guaranteed"],
       ["bad", "Not linearizable", undefined],
     ],
   );

@@ -12,7 +12,7 @@ const style = `
 .scorecard{border-collapse:separate;border-spacing:3px 2px;margin:0 -3px;width:calc(100% + 6px);line-height:1.3}
 .scorecard :is(th,td){padding:3px 10px;border:0;vertical-align:middle;overflow-wrap:break-word;white-space:normal}
 .scorecard tr>:first-child{padding-left:0}.scorecard thead th{white-space:normal}.scorecard tbody th{color:var(--ink);white-space:normal;overflow-wrap:anywhere;min-width:150px}.scorecard .under{font-weight:400}.scorecard thead th:first-child{width:22%}
-.scorecard td{border-radius:3px;background:var(--raised)}.scorecard .is-unknown{color:var(--soft)}.scorecard b{font-weight:650}
+.scorecard td{border-radius:3px;background:var(--raised)}.scorecard .is-unknown{color:var(--soft)}.scorecard b{font-weight:650}.scorecard .under>summary{cursor:pointer}
 .scorecard .is-good{background:var(--ok-tint);color:var(--ok)}.scorecard .is-degraded{background:var(--unknown-tint);color:var(--unknown-ink)}.scorecard .is-bad{background:var(--failed-tint);color:var(--failed)}
 .scorecard .group th{padding-top:10px;font-weight:400}.wide .scorecard svg{width:130px;min-width:0;height:20px}.scorecard-notes{margin-top:4px}
 @media (max-width:700px){.scorecard,.scorecard tbody{display:block;width:auto;margin:0}.scorecard thead,.scorecard .is-absent{display:none}.scorecard tr{display:grid;grid-template-columns:repeat(2,minmax(0,1fr));gap:3px;margin-top:12px}.scorecard tbody th,.scorecard [colspan]{grid-column:1/-1}
@@ -52,7 +52,10 @@ function renderRow(row: ScorecardRow, columns: readonly string[], timeline?: Mar
 
 function renderCell(cell: ScorecardCell | undefined, heading: string): Markup {
   if (cell === undefined) return markup`<td class="is-absent" data-heading="${heading}">–</td>`;
-  const { tone, detail, replay } = cell;
+  const { tone, detail, explanation, replay } = cell;
   const text = markup`<b>${isProblem(cell) && `${toneSymbols[tone!]}\u00a0`}${cell.text}</b>`;
-  return markup`<td class="is-${tone ?? "plain"}" data-heading="${heading}">${replay ? markup`<details><summary>${text}</summary><a href="./${replay.file}">Scenario file</a> <code>${replay.command}</code></details>` : text}${renderDetail(detail)}</td>`;
+  const note = explanation
+    ? markup`<details class="under"><summary>${detail}</summary>${explanation}</details>`
+    : renderDetail(detail);
+  return markup`<td class="is-${tone ?? "plain"}" data-heading="${heading}">${replay ? markup`<details><summary>${text}</summary><a href="./${replay.file}">Scenario file</a> <code>${replay.command}</code></details>` : text}${note}</td>`;
 }

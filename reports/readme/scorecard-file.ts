@@ -16,8 +16,17 @@ const nameWidth = 188;
 const gap = 3;
 const padding = 8;
 
-export const renderScorecardFile = (comparison: Comparison): string =>
-  drawScorecardFile(comparison.question, createScorecard(comparison));
+/** The picture has a fixed width. */
+const maxColumns = 4;
+
+export function renderScorecardFile(comparison: Comparison): string {
+  const { columns, rows, ...scorecard } = createScorecard(comparison);
+  return drawScorecardFile(comparison.question, {
+    ...scorecard,
+    columns: columns.slice(0, maxColumns),
+    rows: rows.map((row) => ({ ...row, cells: row.cells.slice(0, maxColumns) })),
+  });
+}
 
 export function drawScorecardFile(
   title: string,

@@ -87,8 +87,12 @@ cases:
     topology: { dataCenters: { east: { nodes: 2 }, west: { nodes: 3 } }, roundTrip: 10ms }`,
   );
   const [four, five] = readColumn(scorecard, "Longest write outage");
-  t.regex(four!, /^east 60\.\d s, west 60\.\d s$/);
-  t.regex(five!, /^majority 18\.\d s, minority 59\.\d s$/);
+  t.regex(four!, /^60\.\d s \/ 60\.\d s$/);
+  t.regex(five!, /^18\.\d s \/ 59\.\d s$/);
+  t.deepEqual(
+    scorecard.rows.map(({ cells }) => cells[1]!.detail),
+    ["east / west", "majority / minority"],
+  );
   t.deepEqual(readColumn(scorecard, "Served while partitioned, majority"), [
     undefined,
     "Writes 100 %",
@@ -142,8 +146,8 @@ test("a single run and a study name the label and a history that is not lineariz
 
 test("without a majority, the scorecard names each side by its zone", async (t) => {
   const text = `systems: [dynamodb-partition]\n${partition.replace("[b, c]", "b, c")}`;
-  const [cell] = readColumn(await runEverywhere(t, text), "Longest write outage");
-  t.regex(cell!, /^zone a \d.*, zone b \d.*, zone c \d/);
+  const { rows } = await runEverywhere(t, text);
+  t.regex(rows[0]!.cells[1]!.brief!, /^zone a \d.*, zone b \d.*, zone c \d/);
 });
 
 test("the conclusion of a comparison counts the problems in its cells", async (t) => {
@@ -165,7 +169,7 @@ test("a comparison that 0.5.0 saved still renders, with its findings [check]", (
   );
   t.regex(readColumn(scorecard, "Consistency").join(), /^Linearizable,[\d.]+ % of reads stale,/);
   t.regex(readColumn(scorecard, "Lost writes").join(), /^None,None seen,\d+ writes lost$/);
-  t.regex(readColumn(scorecard, "Longest write outage")[0]!, /minority 28\.9 s/);
+  t.regex(readColumn(scorecard, "Longest write outage")[0]!, /\/ 28\.9 s/);
   t.notRegex(
     renderComparison(comparison, "").replaceAll(/<script.*?<\/script>/gs, ""),
     /NaN|undefined/,

@@ -1,8 +1,8 @@
 /** The standard columns of a scorecard, which describe any case of any scenario. */
 
-import { measureSides } from "../facts/sides.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
 import { getMetrics } from "../metrics/metric-aliases.ts";
+import { describeOutageCell, describeServedBySide } from "./availability-cells.ts";
 import { classifyCap } from "./cap.ts";
 import { describeCaseOutcome } from "./case-outcome.ts";
 import { guaranteeNames } from "./consistency.ts";
@@ -16,7 +16,6 @@ import {
 import { capitalize, formatProblem, lowerFirst, type MeasuredCase } from "./findings.ts";
 import { isAssumed, listNotableLags } from "./lag-text.ts";
 import { countOf, countText, lengthText, shareText } from "./number-text.ts";
-import { describeOutageCell } from "./outage-cell.ts";
 import type { OutcomeEntry } from "./outcome-types.ts";
 import type { ScorecardCell, ScorecardColumn } from "./scorecard.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
@@ -112,20 +111,7 @@ const describeThrottling: Describe = (result) => {
 
 export const describeCap: Describe = (result) => classifyCap(getCaseFacts(result));
 
-/** The share of a side's requests that was served before the network partition healed. */
-export const sideColumns = (["minority", "majority"] as const).map(
-  (position): ScorecardColumn<MeasuredCase> => ({
-    heading: `Served while partitioned, ${position}`,
-    describe(result) {
-      const metrics = measureSides(getCaseFacts(result).sides ?? []);
-      const shares = ["Writes", "Reads"].flatMap((kind) => {
-        const share = metrics[`${position}${kind}Served`];
-        return share ? `${lowerFirst(kind)}\u00a0${shareText(share.value)}` : [];
-      });
-      return shares.length > 0 ? { text: capitalize(shares.join(", ")) } : undefined;
-    },
-  }),
-);
+export const sideColumn = { heading: "Served while partitioned", describe: describeServedBySide };
 
 /** A column whose key is the name of a metric replaces that metric's column. */
 export const standardColumns = {

@@ -15,7 +15,7 @@ import { isOmittedAtZero } from "../metrics/metric-values.ts";
 import type { CaseResult, RunResult } from "../result.ts";
 import { getCaseLabel, getCheckLabel } from "../results/lead.ts";
 import { capDefinition, withCapLabel } from "./cap.ts";
-import { describeCap, sideColumns, standardColumns } from "./case-cells.ts";
+import { describeCap, sideColumn, standardColumns } from "./case-cells.ts";
 import { guaranteeNames } from "./consistency.ts";
 import { describeVerdict, isControlRun } from "./expectations.ts";
 import { capitalize, type MeasuredCase } from "./findings.ts";
@@ -49,7 +49,7 @@ export function createRunScorecard(run: RunResult): Scorecard {
     [
       ...listMetricColumns(run, lead?.metrics ?? []),
       ...Object.values(standardColumns),
-      ...(lead?.metrics ? [] : sideColumns),
+      ...(lead?.metrics ? [] : [sideColumn]),
       ...listMetricColumns(run, others),
     ],
   );

@@ -24,6 +24,9 @@ export function createStudyScorecard(
 ): Scorecard {
   const hasGroups = points.some(({ scenario }) => scenario !== points[0]!.scenario);
   const hasAnomalies = shown.some(describeAnomaly);
+  // A terminal has room for about three columns.
+  const addAnomalies = <Cell>(cells: Cell[], cell: Cell) =>
+    hasAnomalies ? cells.toSpliced(2, 0, cell) : cells;
   const rows = shown.map((point, index): ScorecardRow => {
     const { scenario: name, expectation } = point;
     const answer =
@@ -37,10 +40,10 @@ export function createStudyScorecard(
       ),
       detail: expectation && `expect: ${countMet(point)}`,
       ...(answer && { group: { name, question: "", answer } }),
-      cells: [
-        ...metrics.map((metric) => describeMetric(point, metric, points)),
-        ...(hasAnomalies ? [describeAnomaly(point)] : []),
-      ],
+      cells: addAnomalies(
+        metrics.map((metric) => describeMetric(point, metric, points)),
+        describeAnomaly(point),
+      ),
     };
   });
   const notes = [
@@ -51,8 +54,7 @@ export function createStudyScorecard(
   ].filter((note) => note !== false);
   const subjects = [...points, { hasMinority: points.some((each) => each.metrics.minorityOutage) }];
   const columns = metrics.map((name) => capitalize(getMetricLabel(name, undefined, subjects)));
-  if (hasAnomalies) columns.push("Other anomalies");
-  return { subject: "Case", columns, rows, notes };
+  return { subject: "Case", columns: addAnomalies(columns, "Other anomalies"), rows, notes };
 }
 
 /** Names the most serious finding about consistency that no metric shows. */

@@ -1,6 +1,5 @@
 /** Describes the setup and events of each column of a comparison. A column is one database configuration. */
 
-import { survivalCheck } from "../../properties/facts/losses.ts";
 import { countOf, instantText, shareText } from "../../properties/outcome/number-text.ts";
 import type { FaultBand } from "../../properties/result.ts";
 import type {
@@ -144,9 +143,9 @@ export const listViolatedChecks = ({
 /** Names the failed checks that only a comparison makes, and that the scorecard therefore lacks. */
 export const listFurtherViolations = ({ checks, result }: ComparedSystem): readonly string[] =>
   checks
-    .filter(({ name, verdict }) => verdict === "broken" && name !== survivalCheck)
+    .filter(({ aspect, verdict }) => verdict === "broken" && aspect !== "loss")
     .filter(({ name }) => result?.properties.every((each) => each.name !== name))
-    .map((check) => `violates "${getCheckLabel(check)}", which is not guaranteed`);
+    .map((check) => `violates "${getCheckLabel(check)}"`);
 
 /**
  * Describes faults on machines that only some databases have. Returns undefined if every fault

@@ -1,12 +1,12 @@
 /** Summarizes a comparison in one sentence per distinct behavior. */
 
+import { getColumnResult } from "../../properties/outcome/column-result.ts";
 import { lowerFirst } from "../../properties/outcome/findings.ts";
 import { describeCaseOutcome, formatHeadline } from "../../properties/outcome/outcome.ts";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { groupBy } from "../collections.ts";
 import { findCheckLabel, listCheckNames } from "./check-names.ts";
-import { getColumnResult } from "./column-result.ts";
 
 /**
  * Returns one sentence for each of the scenario's checks, followed by one sentence for each

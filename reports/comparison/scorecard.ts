@@ -1,10 +1,10 @@
 /** Summarizes a comparison as a table of the availability, consistency and loss of each database. */
 
-import { survivalCheck } from "../../properties/facts/losses.ts";
 import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { withCapLabel } from "../../properties/outcome/cap.ts";
-import { describeCap, sideColumns, standardColumns } from "../../properties/outcome/case-cells.ts";
+import { describeCap, sideColumn, standardColumns } from "../../properties/outcome/case-cells.ts";
 import { describeCaseOutcome, findEarlyStop } from "../../properties/outcome/case-outcome.ts";
+import { getColumnResult } from "../../properties/outcome/column-result.ts";
 import { capitalize, type MeasuredCase } from "../../properties/outcome/findings.ts";
 import { countOf, countText, instantText } from "../../properties/outcome/number-text.ts";
 import { listDefinitions, selectColumns } from "../../properties/outcome/run-scorecard.ts";
@@ -19,7 +19,6 @@ import type { ComparedSystem, Comparison } from "../../properties/results/compar
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { groupBy } from "../collections.ts";
 import { describeFaultBand } from "../fault-descriptions.ts";
-import { getColumnResult } from "./column-result.ts";
 import { describeMissingFeatures } from "./column-text.ts";
 import { formatSystemMetric } from "./metric-text.ts";
 
@@ -31,7 +30,7 @@ export function createScorecard({
 }: Comparison): Scorecard & { readonly headline: string } {
   const compared = systems.filter((each) => explainAbsence(each) === undefined);
   const results = compared.map(getColumnResult);
-  const columns = selectColumns([...Object.values(standardColumns), ...sideColumns], results);
+  const columns = selectColumns([...Object.values(standardColumns), sideColumn], results);
   // A comparison that an earlier release saved has only metrics for throttling and lag.
   const saved = compared.some(({ result }) => !result)
     ? ["throttledRequestShare", "indexLagP50"]
@@ -79,10 +78,12 @@ const explainAbsence = ({ notComparable, result }: ComparedSystem): string | und
 function markAssumption(
   cell: ScorecardCell | undefined,
   column: ScorecardColumn<MeasuredCase>,
-  { control }: ComparedSystem,
+  { control, checks }: ComparedSystem,
 ): ScorecardCell | undefined {
   const { lost, consistency } = standardColumns;
-  const columns = control?.decides.map((check) => (check === survivalCheck ? lost : consistency));
+  const columns = control?.decides.map((check) =>
+    checks.some(({ name, aspect }) => name === check && aspect === "loss") ? lost : consistency,
+  );
   return cell && isProblem(cell) && columns?.some((each) => each === column)
     ? { ...cell, text: `${cell.text}*`, brief: cell.brief && `${cell.brief}*` }
     : cell;

@@ -1,16 +1,13 @@
 /** Lists the results of a column's history checks, each with the standing that its run gave it. */
 
 import { acknowledgedWritesSurvive } from "../../properties/checks/histories/acknowledged-writes-survive.ts";
-import {
-  mergeRegionalReplicas,
-  onRewrittenHistory,
-} from "../../properties/checks/histories/history-rewrite.ts";
 import { linearizable } from "../../properties/checks/histories/linearizable.ts";
-import { transactionsSerializable } from "../../properties/checks/histories/transactions-serializable.ts";
-import { runCheck } from "../../properties/property.ts";
 import type { CaseResult, PropertyResult } from "../../properties/result.ts";
 import type { CheckOutcome, ComparedCheck } from "../../properties/results/comparison-result.ts";
-import { toPropertyResult } from "../engine/runner/evaluate/check-result.ts";
+import {
+  examineHistory,
+  serializableAcrossRegions,
+} from "../engine/runner/evaluate/consistency-facts.ts";
 import type { CaseDetails } from "../engine/runner/run-case.ts";
 import type { Case } from "../engine/scenario.ts";
 import { hasWritten } from "./requests.ts";
@@ -25,21 +22,16 @@ export function listComparedChecks(
   if (!hasWritten(load)) return [];
   const checks = [
     acknowledgedWritesSurvive,
-    ...(load.some(({ parts }) => parts !== undefined)
-      ? [onRewrittenHistory(transactionsSerializable, mergeRegionalReplicas)]
-      : []),
+    ...(load.some(({ parts }) => parts !== undefined) ? [serializableAcrossRegions] : []),
     ...expect.flatMap(({ property }) =>
       property.kind === "history" && property.name !== linearizable.name ? property : [],
     ),
   ];
-  return [...new Map(checks.map((check) => [check.name, check])).values()].map((check) => {
-    const own = properties.find(({ name }) => name === check.name);
-    if (own !== undefined) return own;
-    const [finding, reason] = [runCheck(check, history), explainNoGuarantee(check)];
-    // The column does not expect these checks, so only the run's own decide its verdict.
-    const expected = finding.verdict === "broken" ? "broken" : "holds";
-    return toPropertyResult(check, finding, expected, undefined, reason);
-  });
+  return [...new Map(checks.map((check) => [check.name, check])).values()].map(
+    (check) =>
+      properties.find(({ name }) => name === check.name) ??
+      examineHistory(check, history, explainNoGuarantee),
+  );
 }
 
 export function toComparedCheck(row: PropertyResult): ComparedCheck {

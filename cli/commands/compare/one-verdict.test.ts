@@ -93,10 +93,7 @@ cases:
     scorecard.rows.map(({ cells }) => cells[1]!.detail),
     ["east / west", "majority / minority"],
   );
-  t.deepEqual(readColumn(scorecard, "Served while partitioned, majority"), [
-    undefined,
-    "Writes 100 %",
-  ]);
+  t.deepEqual(readColumn(scorecard, "Served while partitioned"), ["0 % / 0 %", "100 % / 0 %"]);
 });
 
 test("the oracle reports a fact, a label and a verdict that differ", async (t) => {
@@ -148,6 +145,17 @@ test("without a majority, the scorecard names each side by its zone", async (t) 
   const text = `systems: [dynamodb-partition]\n${partition.replace("[b, c]", "b, c")}`;
   const { rows } = await runEverywhere(t, text);
   t.regex(rows[0]!.cells[1]!.brief!, /^zone a \d.*, zone b \d.*, zone c \d/);
+});
+
+test("every command shows an anomaly that the isolation level allows", async (t) => {
+  const { run, rows } = await runEverywhere(
+    t,
+    `systems: [mysql]
+workload: { rate: 50/s, requests: interactive-transaction, isolation: repeatable-read, keys: 4, items: 4 }
+duration: 4s`,
+  );
+  t.is(run.code, 0);
+  t.like(rows[0]!.cells[2], { tone: "bad", detail: "not guaranteed" });
 });
 
 test("the conclusion of a comparison counts the problems in its cells", async (t) => {

@@ -18,7 +18,12 @@ import {
   measureHistory,
 } from "./evaluate/case-result.ts";
 import { evaluateCase } from "./evaluate/case-verdict.ts";
-import { checkWholeHistory, summarizeConsistency } from "./evaluate/consistency-facts.ts";
+import {
+  canCheckWhole,
+  checkWholeHistory,
+  examineTransactions,
+  summarizeConsistency,
+} from "./evaluate/consistency-facts.ts";
 import { listDisplayNames } from "./evaluate/place-names.ts";
 import type { ExplainNoGuarantee } from "./evaluate/standing.ts";
 import { type Assembled, releaseInitialState } from "./prepare/assemble.ts";
@@ -194,10 +199,12 @@ export function* startCase(
     { ...evidence, measures, facts, others },
   );
   const { explainNoGuarantee } = checkInputs;
+  const isExaminable = !stopped && !cutShort && canCheckWhole(checkInputs.history);
+  // A rerun for causes needs only the incidents.
   const linearizability =
-    stopped || cutShort || options.listsEveryLag
-      ? undefined
-      : checkWholeHistory(assembled.system, checkInputs.history, verdict.properties);
+    isExaminable && !options.listsEveryLag
+      ? checkWholeHistory(assembled.system, checkInputs.history, verdict.properties)
+      : undefined;
   options.onMeasured?.({
     history: checkInputs.history,
     stale: staleness.reads.stale,
@@ -207,11 +214,15 @@ export function* startCase(
     explainNoGuarantee,
   });
   const consistency = summarizeConsistency(linearizability, explainNoGuarantee);
+  const further = isExaminable
+    ? examineTransactions(checkInputs.history, verdict.properties, explainNoGuarantee)
+    : [];
+  const skipped = inspection.skipped.filter((each) => each.name !== further[0]?.name);
   const { result, listRequests } = buildCaseResult(
     run,
-    inspection,
+    { ...inspection, skipped },
     { ...measured, clientFacts: { ...clientFacts, ...consistency } },
-    verdict,
+    { ...verdict, properties: [...verdict.properties, ...further] },
     identity,
     options.listsEveryLag,
   );

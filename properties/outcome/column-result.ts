@@ -1,15 +1,14 @@
 /** Returns the run behind a column. Comparisons up to version 0.5.0 kept only its metrics and checks. */
 
-import { summarizeWrites, survivalCheck } from "../../properties/facts/losses.ts";
-import { estimateStaleness } from "../../properties/facts/staleness.ts";
-import type { SideFacts } from "../../properties/facts/table-facts.ts";
-import { getBounds } from "../../properties/metrics/bounds.ts";
-import { withStandardNames } from "../../properties/metrics/metric-aliases.ts";
-import type { MeasuredCase } from "../../properties/outcome/findings.ts";
-import type { PropertyResult } from "../../properties/result.ts";
-import type { ComparedCheck, ComparedSystem } from "../../properties/results/comparison-result.ts";
 import { minOutage } from "../../sim/client/outage.ts";
-import { isPromised } from "./check-names.ts";
+import { summarizeWrites, survivalCheck } from "../facts/losses.ts";
+import { estimateStaleness } from "../facts/staleness.ts";
+import type { SideFacts } from "../facts/table-facts.ts";
+import { getBounds } from "../metrics/bounds.ts";
+import { withStandardNames } from "../metrics/metric-aliases.ts";
+import type { PropertyResult } from "../result.ts";
+import type { ComparedCheck, ComparedSystem } from "../results/comparison-result.ts";
+import type { MeasuredCase } from "./findings.ts";
 
 export const getColumnResult = (system: ComparedSystem): MeasuredCase =>
   system.result ?? restoreResult(system);
@@ -65,13 +64,15 @@ const restoreSide = (side: SideFacts): SideFacts =>
   side.finalShare === undefined ? side : { ...side, isAvailable: side.finalShare >= 0.95 };
 
 function restoreCheck(check: ComparedCheck): PropertyResult {
-  const { verdict, notGuaranteed = "the comparison did not record a guarantee" } = check;
+  const { verdict, result } = check;
+  const notGuaranteed =
+    check.notGuaranteed ?? (result ? undefined : "the comparison did not record a guarantee");
   return {
     ...check,
-    ...(!isPromised(check) && { notGuaranteed }),
+    ...(notGuaranteed && { notGuaranteed }),
     kind: "history",
     source: "",
-    expected: verdict === "broken" && !isPromised(check) ? "broken" : "holds",
+    expected: verdict === "broken" && notGuaranteed ? "broken" : "holds",
     because: undefined,
     checked: verdict === "unknown" ? 0 : 1,
     at: undefined,

@@ -1,4 +1,4 @@
-/** The scorecard's cell for write outages. Unlike `longestOutage`, it includes a minority side. */
+/** The scorecard's cells that give each side of a network partition its own figure. */
 
 import { getLength, minOutage } from "../../sim/client/outage.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
@@ -8,14 +8,15 @@ import { getCaseFacts } from "../facts/stored-facts.ts";
 import { areClose, type Bounds, formatBounds } from "../metrics/bounds.ts";
 import { describeOutages, describePlaces, getOutageBounds } from "./fact-text.ts";
 import type { MeasuredCase } from "./findings.ts";
-import { lengthText } from "./number-text.ts";
+import { lengthText, shareText } from "./number-text.ts";
 import type { ScorecardCell } from "./scorecard.ts";
 
+/** Unlike the metric `longestOutage`, it includes a minority side. */
 export function describeOutageCell(result: MeasuredCase): ScorecardCell | undefined {
   const facts = getCaseFacts(result);
   const { outage, localOutage, minorityOutage, sides = [], possibleOutage = 0 } = facts;
   const longest = findLongest([outage, localOutage, minorityOutage]);
-  if (sides.some((side) => side.outage)) return describeSides(facts, longest);
+  if (sides.some((side) => side.outage)) return describeOutagesBySide(facts, longest);
   if (longest === undefined) return describeNoOutage(facts);
   // Another outage may have been longer than this one, although its lower bound is not.
   const { lower, upper } = getOutageBounds(longest);
@@ -46,34 +47,47 @@ function describeNoOutage(facts: CaseFacts): ScorecardCell | undefined {
   return { tone: "unknown", text: `At most ${length}`, brief: `≤\u00a0${length}` };
 }
 
-/** Gives each side of a network partition one figure, and adds a longer outage at another time. */
-function describeSides(facts: CaseFacts, longest?: OutageFacts): ScorecardCell {
-  const { sides = [] } = facts;
-  const hasMajority = sides.some(({ position }) => position === "majority");
-  const groups = groupBy(
-    sides.filter(({ writes, outage }) => outage || writes.sent > 0),
-    ({ position, places }) =>
-      hasMajority && (position === "majority" || position === "minority")
-        ? position
-        : describePlaces(places),
-  );
-  const figures = [...groups]
-    .sort(([one], [other]) => (one < other ? -1 : 1))
+function describeOutagesBySide(facts: CaseFacts, longest?: OutageFacts): ScorecardCell {
+  const outages = groupSides(facts)
+    .filter(([, own]) => own.some(({ writes, outage }) => outage || writes.sent > 0))
     .map(([name, own]) => ({ name, outage: findLongest(own.map((side) => side.outage)) }));
-  if (findLongest([...figures.map(({ outage }) => outage), longest]) === longest)
-    figures.push({ name: "overall", outage: longest });
-  const texts = figures.map(({ outage }) =>
-    outage ? formatBriefly(getOutageBounds(outage)) : "none",
+  // A longer outage can lie outside the network partition.
+  if (findLongest([...outages.map(({ outage }) => outage), longest]) === longest)
+    outages.push({ name: "overall", outage: longest });
+  const figures = outages.map(({ name, outage }) => ({
+    name,
+    text: outage ? formatBriefly(getOutageBounds(outage)) : "none",
+  }));
+  return { ...joinFigures(figures), tone: "degraded", explanation: describeOutages(facts) };
+}
+
+/** The share of each side's requests that was served before the network partition healed. */
+export function describeServedBySide(result: MeasuredCase): ScorecardCell | undefined {
+  const figures = groupSides(getCaseFacts(result)).flatMap(([name, own]) => {
+    const sum = (field: "sent" | "served") =>
+      own.reduce((total, { reads, writes }) => total + reads[field] + writes[field], 0);
+    return sum("sent") > 0 ? { name, text: shareText(sum("served") / sum("sent")) } : [];
+  });
+  return figures.length > 0 ? joinFigures(figures) : undefined;
+}
+
+function groupSides({ sides = [] }: CaseFacts) {
+  const hasMajority = sides.some(({ position }) => position === "majority");
+  const groups = groupBy(sides, ({ position, places }) =>
+    hasMajority && (position === "majority" || position === "minority")
+      ? position
+      : describePlaces(places),
   );
-  const names = figures.map(({ name }) => name);
-  const detail = names.join(" / ");
+  return [...groups].sort(([one], [other]) => (one < other ? -1 : 1));
+}
+
+function joinFigures(figures: readonly { name: string; text: string }[]): ScorecardCell {
+  const detail = figures.map(({ name }) => name).join(" / ");
   return {
-    tone: "degraded",
-    text: texts.join(" / "),
+    text: figures.map(({ text }) => text).join(" / "),
     detail,
-    explanation: describeOutages(facts),
     ...(detail === "majority / minority"
-      ? { legend: `Two outages are for the ${detail} side.` }
-      : { brief: texts.map((text, index) => `${names[index]} ${text}`).join(", ") }),
+      ? { legend: `Two figures are for the ${detail} side.` }
+      : { brief: figures.map(({ name, text }) => `${name} ${text}`).join(", ") }),
   };
 }

@@ -80,7 +80,7 @@ const examples = formatExamples(
     output: [
       "…",
       "▲ dynamodb (CP) … linearizable …",
-      "▲ dynamo (AP) … not linearizable …",
+      "▲ dynamo (AP) … stale …",
       "…",
       "report: store/compare-network-partition/…",
       "…",

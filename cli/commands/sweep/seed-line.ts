@@ -211,16 +211,16 @@ const lineSchema = looseObjectSchema({
       writesAcknowledged: count,
       writesReadBack: count,
       checks: listOf(text),
-      caveats: v.exactOptional(listOf(looseObjectSchema({ name: text, reason: text }))),
       skipped: listOf(
         looseObjectSchema({
           name: text,
           cause: v.exactOptional(oneOfThese(skipCauses)),
           needsLongWait: v.exactOptional(v.literal(true)),
-          needsAudit: v.exactOptional(v.literal(true)),
           reason: text,
+          needsAudit: v.exactOptional(v.literal(true)),
         }),
       ),
+      caveats: v.exactOptional(listOf(looseObjectSchema({ name: text, reason: text }))),
     }),
   ),
   reached: v.exactOptional(listOf(text)),

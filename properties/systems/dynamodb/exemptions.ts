@@ -20,6 +20,7 @@ import {
   type Exemption,
   keepFaultsOf,
 } from "../../checks/exemptions/item-exemptions.ts";
+import { getRegionlessItemName } from "../../checks/histories/global-item-name.ts";
 import { classifyFinalReads } from "../../checks/histories/recovers-after-healing.ts";
 import { splitTransactions } from "../../checks/histories/single-item-operations.ts";
 import { getDestroyedMachine, isClockFault } from "../../generators/fault-atlas.ts";
@@ -139,16 +140,32 @@ export const explainLoss: Exemption = (run, lost) => {
   const conflict = regionConflicts(run, lost) ?? skippedWrites(run);
   if (conflict !== undefined) return conflict;
   // A disk matters only to the partitions that it holds or held.
-  const locate = locateFleetItems(run.world);
-  const partitions = new Set(lost.map(({ item }) => locate(item)));
-  const members = run.world
+  const members = listMembers(
+    run,
+    lost.map(({ item }) => item),
+  );
+  const isLocal = members.length > 0 && run.settings.writeQuorum !== "1";
+  const local = isLocal ? dropEarlierDiskFaults(keepFaultsOf(members, run), lost) : run;
+  return anyOf(unsafeQuorum, lostGroup)(local) ?? lostRemoteGroup(run, lost);
+};
+
+function listMembers({ world }: RunConditions, items: readonly ItemLoss["item"][]): string[] {
+  const partitions = new Set(items.map(locateFleetItems(world)));
+  return world
     .instancesOf(replica)
     .filter(({ state }) => partitions.has(state.setup.partition))
     .flatMap(({ state }) => [...state.setup.members, ...state.members]);
-  const isLocal = members.length > 0 && run.settings.writeQuorum !== "1";
-  const local = isLocal ? dropEarlierDiskFaults(keepFaultsOf(members, run), lost) : run;
-  return anyOf(unsafeQuorum, lostGroup)(local);
-};
+}
+
+/** A write of a global table never reaches a Region that has lost the item's group. */
+function lostRemoteGroup(run: RunConditions, [lost]: readonly ItemLoss[]): string | undefined {
+  const copies = run.world
+    .instancesOf(replica)
+    .map(({ state }) => ({ ...lost!.item, table: state.setup.table }))
+    .filter(({ table }) => table !== lost!.item.table && table?.includes(":"))
+    .filter((item) => getRegionlessItemName({ key: "", item }) === getRegionlessItemName(lost!));
+  return lostGroup(keepFaultsOf(listMembers(run, copies), run));
+}
 
 /**
  * Applies if conflicting writes in different Regions can discard an acknowledged write.

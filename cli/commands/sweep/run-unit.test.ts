@@ -19,7 +19,9 @@ for (const database of databaseNames) {
       const changes: Record<string, string> = seed === 3 ? { bug: first!.bug.name } : {};
       const task = { scenarios: scenarios.href, scenario: name, seed, sharedOptions: { changes } };
       const full = runScenario(scenario, { seed, settings: changes, mode: "fast", record: false });
-      t.deepEqual(await runUnit(task), createSeedLine(full.recording.result));
+      // A search measures no staleness, so it has no caveat about that fact.
+      const cases = full.recording.result.cases.map(({ facts: _, ...each }) => each);
+      t.deepEqual(await runUnit(task), createSeedLine({ ...full.recording.result, cases }));
     }
   });
 }

@@ -10,6 +10,7 @@ import { type Cell, indented, type Paint, renderColumns, renderParagraph } from 
 
 /** A cell wraps only if it is longer than this. */
 const cellWidth = 17;
+const narrowCellWidth = 15;
 /** Names wrap to leave this much room for the other columns. */
 const reservedWidth = 52;
 
@@ -43,9 +44,21 @@ export function renderScorecardText(
     getSpare(all) >= 0 || rows.length < 2
       ? []
       : all.filter(({ texts }) => new Set(texts).size === 1);
-  const shown: typeof all = [];
-  for (const column of all)
-    if (!uniform.includes(column) && getSpare([...shown, column]) >= 0) shown.push(column);
+  const hasProblem = ({ index }: (typeof all)[number]) =>
+    rows.some(({ cells }) => isProblem(cells[index]));
+  const varied = all.filter((each) => !uniform.includes(each));
+  let shown: typeof all = [];
+  for (const column of varied) if (getSpare([...shown, column]) >= 0) shown.push(column);
+  let omitted = varied.filter((each) => !shown.includes(each) && hasProblem(each));
+  if (omitted.length > 0 && !isGrid) {
+    // Every problem may still fit if cells wrap earlier, and columns of good results give way.
+    const isGood = ({ index }: (typeof all)[number]) =>
+      rows.some(({ cells }) => cells[index]?.tone === "good");
+    const narrow = varied
+      .filter((each) => hasProblem(each) || (shown.includes(each) && !isGood(each)))
+      .map((each) => ({ ...each, ...measureColumn(each.heading, each.texts, narrowCellWidth) }));
+    if (getSpare(narrow) >= 0) [shown, omitted] = [narrow, []];
+  }
   const sized = [names, ...shown];
   for (const goal of ["cells", "twoLines", "oneLine"] as const)
     for (const each of sized)
@@ -65,15 +78,11 @@ export function renderScorecardText(
     if (absence) return heading + indented(renderParagraph(`${name}: ${absence}`, width - 2));
     return heading + getSymbol(cells) + render([{ text: name }, ...values]).slice(1);
   });
-  const omitted = all
-    .filter((each) => !shown.includes(each) && !uniform.includes(each))
-    .flatMap(({ index, heading }) =>
-      rows.some(({ cells }) => isProblem(cells[index])) ? heading : [],
-    );
   const note = [
     uniform.length > 0 &&
       `In every row: ${uniform.map(({ heading, texts }) => `${heading} ${texts[0]}`).join("; ")}.`,
-    omitted.length > 0 && `Omitted columns with problems: ${omitted.join("; ")}.`,
+    omitted.length > 0 &&
+      `Omitted columns with problems: ${omitted.map(({ heading }) => heading).join("; ")}.`,
     ...new Set(
       [...shown, ...uniform].flatMap(({ index }) => rows.map(({ cells }) => cells[index]?.legend)),
     ),

@@ -227,10 +227,9 @@ export type ConsumedUnits = Pick<
 export interface Recorder {
   readonly observer?: Observer;
   measures(run: ObservedRun): Measures;
-  /**
-   * True if the recorder reads only the history. It is then called after role states have been
-   * released, because metrics of a long history need that memory.
-   */
+  /** A check reads what it records, so it also runs in a search, which computes no metrics. */
+  readonly feedsChecks?: true;
+  /** It reads only the history, so it is called after role states have released their memory. */
   readonly isOfHistory?: true;
   /** Called after `measures`, before role states are released. */
   facts?(run: ObservedRun): SystemFacts;

@@ -26,6 +26,16 @@ for (const database of databaseNames) {
   });
 }
 
+test("a search waits for a slow disk's backlog, as the replay of its seed does", async (t) => {
+  const scenario = await findScenario({ scenarios }, "fuzz:dynamo");
+  const [searched, replayed] = [true, false].map(
+    (skipsMetrics) =>
+      runScenario(scenario, { seed: 830357, mode: "fast", record: false, skipsMetrics }).recording
+        .result,
+  );
+  t.like(searched, { verdict: "holds", fingerprint: replayed!.fingerprint });
+});
+
 test("a run keeps its metrics if a check reads one", async (t) => {
   const { generate: _, ...drawn } = await findScenario({ scenarios }, "fuzz:dynamo");
   const readsMetric = holds(

@@ -29,6 +29,7 @@ export function recordDiskBacklog(role: AnyRole): Recorder {
   const { waiting } = backlog;
   let slowDisks = 0;
   return {
+    feedsChecks: true,
     measures: () => ({}),
     observer: {
       onFault({ name }, phase) {

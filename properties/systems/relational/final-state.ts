@@ -64,6 +64,7 @@ export function recordJobCommits(): Recorder {
     }
   };
   return {
+    feedsChecks: true,
     measures: () => ({}),
     observer: {
       watches: [server],

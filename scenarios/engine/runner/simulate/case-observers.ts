@@ -40,9 +40,10 @@ export function observeCase(
   const roles = listSystemRoles(assembled.deployment);
   const history = startHistory(assembled, options.scratch);
   const monitor = monitorInvariants(selectInvariants(assembled, expect));
-  // Checks need only the recorders that contribute to the history's outage scopes.
+  // Checks also need the recorders that contribute to the history's outage scopes.
   const recorders = (checks.recorders?.(loadEnds, findPermanentFaults(assembled)) ?? []).filter(
-    (each) => !options.skipsMetrics || each.rolledBackRequests || each.findRegion,
+    (each) =>
+      !options.skipsMetrics || each.feedsChecks || each.rolledBackRequests || each.findRegion,
   );
   const coverage = options.coverage ? recordCoverage(roles, checks.member) : undefined;
   const meter = options.usage ? checks.meter?.(loadEnds) : undefined;

@@ -36,6 +36,11 @@ test("a search waits for a slow disk's backlog, as the replay of its seed does",
   t.like(searched, { verdict: "holds", fingerprint: replayed!.fingerprint });
 });
 
+test("writes that wait behind an undetected deadlock do not fail a search", async (t) => {
+  const task = { scenarios: scenarios.href, scenario: "fuzz:relational", seed: 830186 };
+  t.like(await runUnit({ ...task, sharedOptions: { changes: {} } }), { verdict: "holds" });
+});
+
 test("a run keeps its metrics if a check reads one", async (t) => {
   const { generate: _, ...drawn } = await findScenario({ scenarios }, "fuzz:dynamo");
   const readsMetric = holds(

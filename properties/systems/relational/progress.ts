@@ -9,15 +9,22 @@ type States = readonly Readonly<ServerState>[];
 
 export const relationalProgress = defineProgressGuarantee({
   scope:
-    "Needs a majority of the lock service, the standbys that commits wait for, and the primary or a standby that Patroni may promote: one without nofailover, within maximum_lag_on_failover, and certain to have every synchronous commit. Transaction ID wraparound stops writes regardless.",
+    "Needs a majority of the lock service, the standbys that commits wait for, and the primary or a standby that Patroni may promote: one without nofailover, within maximum_lag_on_failover, and certain to have every synchronous commit. Transaction ID wraparound stops writes regardless, and without deadlock detection, a write can time out on a locked row.",
   inspectCore(run, core) {
     const states = run.world
       .instancesOf(server)
       .flatMap(({ machine, state }) => (core.has(machine) && state.hasAllData ? state : []));
+    // An undetected deadlock keeps its rows locked until the lock timeout.
+    const mayDeadlock =
+      run.settings.deadlockDetection === "off" &&
+      run.history.operations.some(({ kind }) => kind === "transaction");
     return (
       explainNoQuorum(states) ??
       explainLyingDisk(run) ?? {
-        findPartition: ({ error }) => (error === "out-of-transaction-numbers" ? undefined : ""),
+        findPartition: ({ error }) =>
+          error === "out-of-transaction-numbers" || (mayDeadlock && error === "time-out")
+            ? undefined
+            : "",
       }
     );
   },

@@ -11,7 +11,7 @@ const replacements: readonly (readonly [imported: RegExp, file: string])[] = [
   [/\/hcl-parser\.ts$/, "hcl-parser.js"],
   [/\/scratch-file\.ts$/, "scratch-file.js"],
   [/\/check-mode\/checked\.ts$/, "checked.js"],
-  [/^\.\/dbcs-data$/, "multibyte-encodings.js"],
+  [/^\.\/(?:dbcs-data|sbcs-data-generated)$/, "encodings.js"],
 ];
 
 const plugin: Plugin = {

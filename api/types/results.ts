@@ -77,6 +77,7 @@ export type {
 } from "../../properties/metrics/metric-records.ts";
 export type { MetricScope, TableFeature } from "../../properties/metrics/metric-scope.ts";
 export type { SeedEvidence } from "../../properties/outcome/evidence.ts";
+export type { MeasuredCase } from "../../properties/outcome/findings.ts";
 export type {
   Availability,
   OutcomeEntry,

@@ -91,7 +91,9 @@ test("a worker compares systems as the main thread does", async (t) => {
   const sweep = { input, orders: [{ scenario: input.name, seed: 7 }] };
   const [line] = await performAsWorker(io, { kind: "seeds", input: sweep, count: 1 });
   t.like(line, {
-    result: { comparison: { ...own, systems: own.systems.map(({ course, ...each }) => each) } },
+    result: {
+      comparison: { ...own, systems: own.systems.map(({ course, result, ...each }) => each) },
+    },
   });
 });
 

@@ -2,7 +2,7 @@
 
 import type { Operation } from "../../../sim/client/history.ts";
 import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../property.ts";
-import { mergeRegionalReplicas } from "./history-rewrite.ts";
+import { mergeRegionalReplicas, onRewrittenHistory } from "./history-rewrite.ts";
 import { linearizable } from "./linearizable.ts";
 import { findCounterBounds, groupByCounter } from "./repeated-increments.ts";
 
@@ -12,15 +12,15 @@ import { findCounterBounds, groupByCounter } from "./repeated-increments.ts";
  * @param hidesCounterValues ignores the values in responses to increments
  */
 export const allRequestsLinearizable = (hidesCounterValues = false): HistoryCheck =>
-  defineHistoryCheck({
-    ...linearizable,
-    check(history) {
-      const operations = mergeRegionalReplicas(history.operations).map(asStrong);
-      return hidesCounterValues
-        ? checkWithoutCounterValues(operations)
-        : linearizable.check({ operations });
-    },
-  });
+  onRewrittenHistory(
+    hidesCounterValues
+      ? defineHistoryCheck({
+          ...linearizable,
+          check: ({ operations }) => checkWithoutCounterValues(operations),
+        })
+      : linearizable,
+    (operations) => mergeRegionalReplicas(operations).map(asStrong),
+  );
 
 /**
  * The checker accepts an increment without a value only if its outcome is unknown. Reads that miss

@@ -17,8 +17,18 @@ export const onRewrittenHistory = (
 ): HistoryCheck =>
   defineHistoryCheck({
     ...property,
-    check: (history) => runCheck(property, { ...history, operations: rewrite(history.operations) }),
+    check: (history) =>
+      runCheck(property, { ...history, operations: rewrite(history.operations.map(toPlain)) }),
   });
+
+/** A long history's operations are views with getters, which a spread would not copy. */
+function toPlain(operation: Operation): Operation {
+  if (Object.hasOwn(operation, "kind")) return operation;
+  const fields = Object.getOwnPropertyNames(Object.getPrototypeOf(operation)).filter(
+    (name) => name !== "constructor",
+  );
+  return Object.fromEntries(fields.map((name) => [name, Reflect.get(operation, name)])) as never;
+}
 
 /**
  * Each Region has its own replica of a global table, named "<Region>:<table>". This gives an item

@@ -84,6 +84,7 @@ test("a change without a response can have taken effect only if it is in the log
   const kept = createChangeRecorder();
   kept.commit(kept.ask(), item(1));
   kept.answer(kept.ask(), { found: item(1), result: item(2) });
+  kept.answer(kept.ask(), { found: item(2), result: item(3) });
   t.is(kept.verdict(), "holds");
   // The change reports an old item that was never written.
   lost.answer(lost.ask(), { found: item(7), result: item(8) });

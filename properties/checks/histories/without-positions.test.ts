@@ -1,7 +1,7 @@
 /**
  * Tests databases that have no per-item write order, so their responses carry no log position.
- * Without positions, a correct history must never fail and an incorrect one must never pass. With
- * positions, the same histories are decided.
+ * Without positions, a correct history must never fail, and one that is incorrect in every order of
+ * its writes must never pass. With positions, the same histories are decided.
  */
 
 import test from "ava";
@@ -79,6 +79,26 @@ const strongly = ({ operations }: History): History => ({
   ),
 });
 
+/** Tries every order of the writes that respects real time. */
+function hasFreshOrder({ operations }: History, order: readonly Operation[] = []): boolean {
+  const isBefore = (one: Operation, other: Operation) =>
+    (one.completed ?? Infinity) < other.invoked;
+  const rest = operations.filter((each) => each.kind !== "get" && !order.includes(each));
+  if (rest.length > 0)
+    return rest.some(
+      (next) =>
+        !rest.some((each) => isBefore(each, next)) &&
+        hasFreshOrder({ operations }, [...order, next]),
+    );
+  return operations
+    .filter(({ kind }) => kind === "get")
+    .every((read) =>
+      [undefined, ...order]
+        .slice(order.findLastIndex((write) => isBefore(write, read)) + 1)
+        .some((write) => write?.argument === read.result && !(write && isBefore(read, write))),
+    );
+}
+
 test("a correct history without positions fails no check", (t) => {
   const random = createStreams(1)("right");
   for (let round = 0; round < 1_000; round += 1) {
@@ -102,7 +122,9 @@ test("a history that fails with positions never passes without them, and values 
     for (const evaluate of judges) {
       if (runCheck(evaluate, stale).verdict !== "broken") continue;
       const { verdict, reason } = runCheck(evaluate, withoutPositions(stale));
-      t.not(verdict, "holds", `${round}: ${evaluate.name}: ${reason}`);
+      // Without positions, another order of overlapping writes is as valid as the drawn one.
+      const isExplained = evaluate === noStaleReads && verdict === "holds" && hasFreshOrder(stale);
+      t.true(verdict !== "holds" || isExplained, `${round}: ${evaluate.name}: ${reason}`);
       if (evaluate !== noStaleReads) continue;
       count.broken += 1;
       if (verdict === "broken") count.told += 1;

@@ -132,7 +132,11 @@ test("local-index-reads checks its queries and convergence", (t) => {
     0,
     3,
   )) {
-    t.deepEqual(evidence!.skipped, []);
+    // The workload has no gets, so it gives no evidence of linearizability.
+    t.deepEqual(
+      evidence!.skipped.map(({ name }) => name),
+      ["linearizable"],
+    );
     t.true(properties.find(({ name }) => name === "queries-agree")!.checked > 100);
   }
 });

@@ -46,7 +46,7 @@ import { createEmptySummary, summarizeSystemRun } from "./system-summary.ts";
 
 /**
  * Runs a column. If a check fails, a control run repeats it with the profile's assumed source of
- * error, such as clock error, turned off. `decides` lists the failed checks that then pass.
+ * error, such as clock error, turned off. `decides` lists the failed checks that then do not fail.
  */
 export function runWithControl(
   column: Column,
@@ -61,8 +61,7 @@ export function runWithControl(
   const assumed = getSettingValues(column.system)[setting]!;
   if (assumed === getSettingValues(system)[setting]) return summary;
   const rerun = run({ ...column, system });
-  const passed = listChecks(rerun).filter(({ verdict }) => verdict === "holds");
-  const decides = violated.filter((name) => passed.some((check) => check.name === name));
+  const decides = violated.filter((name) => !listViolated(rerun).includes(name));
   const control: ControlRun = { setting, assumed, value, decides, figures: rerun.figures };
   return { ...summary, control };
 }

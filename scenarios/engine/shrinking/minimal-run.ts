@@ -145,9 +145,16 @@ function runVariations(
   }));
   return [...settings, ...faults].slice(0, maxVariations).map(({ without, kind, run }) => {
     const { recording, traces } = runRecorded(...run);
-    const isPassed = recording.result.cases[0]!.properties.some(
-      ({ name, verdict }) => name === property && verdict === "holds",
-    );
+    const { properties, evidence } = recording.result.cases[0]!;
+    // A minimal run may have only final reads, which can show a violation but support no pass.
+    const isPassed =
+      properties.some(
+        ({ name, verdict, checked }) =>
+          name === property && (verdict === "holds" || (verdict === "unknown" && checked === 0)),
+      ) ||
+      evidence?.skipped.some(
+        ({ name, cause }) => name === property && cause === "nothing-to-check",
+      );
     const pass = isPassed
       ? { without, ...findDivergence(failing.traces[0]!, traces[0]!) }
       : undefined;

@@ -31,4 +31,4 @@ export const windows1255 = createCodec("windows-1255");
 export const windows1256 = createCodec("windows-1256");
 export const windows1257 = createCodec("windows-1257");
 export const windows1258 = createCodec("windows-1258");
-export const iso88591 = windows1252;
+export const iso88591 = createCodec("iso-8859-1");

@@ -161,8 +161,8 @@ function listMembers({ world }: RunConditions, items: readonly ItemLoss["item"][
 function lostRemoteGroup(run: RunConditions, [lost]: readonly ItemLoss[]): string | undefined {
   const copies = run.world
     .instancesOf(replica)
-    .map(({ state }) => ({ ...lost!.item, table: state.setup.table }))
-    .filter(({ table }) => table !== lost!.item.table && table?.includes(":"))
+    .map(({ state }) => ({ ...lost!.item, table: state.setup.table ?? "" }))
+    .filter(({ table }) => table !== lost!.item.table && table.includes(":"))
     .filter((item) => getRegionlessItemName({ key: "", item }) === getRegionlessItemName(lost!));
   return lostGroup(keepFaultsOf(listMembers(run, copies), run));
 }

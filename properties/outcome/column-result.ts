@@ -13,9 +13,12 @@ import type { MeasuredCase } from "./findings.ts";
 export const getColumnResult = (system: ComparedSystem): MeasuredCase =>
   system.result ?? restoreResult(system);
 
-const staleIndexReads: ComparedCheck = {
+type SavedCheck = Omit<ComparedCheck, "statement">;
+
+const noDescription = { statement: "", source: "" };
+
+const staleIndexReads: SavedCheck = {
   name: "no-stale-rows-in-queries",
-  statement: "",
   verdict: "broken",
   reason: "an index query missed its client's own write",
 };
@@ -23,11 +26,7 @@ const staleIndexReads: ComparedCheck = {
 function restoreResult(system: ComparedSystem): MeasuredCase {
   const { figures: measures, atLeast = [], evidence } = system;
   const metrics = withStandardNames(measures);
-  const linearizability = restoreCheck({
-    name: "linearizable",
-    statement: "",
-    ...system.linearizable,
-  });
+  const linearizability = restoreCheck({ name: "linearizable", ...system.linearizable });
   const properties = [linearizability, ...system.checks.map(restoreCheck)];
   if (metrics.indexOwnWriteMissRate?.value) properties.push(restoreCheck(staleIndexReads));
   const [outage, minorityOutage] = ["longestOutage", "minorityOutage"].map((name) => {
@@ -63,15 +62,15 @@ function restoreResult(system: ComparedSystem): MeasuredCase {
 const restoreSide = (side: SideFacts): SideFacts =>
   side.finalShare === undefined ? side : { ...side, isAvailable: side.finalShare >= 0.95 };
 
-function restoreCheck(check: ComparedCheck): PropertyResult {
+function restoreCheck(check: SavedCheck): PropertyResult {
   const { verdict, result } = check;
   const notGuaranteed =
     check.notGuaranteed ?? (result ? undefined : "the comparison did not record a guarantee");
   return {
+    ...noDescription,
     ...check,
     ...(notGuaranteed && { notGuaranteed }),
     kind: "history",
-    source: "",
     expected: verdict === "broken" && notGuaranteed ? "broken" : "holds",
     because: undefined,
     checked: verdict === "unknown" ? 0 : 1,

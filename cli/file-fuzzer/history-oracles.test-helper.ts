@@ -75,7 +75,7 @@ function* checkStaleReads({ attempts, facts: { staleness }, measures }: CaseRun)
     yield `too few queries that miss an item: ${incomplete} reported, at least ${recounted} recounted`;
 }
 
-function* checkOutage({ attempts, measures, facts, loadEnds }: CaseRun) {
+function* checkOutage({ attempts, measures, facts, faults, loadEnds }: CaseRun) {
   const { longestOutage, minorityOutage } = measures;
   const reported = 1e3 * Math.max(longestOutage?.value ?? 0, minorityOutage?.value ?? 0);
   const possible =
@@ -97,7 +97,23 @@ function* checkOutage({ attempts, measures, facts, loadEnds }: CaseRun) {
   };
   // A client's name is its zone followed by a number.
   const zones = groupBy(selectWorkload(attempts), ({ client }) => client.replace(/-\d+$/, ""));
-  for (const [scope, own] of [...zones, ...(minorityOutage ? [] : [["all", attempts] as const])]) {
+  const meetsPartition = ({ invoked, completed }: Attempt) =>
+    faults.some(
+      ({ family, from, until }) => family === "cut" && invoked < until && completed >= from,
+    );
+  const minority = facts.sides?.flatMap((it) =>
+    it.position === "minority" ? it.places.names : [],
+  );
+  // A zone's waits count toward `minorityOutage` while it is cut off, and else toward `longestOutage`.
+  const scopes = [...zones].flatMap(([zone, own]) =>
+    (minorityOutage && minority?.some((name) => zone === `client-${name}`)
+      ? [true, false].map((isCutOff) =>
+          own.filter((it) => isServed(it) || meetsPartition(it) === isCutOff),
+        )
+      : [own]
+    ).map((part) => [zone, part] as const),
+  );
+  for (const [scope, own] of [...scopes, ...(minorityOutage ? [] : [["all", attempts] as const])]) {
     if (possible < findLongestStall(own, loadEnds).length - 1)
       yield `too short: the upper bound of ${formatTime(possible)} omits a wait of ${scope}`;
     const { from, length } = findLongestStall(own, loadEnds, isWrite, provesOutage);

@@ -106,6 +106,8 @@ export interface RunConditions {
   readonly plannedEnd: number;
   /** When the system's backlog last reached a new low, or else `loadEnds`. */
   readonly progressedAt: number;
+  /** Set in a replay of a release up to 0.5.0, which must end when it did then. */
+  readonly usesEarlierWaits?: true | undefined;
 }
 
 /** The faults that can make a connection retransmit. */

@@ -72,9 +72,9 @@ export interface SystemChecks extends AnimationChecks, ReadChecks {
   readFinalState?(run: RunConditions): Omit<FinalState, "at">;
   /**
    * Measures the work that the system still has to do after the workload, in any unit. A run waits
-   * for as long as this keeps falling. Only replays of releases up to 0.5.0 set `ignoresIndexQueues`.
+   * for as long as this keeps falling. Only replays of releases up to 0.5.0 set `usesEarlierWaits`.
    */
-  measureBacklog?(world: World, ignoresIndexQueues?: boolean): number;
+  measureBacklog?(world: World, usesEarlierWaits?: boolean): number;
   /** The features of the system's tables, which some metrics need. Defaults to none. */
   listTableFeatures?(world: World): readonly TableFeature[];
   /** The system's timeouts at these settings. Missing fields come from `defaultTiming`. */

@@ -127,7 +127,7 @@ export const scenarioKeys = {
   keepsIndexReadLevels: false,
   keepsLateSteps: false,
   ignoresSaturation: false,
-  ignoresIndexQueues: false,
+  usesEarlierWaits: false,
   draws: false,
   swarm: "randomFaults",
 } as const;

@@ -196,8 +196,8 @@ export interface Scenario {
   readonly keepsLateSteps?: true;
   /** Set by `replay` for releases up to 0.4.0, which did not let saturated queues drain. */
   readonly ignoresSaturation?: true;
-  /** Set by `replay` for releases up to 0.5.0, which could end a run while a GSI was catching up. */
-  readonly ignoresIndexQueues?: true;
+  /** Set by `replay` for releases up to 0.5.0, which had other rules for waiting until convergence. */
+  readonly usesEarlierWaits?: true;
   /** Set in shrunk scenarios: creates the source of the run's random values. */
   readonly draws?: () => DrawSource;
   readonly seeds: { readonly first: number; readonly count: number };

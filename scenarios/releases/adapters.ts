@@ -106,7 +106,7 @@ const release050: ReleaseAdapter = {
   ...current,
   adaptScenario: (scenario) => ({
     ...withEarlierSettings(scenario, { idleRouterFallback: "off" }),
-    ignoresIndexQueues: true,
+    usesEarlierWaits: true,
   }),
 };
 

@@ -24,7 +24,14 @@ const reorganizationMarks = [
   "replica-removed",
   "hand-over-begun",
 ];
-const throttleMarks = ["index-throttled", "replication-refused"];
+const rejectionMarks = ["index-throttled", "replication-refused"];
+const throttleMarks = [
+  "index-throttled",
+  "table-throttled",
+  "throttled-by-index",
+  "throttled-by-table",
+  "throttled-by-partition",
+];
 const writeMarks = ["write-acknowledged", "expired-item-removed", "scrub-begun"];
 
 const findLastMarkTime = ({ lastMarked }: RunConditions, names: readonly string[]): number =>
@@ -42,11 +49,14 @@ export function getConvergenceDueTime(run: RunConditions): number {
   const { recovery } = dynamodbTiming(settings);
   const activeAt = world.instancesOf(replica).some(isPurging)
     ? world.now
-    : findLastMarkTime(run, [...reorganizationMarks, ...throttleMarks, ...writeMarks]);
+    : findLastMarkTime(run, [...reorganizationMarks, ...rejectionMarks, ...writeMarks]);
   // Every group may need a repair, and repairs may run one at a time.
   const repairTime = Math.min(minutes(10), recovery * (2 + listReplicationGroups(world).length));
-  const allowance =
-    repairTime + (findLastMarkTime(run, throttleMarks) > loadEnds ? maxThrottleTime : 0);
+  // A Region without a leader also rejects replicated writes, but they do not wait for capacity.
+  const isThrottled =
+    findLastMarkTime(run, rejectionMarks) > loadEnds &&
+    (findLastMarkTime(run, throttleMarks) > loadEnds || run.usesEarlierWaits);
+  const allowance = repairTime + (isThrottled ? maxThrottleTime : 0);
   const limit = Math.max(plannedEnd, progressedAt) + allowance;
   return Math.max(progressedAt, Math.min(activeAt, limit)) + recovery;
 }
@@ -73,7 +83,7 @@ export const getTransactionDueTime = (run: RunConditions): number =>
 const replicationWeight = 100;
 
 /** Counts the changes and items that GSIs lack and the stream records that consumers have not processed. */
-export function measureBacklog(world: World, ignoresIndexQueues = false): number {
+export function measureBacklog(world: World, usesEarlierWaits = false): number {
   let backlog = 0;
   for (const { state } of world.instancesOf(streamConsumer)) {
     const weight = state.setup.replication === undefined ? 1 : replicationWeight;
@@ -92,7 +102,7 @@ export function measureBacklog(world: World, ignoresIndexQueues = false): number
     }
     for (const { scan, backlog: unconfirmed } of state.propagating?.feeds ?? []) {
       // A throttled GSI confirms entries in any order, so its position can stand still as it drains.
-      if (!ignoresIndexQueues) backlog += unconfirmed;
+      if (!usesEarlierWaits) backlog += unconfirmed;
       backlog += scan?.underWay ?? 0;
       if (scan === undefined || scan.ended) continue;
       visitBetween(state.items, scan.next, state.range.to, () => {

@@ -79,3 +79,14 @@ for (const world of worlds) {
     );
   });
 }
+
+test("the wait for Regions without a stable leader does not postpone its own deadline", (t) => {
+  const { duration: _, ...first } = globalTable.cases[0]!;
+  const short = { ...globalTable, duration: seconds(0.2), cases: [first] };
+  const [result] = simulate(short, {
+    changes: { failureDetectionTimeout: "1us" },
+    maxEvents,
+  }).cases;
+  t.is(result!.properties.find(({ name }) => name === "regions-converge")!.verdict, "broken");
+  t.true(result!.virtualTime < seconds(120));
+});

@@ -23,7 +23,7 @@ export interface Phases {
   readonly recoveredAt?: Duration;
   /** If set, the run does not wait for saturated queues to drain. */
   readonly ignoresSaturation?: true;
-  readonly ignoresIndexQueues?: true;
+  readonly usesEarlierWaits?: true;
 }
 
 /**
@@ -53,7 +53,7 @@ export function planPhases(
     auditAt: hasEarlyFinalReads ? ((loadEnds + settle) as Duration) : settledAt,
     end: (settledAt + finalReads) as Duration,
     ...(scenario.ignoresSaturation && { ignoresSaturation: true }),
-    ...(scenario.ignoresIndexQueues && { ignoresIndexQueues: true }),
+    ...(scenario.usesEarlierWaits && { usesEarlierWaits: true }),
     ...(drainEnds && { drainEnds }),
     ...(hasEarlyFinalReads && { recoveredAt: settledAt }),
     ...((hasEarlyFinalReads || scenario.endsAfterFinalReads) && { endsAfterReads: true }),

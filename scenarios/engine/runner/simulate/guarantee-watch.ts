@@ -47,6 +47,8 @@ export class GuaranteeWatch {
   /** The checks of the final state that held at some poll. */
   private readonly everHeld = new Set<Guarantee>();
   private finalReadsAt: number;
+  /** Excludes the wait for convergence, which would otherwise keep postponing its own deadline. */
+  private plannedReadsAt: number;
   /** When the backlog of background work last reached a new minimum. */
   private progressedAt: number;
   private minBacklog: number | undefined;
@@ -59,6 +61,7 @@ export class GuaranteeWatch {
     this.assembled = assembled;
     this.observe = observe;
     this.finalReadsAt = assembled.phases.auditAt;
+    this.plannedReadsAt = this.finalReadsAt;
     this.progressedAt = assembled.phases.loadEnds;
     const declared = getSystemChecks(assembled.system).guarantees ?? [];
     // A control run is checked only against its own expectations.
@@ -88,6 +91,8 @@ export class GuaranteeWatch {
       const isHistoryCheck = guarantee.property.kind === "history";
       if (!isHistoryCheck && guarantee.precedesFinalReads !== true) return true;
       const deadline = this.getDeadline(guarantee, run);
+      if (isHistoryCheck)
+        this.plannedReadsAt = Math.max(this.plannedReadsAt, Math.min(deadline, finalReadsAt));
       if (finalReadsAt >= deadline || !applies(guarantee, run)) return true;
       // A history check examines the final reads themselves, so they wait for its deadline.
       if (this.waits && !isDueTooLate(deadline, run))
@@ -129,7 +134,7 @@ export class GuaranteeWatch {
 
   describeRun(): RunConditions {
     const { system, schedule, deployment, clientGroups, phases } = this.assembled;
-    const { loadEnds, auditAt, end } = phases;
+    const { loadEnds, auditAt, end, usesEarlierWaits } = phases;
     return {
       ...this.observe(),
       settings: getSettingValues(system),
@@ -139,8 +144,9 @@ export class GuaranteeWatch {
       workloads: clientGroups.map(({ workload }) => workload),
       loadEnds,
       settle: (this.finalReadsAt - loadEnds) as Duration,
-      plannedEnd: this.finalReadsAt + end - auditAt,
+      plannedEnd: (usesEarlierWaits ? this.finalReadsAt : this.plannedReadsAt) + end - auditAt,
       progressedAt: this.progressedAt,
+      usesEarlierWaits,
     };
   }
 
@@ -149,7 +155,7 @@ export class GuaranteeWatch {
     const run = this.describeRun();
     const { system, phases } = this.assembled;
     const backlog =
-      getSystemChecks(system).measureBacklog?.(run.world, phases.ignoresIndexQueues) ?? 0;
+      getSystemChecks(system).measureBacklog?.(run.world, phases.usesEarlierWaits) ?? 0;
     if (backlog < (this.minBacklog ?? backlog)) this.progressedAt = run.world.now;
     if (!phases.ignoresSaturation) this.drainedAt = getDrainTime(run.world);
     this.minBacklog = Math.min(backlog, this.minBacklog ?? backlog);

@@ -1,14 +1,14 @@
 /** `compare` and a study report the facts, cells, labels and verdicts of the file's ordinary run. */
 
 import { isDeepStrictEqual } from "node:util";
-import type { CaseFacts } from "../../properties/facts/case-facts.ts";
+import { relateToFaults } from "../../properties/facts/incident-periods.ts";
 import { createRunScorecard } from "../../properties/outcome/run-scorecard.ts";
 import type { Scorecard } from "../../properties/outcome/scorecard.ts";
 import type { Comparison } from "../../properties/results/comparison-result.ts";
 import type { StudyPoint } from "../../properties/study/study-types.ts";
 import { createScorecard } from "../../reports/comparison/scorecard.ts";
 import type { SeedLine } from "../commands/sweep/seed-line.ts";
-import type { FileRun } from "./file-run.test-helper.ts";
+import type { CaseRun, FileRun } from "./file-run.test-helper.ts";
 
 type Complaints = AsyncGenerator<string, void, void>;
 
@@ -24,14 +24,11 @@ function* listDifferences(subject: string, actual: object = {}, expected: object
       yield `${subject} ${key}: ${JSON.stringify(found[key])}, but ${JSON.stringify(wanted[key])} in run`;
 }
 
-/** The faults that an incident names come from further runs, which have other fingerprints. */
-const omitTestedCauses = ({ incidents, ...facts }: CaseFacts) => ({
+/** Returns the facts of one run, before `run` has tested the causes by runs with other fingerprints. */
+const getOwnFacts = ({ facts, faults }: CaseRun) => ({
   ...facts,
-  incidents: incidents?.map(
-    ({ cause: { test: _, fault: __, otherFaults: ___, ...cause }, ...each }) => ({
-      ...each,
-      cause,
-    }),
+  incidents: facts.incidents?.map(({ cause: { test: _, ...cause }, ...each }) =>
+    relateToFaults({ ...each, cause }, faults),
   ),
 });
 
@@ -68,8 +65,8 @@ async function* checkComparison({
       const metric = own.measures[name] ?? own.measures[name.replace("RolledBack", "ThrownAway")];
       if (value !== metric?.value) yield `${name}: ${value} in compare, ${metric?.value} in run`;
     }
-    const [compared, ordinary] = [column.result!, own].map(({ facts }, command) => ({
-      ...omitTestedCauses(facts!),
+    const [compared, ordinary] = [column.result!.facts, getOwnFacts(own)].map((facts, command) => ({
+      ...facts,
       ...readCells(scorecards[command]!, index, headings),
       label: readLabel(scorecards[command]!, index),
     }));
@@ -111,8 +108,7 @@ async function* checkSamples({ seed, result, cases, store }: FileRun): Complaint
         failed: broken.flatMap((it) => (it.case === own.name ? it.property : [])),
       },
       {
-        ...own.facts,
-        incidents: undefined,
+        ...getOwnFacts(own),
         fingerprint: own.fingerprint,
         label: readLabel(createRunScorecard(result), index),
         failed: failed.map(({ name }) => name),

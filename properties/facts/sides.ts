@@ -160,7 +160,7 @@ type SideOutages = ReturnType<typeof findSideOutages>;
 function summarizeOutages(
   byAccess: readonly SideOutages[],
   partitions: readonly Period[],
-): Pick<SideFacts, "outage" | "outageCount" | "isAvailable"> {
+): Pick<SideFacts, "outage" | "outageCount" | "possibleOutage" | "isAvailable"> {
   const listed = joinRelapses(byAccess[0]!.listed);
   const outageCount = listed.filter((one) => listed.find((it) => overlaps(it, one)) === one).length;
   const results = partitions.flatMap((partition) =>
@@ -169,7 +169,12 @@ function summarizeOutages(
       .map((outages) => isServedAtHealing(outages, partition)),
   );
   const isDecided = results.includes(false) || (results.length > 0 && results.every(Boolean));
+  const possible = byAccess[0]!.troubles
+    .filter((trouble) => partitions.some((each) => overlaps(each, trouble)))
+    .reduce((max, { extent }) => Math.max(max, getLength(extent)), 0);
   return {
+    ...(!listed[0] &&
+      possible >= minOutage && { possibleOutage: Number.isFinite(possible) ? possible : null }),
     ...(listed[0] && { outage: listed[0] }),
     ...(outageCount > 1 && { outageCount }),
     ...(isDecided && { isAvailable: !results.includes(false) }),

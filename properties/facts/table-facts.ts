@@ -158,6 +158,8 @@ export interface SideFacts {
   };
   /** The number of successive write outages, if `outage` is the longest of several. */
   readonly outageCount?: number;
+  /** Without an `outage`, the upper bound of one that troubled requests leave possible, or null if there is none. */
+  readonly possibleOutage?: number | null;
 }
 
 /** A request that had to wait for the network partition to heal was not served during it. */

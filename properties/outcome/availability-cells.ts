@@ -5,6 +5,7 @@ import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import type { CaseFacts } from "../facts/case-facts.ts";
 import type { OutageFacts } from "../facts/incident.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
+import type { SideFacts } from "../facts/table-facts.ts";
 import { areClose, type Bounds, formatBounds } from "../metrics/bounds.ts";
 import { describeOutages, describePlaces, getOutageBounds } from "./fact-text.ts";
 import type { MeasuredCase } from "./findings.ts";
@@ -50,15 +51,21 @@ function describeNoOutage(facts: CaseFacts): ScorecardCell | undefined {
 function describeOutagesBySide(facts: CaseFacts, longest?: OutageFacts): ScorecardCell {
   const outages = groupSides(facts)
     .filter(([, own]) => own.some(({ writes, outage }) => outage || writes.sent > 0))
-    .map(([name, own]) => ({ name, outage: findLongest(own.map((side) => side.outage)) }));
+    .map(([name, own]) => ({ name, own, outage: findLongest(own.map((side) => side.outage)) }));
   // A longer outage can lie outside the network partition.
   if (findLongest([...outages.map(({ outage }) => outage), longest]) === longest)
-    outages.push({ name: "overall", outage: longest });
-  const figures = outages.map(({ name, outage }) => ({
+    outages.push({ name: "overall", own: [], outage: longest });
+  const figures = outages.map(({ name, own, outage }) => ({
     name,
-    text: outage ? formatBriefly(getOutageBounds(outage)) : "none",
+    text: outage ? formatBriefly(getOutageBounds(outage)) : formatPossibleOutage(own),
   }));
   return { ...joinFigures(figures), tone: "degraded", explanation: describeOutages(facts) };
+}
+
+function formatPossibleOutage(sides: readonly SideFacts[]): string {
+  const upper = Math.max(0, ...sides.map(({ possibleOutage = 0 }) => possibleOutage ?? Infinity));
+  if (upper === 0) return "none";
+  return Number.isFinite(upper) ? `≤\u00a0${lengthText(upper)}` : "unknown";
 }
 
 /** The share of each side's requests that was served before the network partition healed. */

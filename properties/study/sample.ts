@@ -59,7 +59,6 @@ export function sampleCase(result: CaseResult): CaseSample {
   for (const { topic, metric = "", amount } of findings)
     if (topic === "loss" && amount?.isLowerBound && metrics[metric])
       metrics[metric] = { isLowerBound: true, ...metrics[metric] };
-  const { incidents: _, ...kept } = facts;
   return {
     case: name,
     system,
@@ -68,7 +67,7 @@ export function sampleCase(result: CaseResult): CaseSample {
     ...(deadline !== undefined && { deadline }),
     tone: examined.outcome.tone,
     fingerprint,
-    facts: kept,
+    facts,
     findings,
     metrics,
   };

@@ -59,8 +59,7 @@ export interface CaseSample {
   readonly tone: OutcomeTone;
   /** This field and the next are absent in results up to version 0.5.0. */
   readonly fingerprint?: string;
-  /** The incidents are left out, because their number grows with the length of the run. */
-  readonly facts?: Omit<CaseFacts, "incidents">;
+  readonly facts?: CaseFacts;
   readonly findings?: readonly SampleFinding[];
   readonly metrics: Readonly<Record<string, SampleMeasure>>;
 }

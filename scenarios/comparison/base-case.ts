@@ -110,7 +110,7 @@ export function describeIgnoredCases(scenario: Scenario): readonly string[] {
   if (!scenario.isDemonstration) {
     const others = ownCases.filter((each) => each !== base);
     if (hasDifferentLoads(scenario))
-      return ["each case has its own workload and faults; the faults shown are those of the first"];
+      return ["each case runs as the file describes it; the faults shown are those of the first"];
     // A scenario file's systems differ only in consistency levels, and each column keeps those.
     return others.some((each) => !each.column && (each.workload ?? each.faults ?? each.tenants))
       ? ["all columns run the workload and faults of the first case"]

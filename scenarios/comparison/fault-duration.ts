@@ -113,7 +113,7 @@ export function describeShortFault(
 ): readonly string[] {
   const [leader] = leadership?.first ?? [];
   const fault = findLeaderFault(assembled.schedule, leader, assembled);
-  if (fault === undefined) return [];
+  if (fault === undefined || !leavesMajority(fault, assembled)) return [];
   const end = Math.min(getFaultEnd(fault), assembled.phases.loadEnds);
   const failover = getFailoverTime(assembled.system);
   const hasFailedOver = leadership?.takeovers.some(({ at }) => at > fault.from && at <= end);
@@ -121,6 +121,19 @@ export function describeShortFault(
   return [
     `the fault ended after ${lengthText(end - fault.from)}, before a failover, which takes up to ${lengthText(failover)}`,
   ];
+}
+
+const isIn = (places: readonly string[], machine: string, zone = ""): boolean =>
+  places.includes(machine) || places.includes(zone);
+
+/** Without a connected majority, a longer fault would bring no failover either. */
+function leavesMajority(fault: FaultSpec, { deployment }: Assembled): boolean {
+  if (fault.kind !== "cut") return true;
+  const { storage, zoneOf } = findFaultTargets(deployment.machines, []);
+  return fault.groups.some(
+    (places) =>
+      2 * storage.filter((each) => isIn(places, each, zoneOf.get(each))).length > storage.length,
+  );
 }
 
 /** Finds the earliest fault that stops the leader or separates it from a majority. */
@@ -131,10 +144,9 @@ function findLeaderFault(
 ): FaultSpec | undefined {
   if (leader === undefined) return undefined;
   const { storage, zoneOf } = findFaultTargets(deployment.machines, []);
-  const isIn = (places: readonly string[], machine: string) =>
-    places.includes(machine) || places.includes(zoneOf.get(machine) ?? "");
   const findGroup = (groups: readonly (readonly string[])[], machine: string) =>
-    groups.find((places) => places.includes(machine)) ?? groups.find((each) => isIn(each, machine));
+    groups.find((places) => places.includes(machine)) ??
+    groups.find((each) => isIn(each, machine, zoneOf.get(machine)));
   const losesMajority = (isSeparated: (machine: string) => boolean) =>
     2 * storage.filter((each) => each !== leader && isSeparated(each)).length >= storage.length;
   const hitsLeader = (spec: FaultSpec): boolean => {
@@ -155,7 +167,7 @@ function findLeaderFault(
       }
       case "one-way-cut": {
         const isCut = (from: string, to: string) =>
-          isIn(spec.senders, from) && isIn(spec.receivers, to);
+          isIn(spec.senders, from, zoneOf.get(from)) && isIn(spec.receivers, to, zoneOf.get(to));
         return losesMajority((each) => isCut(leader, each) || isCut(each, leader));
       }
       default:

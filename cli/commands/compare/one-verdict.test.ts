@@ -147,6 +147,38 @@ test("without a majority, the scorecard names each side by its zone", async (t) 
   t.regex(rows[0]!.cells[1]!.brief!, /^zone a \d.*, zone b \d.*, zone c \d/);
 });
 
+test("a side without a proven outage shows the upper bound of a possible one", async (t) => {
+  const { run } = await runEverywhere(t, `systems: [cassandra:QUORUM]\n${partition}`);
+  const majority = run.cases[0]!.facts.sides!.find(({ position }) => position === "majority")!;
+  t.true(majority.possibleOutage! >= 250_000);
+  t.regex(readColumn(createRunScorecard(run.result), "Longest write outage")[0]!, /^≤ .* \/ /);
+});
+
+test("a partition without a majority is not called too short for a failover", async (t) => {
+  const { type, directory } = createTestCli(t);
+  for (const [groups, isShort] of [
+    ["[b, c]", true],
+    ["b, c", false],
+  ] as const) {
+    const text = partition.replace("[b, c]", groups).replace("30s", "5s").replace("34s", "9s");
+    writeFileSync(
+      join(directory, "a.yaml"),
+      `systems: [postgres]\ntopology: { leader: a }\n${text}`,
+    );
+    const { out } = await type("compare", "a.yaml", "--seed=1", "--no-report");
+    t.is(/before\s+a\s+failover/.test(out), isShort);
+  }
+});
+
+test("a study names its only system as the file does", async (t) => {
+  const { type, directory } = createTestCli(t);
+  writeFileSync(join(directory, "a.yaml"), "systems: [postgres:off]\nduration: 1s");
+  t.regex(
+    (await type("run", "a.yaml", "--seeds=1..2", "--no-report", "--jobs=1")).out,
+    /postgres:off/,
+  );
+});
+
 test("every command shows an anomaly that the isolation level allows", async (t) => {
   const { run, rows } = await runEverywhere(
     t,

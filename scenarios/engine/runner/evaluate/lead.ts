@@ -67,7 +67,7 @@ function addSystemLabels(
     .filter(([name]) => cases.some((each) => Object.hasOwn(getMetrics(each), name)));
   // A scenario file's system is labeled as the file spells it, such as "postgres:local".
   for (const [index, { column }] of scenario.cases.entries())
-    if (cases.length > 1 && column !== undefined) labels.push([cases[index]!.name, column.name]);
+    if (column !== undefined) labels.push([cases[index]!.name, column.name]);
   if (labels.length === 0) return lead;
   return { ...lead, labels: { ...Object.fromEntries(labels), ...lead?.labels } };
 }

@@ -21,13 +21,13 @@ const expectedTones = {
 };
 
 for (const { compared: _, ...source } of [networkPartition, leaderCrash]) {
-  test(`the blue cells of ${source.name} do not depend on the seed or the clock error`, async (t) => {
+  test(`the blue cells of ${source.name} do not depend on the seed`, async (t) => {
     const scenario = applyScenarioOptions(source, { load: { rate: "15/s" } });
     const contenders = await loadContenders(scenario, Object.keys(expectedTones));
     const exactClocks = contenders.map((each) =>
       each.system.name === "cassandra" ? { ...each, settings: { clockError: "0s" } } : each,
     );
-    const [first, ...others] = [contenders, contenders, exactClocks].map((columns, index) =>
+    const [first, second, exact] = [contenders, contenders, exactClocks].map((columns, index) =>
       createScorecard(compare(scenario, columns, { seed: index + 1 })).rows.map(({ cells }) =>
         cells.slice(2, 4).map((cell) => (cell?.tone === "good" ? "good" : "other")),
       ),
@@ -36,7 +36,10 @@ for (const { compared: _, ...source } of [networkPartition, leaderCrash]) {
       first!.map((tones) => tones.join(" ")),
       Object.values(expectedTones),
     );
-    for (const tones of others) t.deepEqual(tones, first);
+    t.deepEqual(second, first);
+    // With exact clocks and no power loss, Cassandra guarantees that a write at QUORUM survives.
+    const durability = source.name === "network-partition" ? "good" : "other";
+    t.deepEqual(exact, first!.with(3, ["other", durability]));
   });
 }
 

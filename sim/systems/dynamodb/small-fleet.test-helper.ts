@@ -85,3 +85,8 @@ export function runTrial(trial: Trial) {
   const verdicts = new Map(properties.map(({ name, verdict }) => [name, verdict]));
   return { broken, verdicts, measures };
 }
+
+/** `broken` for blind writes that have a serial order. No workload read confirms that order. */
+export const serializableButUnread = [
+  "transactions-serializable: the workload completed no single-item read or conditional write; add such requests",
+];

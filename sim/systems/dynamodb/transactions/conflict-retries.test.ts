@@ -1,6 +1,6 @@
 import test from "ava";
 import { transactionsSerializable } from "../../../../properties/checks/histories/transactions-serializable.ts";
-import { runTrial } from "../small-fleet.test-helper.ts";
+import { runTrial, serializableButUnread } from "../small-fleet.test-helper.ts";
 
 /** Runs write transactions on two of four items, with up to `transactionAttempts` attempts each. */
 const createScenario = (transactionAttempts: number) =>
@@ -15,7 +15,7 @@ test("transactions canceled by conflicts eventually succeed if they are retried"
   t.true(once.measures.requestsServed!.value < 0.95);
   t.true(once.measures.refusedTransactionCanceled!.value > 5);
   const often = createScenario(20);
-  t.deepEqual(often.broken, []);
+  t.deepEqual(often.broken, serializableButUnread);
   t.is(often.measures.requestsServed!.value, 1);
   t.is(often.measures.requests!.value, once.measures.requests!.value);
 });

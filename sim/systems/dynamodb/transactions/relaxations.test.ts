@@ -8,7 +8,7 @@ import { noItemIsPreparedForever } from "../../../../properties/systems/dynamodb
 import { clockOffset } from "../../../faults/clock-offset.ts";
 import { ms, seconds } from "../../../kernel/time.ts";
 import type { Config } from "../config.ts";
-import { runTrial } from "../small-fleet.test-helper.ts";
+import { runTrial, serializableButUnread } from "../small-fleet.test-helper.ts";
 
 const withReaders = { transactWrite: 0.4, transactGet: 0.2, put: 0.2, get: 0.2 };
 const writersOnly = { transactWrite: 0.8, put: 0.2 };
@@ -51,7 +51,7 @@ const relaxations = [
 for (const [system, measure, left, mix] of relaxations) {
   test(`${Object.keys(system)}: cancellations decrease and transactions stay serializable`, (t) => {
     const { broken, verdicts, measures } = runWith(system, mixes[mix]);
-    t.deepEqual(broken, []);
+    t.deepEqual(broken, mix === "writersOnly" ? serializableButUnread : []);
     for (const each of ["transactions-are-atomic", "stamps-rise", "one-transaction-per-item"]) {
       t.is(verdicts.get(each), "holds", each);
     }
@@ -65,5 +65,5 @@ for (const [system, measure, left, mix] of relaxations) {
 test("all checks hold with every relaxation enabled", (t) => {
   const all = Object.assign({}, ...relaxations.map(([system]) => system)) as Partial<Config>;
   t.deepEqual(runWith(all, withReaders).broken, []);
-  t.deepEqual(runWith(all, writersOnly).broken, []);
+  t.deepEqual(runWith(all, writersOnly).broken, serializableButUnread);
 });

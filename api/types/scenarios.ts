@@ -1,5 +1,6 @@
 // Types for scenarios and runs
 
+export type { Arbitrary } from "../../properties/generators/arbitrary.ts";
 export type { RandomFaultKind } from "../../properties/generators/fault-parameters.ts";
 export type { Machine } from "../../properties/generators/fault-targets.ts";
 export type { Topic as ScenarioTopic } from "../../scenarios/catalog/topics.ts";

@@ -3,6 +3,7 @@ import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import { createStreams } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
+import type { Arbitrary } from "./arbitrary.ts";
 import { faultDurations } from "./draw-fault.ts";
 import { drawSchedule, type ScheduleOptions } from "./fault-schedule.ts";
 import { scheduleKeys } from "./schedule-keys.ts";
@@ -15,7 +16,7 @@ import { scheduleKeys } from "./schedule-keys.ts";
  */
 export function faultSchedules(
   options: Omit<ScheduleOptions, "random" | "traffic">,
-): fc.Arbitrary<FaultSpec[]> {
+): Arbitrary<FaultSpec[]> {
   validateOptions("faultSchedules", options, {
     ...scheduleKeys,
     machines: true,

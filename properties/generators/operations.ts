@@ -4,6 +4,7 @@ import type { ItemKey } from "../../sim/client/item-key.ts";
 import type { Consistency } from "../../sim/client/operation.ts";
 import type { MixKind } from "../../sim/client/workload/mix.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
+import type { Arbitrary } from "./arbitrary.ts";
 
 /** Request kinds, named as in a workload's mix. */
 export type OperationClass = Exclude<
@@ -48,7 +49,7 @@ export const operationKeys: OptionKeys<OperationOptions> = {
  * Shrinks to a request of the first class for the first item. Throws a RangeError if there are no
  * classes or no keys.
  */
-export function operations(options: OperationOptions = {}): fc.Arbitrary<Call> {
+export function operations(options: OperationOptions = {}): Arbitrary<Call> {
   validateOptions("operations", options, operationKeys);
   const { classes = singleItemClasses, keys = 3 } = options;
   if (classes.length === 0) throw new RangeError("expected at least one operation class, got 0");
@@ -60,7 +61,7 @@ export function operations(options: OperationOptions = {}): fc.Arbitrary<Call> {
 
 type Options = OperationOptions & { readonly keys: number };
 
-function createOperationArbitrary(kind: OperationClass, options: Options): fc.Arbitrary<Call> {
+function createOperationArbitrary(kind: OperationClass, options: Options): Arbitrary<Call> {
   const { bytes = 100 } = options;
   const stringKeys = itemKeys("key", options);
   switch (kind) {
@@ -119,12 +120,12 @@ const getTableField = ({ table }: OperationOptions) => (table === undefined ? {}
  * Keys such as "key-0" and "counter-0". Counters have their own keys because a number cannot be
  * added to a string.
  */
-const itemKeys = (name: "key" | "counter", options: Options): fc.Arbitrary<ItemKey> =>
+const itemKeys = (name: "key" | "counter", options: Options): Arbitrary<ItemKey> =>
   fc
     .nat(options.keys - 1)
     .map((number) => ({ key: `${name}-${number}`, ...getTableField(options) }));
 
-const scans = (options: Options): fc.Arbitrary<Call> =>
+const scans = (options: Options): Arbitrary<Call> =>
   consistencies.map((consistency) => ({
     kind: "scan",
     key: "",
@@ -137,7 +138,7 @@ const scans = (options: Options): fc.Arbitrary<Call> =>
     follow: true,
   }));
 
-function transactions(kind: "transactWrite" | "transactGet", options: Options): fc.Arbitrary<Call> {
+function transactions(kind: "transactWrite" | "transactGet", options: Options): Arbitrary<Call> {
   const { bytes = 100, keys } = options;
   const items = fc.uniqueArray(itemKeys("key", options), {
     selector: ({ key }) => key,

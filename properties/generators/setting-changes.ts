@@ -4,6 +4,7 @@ import type { Duration } from "../../sim/kernel/time.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import { formatDuration, parseDuration } from "../../sim/parts/text/duration-text.ts";
+import type { Arbitrary } from "./arbitrary.ts";
 
 export interface SettingChangeOptions {
   /** The settings that may change, named as in `quorate run --verbose`. */
@@ -35,7 +36,7 @@ export const changeKeys = {
 export function settingChanges(
   system: Pick<System, "name" | "settings">,
   options: SettingChangeOptions,
-): fc.Arbitrary<Readonly<Record<string, string>>> {
+): Arbitrary<Readonly<Record<string, string>>> {
   validateOptions("settingChanges", options, changeKeys);
   const { names, least = 0.5, most = 2, minFactor = least, maxFactor = most } = options;
   if (!(minFactor > 0 && maxFactor >= minFactor)) {

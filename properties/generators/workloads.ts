@@ -14,6 +14,7 @@ import {
 } from "../../sim/client/workload/workload.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
+import type { Arbitrary } from "./arbitrary.ts";
 import {
   type OperationClass,
   type OperationOptions,
@@ -39,9 +40,7 @@ export interface ScriptedWorkloadOptions extends OperationOptions {
  * (swarm testing: Groce et al., ISSTA 2012). Shrinks to fewer, earlier and simpler requests. Throws
  * a RangeError if there are no clients.
  */
-export function scriptedWorkloads(
-  options: ScriptedWorkloadOptions,
-): fc.Arbitrary<RecordedWorkload> {
+export function scriptedWorkloads(options: ScriptedWorkloadOptions): Arbitrary<RecordedWorkload> {
   validateOptions("scriptedWorkloads", options, {
     ...operationKeys,
     clients: true,
@@ -65,7 +64,7 @@ export function scriptedWorkloads(
 }
 
 /** Arrivals are uniform or in one of eight bursts, because concurrency exposes more bugs. */
-const arrivalTimes = (duration: Duration): fc.Arbitrary<number> =>
+const arrivalTimes = (duration: Duration): Arbitrary<number> =>
   fc.oneof(
     fc.nat(duration - 1),
     fc
@@ -87,7 +86,7 @@ export interface RandomWorkloadOptions extends OperationOptions {
  * Generates workloads whose requests are drawn from the run's seed, with a random rate, operation
  * mix and key skew. These suit long runs, but individual requests cannot be shrunk.
  */
-export function randomWorkloads(options: RandomWorkloadOptions = {}): fc.Arbitrary<DrawnWorkload> {
+export function randomWorkloads(options: RandomWorkloadOptions = {}): Arbitrary<DrawnWorkload> {
   validateOptions("randomWorkloads", options, {
     ...operationKeys,
     perSecond: { min: true, max: true },

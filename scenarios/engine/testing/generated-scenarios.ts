@@ -1,4 +1,5 @@
 import fc from "fast-check";
+import { type Arbitrary, adoptArbitrary } from "../../../properties/generators/arbitrary.ts";
 import { scheduleKeys } from "../../../properties/generators/schedule-keys.ts";
 import {
   changeKeys,
@@ -26,9 +27,9 @@ export interface ScenarioOptions {
   /** @deprecated Use `checks`. */
   readonly promises?: readonly Property[];
   /** Default: `topologies()`. */
-  readonly topology?: fc.Arbitrary<Topology>;
+  readonly topology?: Arbitrary<Topology>;
   /** Default: `scriptedWorkloads` of up to 60 requests. */
-  readonly workload?: (options: WorkloadContext) => fc.Arbitrary<Workload>;
+  readonly workload?: (options: WorkloadContext) => Arbitrary<Workload>;
   /** Random fault options, or "none". Defaults to all kinds at normal intensity. */
   readonly faults?: RandomFaultOptions | "none";
   /** Settings to vary. Defaults to none. */
@@ -60,19 +61,19 @@ export interface WorkloadContext {
  * random subset of its kinds. They print as readable text, and shrink to fewer requests and fewer,
  * shorter faults.
  */
-export function generatedScenarios(options: ScenarioOptions): fc.Arbitrary<Scenario> {
+export function generatedScenarios(options: ScenarioOptions): Arbitrary<Scenario> {
   validateOptions("generatedScenarios", options, optionKeys);
   if ((options.checks ?? options.promises) === undefined)
     throw new RangeError('generatedScenarios() needs the option "checks", such as [linearizable]');
   const { system, settings } = options;
   const changes = settings === undefined ? fc.constant({}) : settingChanges(system, settings);
   return fc
-    .tuple(options.topology ?? topologies(), changes)
+    .tuple(adoptArbitrary(options.topology ?? topologies()), changes)
     .chain(([topology, texts]) => {
       const base = createBaseScenario(options, topology, system.with(texts));
       return fc.tuple(
         fc.constant(base),
-        generateWorkloads(options, topology),
+        adoptArbitrary(generateWorkloads(options, topology)),
         generateFaults(options, base),
       );
     })
@@ -98,15 +99,12 @@ function createBaseScenario(
   });
 }
 
-function generateWorkloads(options: ScenarioOptions, { zones }: Topology): fc.Arbitrary<Workload> {
+function generateWorkloads(options: ScenarioOptions, { zones }: Topology): Arbitrary<Workload> {
   const { workload = scriptedWorkloads, duration = defaultDuration } = options;
   return workload({ clients: zones.reduce((sum, zone) => sum + (zone.clients ?? 0), 0), duration });
 }
 
-function generateFaults(
-  { faults = {} }: ScenarioOptions,
-  base: Scenario,
-): fc.Arbitrary<FaultSpec[]> {
+function generateFaults({ faults = {} }: ScenarioOptions, base: Scenario): Arbitrary<FaultSpec[]> {
   if (faults === "none") return fc.constant([]);
   return randomFaults(base, faults);
 }

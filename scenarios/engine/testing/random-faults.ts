@@ -1,4 +1,4 @@
-import type fc from "fast-check";
+import type { Arbitrary } from "../../../properties/generators/arbitrary.ts";
 import type { ScheduleOptions } from "../../../properties/generators/fault-schedule.ts";
 import { faultSchedules } from "../../../properties/generators/fault-schedules.ts";
 import { scheduleKeys } from "../../../properties/generators/schedule-keys.ts";
@@ -25,7 +25,7 @@ export type RandomFaultOptions = Pick<
 export function randomFaults(
   scenario: Scenario,
   options: RandomFaultOptions = {},
-): fc.Arbitrary<FaultSpec[]> {
+): Arbitrary<FaultSpec[]> {
   validateOptions("randomFaults", options, scheduleKeys);
   const [first] = scenario.cases;
   if (first === undefined)

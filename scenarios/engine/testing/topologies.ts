@@ -1,4 +1,5 @@
 import fc from "fast-check";
+import type { Arbitrary } from "../../../properties/generators/arbitrary.ts";
 import { type Distribution, lognormal } from "../../../sim/kernel/random/distribution.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { validateOptions } from "../../../sim/parts/settings/options.ts";
@@ -19,7 +20,7 @@ export interface TopologyOptions {
  * Generates zones with machines, clients and varying network delays. The minimal topology has the
  * shortest delays and one client, in the first zone.
  */
-export function topologies(options: TopologyOptions = {}): fc.Arbitrary<Topology> {
+export function topologies(options: TopologyOptions = {}): Arbitrary<Topology> {
   validateOptions("topologies", options, {
     zones: true,
     machines: true,

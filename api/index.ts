@@ -145,13 +145,13 @@ export type { FuzzGenerator, FuzzRun } from "../scenarios/engine/fuzz/fuzz-scena
 export { type RunOptions, type RunOutput, runScenario } from "../scenarios/engine/run.ts";
 export { type StudyOptions, study } from "../scenarios/engine/study/study.ts";
 export { BrokenPromise, CheckFailure } from "../scenarios/engine/testing/check-failure.ts";
-export {
-  everyScenarioHolds,
-  type GeneratedOptions,
-} from "../scenarios/engine/testing/every-scenario-holds.ts";
 export { everySeedHolds, type SeedOptions } from "../scenarios/engine/testing/every-seed-holds.ts";
 export { type SimulateOptions, simulate } from "../scenarios/engine/testing/simulate.ts";
 export { type FaultMatrixOptions, runFaultMatrix } from "../scenarios/fault-matrix/run-matrix.ts";
+export {
+  everyScenarioHolds,
+  type GeneratedOptions,
+} from "../scenarios/inputs/property-tests/every-scenario-holds.ts";
 
 // Comparisons and reports
 

@@ -1726,7 +1726,7 @@ scenarios/testing/api:
   sim/client/driver.ts: type Driver
   sim/kernel/time.ts: type Duration, ms, seconds, us
   scenarios/systems/dynamodb.ts: dynamodb, fleet
-  scenarios/engine/testing/every-scenario-holds.ts: everyScenarioHolds, type GeneratedOptions
+  scenarios/inputs/property-tests/every-scenario-holds.ts: everyScenarioHolds, type GeneratedOptions
   scenarios/engine/testing/every-seed-holds.ts: everySeedHolds, type SeedOptions
   properties/generators/fault-schedules.ts: faultSchedules
   sim/faults/schedule.ts: type FaultSpec
@@ -1753,7 +1753,7 @@ scenarios/testing/broken-promise:
 scenarios/testing/conformance:
   scenarios/engine/testing/conformance.ts: checkConformance as conformanceOf, type ConformanceOptions, type ConformanceResult
 scenarios/testing/every-scenario-holds:
-  scenarios/engine/testing/every-scenario-holds.ts: everyScenarioHolds, type GeneratedOptions
+  scenarios/inputs/property-tests/every-scenario-holds.ts: everyScenarioHolds, type GeneratedOptions
 scenarios/testing/every-seed-holds:
   scenarios/engine/testing/every-seed-holds.ts: everySeedHolds, type SeedOptions, defaultShrinkBudget as usualShrinkBudget
 scenarios/testing/generated-scenarios:

@@ -44,9 +44,7 @@ export function readHeal({ heal, at, ...rest }: RawFault, where: FaultLocation):
  * @throws RangeError if a name matches no active fault
  */
 export function applyHeal(faults: readonly FaultSpec[], { at, names, where }: Heal): FaultSpec[] {
-  const active = faults.filter(
-    (spec) => spec.from < at && at < getFaultEnd(spec) && !isRestartedBefore(spec, at, faults),
-  );
+  const active = listActiveFaults(faults, at);
   const unmatched = names.find((name) => !active.some((spec) => matches(spec, name)));
   if (unmatched !== undefined) {
     const targets = active
@@ -68,6 +66,11 @@ export function applyHeal(faults: readonly FaultSpec[], { at, names, where }: He
       : spec,
   );
 }
+
+export const listActiveFaults = (faults: readonly FaultSpec[], at: Duration): FaultSpec[] =>
+  faults.filter(
+    (spec) => spec.from < at && at < getFaultEnd(spec) && !isRestartedBefore(spec, at, faults),
+  );
 
 const matches = (spec: FaultSpec, name: string): boolean =>
   name === "all" ||

@@ -7,6 +7,7 @@ import { scriptedScenario } from "../shrinking/scripted-scenario.ts";
 import { type ShrinkResult, shrink } from "../shrinking/shrink.ts";
 import { describeTimeline } from "../shrinking/timeline.ts";
 import type { ShrinkTarget } from "../shrinking/trial.ts";
+import { shortenStack } from "./error-stack.ts";
 
 /** A failed run and the inputs that produced it. */
 export interface FailedRun {
@@ -17,6 +18,8 @@ export interface FailedRun {
   readonly result: RunResult;
   /** Lines that explain how to reproduce the failure. */
   readonly replay: readonly string[];
+  /** The replay lines include a shrunk scenario file, so the message needs no timeline. */
+  readonly hasShrunkFile?: boolean;
   /** Event budget for shrinking. */
   readonly budget: number;
 }
@@ -26,35 +29,51 @@ export interface FailedRun {
  */
 export class CheckFailure extends Error {
   /** Released programs may test for this name. */
-  override readonly name = "BrokenPromise";
+  declare readonly name: "BrokenPromise";
   /** The name of the failed check. */
-  readonly property: string;
-  readonly seed: number;
+  declare readonly property: string;
+  declare readonly seed: number;
   /** The setting overrides, including the injected bug. */
-  readonly settings: Readonly<Record<string, string>>;
+  declare readonly settings: Readonly<Record<string, string>>;
   /** The original failing run. */
-  readonly result: RunResult;
-  /**
-   * The minimal scenario that still fails with the same seed and settings. It can be run directly
-   * or kept as a regression test. If shrinking was not possible, this is the original scenario.
-   */
-  readonly shrunk: Scenario;
+  declare readonly result: RunResult;
+  readonly #findShrunk: () => Scenario;
+  #shrunk: Scenario | undefined;
 
   constructor(failedRun: FailedRun, broken: FailedCheck) {
     const { row } = broken;
     const scenario = resolveScenario(failedRun.scenario, failedRun);
     const chosen = scenario.cases[failedRun.scenario.cases.indexOf(broken.chosen)] ?? broken.chosen;
     const target = { ...failedRun, scenario, chosen, property: row.name };
-    const shrunk = shrinkFailure(target, row, failedRun.budget);
-    super(formatFailureMessage(target, broken, shrunk));
-    this.property = row.name;
-    this.seed = failedRun.seed;
-    this.settings = failedRun.changes;
-    this.result = failedRun.result;
-    this.shrunk =
-      shrunk === undefined
-        ? failedRun.scenario
-        : scriptedScenario(scenario, chosen, shrunk.script, row.name);
+    const { seed, changes: settings, result, hasShrunkFile, budget } = failedRun;
+    const shown = hasShrunkFile ? undefined : shrinkFailure(target, row, budget);
+    super(formatFailureMessage(target, broken, shown));
+    this.stack = `CheckFailure: ${this.message}`;
+    shortenStack(this);
+    // Test runners print every enumerable field.
+    const fields = { name: "BrokenPromise", property: row.name, seed, settings, result };
+    for (const [key, value] of Object.entries(fields))
+      Object.defineProperty(this, key, { value, writable: true, configurable: true });
+    this.#findShrunk = () => {
+      const shrunk = hasShrunkFile ? shrinkFailure(target, row, budget) : shown;
+      return shrunk
+        ? scriptedScenario(scenario, chosen, shrunk.script, row.name)
+        : failedRun.scenario;
+    };
+  }
+
+  /**
+   * The minimal scenario that still fails with the same seed and settings. It can be run directly
+   * or kept as a regression test. If shrinking was not possible, this is the original scenario.
+   */
+  get shrunk(): Scenario {
+    return (this.#shrunk ??= this.#findShrunk());
+  }
+
+  /** JSON has the fields although they are not enumerable. */
+  toJSON(): object {
+    const { name, property, seed, settings, result, shrunk } = this;
+    return { name, property, seed, settings, result, shrunk };
   }
 
   /** @deprecated Use `settings`. */
@@ -114,7 +133,8 @@ function formatFailureMessage(
   { row }: FailedCheck,
   shrunk: ShrinkResult | undefined,
 ): string {
-  const { scenario, seed, replay } = target;
+  const { scenario, seed, replay, chosen } = target;
+  const caseName = scenario.cases.length > 1 && chosen.column ? ` (${chosen.column.name})` : "";
   const listShrunkRun = ({ script, before, isMinimal }: ShrinkResult): string[] =>
     describeScript(
       script,
@@ -122,8 +142,14 @@ function formatFailureMessage(
       describeTimeline(target, script, () => isMinimal),
     );
   return [
-    `${getCheckName(row.name)} fails on seed ${seed} of ${scenario.name}: ${(shrunk?.found ?? row).reason}.`,
-    ...(shrunk === undefined ? [] : listShrunkRun(shrunk)),
+    `${getCheckName(row.name)} fails on seed ${seed} of ${scenario.name}${caseName}: ${(shrunk?.found ?? row).reason}.`,
+    ...(shrunk === undefined ? [] : omitMiddle(listShrunkRun(shrunk))),
     ...replay.map((line) => `replay: ${line}`),
   ].join("\n");
 }
+
+/** A timeline that could not be shrunk would push the reason off the screen. */
+const omitMiddle = (lines: readonly string[], kept = 10): readonly string[] =>
+  lines.length <= 2 * kept + 1
+    ? lines
+    : lines.toSpliced(kept, lines.length - 2 * kept, `  … ${lines.length - 2 * kept} more lines`);

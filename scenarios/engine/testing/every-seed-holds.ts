@@ -2,6 +2,7 @@ import type { SimulationResult } from "../../../properties/result.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
 import { resolveScenario, type Scenario } from "../scenario.ts";
 import { CheckFailure, findFailedCheck } from "./check-failure.ts";
+import { withShortStack } from "./error-stack.ts";
 import { formatAsFile } from "./printed-file.ts";
 import { SeedSearch } from "./seed-search.ts";
 import {
@@ -41,17 +42,19 @@ export function everySeedHolds(
   scenario: Scenario,
   options: SeedOptions = {},
 ): readonly SimulationResult[] {
-  validateOptions("everySeedHolds", options, seedKeys);
-  const ownSeed = scenario.file?.seed;
-  const search = new SeedSearch(
-    scenario,
-    options.seeds ?? (ownSeed === undefined ? 10 : [ownSeed]),
-  );
-  const runSeed = (seed: number) =>
-    checkSeed(scenario, seed, options, formatReplayLines(scenario, seed, options));
-  const results = [...search.run(runSeed)];
-  search.requireConclusive();
-  return results;
+  return withShortStack(() => {
+    validateOptions("everySeedHolds", options, seedKeys);
+    const ownSeed = scenario.file?.seed;
+    const search = new SeedSearch(
+      scenario,
+      options.seeds ?? (ownSeed === undefined ? 10 : [ownSeed]),
+    );
+    const runSeed = (seed: number) =>
+      checkSeed(scenario, seed, options, formatReplayLines(scenario, seed, options));
+    const results = [...search.run(runSeed)];
+    search.requireConclusive();
+    return results;
+  });
 }
 
 /** Runs one seed, and throws a `CheckFailure` that ends with the `replay` lines if a check fails. */
@@ -90,8 +93,8 @@ function formatReplayLines(
   const faultFlag = randomFaults === undefined ? "" : ` --faults random:${randomFaults}`;
   const flags = faultFlag + setFlags.join("");
   const command = `npx quorate run ${scenario.name} --seed ${seed}${flags} (built-in scenarios only)`;
-  return [
-    `everySeedHolds(scenario, { ${optionTexts.join(", ")} })`,
-    ...[formatAsFile(scenario, seed, flags) ?? (scenario.file?.content ? [] : command)].flat(),
-  ];
+  const call = `everySeedHolds(scenario, { ${optionTexts.join(", ")} })`;
+  return scenario.file?.content
+    ? [call + (formatAsFile(scenario, seed, flags) ?? "")]
+    : [call, command];
 }

@@ -3,6 +3,7 @@ import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/op
 import { underRandomFaults } from "../overrides/under-random-faults.ts";
 import { runScenario } from "../run.ts";
 import { readScenario, type Scenario } from "../scenario.ts";
+import { withShortStack } from "./error-stack.ts";
 
 export interface SimulateOptions {
   /** The seed for all randomness. Defaults to the `seed` of a scenario file, or else 1. */
@@ -40,15 +41,17 @@ export const simulationKeys: OptionKeys<Omit<SimulateOptions, "seed">> = {
  * @throws RangeError with a user-facing message for an invalid option, setting, machine or workload
  */
 export function simulate(scenario: Scenario, options: SimulateOptions = {}): SimulationResult {
-  validateOptions("simulate", options, { seed: true, ...simulationKeys });
-  const { seed = scenario.file?.seed ?? 1, check = false, maxEvents } = options;
-  return runScenario(applyRandomFaultOption(scenario, options), {
-    seed,
-    settings: collectSettings(options),
-    mode: check ? "check" : "fast",
-    record: false,
-    ...(maxEvents === undefined ? {} : { maxEvents }),
-  }).recording.result as SimulationResult;
+  return withShortStack(() => {
+    validateOptions("simulate", options, { seed: true, ...simulationKeys });
+    const { seed = scenario.file?.seed ?? 1, check = false, maxEvents } = options;
+    return runScenario(applyRandomFaultOption(scenario, options), {
+      seed,
+      settings: collectSettings(options),
+      mode: check ? "check" : "fast",
+      record: false,
+      ...(maxEvents === undefined ? {} : { maxEvents }),
+    }).recording.result as SimulationResult;
+  });
 }
 
 /** Returns the setting overrides, including the bug. */

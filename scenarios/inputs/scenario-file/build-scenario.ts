@@ -1,15 +1,16 @@
 /** Builds a scenario from an object. It is read as YAML, so that the printed file is what ran. */
 
-import { stringify } from "yaml";
+import { Document, isMap, isSeq, visit } from "yaml";
 import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import type { Scenario } from "../../engine/scenario.ts";
+import { withShortStack } from "../../engine/testing/error-stack.ts";
 import { fileFormatter } from "../../engine/testing/printed-file.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 import { dynamo } from "../../systems/dynamo.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 import { relational } from "../../systems/relational.ts";
-import { InputError } from "../parsing.ts";
+import { InputError, type JsonObject } from "../parsing.ts";
 import * as dynamodbReader from "./deployment/dynamodb.ts";
 import { type SystemFactories, toSystemModules } from "./deployment/systems.ts";
 import { type Path, parseScenarioDocument } from "./document.ts";
@@ -29,28 +30,71 @@ export function buildScenario<const Systems = string, const Checks = string>(
   description: ScenarioDescription & CheckedNames<Systems, Checks>,
   options: ParseScenarioOptions = {},
 ): Scenario {
-  validateOptions("buildScenario", options, parseOptionKeys);
-  const text = toYaml(description);
-  const { data } = parseScenarioDocument(text, "buildScenario()");
-  const locate = (path: Path) => path.join(".") || "buildScenario()";
-  const opened = openSource({ text, document: { data, locate, isFromCode: true }, options });
-  const modules = opened.map(({ setup }) => toSystemModules(setup, factories, dynamodbReader));
-  const parsed = readScenarioSource(opened, modules);
-  const { seed: ownSeed, ...file } = data as ScenarioDescription;
-  const format = (seed = ownSeed, flags = "") =>
-    `\n# Save as scenario.yaml, and run: npx quorate run scenario.yaml${flags}\n${toYaml(file)}seed: ${seed ?? "1 # or the seed that the test passed to simulate()"}\n`;
-  // It is not enumerable, because a modified copy of the scenario no longer matches the file.
-  return Object.defineProperty(finishScenario(parsed, text, options), fileFormatter, {
-    value: format,
+  return withShortStack(() => {
+    validateOptions("buildScenario", options, parseOptionKeys);
+    return buildDescription(description, options);
   });
 }
 
-const toYaml = (value: unknown): string =>
-  stringify(value ?? null, rejectCode, { aliasDuplicateObjects: false, lineWidth: 0 });
+/** What each scenario was built from. A modified copy has no entry. */
+export const descriptionSources = new WeakMap<
+  Scenario,
+  { readonly data: JsonObject; readonly options: ParseScenarioOptions }
+>();
+
+export function buildDescription(description: unknown, options: ParseScenarioOptions): Scenario {
+  const { text, data, ...parsed } = readDescription(description, options, false);
+  const scenario = finishScenario(parsed, text, options);
+  descriptionSources.set(scenario, { data, options });
+  // It is not enumerable, because a modified copy of the scenario no longer matches the file.
+  return Object.defineProperty(scenario, fileFormatter, {
+    value: (seed = data.seed, flags = "") => formatDescription(data, seed, flags),
+  });
+}
+
+/** Reads a description without deploying its systems, so the scenario must not be run. */
+export const inspectDescription = (description: JsonObject, options: ParseScenarioOptions) =>
+  readDescription(description, options, true);
+
+function readDescription(description: unknown, options: ParseScenarioOptions, isValid: boolean) {
+  const text = toYaml(description);
+  const { data } = parseScenarioDocument(text, "buildScenario()");
+  const locate = (path: Path) => path.join(".") || "buildScenario()";
+  const opened = openSource({
+    text,
+    document: { data, locate, isFromCode: true },
+    options,
+    isValid,
+  });
+  const setups = opened.map(({ setup }) => setup);
+  const modules = setups.map((setup) => toSystemModules(setup, factories, dynamodbReader));
+  return { ...readScenarioSource(opened, modules), text, data: data as JsonObject, setups };
+}
+
+export const formatDescription = (
+  { seed: _, ...file }: JsonObject,
+  seed: unknown,
+  flags = "",
+): string => `
+# Save as scenario.yaml, and run: npx quorate run scenario.yaml${flags}
+# That replays the run and writes its HTML report.
+${toYaml(file)}seed: ${seed ?? "1 # or the seed that the test passed to simulate()"}
+`;
+
+/** Writes one line for each top-level key, fault and case. */
+function toYaml(value: unknown): string {
+  const document = new Document(value ?? null, rejectCode, { aliasDuplicateObjects: false });
+  visit(document, {
+    Collection(_, node) {
+      node.flow = node !== document.contents && !(isSeq(node) && node.items.some(isMap));
+    },
+  });
+  return document.toString({ lineWidth: 0 });
+}
 
 function rejectCode(key: unknown, value: unknown): unknown {
   if (typeof value !== "function" && typeof Object(value).generate !== "function") return value;
   throw new InputError(
-    `buildScenario(): ${key || "the description"} is a function or an arbitrary: expected plain data, as in arbitrary.map((value) => buildScenario({ ... }))`,
+    `buildScenario(): ${key || "the description"} is a function or an arbitrary: expected plain data, as in fc.record({ ... }) or arbitrary.map((value) => ({ ... }))`,
   );
 }

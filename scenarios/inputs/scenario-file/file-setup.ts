@@ -5,6 +5,7 @@ import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { omitUndefined } from "../../../sim/parts/settings/omit-undefined.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
+import { hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
 import type { WorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
 import { fitPlacementToFaults } from "../../engine/placement.ts";
 import { listTimeline, type TimelineEntry } from "../../engine/timeline.ts";
@@ -41,6 +42,9 @@ export interface FileSetup {
   readonly tenants: readonly FileTenant[];
   readonly faults: readonly FileFault[];
   readonly actions: readonly TableAction[];
+  readonly timeline: readonly TimelineEntry[];
+  /** No key, rate schedule or tenant determines the length of the workload. */
+  readonly hasDefaultDuration: boolean;
   /** See `ParseScenarioOptions`. */
   readonly sharedReadCapacity?: boolean | undefined;
 }
@@ -64,7 +68,7 @@ export function readFileSetup(file: Entry, readTableFile?: TableReader): FileSet
       ? faults.find((each) => each.spec === spec)?.entry
       : steps.find((each) => each.at === at)?.value) ?? fields.table!;
   for (const each of timeline) rejectLateEntry(each, load.duration, findSource(each));
-  const { clients }: WorkloadOverrides = parseWorkloadFlags(load.options).load;
+  const { clients, rate }: WorkloadOverrides = parseWorkloadFlags(load.options).load;
   if (clients !== undefined) validateClientCount(load.fields.clients!, clients, regional.layout);
   const placed = withDefaultPlacement(planned, specs);
   const layout = clients === undefined ? placed : withClientCount(placed, clients);
@@ -92,6 +96,8 @@ export function readFileSetup(file: Entry, readTableFile?: TableReader): FileSet
     tenants,
     faults,
     actions,
+    timeline,
+    hasDefaultDuration: !durationEntry && tenants.length === 0 && !hasOwnLength(rate),
   };
 }
 
@@ -170,7 +176,7 @@ function rejectLateEntry(
   if (at < duration && until <= duration) return;
   const [event, time] = at < duration ? ["ends", until] : ["starts", at];
   source.fail(
-    `the ${kind === "fault" ? kind : "step"} ${event} at ${formatDuration(time)}, but the workload ends at ${formatDuration(duration)}: expected an earlier time or a longer duration`,
+    `the ${kind === "fault" ? kind : "step"} ${event} at ${formatDuration(time)}, but the workload ends at ${formatDuration(duration)}: expected an earlier time or a longer duration, or leave out the duration`,
   );
 }
 

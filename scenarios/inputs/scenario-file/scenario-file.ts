@@ -4,6 +4,7 @@ import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/op
 import type { Scenario } from "../../engine/scenario.ts";
 import { fileEditors } from "../../engine/study/edit-scenario.ts";
 import type { ScenarioOrigin } from "../../engine/study/variants.ts";
+import { shortenStack } from "../../engine/testing/error-stack.ts";
 import { loadSystemModules } from "./deployment/systems.ts";
 import { parseScenarioDocument } from "./document.ts";
 import { formatNotes } from "./notes.ts";
@@ -36,8 +37,12 @@ export async function parseScenario(
   text: string,
   options: ParseScenarioOptions = {},
 ): Promise<Scenario> {
-  validateOptions("parseScenario", options, parseOptionKeys);
-  return finishScenario(await parseScenarioFile(text, options), text, options);
+  try {
+    validateOptions("parseScenario", options, parseOptionKeys);
+    return finishScenario(await parseScenarioFile(text, options), text, options);
+  } catch (error) {
+    throw shortenStack(error);
+  }
 }
 
 /** Reports the notes, and lets `study` edit the scenario's file. */

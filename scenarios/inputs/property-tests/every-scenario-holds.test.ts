@@ -4,10 +4,10 @@ import { linearizable } from "../../../properties/checks/histories/linearizable.
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { ms } from "../../../sim/kernel/time.ts";
+import { CheckFailure } from "../../engine/testing/check-failure.ts";
+import { generatedScenarios } from "../../engine/testing/generated-scenarios.ts";
 import { dynamodb } from "../../systems/dynamodb.ts";
-import { CheckFailure } from "./check-failure.ts";
 import { everyScenarioHolds } from "./every-scenario-holds.ts";
-import { generatedScenarios } from "./generated-scenarios.ts";
 
 const of = (bug: string) =>
   generatedScenarios({

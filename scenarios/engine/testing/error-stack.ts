@@ -1,0 +1,40 @@
+/** Keeps an error to one screen: its message, and the lines of the caller's own code. */
+
+const hiddenFrame = /bundles[\\/]\w+\.cjs|[\\/]fast-check[\\/]|[ (]node:|\(<anonymous>\)/;
+
+const maxFrames = 3;
+
+const listFrames = (stack = ""): string[] => stack.split("\n").filter((it) => /^ {4}at /.test(it));
+
+/**
+ * Removes the frames of the bundle, whose positions mean nothing to a reader.
+ *
+ * @param details lines to add to the message
+ */
+export function shortenStack<Thrown>(error: Thrown, details: readonly string[] = []): Thrown {
+  if (!(error instanceof Error)) return error;
+  const own = listFrames(error.stack);
+  // The error's own ten frames rarely reach the caller.
+  const limit = Error.stackTraceLimit;
+  Error.stackTraceLimit = 100;
+  const callers = listFrames(new Error().stack);
+  Error.stackTraceLimit = limit;
+  // The report of a crash needs the function in which it occurred.
+  const origin = error instanceof TypeError ? own.slice(0, 1) : [];
+  const frames = new Set([
+    ...origin,
+    ...[...own, ...callers].filter((it) => !hiddenFrame.test(it)),
+  ]);
+  const [name] = (error.stack ?? error.name).split(/[:\n]/, 1);
+  error.message = [error.message, ...details].join("\n");
+  error.stack = [`${name}: ${error.message}`, ...[...frames].slice(0, maxFrames)].join("\n");
+  return error;
+}
+
+export function withShortStack<Result>(work: () => Result): Result {
+  try {
+    return work();
+  } catch (error) {
+    throw shortenStack(error);
+  }
+}

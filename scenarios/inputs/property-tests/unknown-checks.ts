@@ -1,0 +1,47 @@
+/** Sorts the unknown checks of a run by what a property test must do about them. */
+
+import { getMetrics, toStandardMetric } from "../../../properties/metrics/metric-aliases.ts";
+import { selectMetrics } from "../../../properties/metrics/metric-labels.ts";
+import { findEarlyStop } from "../../../properties/outcome/case-outcome.ts";
+import { hasOnlyFailedWrites, seedEvidence } from "../../../properties/outcome/evidence.ts";
+import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
+import { isFaultGuard } from "../../engine/runner/evaluate/fault-effects.ts";
+import type { Case, Scenario } from "../../engine/scenario.ts";
+
+export interface UnknownCheck {
+  readonly caseIndex: number;
+  readonly row: PropertyResult;
+  /**
+   * An "empty" check had nothing to examine. The others may hide a violation: an "unfinished" limit
+   * is on an outage or lag that outlasted the workload.
+   */
+  readonly kind: "empty" | "unfinished" | "undecided";
+}
+
+export const listUnknownChecks = (scenario: Scenario, { cases }: RunResult): UnknownCheck[] =>
+  cases.flatMap((result, caseIndex) =>
+    result.properties
+      .filter((row) => row.expected === "holds" && row.verdict === "unknown" && !isFaultGuard(row))
+      .map((row) => ({ caseIndex, row, kind: classify(row, result, scenario.cases[caseIndex]!) })),
+  );
+
+function classify(row: PropertyResult, result: CaseResult, { expect }: Case): UnknownCheck["kind"] {
+  if (findEarlyStop(result) || row.isIncomplete) return "undecided";
+  // A file's minimum number of events is a limit, while a coverage mark is a precondition.
+  if (row.kind === "sometimes") return row.expectation ? "undecided" : "empty";
+  const limitsOutage =
+    row.aspect === "availability" &&
+    expect.some(({ property }) => property.name === row.name && "isNumeric" in property);
+  const metric = toStandardMetric(row.metric ?? (limitsOutage ? "longestOutage" : ""));
+  const find = (name: string) => selectMetrics(getMetrics(result), [name])[name];
+  if (row.checked === 0) {
+    // A metric also lacks a value if all of its requests failed.
+    if (/Outage$/.test(metric) && hasOnlyFailedWrites(seedEvidence([result]))) return "unfinished";
+    const hasFailures = /Latency/.test(metric) && result.facts?.requests?.failures.length;
+    return hasFailures ? "undecided" : "empty";
+  }
+  // More requests would dilute a share or a percentile, but cannot lower a maximum.
+  return /(Outage|LagMax)$/.test(metric) && find(metric)?.upper === null
+    ? "unfinished"
+    : "undecided";
+}

@@ -1,8 +1,15 @@
 /** The error type and JSON helpers that the input parsers share. */
 
+import { hideFields } from "../../sim/parts/text/hide-fields.ts";
+
 /** An input is invalid. The message names the input and says what was expected. */
 export class InputError extends Error {
   override readonly name = "InputError";
+
+  constructor(message?: string, options?: ErrorOptions) {
+    super(message, options);
+    hideFields<InputError>(this, "name");
+  }
 }
 
 export type JsonObject = Readonly<Record<string, unknown>>;

@@ -29,9 +29,9 @@ test("overlapping offsets add up", (t) => {
   t.deepEqual(errors(run, "storage-a"), [[0], [23_000], [3_000]]);
 });
 
-test("an offset of zero is rejected", (t) => {
-  t.throws(() => clockOffset({ machine: "storage-a", by: ms(0), ...faultWindow }), {
+test("an offset of less than a microsecond is rejected", (t) => {
+  t.throws(() => clockOffset({ machine: "storage-a", by: 0.5 as never, ...faultWindow }), {
     instanceOf: RangeError,
-    message: 'clock-offset: "by" is 0; expected a whole number of microseconds other than 0.',
+    message: 'clock-offset: "by" is 0.5; expected a whole number of microseconds.',
   });
 });

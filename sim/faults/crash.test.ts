@@ -43,6 +43,6 @@ test("a crash that ends before it starts is rejected", (t) => {
   const machine = "storage-a";
   t.throws(() => crash({ machine, from: us(20), until: us(10) }), {
     instanceOf: RangeError,
-    message: 'crash: "until" is 10; expected a time after "from", which is 20.',
+    message: 'crash: "until" is 10; expected at least "from", which is 20.',
   });
 });

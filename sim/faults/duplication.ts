@@ -55,7 +55,7 @@ export const duplicationKind = defineFaultKind<Duplication>({
     }),
     delay: {
       ...durationField("how much later the duplicate arrives, even if its receiver has restarted", {
-        least: 1,
+        least: 0,
       }),
       whenAbsent: { kind: "left-out", means: "it follows the original closely" },
     },

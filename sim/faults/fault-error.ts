@@ -1,3 +1,5 @@
+import { hideFields } from "../parts/text/hide-fields.ts";
+
 /** A fault's position in its schedule, or a label such as the name of the function that builds it. */
 export type FaultLocation = string | { readonly index: number; readonly kind?: string };
 
@@ -22,5 +24,6 @@ export class FaultError extends RangeError {
     this.location = typeof where === "string" ? undefined : where;
     this.detail = detail;
     this.path = path;
+    hideFields<FaultError>(this, "location", "detail", "path");
   }
 }

@@ -86,4 +86,5 @@ export const formatLinks = (between: Between | undefined): string =>
     : `${formatPlaces(between[0])} - ${formatPlaces(between[1])}`;
 
 /** Formats a percentage such as "20 %", without floating-point noise. */
-export const formatExactPercent = (share: number): string => `${Math.round(share * 1e6) / 1e4} %`;
+export const formatExactPercent = (share: number): string =>
+  `${Math.round(share * 1e6) / 1e4 || Number((share * 100).toPrecision(1))} %`;

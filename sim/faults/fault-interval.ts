@@ -18,9 +18,9 @@ export const intervalFields = {
   until: instantField("the end time"),
 };
 
-/** Returns an error message if the interval is empty, and otherwise undefined. */
+/** Returns an error message if the interval ends before it starts, and otherwise undefined. */
 export const checkInterval = ({ from, until }: FaultInterval): string | undefined =>
-  until > from ? undefined : `"until" is ${until}; expected a time after "from", which is ${from}`;
+  until >= from ? undefined : `"until" is ${until}; expected at least "from", which is ${from}`;
 
 export const toSimTimes = ({ from, until }: FaultInterval): { from: SimTime; until: SimTime } => ({
   from: at(from),

@@ -30,6 +30,8 @@ export interface Field<T> {
   readonly whenAbsent: WhenAbsent<T>;
   /** What the strings in this field refer to. */
   readonly names?: "machine" | "zone" | "place";
+  /** The value with which the fault does nothing. */
+  readonly neutral?: number;
   readonly read: (value: unknown) => ParseResult<T>;
 }
 
@@ -49,7 +51,8 @@ const defineField = <T>(
   unit,
   meaning,
   whenAbsent: fallback === undefined ? { kind: "refused" } : { kind: "default", ...fallback },
-  read: (value) => (isValid(value) ? { value: value as T } : { expected }),
+  // JSON cannot store -0.
+  read: (value) => (isValid(value) ? { value: (value === 0 ? 0 : value) as T } : { expected }),
 });
 
 /** A point in time, measured from the start of the run. */
@@ -77,28 +80,34 @@ export function durationField(
   return defineField("µs", meaning, isValid, expected, options.default);
 }
 
+/** A delay without which the fault does nothing. */
+export const delayField = (meaning: string, fallback: Default<Duration>): Field<Duration> => ({
+  ...durationField(meaning, { least: 0, default: fallback }),
+  neutral: 0,
+});
+
 /** A clock adjustment: positive is forward and negative is backward. */
 export function clockStepField(meaning: string): Field<Duration> {
-  const isValid = (value: unknown) => isInteger(value) && value !== 0;
-  return defineField("µs", meaning, isValid, "a whole number of microseconds other than 0");
+  return { ...defineField("µs", meaning, isInteger, "a whole number of microseconds"), neutral: 0 };
 }
 
 export function fractionField(meaning: string, fallback: Default<number>): Field<number> {
-  const isValid = (value: unknown) => typeof value === "number" && value >= 0.000_001 && value <= 1;
-  const expected = "a fraction from 0.000001 to 1, such as 0.2";
-  return defineField("share", meaning, isValid, expected, fallback);
+  const isValid = (value: unknown) => typeof value === "number" && value >= 0 && value <= 1;
+  const expected = "a fraction from 0 to 1, such as 0.2";
+  return { ...defineField("share", meaning, isValid, expected, fallback), neutral: 0 };
 }
 
 export function factorField(meaning: string, fallback: Default<number>): Field<number> {
-  const isValid = (value: unknown) => Number.isFinite(value) && (value as number) > 1;
-  return defineField("factor", meaning, isValid, "a factor above 1, such as 10", fallback);
+  const isValid = (value: unknown) => Number.isFinite(value) && (value as number) >= 1;
+  const expected = "a factor of at least 1, such as 10";
+  return { ...defineField("factor", meaning, isValid, expected, fallback), neutral: 1 };
 }
 
 /** A clock's rate error. 10,000 is 1% fast. */
 export function driftRateField(meaning: string): Field<number> {
-  const isValid = (value: unknown) => isInteger(value) && value !== 0 && value > -1_000_000;
-  const expected = "a whole number of µs per second other than 0 and above -1000000";
-  return defineField("µs per second", meaning, isValid, expected);
+  const isValid = (value: unknown) => isInteger(value) && value > -1_000_000;
+  const expected = "a whole number of µs per second above -1000000";
+  return { ...defineField("µs per second", meaning, isValid, expected), neutral: 0 };
 }
 
 export function flagField(meaning: string): Field<boolean> {

@@ -39,6 +39,12 @@ test("heals apply in the order of their times", (t) => {
   t.deepEqual(listEnds([...timeline, ...heals]), [10, 30, 30, 30, 30]);
 });
 
+test("a heal may coincide with the start of its fault, or follow its end", (t) => {
+  t.deepEqual(listEnds([...timeline, { at: "1s", heal: "all" }]), [1, 1, open, 63, open]);
+  t.deepEqual(listEnds([...timeline, { at: "2s", heal: "all" }]), [2, 2, open, 63, open]);
+  t.deepEqual(listEnds([...timeline, { at: "2min", heal: "packet-loss" }]), listEnds(timeline));
+});
+
 test("a heal leaves a crash that a restart has ended to the runner", (t) => {
   const restart = { at: "5s", restart: "storage-b" };
   t.is(listEnds([...timeline, restart, { at: "10s", heal: "all" }])[1], open);

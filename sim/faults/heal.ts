@@ -41,11 +41,13 @@ export function readHeal({ heal, at, ...rest }: RawFault, where: FaultLocation):
  * Returns the same faults, with the matching ones ended. A role is matched as it was written,
  * because another machine usually has it by the time of the heal.
  *
- * @throws RangeError if a name matches no active fault
+ * @throws RangeError if a name matches no fault that has started
  */
 export function applyHeal(faults: readonly FaultSpec[], { at, names, where }: Heal): FaultSpec[] {
   const active = listActiveFaults(faults, at);
-  const unmatched = names.find((name) => !active.some((spec) => matches(spec, name)));
+  const started = faults.filter((spec) => spec.from <= at);
+  const idleNames = names.filter((name) => !active.some((spec) => matches(spec, name)));
+  const unmatched = idleNames.find((name) => !started.some((spec) => matches(spec, name)));
   if (unmatched !== undefined) {
     const targets = active
       .flatMap(listFaultTargets)
@@ -55,16 +57,17 @@ export function applyHeal(faults: readonly FaultSpec[], { at, names, where }: He
     throw new FaultError(
       where,
       active.length === 0
-        ? ` has no effect, because no fault is active at ${time}; expected an earlier fault that has not ended`
+        ? ` has no effect, because no fault is active at ${time}; expected an earlier fault`
         : ` refers to "${unmatched}", which no fault that is active at ${time} names; expected ${oneOf([...valid])}`,
       active.length === 0 ? [] : [unmatched],
     );
   }
-  return faults.map((spec) =>
-    active.includes(spec) && names.some((name) => matches(spec, name))
-      ? { ...spec, until: at }
-      : spec,
-  );
+  // A fault that starts at the time of the heal follows it, unless the heal has no other to end.
+  const isEnded = (spec: FaultSpec): boolean =>
+    active.includes(spec)
+      ? names.some((name) => matches(spec, name))
+      : spec.from === at && "until" in spec && idleNames.some((name) => matches(spec, name));
+  return faults.map((spec) => (isEnded(spec) ? { ...spec, until: at } : spec));
 }
 
 export const listActiveFaults = (faults: readonly FaultSpec[], at: Duration): FaultSpec[] =>

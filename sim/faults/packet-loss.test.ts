@@ -20,7 +20,7 @@ test("a fraction of 1 drops every message on the chosen links, in both direction
 test("an invalid fraction is rejected", (t) => {
   t.throws(() => packetLoss({ share: 20, ...faultWindow }), {
     instanceOf: RangeError,
-    message: 'packet-loss: "share" is 20; expected a fraction from 0.000001 to 1, such as 0.2.',
+    message: 'packet-loss: "share" is 20; expected a fraction from 0 to 1, such as 0.2.',
   });
 });
 

@@ -2,7 +2,7 @@ import type { Endpoint, Fault } from "../kernel/fault.ts";
 import { type Duration, ms } from "../kernel/time.ts";
 import { formatExactDuration, formatFaultInterval, formatPlaces } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
-import { durationField, type Place, placeListField } from "./field.ts";
+import { delayField, type Place, placeListField } from "./field.ts";
 import { findDuplicatePlace, targetPlaces } from "./link.ts";
 import { defineFaultKind, parseFaultSpec } from "./shape.ts";
 
@@ -60,9 +60,9 @@ export const prioritiesKind = defineFaultKind<Priorities>({
   source: "PCT (Burckhardt et al., ASPLOS 2010), which always runs the highest-priority thread",
   fields: {
     order: placeListField("machines or zones, from highest to lowest priority"),
-    delay: durationField("the delay for the lowest priority", {
-      least: 1,
-      default: { value: ms(50), source: "Jepsen's delay" },
+    delay: delayField("the delay for the lowest priority", {
+      value: ms(50),
+      source: "Jepsen's delay",
     }),
     ...intervalFields,
   },

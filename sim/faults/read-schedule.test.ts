@@ -49,8 +49,8 @@ const refusals: readonly (readonly [data: unknown, sentence: string])[] = [
     'Fault 1 (crash): "from" is "10 sec"; expected a time with a unit, such as 10s, 500ms or 2min.',
   ],
   [
-    [{ kind: "crash", machine: "a", from: 20, until: 20 }],
-    'Fault 1 (crash): "until" is 20; expected a time after "from", which is 20.',
+    [{ kind: "crash", machine: "a", from: 20, until: 19 }],
+    'Fault 1 (crash): "until" is 19; expected at least "from", which is 20.',
   ],
   [
     [{ kind: "restart", machine: "a", from: 20, until: 10 }],
@@ -73,16 +73,16 @@ const refusals: readonly (readonly [data: unknown, sentence: string])[] = [
     'Fault 1 (clog): "between" is [["a"],["b"],["c"]]; expected two groups of machines or zones, such as [["a"],["b","c"]].',
   ],
   [
-    [{ kind: "slow-disk", machine: "a", factor: 1, ...spell }],
-    'Fault 1 (slow-disk): "factor" is 1; expected a factor above 1, such as 10.',
+    [{ kind: "slow-disk", machine: "a", factor: 0.5, ...spell }],
+    'Fault 1 (slow-disk): "factor" is 0.5; expected a factor of at least 1, such as 10.',
   ],
   [
-    [{ kind: "slow-link", delay: 0, ...spell }],
-    'Fault 1 (slow-link): "delay" is 0; expected a whole number of microseconds from 1 to 1800000000.',
+    [{ kind: "slow-link", delay: -1, ...spell }],
+    'Fault 1 (slow-link): "delay" is -1; expected a whole number of microseconds from 0 to 1800000000.',
   ],
   [
     [{ kind: "reordering", delay: 1_800_000_001, ...spell }],
-    'Fault 1 (reordering): "delay" is 1800000001; expected a whole number of microseconds from 1 to 1800000000.',
+    'Fault 1 (reordering): "delay" is 1800000001; expected a whole number of microseconds from 0 to 1800000000.',
   ],
   [
     [{ kind: "lost-unsynced-writes", machine: "a", confirmedToo: "yes", ...spell }],
@@ -90,7 +90,7 @@ const refusals: readonly (readonly [data: unknown, sentence: string])[] = [
   ],
   [
     [{ kind: "clock-drift", machine: "a", partsPerMillion: -1_000_000, ...spell }],
-    'Fault 1 (clock-drift): "partsPerMillion" is -1000000; expected a whole number of µs per second other than 0 and above -1000000.',
+    'Fault 1 (clock-drift): "partsPerMillion" is -1000000; expected a whole number of µs per second above -1000000.',
   ],
   [
     [{ kind: "clock-jump", machine: "a", by: 5, ...spell }],

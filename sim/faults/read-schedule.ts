@@ -1,3 +1,4 @@
+import { parseShare } from "../parts/text/number-syntax.ts";
 import { FaultError, type FaultLocation, withKind } from "./fault-error.ts";
 import type { Field } from "./field.ts";
 import { applyHeal, type Heal, readHeal } from "./heal.ts";
@@ -92,9 +93,7 @@ function convertUnits(
     const value = fault[name];
     if (typeof value !== "string") continue;
     if (isTimeUnit(unit)) converted[name] = parseTime(value, name, where);
-    if (unit === "share" && /^\d+(\.\d+)?\s*%$/.test(value)) {
-      converted[name] = Number.parseFloat(value) / 100;
-    }
+    if (unit === "share" && value.endsWith("%")) converted[name] = parseShare(value) ?? value;
   }
   return converted;
 }

@@ -10,7 +10,7 @@ import { checkInterval, intervalFields } from "./fault-interval.ts";
 import {
   type Between,
   between,
-  durationField,
+  delayField,
   flagField,
   fractionField,
   messageKind,
@@ -67,10 +67,7 @@ export const reorderingKind = defineFaultKind<Reordering>({
       value: 0.2,
       source: "Jepsen",
     }),
-    delay: durationField("the maximum added delay", {
-      least: 1,
-      default: { value: ms(50), source: "Jepsen's delay" },
-    }),
+    delay: delayField("the maximum added delay", { value: ms(50), source: "Jepsen's delay" }),
     acrossRestarts: {
       ...flagField("deliver a delayed datagram even if its receiver has restarted in the meantime"),
       whenAbsent: { kind: "left-out", means: "a restart loses the messages in flight" },

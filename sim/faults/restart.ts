@@ -1,7 +1,7 @@
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
 import { formatExactDuration, formatFaultInterval, inflect } from "./fault-formatting.ts";
-import { intervalFields } from "./fault-interval.ts";
+import { checkInterval, intervalFields } from "./fault-interval.ts";
 import { machineField } from "./field.ts";
 import { defineFaultKind, parseFaultSpec, targetMachine } from "./shape.ts";
 
@@ -41,8 +41,7 @@ export const restartKind = defineFaultKind<Restart>({
     "The machine starts as soon as it has stopped if `until` equals `from`, which is the default of `restart()`.",
   source: "Rolling deployments of USENIX ATC '22, §6.4",
   fields: { machine: machineField("the machine that restarts"), ...intervalFields },
-  validate: ({ from, until }) =>
-    until >= from ? undefined : `"until" is ${until}; expected at least "from", which is ${from}`,
+  validate: checkInterval,
   create: restartFault,
   family: "kill",
   label: "restart",

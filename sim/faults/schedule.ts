@@ -2,6 +2,7 @@
 
 import type { Fault } from "../kernel/fault.ts";
 import type { Duration } from "../kernel/time.ts";
+import type { Field } from "./field.ts";
 import { type FaultKindName, faultKinds } from "./kinds.ts";
 import type { FaultKind, FaultShape } from "./shape.ts";
 
@@ -15,11 +16,28 @@ export type FaultSpec = Parameters<(typeof faultKinds)[FaultKindName]["create"]>
 export const getFaultKind = ({ kind }: Pick<FaultSpec, "kind">) =>
   faultKinds[kind] as unknown as FaultKind<FaultSpec> & FaultShape<FaultSpec>;
 
+/** If a fault's own values leave it nothing to do, returns the reason, such as "its length is 0". */
+export function explainEmptyFault(spec: FaultSpec): string | undefined {
+  // The length of a restart is only the time that the machine stays down.
+  if ("until" in spec && spec.until === spec.from && spec.kind !== "restart")
+    return "its length is 0";
+  const { fields, family } = getFaultKind(spec);
+  for (const [name, { neutral }] of Object.entries<Field<unknown>>(fields)) {
+    if (neutral !== undefined && Object(spec)[name] === neutral)
+      return family === "clock" ? "it changes the clock by 0" : `its ${name} is ${neutral}`;
+  }
+  return undefined;
+}
+
+/** True for a fault that a run leaves out. */
+export const isSkipped = (spec: FaultSpec): boolean =>
+  spec.disabled === true || explainEmptyFault(spec) !== undefined;
+
 /** Creates the runtime behavior of a fault. The faults of a schedule may overlap in any way. */
 export function createFault(spec: FaultSpec): Fault {
   const fault = getFaultKind(spec).create(spec);
   const { name, about, from, until } = fault;
-  return spec.disabled ? { name, about, from, until, machines: [], zones: [] } : fault;
+  return isSkipped(spec) ? { name, about, from, until, machines: [], zones: [] } : fault;
 }
 
 /** Describes a fault with its times, such as "outage of zone a from 10 s to 30 s". */

@@ -18,6 +18,8 @@ interface FaultSchema<Spec extends { readonly kind: string }> {
       Exclude<Spec[Name], undefined>
     >;
   };
+  /** Changes the defaults that would contradict the given fields. */
+  readonly fitDefaults?: (spec: Spec, given: Partial<Spec>) => Spec;
   /**
    * Validates the fields together. Returns the end of an error sentence, or undefined if they are
    * consistent.
@@ -90,7 +92,8 @@ export function parseFaultSpec<Spec extends { readonly kind: string }>(
   }
   if (readField("disabled", disabledField, input as RawFields, where)) parsed.disabled = true;
   // Every field has been validated, so the record has the fault's type.
-  const spec = parsed as unknown as Spec;
+  const complete = parsed as unknown as Spec;
+  const spec = shape.fitDefaults?.(complete, input) ?? complete;
   const inconsistency = shape.clash?.(spec);
   if (inconsistency !== undefined) throw new FaultError(where, `: ${inconsistency}`);
   return spec;
@@ -120,7 +123,7 @@ function readField(
   if (value === undefined && field.whenAbsent.kind === "left-out") return undefined;
   const result = field.read(value);
   if ("value" in result) return result.value;
-  const actualText = value === undefined ? "missing" : JSON.stringify(value);
+  const actualText = typeof value === "number" ? value : (JSON.stringify(value) ?? "missing");
   throw new FaultError(where, `: "${name}" is ${actualText}; expected ${result.expected}`, [
     name,
     value,

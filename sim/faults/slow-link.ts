@@ -1,12 +1,12 @@
 import type { Fault } from "../kernel/fault.ts";
-import { type Duration, ms } from "../kernel/time.ts";
+import { type Duration, ms, us } from "../kernel/time.ts";
 import {
   formatExactDuration,
   formatFaultInterval,
   formatSelectedMessages,
 } from "./fault-formatting.ts";
 import { checkInterval, intervalFields } from "./fault-interval.ts";
-import { type Between, between, durationField, messageKind } from "./field.ts";
+import { type Between, between, delayField, durationField, messageKind } from "./field.ts";
 import { affectsMessage, targetLinks } from "./link.ts";
 import { defineFaultKind, parseFaultSpec } from "./shape.ts";
 
@@ -60,17 +60,26 @@ export const slowLinkKind = defineFaultKind<SlowLink>({
     "`jitter`. Message order on each link is preserved.",
   source: "Jepsen 50 ms ± 10 ms; VOPR means of 30 to 100 ms",
   fields: {
-    delay: durationField("the mean delay added to each message", {
-      least: 1,
-      default: { value: ms(50), source: jepsenSource },
+    delay: delayField("the mean delay added to each message", {
+      value: ms(50),
+      source: jepsenSource,
     }),
-    jitter: durationField("the maximum deviation from the mean delay, in either direction", {
-      least: 0,
-      default: { value: ms(10), source: jepsenSource },
-    }),
+    jitter: durationField(
+      "the maximum deviation from the mean delay, in either direction; at most `delay`, which also limits the default",
+      {
+        least: 0,
+        default: { value: ms(10), source: jepsenSource },
+      },
+    ),
     between,
     message: messageKind,
     ...intervalFields,
+  },
+  fitDefaults(spec, given) {
+    if (given.jitter === undefined)
+      return { ...spec, jitter: us(Math.min(spec.jitter, spec.delay)) };
+    if (given.delay !== undefined) return spec;
+    return { ...spec, delay: us(Math.max(spec.jitter, spec.delay)) };
   },
   validate: (spec) => checkInterval(spec) ?? checkJitter(spec),
   create: slowLinkFault,

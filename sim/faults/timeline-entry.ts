@@ -136,7 +136,7 @@ function readInterval(entry: RawFault, kind: FaultKindName, where: FaultLocation
   }
   const name = entry.for === undefined ? "until" : "for";
   const until = parseTime(entry[name], name, where) + (name === "for" ? from : 0);
-  if (until > from || (until === from && kind === "restart")) return { from, until };
+  if (until >= from) return { from, until };
   throw new FaultError(
     where,
     `: "${name}" is ${JSON.stringify(entry[name])}; expected the fault to end after it starts at ${entry.at}`,
@@ -165,7 +165,7 @@ export function parseTime(value: unknown, name: string, where: FaultLocation): n
   if (value === 0) return 0;
   const text = typeof value === "string" ? value.trim() : "";
   const length = parseDuration(text.replace(/^[-+]/, ""));
-  const isNegative = text.startsWith("-");
+  const isNegative = text.startsWith("-") && length !== 0;
   if (length !== undefined && !(isNegative && timeKeys.includes(name))) {
     return isNegative ? -length : length;
   }

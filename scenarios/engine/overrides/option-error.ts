@@ -1,3 +1,5 @@
+import { hideFields } from "../../../sim/parts/text/hide-fields.ts";
+
 /** A table or workload option that does not fit the others. The message names options as flags. */
 export class OptionError extends RangeError {
   /** The option's key in a scenario file, and the invalid value in it if there is one. */
@@ -9,6 +11,7 @@ export class OptionError extends RangeError {
     super(`${problem}: ${remedy}`);
     this.path = path;
     this.fileMessage = `${problem}: ${fileRemedy}`;
+    hideFields<OptionError>(this, "path", "fileMessage");
   }
 }
 

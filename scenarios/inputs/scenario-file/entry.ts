@@ -1,6 +1,7 @@
 import { FaultError } from "../../../sim/faults/fault-error.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
+import { hideFields } from "../../../sim/parts/text/hide-fields.ts";
 import { didYouMean, suggestNearest } from "../../../sim/parts/text/nearest.ts";
 import { InputError, isObject } from "../parsing.ts";
 import { parseShare } from "../workload/quantities.ts";
@@ -11,7 +12,7 @@ export class EntryError extends InputError {
   /** The value is invalid whatever the rest of the file says. */
   isStandalone = false;
   /** For an unknown key, the schema of its mapping. */
-  schema: object | undefined;
+  schema: object | undefined = undefined;
   /** The key is valid, but has no effect. */
   isUnused = false;
   readonly path: Path;
@@ -23,6 +24,15 @@ export class EntryError extends InputError {
     this.path = path;
     this.position = position;
     this.reason = reason;
+    hideFields<EntryError>(
+      this,
+      "position",
+      "isStandalone",
+      "schema",
+      "isUnused",
+      "path",
+      "reason",
+    );
   }
 }
 
@@ -81,7 +91,7 @@ export class Entry {
 
   expected(what: string): never {
     if (this.value === null) return this.reject(`${this.key} is empty: expected ${what}`, "key");
-    const text = JSON.stringify(this.value);
+    const text = typeof this.value === "number" ? String(this.value) : JSON.stringify(this.value);
     const shown = text.length > 60 ? `${text.slice(0, 60)}…` : text;
     return this.reject(`invalid ${this.key} ${shown}: expected ${what}`);
   }
@@ -141,6 +151,11 @@ export class Entry {
     return isScalar ? String(this.value) : this.expected(what);
   }
 
+  scalar(what: string): string | number {
+    const { value } = this;
+    return typeof value === "string" || typeof value === "number" ? value : this.expected(what);
+  }
+
   oneOf<Name extends string>(names: readonly Name[], what: string): Name {
     const name = this.string(what);
     if (names.includes(name as Name)) return name as Name;
@@ -154,7 +169,7 @@ export class Entry {
   number({ minimum, maximum, type }: NumberSchema): number {
     const { value } = this;
     const isInRange = typeof value === "number" && value >= minimum && value <= maximum;
-    if (isInRange && (type === "number" || Number.isInteger(value))) return value;
+    if (isInRange && (type === "number" || Number.isInteger(value))) return value || 0;
     const noun = type === "number" ? "a number" : "a whole number";
     const hint = typeof value === "string" && /^[\d.]+$/.test(value) ? ", without quotes" : "";
     return this.expected(`${noun} from ${minimum} to ${maximum}${hint}`);
@@ -175,7 +190,7 @@ export class Entry {
 
   share(): number {
     const what = "a share such as 99% or 0.99";
-    return parseShare(this.text(what)) ?? this.expected(what);
+    return parseShare(this.scalar(what)) ?? this.expected(what);
   }
 
   /** Runs `work`, and adds this value's position to any user-facing error. */

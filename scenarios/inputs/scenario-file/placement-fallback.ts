@@ -5,7 +5,7 @@
 
 import { filterEffectiveFaults } from "../../../properties/generators/fault-atlas.ts";
 import { otherZonesNames, parseRoleName } from "../../../sim/faults/role-names.ts";
-import { type FaultSpec, getFaultEnd } from "../../../sim/faults/schedule.ts";
+import { type FaultSpec, getFaultEnd, isSkipped } from "../../../sim/faults/schedule.ts";
 import { listFaultTargets } from "../../../sim/faults/unknown-targets.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { ms, type SimTime } from "../../../sim/kernel/time.ts";
@@ -21,7 +21,7 @@ export function needsFixedPlacement({ swarm: _, ...scenario }: Scenario, fixed: 
   const faults = scenario.faults.map((spec) => ({ ...spec, disabled: false }));
   const affectsAll = (changes: Changes): boolean => {
     const effective = listEffectiveFaults({ ...scenario, faults }, changes);
-    return faults.every((_, index) => effective.includes(index));
+    return faults.every((spec, index) => isSkipped(spec) || effective.includes(index));
   };
   try {
     return faults.some(mayMeetOtherTarget) && !affectsAll({}) && affectsAll(fixed);

@@ -17,6 +17,7 @@ import {
 } from "../../../sim/client/workload/sort-keys.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
+import { parseNonNegative } from "../../../sim/parts/text/number-syntax.ts";
 import type { DescribedScaling, DescribedUpdate } from "../../engine/described-table.ts";
 import type { RateSegment } from "../../engine/overrides/rate-schedule.ts";
 import type { WorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
@@ -116,7 +117,7 @@ export function readKeys(text: string): KeyChoice | undefined {
     return uniformKeys({ keys });
   if (segments.length === 2 && kind === "sequential") return sequential({ keys });
   if (segments.length !== 3) return undefined;
-  const exponent = /^\d+(\.\d+)?$/.test(parameter) ? within(Number(parameter), 0, 20) : undefined;
+  const exponent = within(parseNonNegative(parameter), 0, 20);
   const share = parseShare(parameter);
   if (kind === "zipf" && exponent !== undefined) return zipf({ keys, exponent });
   if (kind === "latest" && exponent !== undefined) return latest({ keys, exponent });

@@ -1,18 +1,25 @@
-/** Multipliers for the suffixes of an amount. */
+import { parseNonNegative, parseShare } from "../../../sim/parts/text/number-syntax.ts";
 
+export { parseShare };
+
+/** Multipliers for the suffixes of an amount. */
 const factors: Readonly<Record<string, number>> = { "": 1, k: 1e3, K: 1e3, M: 1e6, G: 1e9 };
 
 /** Parses "5000", "5k", "1.5M", "1e6" or "5_000". */
-export function parseAmount(text: string): number | undefined {
-  const [, digits, factor = ""] =
-    /^(\d[\d_]*(?:\.\d+)?(?:[eE]\+?\d{1,2})?)\s*([kKMG]?)$/.exec(text.trim()) ?? [];
-  if (digits === undefined) return undefined;
+export function parseAmount(value: string | number): number | undefined {
+  const [digits, factor] = typeof value === "number" ? [value, 1] : splitSuffix(value);
+  const number = parseNonNegative(digits);
   // Round away floating-point error: 4.1 * 1e3 is not exactly 4100.
-  return Number((Number(digits.replaceAll("_", "")) * factors[factor]!).toPrecision(15));
+  return number && parseNonNegative(Number((number * factor).toPrecision(15)));
 }
 
-export function parseCount(text: string): number | undefined {
-  const amount = parseAmount(text);
+function splitSuffix(text: string): readonly [digits: string, factor: number] {
+  const [, digits = "", suffix = ""] = /^(\d[\d._eE+-]*)\s*([kKMG]?)$/.exec(text.trim()) ?? [];
+  return [digits.replaceAll("_", ""), factors[suffix]!];
+}
+
+export function parseCount(value: string | number): number | undefined {
+  const amount = parseAmount(value);
   return Number.isSafeInteger(amount) ? amount : undefined;
 }
 
@@ -53,19 +60,14 @@ const byteUnits: Readonly<Record<string, number>> = {
 };
 
 /** Parses "900", "2kB", "2KB" or "1.5KiB" into a whole number of bytes. */
-export function parseBytes(text: string): number | undefined {
-  const [, digits = "", unit = ""] = /^([\d._eE+]+)\s*([A-Za-z]*)$/.exec(text.trim()) ?? [];
+export function parseBytes(value: string | number): number | undefined {
+  const [digits = "", unit = ""] =
+    typeof value === "number"
+      ? ([value, ""] as const)
+      : (/^([\d._eE+-]+)\s*([A-Za-z]*)$/.exec(value.trim())?.slice(1) ?? []);
   const amount = parseAmount(digits);
   const factor = Object.hasOwn(byteUnits, unit) ? byteUnits[unit] : undefined;
   if (amount === undefined || factor === undefined) return undefined;
   const bytes = Math.round(amount * factor);
   return Number.isSafeInteger(bytes) ? bytes : undefined;
-}
-
-/** Parses a fraction such as "0.3" or "30%". */
-export function parseShare(text: string): number | undefined {
-  const [, digits, percent] = /^(\d+(?:\.\d+)?|\.\d+)\s*(%?)$/.exec(text.trim()) ?? [];
-  if (digits === undefined) return undefined;
-  const share = percent === "%" ? Number(digits) / 100 : Number(digits);
-  return share <= 1 ? share : undefined;
 }

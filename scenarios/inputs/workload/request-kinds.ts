@@ -3,6 +3,7 @@
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { MixKind } from "../../../sim/client/workload/mix.ts";
 import type { TransactionChoice } from "../../../sim/client/workload/transaction-choice.ts";
+import { parseNonNegative } from "../../../sim/parts/text/number-syntax.ts";
 import type { RequestOverrides } from "../../engine/overrides/workload-overrides.ts";
 
 const kinds: Readonly<Record<string, MixKind>> = {
@@ -52,7 +53,7 @@ export function readRequests(
   for (const part of text.split(",")) {
     const [name = "", weight = "1", ...more] = part.trim().split("=");
     const kind = Object.hasOwn(known, name) ? known[name] : undefined;
-    const share = /^\d+(\.\d+)?$/.test(weight) ? Number(weight) : 0;
+    const share = parseNonNegative(weight) ?? 0;
     if (kind === undefined || kind in mix || share <= 0 || more.length > 0) return undefined;
     mix[kind] = share;
     if (!name.startsWith("transact-")) continue;

@@ -2,6 +2,7 @@
 
 import { lognormal } from "../../kernel/random/distribution.ts";
 import { type Duration, ms, seconds, us } from "../../kernel/time.ts";
+import { parseNonNegative } from "../text/number-syntax.ts";
 import { count, duration, type Setting, type Values } from "./setting.ts";
 
 /** The latency of a flushed append on a disk with power-loss protection. */
@@ -17,9 +18,11 @@ const diskBandwidth: Setting<number> = {
   format: (value) => (value === 0 ? "unlimited" : `${value / 1e6}MB/s`),
   parse(input) {
     if (input === "unlimited") return { value: 0 };
-    const [, amount, unit = ""] = /^([\d.]{1,12}) ?([KMG])B\/s$/.exec(input) ?? [];
-    const value = Math.round(Number(amount) * bytesPerUnit[unit]!);
-    return value > 0 ? { value } : { expected: "a bandwidth such as 125MB/s, or unlimited" };
+    const [, amount = "", unit = ""] = /^(\S+) ?([KMG])B\/s$/.exec(input) ?? [];
+    const value = Math.round((parseNonNegative(amount) ?? 0) * bytesPerUnit[unit]!);
+    return value > 0 && Number.isFinite(value)
+      ? { value }
+      : { expected: "a bandwidth such as 125MB/s (at least 1B/s), or unlimited" };
   },
 };
 

@@ -4,6 +4,7 @@
  */
 
 import { didYouMean } from "../text/nearest.ts";
+import { parseNonNegative } from "../text/number-syntax.ts";
 import { type AliasScope, findAlias, toStandardValue } from "./resolve-aliases.ts";
 import {
   type DisplayedSetting,
@@ -85,7 +86,7 @@ function findSettingKey(table: Settings, name: string, scope?: AliasScope): stri
 
 function parseSetting(setting: Settings[string], name: string, text: string): unknown {
   const isNativeName = listNativeNames(setting).includes(name);
-  const unit = isNativeName && /^\d+(\.\d+)?$/.test(text) ? (setting.bareUnit ?? "") : "";
+  const unit = isNativeName && parseNonNegative(text) !== undefined ? (setting.bareUnit ?? "") : "";
   const result = setting.parse(text + unit);
   if ("value" in result) return result.value;
   throw new SettingValueError(

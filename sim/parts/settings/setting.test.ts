@@ -51,9 +51,9 @@ test("a value of the wrong type is rejected with the expected format", (t) => {
   const length = { expected: "a duration such as 2s, 150ms or 20us" };
   for (const text of ["2", "two seconds", "-2s"]) t.deepEqual(table.lease.parse(text), length);
   const whole = { expected: "a whole number such as 64" };
-  for (const text of ["", "-1", "2.5", "1e3"]) t.deepEqual(table.members.parse(text), whole);
+  for (const text of ["", "-1", "2.5", "1e-3"]) t.deepEqual(table.members.parse(text), whole);
   const part = { expected: "a fraction between 0 and 1, such as 0.25" };
-  for (const text of ["", "1.01", "-0.1", "50%", "0.1.2"])
+  for (const text of ["", "1.01", "-0.1", "150%", "0.1.2"])
     t.deepEqual(table.strong.parse(text), part);
   for (const text of ["", "yes", "ON"])
     t.deepEqual(table.asking.parse(text), { expected: "on or off" });

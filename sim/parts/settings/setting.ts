@@ -7,6 +7,7 @@
 import { type Duration, minutes } from "../../kernel/time.ts";
 import { formatDuration, parseDuration } from "../text/duration-text.ts";
 import { findNearestName, nearestSuffix } from "../text/nearest.ts";
+import { parseNonNegative, parseShare } from "../text/number-syntax.ts";
 import { type OptionKeys, validateOptions } from "./options.ts";
 import { type AliasScope, findAlias } from "./resolve-aliases.ts";
 
@@ -110,16 +111,17 @@ export function duration(
 
 export function count(options: SettingDefinition<number> & Bounds<number>): Setting<number> {
   validateOptions("count", options, { ...definitionKeys, ...boundKeys });
-  const { least = 0, most, min = least, max = most, ...definition } = options;
+  const { least = 0, most = 1e15, min = least, max = most, ...definition } = options;
   return {
     ...definition,
     unit: "count",
     format: String,
     parse(input) {
-      if (!/^\d{1,15}$/.test(input)) return { expected: "a whole number such as 64" };
-      const value = Number(input);
+      const value = parseNonNegative(input);
+      if (value === undefined || !Number.isInteger(value))
+        return { expected: "a whole number such as 64" };
       if (value < min) return { expected: `at least ${min}` };
-      return max !== undefined && value > max ? { expected: `at most ${max}` } : { value };
+      return value > max ? { expected: `at most ${max}` } : { value };
     },
   };
 }
@@ -132,8 +134,8 @@ export function share(definition: SettingDefinition<number>): Setting<number> {
     unit: "share",
     format: (value) => String(Number(value.toPrecision(4))),
     parse(input) {
-      const value = Number(input);
-      return /^[\d.]+$/.test(input) && value >= 0 && value <= 1
+      const value = parseShare(input);
+      return value !== undefined
         ? { value }
         : { expected: "a fraction between 0 and 1, such as 0.25" };
     },

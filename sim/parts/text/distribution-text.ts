@@ -81,7 +81,7 @@ const forms: readonly (readonly [RegExp, (...parts: string[]) => Distribution])[
   ],
   [/^exponential (.+)$/, (mean = "") => exponential({ mean: requireDuration(mean) })],
   [
-    /^pareto (.+) shape (\d[\d.]*)$/,
+    /^pareto (.+) shape (\d[\d.e-]*)$/,
     (scale = "", shape = "") => pareto({ scale: requireDuration(scale), shape: Number(shape) }),
   ],
   [/^measured (.+)$/, (list = "") => empirical(list.split(/\s+/).map(requireDuration))],

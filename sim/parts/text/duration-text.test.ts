@@ -21,7 +21,7 @@ test("fractions of a microsecond are rounded to the nearest microsecond", (t) =>
 });
 
 test("invalid duration text is rejected", (t) => {
-  const wrong = ["", "5", "s", "-1s", "1.s", ".5s", "1e3s", "1m", "1 S", "2s 3ms", "9999999999h"];
+  const wrong = ["", "5", "s", "-1s", "1.s", ".5s", "1es", "1m", "1 S", "2s 3ms", "9999999999h"];
   for (const text of wrong) t.is(parseDuration(text), undefined, text);
 });
 

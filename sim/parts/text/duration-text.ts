@@ -1,4 +1,5 @@
 import type { Duration } from "../../kernel/time.ts";
+import { numberPattern } from "./number-syntax.ts";
 
 const units: readonly (readonly [name: string, micros: number])[] = [
   ["h", 3_600_000_000],
@@ -14,6 +15,8 @@ const units: readonly (readonly [name: string, micros: number])[] = [
  */
 const parsedUnits: typeof units = [["d", 86_400_000_000], ...units];
 
+const durationText = new RegExp(`^(${numberPattern})\\s*(d|h|min|s|ms|us|µs)$`);
+
 const abbreviate = (text: string): string =>
   text.replace(/(?:(d)ay|(h)our|(min)ute|(s)econd)s?$/, "$1$2$3$4");
 
@@ -22,7 +25,7 @@ const abbreviate = (text: string): string =>
  * whole µs. Returns undefined for other text.
  */
 export function parseDuration(text: string): Duration | undefined {
-  const parts = /^(\d+(?:\.\d+)?)\s*(d|h|min|s|ms|us|µs)$/.exec(abbreviate(text.trim()));
+  const parts = durationText.exec(abbreviate(text.trim()));
   if (parts === null) return undefined;
   const [, digits = "", name = ""] = parts;
   const micros = parsedUnits.find(([unit]) => unit === name.replace("µ", "u"))?.[1] ?? 1;

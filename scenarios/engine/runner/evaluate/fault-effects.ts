@@ -7,6 +7,7 @@ import { endOfWorkload } from "../../../../sim/faults/fault-interval.ts";
 import { isOpenCrash } from "../../../../sim/faults/heal.ts";
 import {
   describeFault,
+  explainEmptyFault,
   type FaultSpec,
   getFaultEnd,
   getFaultKind,
@@ -23,7 +24,7 @@ type FaultEffects = NonNullable<CaseFacts["faultEffects"]>;
 
 /** Lists what each planned fault affected, unless the run ended before the fault did. */
 export function listFaultEffects(
-  { schedule, origins, writtenFaults = 0, phases: { loadEnds } }: Assembled,
+  { schedule, origins, writtenFaults = 0, emptyFaults = [], phases: { loadEnds } }: Assembled,
   simulation: Simulation,
 ): FaultEffects {
   const counts = simulation.countFaultEffects();
@@ -33,8 +34,9 @@ export function listFaultEffects(
       spec.from < loadEnds && Math.min(getFaultEnd(spec), loadEnds) <= simulation.now;
     return index < writtenFaults && hasEnded ? { written, count: counts[position]! } : [];
   });
+  const empty = emptyFaults.map((written) => ({ written, count: 0 }));
   // An entry with a list of machines or zones gives faults that differ only in their target.
-  const entries = groupBy(finished, ({ written }) =>
+  const entries = groupBy([...finished, ...empty], ({ written }) =>
     JSON.stringify({ ...written, machine: undefined, zone: undefined }),
   );
   return [...entries.values()].map((faults) => {
@@ -44,7 +46,7 @@ export function listFaultEffects(
     return {
       fault: describeFault(spec),
       affected,
-      ...(affected === 0 && { reason: explain(spec) }),
+      ...(affected === 0 && { reason: explainEmptyFault(spec) ?? explain(spec) }),
     };
   });
 }

@@ -13,7 +13,7 @@ import {
   withIndexKeysOf,
   withInitialItemsOf,
 } from "../../../../sim/client/workload/workload.ts";
-import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
+import { explainEmptyFault, type FaultSpec } from "../../../../sim/faults/schedule.ts";
 import type { Fault } from "../../../../sim/kernel/fault.ts";
 import type { SimulationOptions } from "../../../../sim/kernel/simulation-options.ts";
 import type { Deployment, System } from "../../../../sim/kernel/system.ts";
@@ -100,6 +100,8 @@ export interface Assembled {
   readonly randomFaults?: number;
   /** How many of the scenario's faults are reported if they affect nothing. */
   readonly writtenFaults?: number;
+  /** Those of them that the schedule leaves out, because a value such as their length is 0. */
+  readonly emptyFaults?: readonly FaultSpec[];
   readonly faultWarnings?: readonly string[];
   readonly faults: readonly Fault[];
   readonly labelsEachFault?: boolean;
@@ -253,7 +255,9 @@ function planFaults(
   const isWritten = !scenario.draws && (!isGiven || expect.some(({ isRequired }) => isRequired));
   const writtenFaults = isWritten ? planned.length - (scenario.guidedFaults ?? 0) : 0;
   const late = !isRandom && planLateTargets(planned, context);
-  if (late) return { ...late, writtenFaults };
+  const listEmpty = () =>
+    planned.slice(0, writtenFaults).filter((spec) => !spec.disabled && explainEmptyFault(spec));
+  if (late) return { ...late, writtenFaults, emptyFaults: listEmpty() };
   // If the user has modified the case, the random faults are drawn with knowledge of the planned
   // ones. A scenario that combines planned and random faults itself gets every fault that is drawn.
   const avoidsPlanned = modified !== undefined && isRandom;
@@ -265,6 +269,7 @@ function planFaults(
     origins: new Map(enabled.map(({ spec, origin }) => [spec, origin])),
     ...(isRandom && { randomFaults: drawnCount + (scenario.guidedFaults ?? 0) }),
     writtenFaults,
+    emptyFaults: listEmpty(),
     faultWarnings: listRandomFaultWarnings(scenario, servers),
     faults: enabled.map(({ spec, position }) => ({ ...createRunFault(spec), position })),
   };

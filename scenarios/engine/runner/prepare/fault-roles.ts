@@ -10,7 +10,12 @@ import { endOfWorkload } from "../../../../sim/faults/fault-interval.ts";
 import { isOpenCrash } from "../../../../sim/faults/heal.ts";
 import { parseFaultKind } from "../../../../sim/faults/kinds.ts";
 import { otherZonesNames, parseRoleName } from "../../../../sim/faults/role-names.ts";
-import { createFault, type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
+import {
+  createFault,
+  type FaultSpec,
+  getFaultEnd,
+  isSkipped,
+} from "../../../../sim/faults/schedule.ts";
 import { listFaultTargets, renameFaultTargets } from "../../../../sim/faults/unknown-targets.ts";
 import type { Endpoint, Fault } from "../../../../sim/kernel/fault.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
@@ -101,9 +106,9 @@ export const hasRoleTarget = ({ spec }: DerivedFault, places: FaultPlaces): bool
 export const endWithWorkload = (spec: FaultSpec, { loadEnds }: FaultContext): FaultSpec =>
   "until" in spec && spec.until === endOfWorkload ? { ...spec, until: loadEnds } : { ...spec };
 
-/** Leaves out the disabled faults. The others keep their positions, and so their random streams. */
+/** Leaves out disabled and empty faults. The others keep their positions, and so their random streams. */
 export const selectEnabled = (faults: readonly DerivedFault[]) =>
-  faults.flatMap((fault, position) => (fault.spec.disabled ? [] : { ...fault, position }));
+  faults.flatMap((fault, position) => (isSkipped(fault.spec) ? [] : { ...fault, position }));
 
 /**
  * Resolves roles in time order. It returns early if that adds or removes a fault, because the

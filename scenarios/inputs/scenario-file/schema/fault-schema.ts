@@ -8,6 +8,7 @@ import {
   listEntryFields,
   timelineActions,
 } from "../../../../sim/faults/timeline-entry.ts";
+import { numberPattern } from "../../../../sim/parts/text/number-syntax.ts";
 import { durationPattern, mapping, reference, text } from "./schema-parts.ts";
 
 const timeText = (sign: string) => ({
@@ -36,14 +37,14 @@ const groups = { type: "array", items: reference("targets"), minItems: 2 };
 
 const schemaByUnit: Readonly<Record<string, object>> = {
   µs: reference("signedTime"),
-  "µs per second": { type: "integer", exclusiveMinimum: -1_000_000, not: { const: 0 } },
+  "µs per second": { type: "integer", exclusiveMinimum: -1_000_000 },
   share: {
     anyOf: [
-      { type: "number", minimum: 0.000_001, maximum: 1 },
-      { type: "string", pattern: "^\\d+(\\.\\d+)?\\s*%$" },
+      { type: "number", minimum: 0, maximum: 1 },
+      { type: "string", pattern: `^${numberPattern}\\s*%$` },
     ],
   },
-  factor: { type: "number", exclusiveMinimum: 1 },
+  factor: { type: "number", minimum: 1 },
   "true or false": { type: "boolean" },
   "kind of message": { type: "string", minLength: 1 },
   name: reference("target"),

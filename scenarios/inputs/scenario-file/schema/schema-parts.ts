@@ -1,5 +1,7 @@
 /** Building blocks of the scenario file's JSON Schema. */
 
+import { numberPattern } from "../../../../sim/parts/text/number-syntax.ts";
+
 export const mapping = <const Properties extends object>(
   description: string,
   properties: Properties,
@@ -16,7 +18,7 @@ export const text = (description: string, ...examples: readonly string[]) =>
     ...(examples.length > 0 && { examples }),
   }) as const;
 
-export const durationPattern = "\\d+(\\.\\d+)?\\s*(d|h|min|s|ms|us|µs)";
+export const durationPattern = `${numberPattern}\\s*(d|h|min|s|ms|us|µs)`;
 
 export const duration = (description: string) =>
   ({ type: "string", description, pattern: `^\\s*${durationPattern}\\s*$` }) as const;

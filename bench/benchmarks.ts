@@ -14,6 +14,7 @@ import { longLog } from "./long-log.ts";
 import { measureCpuSeconds, measureInterleaved, median } from "./measure.ts";
 import { memory } from "./memory.ts";
 import { plan } from "./plan.ts";
+import { propertyTests } from "./property-tests.ts";
 import { report } from "./report.ts";
 import { scale, terabyte } from "./scale.ts";
 import { sdk } from "./sdk.ts";
@@ -80,6 +81,7 @@ export const benchmarks: readonly Benchmark[] = [
   faultMatrix,
   searches,
   study,
+  propertyTests,
   plan,
   report,
   serve,

@@ -12,34 +12,31 @@ import { createTestCli } from "./commands.test-helper.ts";
 const read = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
 const suite = read("docs/example/topics.ava.ts");
 
-test("each topic has a true and a false property, each within 15 lines with its scenarios", (t) => {
-  const topics = suite.split(/^\/\/ .*\n\n/m).slice(1);
-  t.is(topics.length, 5);
-  for (const topic of topics) {
-    const [scenarios = "", passing = "", failing = ""] = topic.trim().split("\n\n");
-    t.regex(passing, /^testProp\(/m);
-    t.regex(failing, /^testProp.failing\(/m);
-    for (const property of [passing, failing])
-      t.true(`${scenarios}\n${property}`.split("\n").length <= 15, property);
-  }
-});
-
-test("the guide opens with the start of the suite", (t) => {
-  const [, excerpt = "none"] = /```\w+\n(.*?)```/s.exec(read("docs/property-testing.md")) ?? [];
-  t.true(suite.startsWith(excerpt));
-});
-
-/** Replaces `testProp` with a function that prints the message of each false property. */
-const printFailures = `import fc from "fast-check";
-import assert from "node:assert/strict";
-const testProp = () => {};
-testProp.failing = (_, arbitraries, body) => {
-  const property = fc.property(...arbitraries, (each) => body({ is: assert.equal }, each));
-  assert.throws(() => fc.assert(property), ({ message }) => !console.log(message));
-};`;
+/** Replaces AVA with a runner that prints the message of each false property. */
+const printFailures = `import assert from "node:assert/strict";
+const t = { log: console.log, notThrows() {}, is() {}, not() {} };
+t.throws = (work, { instanceOf }) => {
+  let thrown;
+  assert.throws(work, (error) => (thrown = error) instanceof instanceOf);
+  return thrown;
+};
+const test = (_, body, ...values) => body(t, ...values);
+test.macro = (body) => body;`;
 
 const toProgram = (source: string): string =>
-  transformSync(source.replace(/^import .*\/ava";/, printFailures), { loader: "ts" }).code;
+  transformSync(source.replace('import test from "ava";', printFailures), { loader: "ts" }).code;
+
+const findExample = (text: string): string =>
+  read("docs/property-testing.md")
+    .split(/```\w*\n/)
+    .find((block) => block.includes(text))!;
+
+test("the guide shows the failure of its first property", (t) => {
+  const { directory, run } = consumer(t);
+  writeFileSync(join(directory, "first.js"), findExample("after pauses").replace('"12s"', '"1s"'));
+  const printed = run("first.js").printed.replaceAll(/^ {4}/gm, "");
+  t.true(printed.includes(findExample("# Save as")), printed);
+});
 
 test("each false property shrinks to at most two faults, in a file on which run fails", async (t) => {
   const { directory, run } = consumer(t);
@@ -48,7 +45,6 @@ test("each false property shrinks to at most two faults, in a file on which run 
   t.is(status, 0, printed);
   const files = printed.match(/^# Save as .*?^seed: \d+\n/gms) ?? [];
   t.is(files.length, 5);
-  t.true(read("docs/property-testing.md").includes(files[0]!));
   const cli = createTestCli(t);
   for (const file of files) {
     const { faults = [], seed } = parse(file);
@@ -71,18 +67,22 @@ test("the guides teach no property that passes on a metric's value or an unknown
     t.notRegex(text, /metrics\.\w+ [<>]|verdict !== "broken"/);
 });
 
-test("an outage that never ends fails the taught property, and its file fails under run", async (t) => {
+test("the recipe for fc.property fails on an unknown run, and shrinks a broken one to a broken one", async (t) => {
   const { directory, run } = consumer(t);
-  const property = `const faults = [{ at: "20s", crash: ["storage-a", "storage-b"] }];
-const fixed = { systems: "dynamodb", duration: "22s", faults, expect: fourSeconds };
-testProp.failing("", [scenarios(fixed, fc.constant({}))], holds);`;
-  const start = suite.split("const oneSecond")[0]!;
-  writeFileSync(join(directory, "suite.js"), toProgram(start + property));
-  const { printed } = run("suite.js");
   const cli = createTestCli(t);
-  const [file = ""] = /^# Save as .*?^seed: \d+\n/ms.exec(printed) ?? [];
-  writeFileSync(join(cli.directory, "scenario.yaml"), file);
-  t.is((await cli.type("run", "scenario.yaml", "--no-report")).code, 2, printed);
+  for (const [text, replacement, code] of [
+    [/at: "1s".*`/, 'at: "7s", crash: ["storage-a", "storage-b"]', 2],
+    ['"5s"', '"500ms"', 1],
+  ] as const) {
+    writeFileSync(
+      join(directory, "recipe.js"),
+      findExample("fc.assert(").replace(text, replacement),
+    );
+    const printed = run("recipe.js").printed.replaceAll(/^ {4}/gm, "");
+    const [file = ""] = /^# Save as .*?^seed: \d+\n/ms.exec(printed) ?? [];
+    writeFileSync(join(cli.directory, "scenario.yaml"), file);
+    t.is((await cli.type("run", "scenario.yaml", "--no-report")).code, code, printed);
+  }
 });
 
 test("a copy of the example finds Quorate around it, and never on the npm registry", (t) => {
@@ -117,10 +117,7 @@ test("the README's property passes, and fails with a bound of 1 s", (t) => {
   const [, code = ""] = /```js\n(\/\/ failover.test.mjs.*?)```/s.exec(read("README.md")) ?? [];
   const { directory, run } = consumer(t);
   const runCode = (text: string) => {
-    writeFileSync(
-      join(directory, "failover.js"),
-      text.replace("numRuns: 10", "numRuns: 2, seed: 1, endOnFailure: true"),
-    );
+    writeFileSync(join(directory, "failover.js"), text.replace("runs: 100", "runs: 2"));
     return run("failover.js");
   };
   t.regex(runCode(code).printed, /# pass 1\n/);

@@ -1,5 +1,4 @@
 import test from "node:test";
-import fc from "fast-check";
 import {
   acknowledgedWritesSurvive,
   dynamodb,
@@ -8,7 +7,6 @@ import {
   linearizable,
   randomFaults,
   seconds,
-  simulate,
 } from "quorate";
 import networkPartition from "quorate/scenarios/network-partition";
 
@@ -23,12 +21,7 @@ test("strong reads are linearizable", () => everyScenarioHolds(scenarios, { runs
 
 const brief = { ...networkPartition, duration: seconds(1), settle: seconds(1) };
 
-test("invariants hold under faults generated with fc.assert", () =>
-  fc.assert(
-    fc.property(randomFaults(brief, { intensity: 5 }), (faults) => {
-      const cases = brief.cases.map((each) => ({ ...each, expect: [] }));
-      const result = simulate({ ...brief, faults, cases }, { seed: 1 });
-      return result.verdict === "holds";
-    }),
-    { numRuns: 3, seed: 1 },
-  ));
+const cases = brief.cases.map((each) => ({ ...each, expect: [] }));
+const faulty = randomFaults(brief, { intensity: 5 }).map((faults) => ({ ...brief, faults, cases }));
+
+test("invariants hold under generated faults", () => everyScenarioHolds(faulty, { runs: 3 }));

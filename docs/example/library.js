@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import test from "node:test";
-import fc from "fast-check";
 import {
   acknowledgedWritesSurvive,
   buildScenario,
@@ -69,10 +68,6 @@ const brief = {
   cases: networkPartition.cases.map((each) => ({ ...each, expect: [] })),
 };
 
-test("invariants hold under random faults", () =>
-  fc.assert(
-    fc.property(randomFaults(brief, { intensity: 5 }), fc.nat(), (faults, seed) => {
-      return simulate({ ...brief, faults }, { seed }).verdict === "holds";
-    }),
-    { numRuns: 2, seed: 1 },
-  ));
+const faulty = randomFaults(brief, { intensity: 5 }).map((faults) => ({ ...brief, faults }));
+
+test("invariants hold under random faults", () => everyScenarioHolds(faulty, { runs: 2 }));

@@ -1,95 +1,131 @@
-import { fc, testProp } from "@fast-check/ava";
-import type { ExecutionContext } from "ava";
-import type { ExpectDescription, Scenario, ScenarioDescription, TimelineEntry } from "quorate";
-import { buildScenario, simulate } from "quorate";
+import test from "ava";
+import fc from "fast-check";
+import type { ScenarioDescription, TimelineEntry } from "quorate";
+import {
+  buildScenario,
+  CheckFailure,
+  defineHistoryCheck,
+  everyScenarioHolds,
+  simulate,
+} from "quorate";
 
-fc.configureGlobal({ seed: 1, numRuns: 5 });
+type Scenarios = fc.Arbitrary<ScenarioDescription>;
 
-type DrawnKeys = fc.Arbitrary<Pick<ScenarioDescription, "faults" | "workload">>;
+const runs = 10;
 
-/** Scenarios with the `fixed` keys of a scenario file, the `drawn` ones and a seed. */
-const scenarios = (fixed: ScenarioDescription, drawn: DrawnKeys) =>
-  fc
-    .tuple(drawn, fc.noShrink(fc.nat()))
-    .map(([keys, seed]) => buildScenario({ workload: { rate: "10/s" }, ...fixed, ...keys, seed }));
+const holds = test.macro((t, scenarios: Scenarios) => {
+  t.notThrows(() => everyScenarioHolds(scenarios, { runs }));
+});
 
-/** Up to four of these faults, one after another. Each lasts 1 to 3 s. */
-const timelines = (...faults: Omit<TimelineEntry, "at">[]): DrawnKeys =>
-  fc
-    .array(fc.tuple(fc.constantFrom(...faults), fc.integer({ min: 1, max: 3 })), { maxLength: 4 })
-    .map((list) => ({
-      faults: list.map(([fault, s], i) => ({ at: `${1 + 5 * i}s`, for: `${s}s`, ...fault })),
-    }));
+/** Unlike `test.failing`, this needs a counterexample. An invalid draw does not satisfy it. */
+const isFalse = test.macro((t, scenarios: Scenarios) => {
+  const find = () => everyScenarioHolds(scenarios, { runs });
+  t.log(t.throws(find, { instanceOf: CheckFailure }).message);
+});
 
-/** The verdict is "unknown" if a check had nothing to examine, so that is a failure too. */
-function holds(t: ExecutionContext, scenario: Scenario) {
-  const { verdict, sentence } = simulate(scenario);
-  t.is(verdict, "holds", sentence);
-}
+const time = (max: number) => fc.nat(max).map((count) => `${count}ms`);
+
+/** Adds up to three of these faults. They start within 3 s, last up to 3 s, and may overlap. */
+const withFaults = (fixed: ScenarioDescription, kinds: Omit<TimelineEntry, "at">[]): Scenarios => {
+  const fault = fc
+    .tuple(time(3_000), fc.constantFrom(...kinds), time(3_000))
+    .map(([at, kind, length]) => ({ at, ...kind, for: length }));
+  return fc.array(fault, { maxLength: 3 }).map((faults) => ({ ...fixed, faults }));
+};
 
 // Leader election
 
-const failovers = (expect: ExpectDescription) =>
-  scenarios(
-    { systems: "dynamodb", duration: "22s", expect },
-    timelines({ crash: "leader" }, { pause: "leader" }),
-  );
+const failovers = (maxOutage: string) =>
+  withFaults({ systems: "dynamodb", expect: { maxOutage } }, [
+    { crash: "leader" },
+    { pause: "leader" },
+  ]);
 
-const fourSeconds = { metrics: { longestOutage: { max: "4s" } } };
-testProp("writes resume within 4 s of a leader's failure", [failovers(fourSeconds)], holds);
-
-const oneSecond = { metrics: { longestOutage: { max: "1s" } } };
-testProp.failing("writes resume within 1 s", [failovers(oneSecond)], holds);
+test("writes resume within 12 s", holds, failovers("12s"));
+test("false: writes resume within 1 s", isFalse, failovers("1s"));
 
 // Quorum writes
 
-const replicaFailures = (systems: string) =>
-  scenarios(
-    { systems, duration: "22s", expect: { maxOutage: "1s", holds: "acknowledged-writes-survive" } },
-    timelines({ restart: "storage-a" }, { restart: "storage-b" }),
-  );
+const quorums = (systems: string) =>
+  withFaults({ systems, duration: "8s", expect: { metrics: { writesServed: { min: "95%" } } } }, [
+    { restart: "storage-a" },
+    { kill: "storage-a" },
+  ]);
 
-testProp("QUORUM writes need only two replicas", [replicaFailures("cassandra:QUORUM")], holds);
-
-testProp.failing("ALL writes need only two replicas", [replicaFailures("cassandra:ALL")], holds);
+test("QUORUM writes need only two replicas", holds, quorums("cassandra:QUORUM"));
+test("false: ALL writes need only two replicas", isFalse, quorums("cassandra:ALL"));
 
 // Network partitions
 
-const partitions = (expect: ExpectDescription) =>
-  scenarios(
-    { systems: "dynamodb", duration: "22s", workload: { rate: "10/s", keys: 3 }, expect },
-    timelines({ isolate: "a" }, { isolate: "b" }, { isolate: "c" }),
-  );
+const partitions = (systems: string) =>
+  withFaults({ systems, workload: { keys: 3 }, expect: { holds: "no-stale-reads" } }, [
+    { isolate: "a" },
+    { isolate: "b" },
+    { isolate: "leader" },
+  ]);
 
-testProp("strong reads stay linearizable", [partitions({ holds: "linearizable" })], holds);
-
-const available = { metrics: { availability: { min: "100%" } } };
-testProp.failing("both sides stay available", [partitions(available)], holds);
+test("strong reads are never stale", holds, partitions("dynamodb:strong"));
+test("false: eventual reads are never stale", isFalse, partitions("dynamodb:eventual"));
 
 // GSI lag
 
-const table = { indexes: [{ partitionKey: "state" }] };
-const workload = { rate: "10/s", requests: "put", items: 0 };
-const gsiLag = (indexLagMax: { max: string }) =>
-  scenarios(
-    { systems: "dynamodb", table, workload, duration: "22s", expect: { metrics: { indexLagMax } } },
-    timelines({ isolate: "index-leader" }, { crash: "index-leader" }),
-  );
+const indexed = {
+  systems: "dynamodb",
+  table: { indexes: [{ partitionKey: "state" }] },
+  workload: { rate: "20/s", requests: "put", items: 0 },
+};
+const gsiLag = (max: string) =>
+  withFaults({ ...indexed, expect: { metrics: { indexLagMax: { max } } } }, [
+    { isolate: "index-leader" },
+    { crash: "index-leader" },
+  ]);
 
-testProp("a GSI lags by at most 5 s", [gsiLag({ max: "5s" })], holds);
-
-testProp.failing("a GSI lags by at most 500 ms", [gsiLag({ max: "500ms" })], holds);
+test("a GSI lags by at most 15 s", holds, gsiLag("15s"));
+test("false: a GSI lags by at most 1 s", isFalse, gsiLag("1s"));
 
 // Hot-partition throttling
 
-const rates = fc.integer({ min: 10, max: 100 }).map((perSecond) => `${perSecond}/s`);
-const hotKey = (metrics: Required<ExpectDescription>["metrics"]) =>
-  scenarios(
-    { systems: "dynamodb", table: { wcu: 10_000 }, duration: "6s", expect: { metrics } },
-    rates.map((rate) => ({ workload: { rate, writes: 1, keys: 1, itemBytes: "50KB" } })),
-  );
+const hotKey = (expect: ScenarioDescription["expect"]) =>
+  fc.integer({ min: 10, max: 100 }).chain((rate) => {
+    const workload = { rate, writes: 1, keys: 1, itemBytes: "50KB" };
+    return withFaults({ systems: "dynamodb", table: { wcu: 10_000 }, workload, expect }, [
+      { pause: "follower" },
+    ]);
+  });
 
 // A partition serves 1,000 WCU, and up to twice as much in its first second.
-testProp("a key gets at most 1,200 WCU", [hotKey({ writeUnitsPerSecond: { max: 1_200 } })], holds);
+const partitionLimit = { metrics: { writeUnitsPerSecond: { max: 1_200 } } };
+test("a key gets at most 1,200 WCU", holds, hotKey(partitionLimit));
+test("false: 10,000 WCU serve a hot key", isFalse, hotKey({ metrics: { throttled: { max: 0 } } }));
 
-testProp.failing("10,000 WCU serve a hot key", [hotKey({ throttled: { max: 0 } })], holds);
+// A check of your own
+
+const noInventedValues = defineHistoryCheck({
+  name: "no-invented-values",
+  statement: "A read returns only a value that a client has tried to write to that key.",
+  source: "example",
+  check({ operations }) {
+    const reads = operations.filter(({ kind, result }) => kind === "get" && result !== undefined);
+    const invented = reads.find(
+      (read) => !operations.some((it) => it.key === read.key && it.argument === read.result),
+    );
+    return invented
+      ? { verdict: "broken", checked: reads.length, reason: `a read returned ${invented.result}` }
+      : { verdict: "holds", checked: reads.length, reason: "every value had been written" };
+  },
+});
+
+test("even an eventual read invents no value", (t) => {
+  const scenarios = withFaults({ systems: "dynamodb:eventual" }, [{ crash: "leader" }]);
+  t.notThrows(() => everyScenarioHolds(scenarios, { runs, checks: [noInventedValues] }));
+});
+
+// Determinism
+
+test("a seed replays exactly", (t) => {
+  const faults = [{ at: "1s", crash: "leader" }];
+  const run = (seed: number) =>
+    simulate(buildScenario({ systems: "dynamodb", faults, duration: "5s", seed })).fingerprint;
+  t.is(run(7), run(7));
+  t.not(run(7), run(8));
+});

@@ -1,5 +1,6 @@
 import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import type { PropertyResult, RunResult } from "../../../properties/result.ts";
+import { hideFields } from "../../../sim/parts/text/hide-fields.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
 import { type Case, resolveScenario, type Scenario, selectCase } from "../scenario.ts";
 import { describeScript } from "../shrinking/script-text.ts";
@@ -29,14 +30,14 @@ export interface FailedRun {
  */
 export class CheckFailure extends Error {
   /** Released programs may test for this name. */
-  declare readonly name: "BrokenPromise";
+  override readonly name = "BrokenPromise";
   /** The name of the failed check. */
-  declare readonly property: string;
-  declare readonly seed: number;
+  readonly property: string;
+  readonly seed: number;
   /** The setting overrides, including the injected bug. */
-  declare readonly settings: Readonly<Record<string, string>>;
+  readonly settings: Readonly<Record<string, string>>;
   /** The original failing run. */
-  declare readonly result: RunResult;
+  readonly result: RunResult;
   readonly #findShrunk: () => Scenario;
   #shrunk: Scenario | undefined;
 
@@ -50,10 +51,11 @@ export class CheckFailure extends Error {
     super(formatFailureMessage(target, broken, shown));
     this.stack = `CheckFailure: ${this.message}`;
     shortenStack(this);
-    // Test runners print every enumerable field.
-    const fields = { name: "BrokenPromise", property: row.name, seed, settings, result };
-    for (const [key, value] of Object.entries(fields))
-      Object.defineProperty(this, key, { value, writable: true, configurable: true });
+    this.property = row.name;
+    this.seed = seed;
+    this.settings = settings;
+    this.result = result;
+    hideFields(this, "name", "property", "seed", "settings", "result");
     this.#findShrunk = () => {
       const shrunk = hasShrunkFile ? shrinkFailure(target, row, budget) : shown;
       return shrunk

@@ -25,7 +25,8 @@ export function shortenStack<Thrown>(error: Thrown, details: readonly string[] =
     ...origin,
     ...[...own, ...callers].filter((it) => !hiddenFrame.test(it)),
   ]);
-  const [name] = (error.stack ?? error.name).split(/[:\n]/, 1);
+  // `CheckFailure` keeps a deprecated `name` for programs.
+  const name = error.stack?.startsWith("CheckFailure") ? "CheckFailure" : error.name;
   error.message = [error.message, ...details].join("\n");
   error.stack = [`${name}: ${error.message}`, ...[...frames].slice(0, maxFrames)].join("\n");
   return error;

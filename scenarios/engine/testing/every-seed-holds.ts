@@ -94,7 +94,6 @@ function formatReplayLines(
   const flags = faultFlag + setFlags.join("");
   const command = `npx quorate run ${scenario.name} --seed ${seed}${flags} (built-in scenarios only)`;
   const call = `everySeedHolds(scenario, { ${optionTexts.join(", ")} })`;
-  return scenario.file?.content
-    ? [call + (formatAsFile(scenario, seed, flags) ?? "")]
-    : [call, command];
+  const file = formatAsFile(scenario, seed, flags) ?? "";
+  return file || scenario.file?.content ? [call + file] : [call, command];
 }

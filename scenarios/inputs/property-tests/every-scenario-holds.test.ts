@@ -28,11 +28,11 @@ test("a bug is found, shrunk to one write, and reproduced by seed and path", (t)
   const error = find({ seed: 2 });
   t.regex(error.message, /^acknowledged-is-durable fails on seed \d+ of generated: /);
   t.regex(error.message, /\nShrunk to 1 request and 0 faults in .*:\n {2}[\d.]+ s {2}client/);
-  const [, path] = /\{ seed: 2, path: "([\d:]+)" \}\)$/.exec(error.message) ?? [];
+  const [, path] = /\{ seed: 2, path: "([\d:]+)" \}\)$/m.exec(error.message)!;
   t.is(find({ seed: 2, path: path! }).message, error.message);
 });
 
-test("an error other than a failed check is rethrown unchanged", (t) => {
+test("an error other than a failed check is rethrown", (t) => {
   const faults = [crash({ machine: "storage-z", from: ms(1), until: ms(2) })];
   const impossible = of("").map((scenario) => ({ ...scenario, faults }));
   t.throws(() => everyScenarioHolds(impossible, { runs: 1 }), {
@@ -49,6 +49,6 @@ test("runs in which nothing happens do not pass", (t) => {
     faults: "none",
   });
   t.throws(() => everyScenarioHolds(idle, { runs: 2 }), {
-    message: /^all 2 generated scenarios were inconclusive/,
+    message: /^19 of 19 draws had nothing to examine/,
   });
 });

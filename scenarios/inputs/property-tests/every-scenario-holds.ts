@@ -1,4 +1,5 @@
 import fc from "fast-check";
+import { type Arbitrary, adoptArbitrary } from "../../../properties/generators/arbitrary.ts";
 import type { Property } from "../../../properties/property.ts";
 import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import type { Scenario } from "../../engine/scenario.ts";
@@ -34,7 +35,7 @@ export interface GeneratedOptions {
  * @throws Error if a run may hide a failure, or if the runs tested nothing
  */
 export function everyScenarioHolds(
-  scenarios: fc.Arbitrary<Scenario | ScenarioDescription>,
+  scenarios: Arbitrary<Scenario | ScenarioDescription>,
   options: GeneratedOptions = {},
 ): void {
   withShortStack(() => {
@@ -76,7 +77,7 @@ class PropertySearch {
   private readonly scenarios: fc.Arbitrary<unknown>;
   private readonly options: Required<GeneratedOptions>;
 
-  constructor(scenarios: fc.Arbitrary<unknown>, options: GeneratedOptions) {
+  constructor(scenarios: Arbitrary<unknown>, options: GeneratedOptions) {
     const {
       runs = 50,
       seed = 1,
@@ -84,7 +85,7 @@ class PropertySearch {
       checks = [],
       shrinkBudget = defaultShrinkBudget,
     } = options;
-    this.scenarios = scenarios;
+    this.scenarios = adoptArbitrary(scenarios);
     this.options = { runs, seed, path, checks, shrinkBudget };
   }
 
@@ -137,6 +138,7 @@ class PropertySearch {
     const file = sample
       .formatFile()
       ?.concat(isOwn ? "# The command repeats the run without your checks.\n" : "");
+    const { descriptionHash } = result;
     const replay = [this.formatCall(path) + (file ?? "")];
     const budget = this.options.shrinkBudget;
     return new CheckFailure(
@@ -146,7 +148,7 @@ class PropertySearch {
         changes: {},
         result,
         replay,
-        hasShrunkFile: file !== undefined,
+        hasShrunkFile: descriptionHash !== undefined && file !== undefined,
         budget,
       },
       failed,

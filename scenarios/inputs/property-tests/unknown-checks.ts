@@ -33,15 +33,13 @@ function classify(row: PropertyResult, result: CaseResult, { expect }: Case): Un
     row.aspect === "availability" &&
     expect.some(({ property }) => property.name === row.name && "isNumeric" in property);
   const metric = toStandardMetric(row.metric ?? (limitsOutage ? "longestOutage" : ""));
-  const find = (name: string) => selectMetrics(getMetrics(result), [name])[name];
-  if (row.checked === 0) {
-    // A metric also lacks a value if all of its requests failed.
-    if (/Outage$/.test(metric) && hasOnlyFailedWrites(seedEvidence([result]))) return "unfinished";
-    const hasFailures = /Latency/.test(metric) && result.facts?.requests?.failures.length;
-    return hasFailures ? "undecided" : "empty";
-  }
+  const measure = selectMetrics(getMetrics(result), [metric])[metric];
+  const isOpen =
+    measure?.upper === null ||
+    (/Outage$/.test(metric) && hasOnlyFailedWrites(seedEvidence([result])));
   // More requests would dilute a share or a percentile, but cannot lower a maximum.
-  return /(Outage|LagMax)$/.test(metric) && find(metric)?.upper === null
-    ? "unfinished"
-    : "undecided";
+  if (isOpen && /(Outage|LagMax)$/.test(metric)) return "unfinished";
+  // A latency also lacks a value if all of its requests failed.
+  const hasFailures = /Latency/.test(metric) && result.facts?.requests?.failures.length;
+  return row.checked > 0 || hasFailures ? "undecided" : "empty";
 }

@@ -133,7 +133,7 @@ test("a limit that stays undecided fails, however many other runs pass", (t) => 
 test("a missed minimum of events is not drawn again", (t) => {
   const drawn = fc.constantFrom("leader", "follower").map((crash) => ({
     faults: [{ at: "1s", crash }],
-    expect: { events: { "election-won": 1 } },
+    expect: { events: { "election-won": 2 } },
   }));
   t.throws(check(drawn), { message: /may hide a failure.*reached 0 times/ });
 });

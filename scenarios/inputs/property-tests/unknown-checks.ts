@@ -35,7 +35,7 @@ function classify(row: PropertyResult, result: CaseResult, { expect }: Case): Un
   const metric = toStandardMetric(row.metric ?? (limitsOutage ? "longestOutage" : ""));
   const measure = selectMetrics(getMetrics(result), [metric])[metric];
   const isOpen =
-    measure?.upper === null ||
+    (measure?.upper === null && (row.checked > 0 || measure.value > 0)) ||
     (/Outage$/.test(metric) && hasOnlyFailedWrites(seedEvidence([result])));
   // More requests would dilute a share or a percentile, but cannot lower a maximum.
   if (isOpen && /(Outage|LagMax)$/.test(metric)) return "unfinished";

@@ -21,7 +21,7 @@ const bundledScripts = "reports/page-scripts.generated.ts";
 
 const pure = ["sim", "scenarios", "properties", "reports"]
   .flatMap(filesUnder)
-  .filter((file) => file !== bundledScripts);
+  .filter((file) => file !== bundledScripts && !file.endsWith("/schema-types.generated.ts"));
 
 /** Constructs that make a run depend on the machine, the JavaScript engine or the current time. */
 const banned: readonly (readonly [pattern: RegExp, instead: string, except?: RegExp])[] = [

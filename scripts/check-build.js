@@ -20,6 +20,7 @@ const outputs = ["dist/entries/register.d.cts", ...process.argv.slice(2)];
 // Deleting a file changes its folder, so the folders are inputs too.
 const inputs = [
   "package.json",
+  "docs/scenario.schema.json",
   "tsconfig.json",
   "tsconfig.build.json",
   "node_modules/.package-lock.json",

@@ -21,6 +21,7 @@ import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { bundlePageScripts } from "./bundle-page-scripts.js";
 import { compileCatalog } from "./compile-catalog.js";
+import { compileSchema } from "./compile-schema.js";
 import { compiledFastCheckAva, output, root, sourceFolders, toCompiledUrl } from "./paths.js";
 
 const manifest = new URL("manifest.json", output);
@@ -37,6 +38,7 @@ export const listSources = () =>
     .sort();
 
 export async function compile() {
+  compileSchema();
   await Promise.all([bundlePageScripts(), compileCatalog()]);
   const compiler = createHash("sha256")
     .update(root.href)

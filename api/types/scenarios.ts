@@ -41,10 +41,12 @@ export type {
   FaultAlias,
   FaultFieldName,
   KnownNames,
-  SchemaNames,
-  SchemaValue,
-  Spelling,
+DrawnDescription, TimelineEntries, Widened,  Spelling,
 } from "../../scenarios/inputs/scenario-file/schema/description-type.ts";
+export type { CheckedDescription, CheckedEntry, CheckedKeys, CheckedLiterals, EntryChecks, RequireIf, UnknownKeys } from "../../scenarios/inputs/scenario-file/schema/checked-literals.ts";
+export type { ExpectedMetrics } from "../../scenarios/inputs/scenario-file/schema/expected-bounds.ts";
+export type { SchemaTypes } from "../../scenarios/inputs/scenario-file/schema/schema-types.generated.ts";
+export type { SchemaNames, SchemaValue } from "../compat/schema-value.ts";
 export type { SystemName } from "../../scenarios/systems/databases.ts";
 export type { RegionRouting } from "../../sim/client/client-state.ts";
 export type { Between as FaultLinks, Place as FaultLocation } from "../../sim/faults/field.ts";

@@ -8,10 +8,13 @@ import { scenarioFileSchema, settingsSchema } from "./schema.ts";
 /** Adds the names and meanings of all settings, so that they complete in an editor. */
 export async function createPublishedSchema() {
   const meanings = { settings: new Map<string, string[]>(), client: new Map<string, string[]>() };
+  const aliases = { settings: new Set<string>(), client: new Set<string>() };
   for (const listed of listedSystems) {
     const system = await listed.load([]);
-    for (const { name, native = [], meaning, value } of listAllSettings(system)) {
+    for (const { name, alias, native = [], meaning, value } of listAllSettings(system)) {
       const section = name.startsWith(clientPrefix) ? meanings.client : meanings.settings;
+      if (alias?.startsWith(clientPrefix)) aliases.client.add(removeClientPrefix(alias));
+      else if (alias !== undefined) aliases.settings.add(alias);
       for (const each of new Set([name, ...native])) {
         const key = each.startsWith(clientPrefix) ? removeClientPrefix(each) : each;
         section.set(key, [
@@ -21,21 +24,25 @@ export async function createPublishedSchema() {
       }
     }
   }
-  const toSchema = (section: ReadonlyMap<string, readonly string[]>) => ({
+  const toSchema = (section: keyof typeof meanings) => ({
     ...settingsSchema,
     properties: Object.fromEntries(
-      [...section].map(([name, lines]) => [
+      [...meanings[section]].map(([name, lines]) => [
         name,
         { ...settingsSchema.additionalProperties, description: lines.join("\n") },
       ]),
     ),
+    // A pattern describes the released names without offering them for completion.
+    patternProperties: {
+      [`^(${[...aliases[section]].join("|")})$`]: { ...settingsSchema.additionalProperties, description: "A deprecated name." },
+    },
   });
   return {
     ...scenarioFileSchema,
     definitions: {
       ...scenarioFileSchema.definitions,
-      settings: toSchema(meanings.settings),
-      client: toSchema(meanings.client),
+      settings: toSchema("settings"),
+      client: toSchema("client"),
     },
   };
 }

@@ -9,7 +9,12 @@ import type { BuildFailure, BuildOptions, Message, Metafile } from "esbuild";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { captureCallSites } from "../clock/call-source.ts";
 import type { ProgramOptions } from "./interface.ts";
-import { findPackageFolder, readManifest } from "./package-files.ts";
+import {
+  describeMissingReplacement,
+  findBrowserReplacement,
+  findPackageFolder,
+  readManifest,
+} from "./package-files.ts";
 
 /** The global through which the script reaches its node's `ScriptHost`. */
 export const hostName = "__quorate";
@@ -20,6 +25,7 @@ export interface CompiledProgram {
   readonly script: Script;
   /** The folders of the packages that it includes. */
   readonly packages: readonly string[];
+  readonly isForBrowser: boolean;
   /** Returns the file whose code has called the running function. */
   findCaller(): string;
   /** Replaces the positions in a stack trace with those in the source files. */
@@ -72,6 +78,7 @@ export function bundleProgram(
   computed: readonly string[],
 ): CompiledProgram {
   const directory = dirname(file);
+  const isForBrowser = conditions?.includes("browser") ?? false;
   // The extension is .ts in a checkout and .js in the build.
   const additions = fileURLToPath(
     new URL(`events-additions${extname(import.meta.url)}`, import.meta.url),
@@ -91,7 +98,7 @@ export function bundleProgram(
     bundle: true,
     // Only this format allows top-level await. The aliases leave no import statement in it.
     format: "esm",
-    platform: conditions?.includes("browser") ? "browser" : "node",
+    platform: isForBrowser ? "browser" : "node",
     ...(conditions && { conditions: [...conditions] }),
     target: "node20",
     supported: { "dynamic-import": false },
@@ -129,6 +136,7 @@ ${sloppy}return (function () { "use strict"; return (async () => { ${hostName}Re
     file,
     script: new Script(guardLoops(source), { filename: scriptName, lineOffset: -1 }),
     packages,
+    isForBrowser,
     findCaller() {
       const site = captureCallSites(10).find((each) => each.getFileName() === scriptName);
       return owners[((site?.getLineNumber() ?? 0) - 1) % linesPerPart] ?? file;
@@ -216,8 +224,18 @@ function build(directory: string, options: BuildOptions, optional: string[] = []
     if (missing.length > 0 && optional.length === 0) return build(directory, options, missing);
     const { text, location } = errors[0]!;
     const place = location ? `${resolve(directory, location.file)}:${location.line}: ` : "";
-    throw new RangeError(`program(): ${place}${text}`);
+    const reason = options.platform === "browser" ? explainImport(errors[0]!, directory) : "";
+    throw new RangeError(`program(): ${place}${text}${reason}`);
   }
+}
+
+/** esbuild names the imported package even if only its replacement is missing. */
+function explainImport({ location }: Message, directory: string): string {
+  if (!location) return "";
+  const { lineText, column, length, file } = location;
+  const name = lineText.slice(column + 1, column + length - 1);
+  const replacement = findBrowserReplacement(name, resolve(directory, file));
+  return replacement === undefined ? "" : `: ${describeMissingReplacement(name, replacement)}`;
 }
 
 function findRequiredPackage({ location }: Message): string | undefined {

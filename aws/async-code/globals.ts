@@ -11,7 +11,12 @@ import { timers } from "../clock/timers.ts";
 import { addOnLoaders, type CompiledProgram } from "./bundle.ts";
 import { copyData } from "./copy-data.ts";
 import type { EventLoop } from "./event-loop.ts";
-import { createFileReaders, findPackageFolder } from "./package-files.ts";
+import {
+  createFileReaders,
+  describeMissingReplacement,
+  findBrowserReplacement,
+  findPackageFolder,
+} from "./package-files.ts";
 
 export interface GlobalsHost {
   readonly loop: EventLoop;
@@ -169,14 +174,17 @@ export function installGlobals(host: GlobalsHost): (name: string) => unknown {
     modules[name] ??= restrictModule(name, overrides[name]);
     return modules[name];
   }
-  function requireFile(specifier: string, base: string): unknown {
+  function requireFile(name: string, base: string): unknown {
+    const specifier = (host.bundle.isForBrowser && findBrowserReplacement(name, base)) || name;
     const file = findModule(specifier, base);
     const path = file ?? specifier;
     if (path.endsWith(".node")) return loadAddOn(path);
     if (host.loaders.has(path)) return host.loaders.get(path)!();
     const problem = file
       ? "a computed name can be required only while the modules load"
-      : "it is not installed or not built";
+      : specifier === name
+        ? "it is not installed or not built"
+        : describeMissingReplacement(name, specifier);
     if (file) host.onMissingFile(file);
     else if ((path.startsWith(".") || isAbsolute(path)) && host.isDeferred(path))
       return createPlaceholder(forbid(basename(path), problem));

@@ -68,6 +68,23 @@ test("conditions select another entry of a package", (t) => {
     );
 });
 
+test("a missing browser replacement is named, and the original is not loaded instead", (t) => {
+  const files = {
+    "node_modules/library/package.json":
+      '{ "name": "library", "browser": { "native": "portable" } }',
+    "node_modules/native/index.js": 'exports.main = () => "native";',
+  };
+  const run = (source: string, installed = {}) =>
+    print(t, withLibrary(source, { ...files, ...installed }), () => ({ conditions: ["browser"] }));
+  const required = 'module.exports = require("native");';
+  const message = /replaces native with portable, which is not installed/;
+  for (const source of [required, 'export { main } from "native";'])
+    t.throws(() => run(source), { instanceOf: RangeError, message });
+  t.is(run(required, { "node_modules/portable/index.js": "exports.main = () => 1;" }), "1");
+  t.is(run(`try { ${required} } catch { exports.main = () => 2; }`), "2");
+  t.is(run('exports.main = () => 3; exports.unused = () => require("native");'), "3");
+});
+
 test("invalid and unused options are rejected", (t) => {
   for (const [options, message] of [
     [{ alias: { libary: "events" } }, /no module imports the alias "libary": did you mean library/],

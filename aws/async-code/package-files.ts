@@ -19,6 +19,17 @@ export function findPackageFolder(file: string): string {
   return dirname(file);
 }
 
+/** Returns the module that the "browser" field of the file's package substitutes for a package. */
+export function findBrowserReplacement(name: string, file: string): string | undefined {
+  const folder = findPackageFolder(file);
+  const replacement = JSON.parse(readManifest(folder).trim() || "{}").browser?.[name];
+  if (typeof replacement !== "string" || name.startsWith(".")) return undefined;
+  return replacement.startsWith(".") ? resolve(folder, replacement) : replacement;
+}
+
+export const describeMissingReplacement = (name: string, replacement: string): string =>
+  `the condition "browser" replaces ${name} with ${replacement}, which is not installed`;
+
 type Read = (path: unknown, options?: unknown) => unknown;
 
 /**

@@ -70,6 +70,15 @@ export function listTypeEscapes({ program }: Project, file: string): string[] {
     .filter((text) => !text.endsWith(" as const"));
 }
 
+/** Returns the doc comment of each key of the types that a file exports. */
+export function listKeyComments(project: Project, file: string): Record<string, string> {
+  const { checker } = project;
+  const keys = listExports(project, file).flatMap((symbol) =>
+    checker.getPropertiesOfType(checker.getDeclaredTypeOfSymbol(symbol)),
+  );
+  return Object.fromEntries(keys.map((key) => [key.name, key.getDocumentationComment(checker)]));
+}
+
 function listNodes(node: Node, nodes: Node[] = []): Node[] {
   nodes.push(node);
   node.forEachChild((child) => void listNodes(child, nodes));

@@ -3,6 +3,7 @@
 import { spawnSync } from "node:child_process";
 import {
   copyFileSync,
+  cpSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -20,10 +21,12 @@ import { readProtocolGuide } from "../scenarios/engine/testing/protocol-guide.te
 import {
   inspectProject,
   listExports,
+  listKeyComments,
   listTypeEscapes,
   listUnexportedTypes,
 } from "./declarations.test-helper.ts";
 import { listSupportingTypes } from "./reference.test-helper.ts";
+import * as typedPrograms from "./typed-programs.test-helper.ts";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
 const entryPoints = ["index", "tools", "aws"];
@@ -47,6 +50,12 @@ function compileProject(t: ExecutionContext, files: Readonly<Record<string, stri
   symlinkSync(join(root, "node_modules"), join(installed, "node_modules"));
   for (const name of ["ava", "@fast-check"])
     symlinkSync(join(root, "node_modules", name), join(directory, "node_modules", name));
+  // A linked package keeps its own fast-check. TypeScript would merge two copies of one version.
+  const copy = join(directory, "node_modules/fast-check");
+  cpSync(join(root, "node_modules/fast-check"), copy, { recursive: true });
+  const manifest = JSON.parse(readFileSync(join(copy, "package.json"), "utf8"));
+  writeFileSync(join(copy, "package.json"), JSON.stringify({ ...manifest, version: "4.99.0" }));
+  symlinkSync(join(root, "node_modules/pure-rand"), join(directory, "node_modules/pure-rand"));
   const typeRoots = [join(root, "node_modules/@types")];
   runCompiler(t, join(directory, "build.json"), {
     extends: join(root, "tsconfig.build.json"),
@@ -133,6 +142,20 @@ test("the protocol guide and the templates compile strictly, without casts or an
     const list = (name: string) => listTypeEscapes(project, join(dirname(configFile), name));
     t.deepEqual(Object.keys(files).flatMap(list), []);
     t.deepEqual(list("escapes.ts"), ["any", "[2][0]! as number", "[2][0]!"]);
+  });
+});
+
+test("descriptions are typed and documented, also with a second copy of fast-check", (t) => {
+  const files = Object.entries(typedPrograms).map(([name, text]) => [`${name}.ts`, text]);
+  const { configFile } = compileProject(t, Object.fromEntries(files));
+  inspectProject(configFile, (project) => {
+    const comments = listKeyComments(project, join(dirname(configFile), "documentedKeys.ts"));
+    t.regex(comments.duration!, /^The length of the workload/);
+    t.regex(comments.leaderLease!, /^dynamodb: .* Default/);
+    t.deepEqual(
+      Object.keys(comments).filter((key) => comments[key] === ""),
+      [],
+    );
   });
 });
 

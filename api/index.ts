@@ -168,10 +168,12 @@ export {
   parseScenario,
 } from "../scenarios/inputs/scenario-file/scenario-file.ts";
 export type {
+  DrawnDescription,
   ExpectDescription,
   ExpectedBounds,
   ScenarioDescription,
   TableDescription,
+  TimelineEntries,
   TimelineEntry,
   WorkloadDescription,
 } from "../scenarios/inputs/scenario-file/schema/description-type.ts";

@@ -71,6 +71,7 @@ declare const texts: Record<string, string>;
 declare const description: ScenarioDescription;
 const widened = [{ at: "1s", "slow-link": "5ms", jitter: 0 }, { at: "2s", heal: true }];
 buildScenario(description);
+buildScenario({ cases: [{ name: "a", system: systems }], randomFaults: { kinds: [text] } });
 buildScenario({ ...description, duration: text, settings: texts, faults: widened });
 buildScenario({ systems, faults: [{ at: text, ...part }, { at: "1s", [kind]: "leader" }, ...widened] });
 buildScenario({ systems, faults: [{ at: "1s", for: "1s", ...texts }, { at: "1s", "packet-loss": true }] });
@@ -110,7 +111,21 @@ ${[
 ]
   .map((keys) => `// @ts-expect-error\nbuildScenario({ systems: "dynamodb", ${keys} });`)
   .join("\n")}
+// @ts-expect-error
+buildScenario({ duration: "1s" });
 export const exact: TimelineEntries["slow-disk"] = { at: "1s", "slow-disk": "leader", factor: 3 };
 // @ts-expect-error
 export const empty: TimelineEntries["crash"] = { at: "1s" };
+`;
+
+export const documentedKeys = `import type * as q from "quorate";
+export type File = q.ScenarioDescription;
+export type Table = q.TableDescription;
+export type Workload = q.WorkloadDescription;
+export type Entry = q.TimelineEntry;
+export type Expect = q.ExpectDescription;
+export type Metric = Pick<NonNullable<Expect["metrics"]>, "longestOutage">;
+export type Bounds = q.ExpectedBounds<number>;
+export type Topology = NonNullable<File["topology"]>;
+export type Settings = NonNullable<File["settings"]>;
 `;

@@ -31,6 +31,9 @@ function formatType(/** @type {Schema} */ schema) {
   if (schema === file.properties.faults.items) return 'SchemaTypes["entry"] | FaultSpec';
   if (schema === file.definitions.expect.properties.metrics)
     return `${formatObject(properties, () => "unknown")} & ExpectedMetrics`;
+  // Released programs may pass a list of any strings.
+  if (schema === file.properties.randomFaults.properties.kinds.items)
+    return `${formatType({ ...schema })} | (string & {})`;
   if ($ref !== undefined) {
     const [, section, name] = $ref.split("/");
     if (section === "properties") return `SchemaTypes["file"]["${name}"]`;
@@ -42,8 +45,7 @@ function formatType(/** @type {Schema} */ schema) {
   if ("const" in schema) return JSON.stringify(schema.const);
   if (schema.enum !== undefined) return toUnion(schema.enum.map(JSON.stringify));
   if (type === "array") return `readonly (${items ? formatType(items) : "unknown"})[]`;
-  if (type === "object")
-    return `Readonly<Record<string, ${formatType(additionalProperties)}>>`;
+  if (type === "object") return `Readonly<Record<string, ${formatType(additionalProperties)}>>`;
   if (type === undefined) throw new Error(`no type for the schema ${JSON.stringify(schema)}`);
   // The schema allows a number for any option, but a time needs its unit.
   if (examples?.every((/** @type {string} */ each) => /^[\d.]+(ms|s|min|h|d)$/.test(each)))

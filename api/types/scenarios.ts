@@ -37,16 +37,24 @@ export type { FailedCheck, FailedRun } from "../../scenarios/engine/testing/chec
 export type { TableReader } from "../../scenarios/inputs/scenario-file/deployment/table.ts";
 export type { CheckName } from "../../scenarios/inputs/scenario-file/schema/check-name.ts";
 export type {
+  CheckedDescription,
+  CheckedEntry,
+  CheckedKeys,
+  CheckedLiterals,
+  EntryChecks,
+  RequireIf,
+  UnknownKeys,
+} from "../../scenarios/inputs/scenario-file/schema/checked-literals.ts";
+export type {
   CheckedNames,
   FaultAlias,
   FaultFieldName,
   KnownNames,
-DrawnDescription, TimelineEntries, Widened,  Spelling,
+  Spelling,
+  Widened,
 } from "../../scenarios/inputs/scenario-file/schema/description-type.ts";
-export type { CheckedDescription, CheckedEntry, CheckedKeys, CheckedLiterals, EntryChecks, RequireIf, UnknownKeys } from "../../scenarios/inputs/scenario-file/schema/checked-literals.ts";
 export type { ExpectedMetrics } from "../../scenarios/inputs/scenario-file/schema/expected-bounds.ts";
 export type { SchemaTypes } from "../../scenarios/inputs/scenario-file/schema/schema-types.generated.ts";
-export type { SchemaNames, SchemaValue } from "../compat/schema-value.ts";
 export type { SystemName } from "../../scenarios/systems/databases.ts";
 export type { RegionRouting } from "../../sim/client/client-state.ts";
 export type { Between as FaultLinks, Place as FaultLocation } from "../../sim/faults/field.ts";
@@ -56,3 +64,4 @@ export type { DrawingLink, DrawingRole, DrawSource } from "../../sim/kernel/rand
 export type { RandomStream } from "../../sim/kernel/random/random.ts";
 export type { Scratch } from "../../sim/kernel/scratch.ts";
 export type { MembershipChange } from "../../sim/kernel/system.ts";
+export type { SchemaNames, SchemaValue } from "../compat/schema-value.ts";

@@ -6,7 +6,7 @@ import type { Scenario } from "../../engine/scenario.ts";
 import { CheckFailure } from "../../engine/testing/check-failure.ts";
 import { shortenStack, withShortStack } from "../../engine/testing/error-stack.ts";
 import { defaultShrinkBudget } from "../../engine/testing/every-seed-holds.ts";
-import type { ScenarioDescription } from "../scenario-file/schema/description-type.ts";
+import type { DrawnDescription } from "../scenario-file/schema/description-type.ts";
 import { runSample, type Sample } from "./sample.ts";
 import { maxEmptyPerRun, SampleTotals } from "./sample-totals.ts";
 
@@ -35,7 +35,7 @@ export interface GeneratedOptions {
  * @throws Error if a run may hide a failure, or if the runs tested nothing
  */
 export function everyScenarioHolds(
-  scenarios: Arbitrary<Scenario | ScenarioDescription>,
+  scenarios: Arbitrary<Scenario | DrawnDescription>,
   options: GeneratedOptions = {},
 ): void {
   withShortStack(() => {

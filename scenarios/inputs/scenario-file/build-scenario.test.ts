@@ -150,6 +150,7 @@ test("a number is never read as a duration, or as a percentage", (t) => {
   reject({ topology: { roundTrip: time } });
   // @ts-expect-error
   reject({ workload: { length: time }, duration: undefined });
+  // @ts-expect-error
   reject({ faults: [{ at: "1s", "slow-link": time }] });
   reject({ settings: { leaderLease: time } });
   reject({ client: { timeout: time } });

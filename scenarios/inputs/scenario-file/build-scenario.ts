@@ -16,7 +16,7 @@ import { type SystemFactories, toSystemModules } from "./deployment/systems.ts";
 import { type Path, parseScenarioDocument } from "./document.ts";
 import { finishScenario, parseOptionKeys } from "./scenario-file.ts";
 import { openSource, type ParseScenarioOptions, readScenarioSource } from "./scenario-reader.ts";
-import type { CheckedNames, ScenarioDescription } from "./schema/description-type.ts";
+import type { CheckedDescription } from "./schema/checked-literals.ts";
 
 const factories: SystemFactories = { dynamodb, dynamo, cassandra, mongodb, relational };
 
@@ -26,8 +26,15 @@ const factories: SystemFactories = { dynamodb, dynamo, cassandra, mongodb, relat
  *
  * @throws InputError that starts with the path of the invalid value, such as "faults.0.for"
  */
-export function buildScenario<const Systems = string, const Checks = string>(
-  description: ScenarioDescription & CheckedNames<Systems, Checks>,
+export function buildScenario<
+  const Systems = undefined,
+  const Checks = string,
+  const Faults = unknown,
+  const Length = unknown,
+  Settings = unknown,
+  Client = unknown,
+>(
+  description: CheckedDescription<Systems, Checks, Faults, Length, Settings, Client>,
   options: ParseScenarioOptions = {},
 ): Scenario {
   return withShortStack(() => {

@@ -11,27 +11,41 @@ import type { SchemaTypes } from "./schema-types.generated.ts";
  * A `ScenarioDescription` whose literals are checked. It is a union only if `systems` is absent,
  * because editors show no hover text for a key that differs between the members of a union.
  */
-export type CheckedDescription<Systems, Checks, Faults, Length, Settings, Client> = SchemaTypes["file"] &
-  CheckedNames<Systems, Checks> & CheckedLiterals<Faults, Length, Settings, Client> &
-  RequireIf<never, Systems extends undefined ? "yes" : "no", ScenarioDescription>;
+export type CheckedDescription<Systems, Checks, Faults, Length, Settings, Client> =
+  SchemaTypes["file"] &
+    CheckedNames<Systems, Checks> &
+    CheckedLiterals<Faults, Length, Settings, Client> &
+    RequireIf<never, Systems extends undefined ? "yes" : "no", ScenarioDescription>;
 
 /** Checks a description's own `faults`, `duration`, `settings` and `client`. */
 export interface CheckedLiterals<Faults, Length, Settings, Client> {
   readonly faults?: RequireIf<
     Faults,
     Faults extends readonly [unknown, ...unknown[]] ? "yes" : "no",
-    { readonly [Index in keyof Faults]: (TimelineEntry | (FaultSpec & { at?: undefined })) & CheckedEntry<Faults[Index]> }
+    {
+      readonly [Index in keyof Faults]: (TimelineEntry | (FaultSpec & { at?: undefined })) &
+        CheckedEntry<Faults[Index]>;
+    }
   >;
   readonly duration?: RequireIf<
     Length,
-    Length extends string ? ([Length] extends [`${number}`] ? "yes" : "no") : "no",
+    Length extends string
+      ? string extends Length
+        ? "no"
+        : Length extends `${number}`
+          ? "yes"
+          : "no"
+      : "no",
     `${number}${"ms" | "s" | "min" | "h"}`
   >;
   readonly settings?: CheckedKeys<
     Settings,
     keyof SchemaTypes["settings"] | SchemaTypes["otherSettingName"] | "bug" | `client.${string}`
   >;
-  readonly client?: CheckedKeys<Client, keyof SchemaTypes["client"] | SchemaTypes["otherClientName"]>;
+  readonly client?: CheckedKeys<
+    Client,
+    keyof SchemaTypes["client"] | SchemaTypes["otherClientName"]
+  >;
 }
 
 /** Infers `Given`, and requires `Expected` if the condition is certain. See `KnownNames`. */
@@ -63,8 +77,11 @@ export type CheckedKeys<Given, Known> = RequireIf<
 export type CheckedEntry<Given> = RequireIf<
   never,
   Given extends { at: unknown }
-    ? [keyof Given & keyof SchemaTypes["entries"]] extends [never] ? "no"
-    : Given extends EntryChecks<Given> ? "no" : "yes"
+    ? [keyof Given & keyof SchemaTypes["entries"]] extends [never]
+      ? "no"
+      : Given extends EntryChecks<Given>
+        ? "no"
+        : "yes"
     : "no",
   EntryChecks<Given>
 >;

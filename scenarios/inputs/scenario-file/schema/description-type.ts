@@ -70,7 +70,13 @@ export interface CheckedNames<Systems, Checks> {
     | undefined;
 }
 
-export type FaultAlias = "power-loss" | "outage" | "partition" | "isolate" | "stepdown" | "switchover";
+export type FaultAlias =
+  | "power-loss"
+  | "outage"
+  | "partition"
+  | "isolate"
+  | "stepdown"
+  | "switchover";
 
 export type FaultFieldName = {
   [Kind in FaultKindName]: Exclude<keyof (typeof faultKinds)[Kind]["fields"], "from">;

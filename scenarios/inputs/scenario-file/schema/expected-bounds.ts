@@ -16,7 +16,9 @@ export type ExpectedBounds<Value> = {
   readonly violated?: string;
 } & (number extends Value
   ? unknown
-  : { readonly min?: Value | string; readonly max?: Value | string } | { readonly relativeTo: string });
+  :
+      | { readonly min?: Value | string; readonly max?: Value | string }
+      | { readonly relativeTo: string });
 
 /** Bounds by metric. A prefix selects a Region, tenant or phase. */
 export type ExpectedMetrics = {

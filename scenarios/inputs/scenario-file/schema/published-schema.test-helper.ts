@@ -34,7 +34,10 @@ export async function createPublishedSchema() {
     ),
     // A pattern describes the released names without offering them for completion.
     patternProperties: {
-      [`^(${[...aliases[section]].join("|")})$`]: { ...settingsSchema.additionalProperties, description: "A deprecated name." },
+      [`^(${[...aliases[section]].join("|")})$`]: {
+        ...settingsSchema.additionalProperties,
+        description: "A deprecated name.",
+      },
     },
   });
   return {

@@ -135,7 +135,7 @@ test("a missed minimum of events is not drawn again", (t) => {
     faults: [{ at: "1s", crash }],
     expect: { events: { "election-won": 2 } },
   }));
-  t.throws(check(drawn), { message: /may hide a failure.*reached 0 times/ });
+  t.throws(check(drawn), { message: /may hide a failure.*reached 1 time/ });
 });
 
 test("runs with nothing to examine are drawn again, unless nearly all of a system are", (t) => {

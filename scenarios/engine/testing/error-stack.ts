@@ -1,13 +1,13 @@
 /** Keeps an error to one screen: its message, and the lines of the caller's own code. */
 
-const hiddenFrame = /bundles[\\/]\w+\.cjs|[\\/]fast-check[\\/]|[ (]node:|\(<anonymous>\)/;
+const hiddenFrame = /bundles[\\/]\w+\.cjs|node_modules|[ (]node:|\(<anonymous>\)/;
 
 const maxFrames = 3;
 
 const listFrames = (stack = ""): string[] => stack.split("\n").filter((it) => /^ {4}at /.test(it));
 
 /**
- * Removes the frames of the bundle, whose positions mean nothing to a reader.
+ * Removes the frames of packages and of the bundle, whose positions mean nothing to a reader.
  *
  * @param details lines to add to the message
  */

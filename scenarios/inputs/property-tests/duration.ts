@@ -6,7 +6,7 @@ import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import { computeSettleTime } from "../../comparison/base-case.ts";
 import type { Scenario } from "../../engine/scenario.ts";
 import { asObject, asObjectArray, type JsonObject } from "../parsing.ts";
-import { inspectDescription } from "../scenario-file/build-scenario.ts";
+import { openDescription } from "../scenario-file/build-scenario.ts";
 import type { FileSetup } from "../scenario-file/file-setup.ts";
 import type { ParseScenarioOptions } from "../scenario-file/scenario-reader.ts";
 
@@ -73,11 +73,9 @@ function changeCases(
   options: ParseScenarioOptions,
   change: (setup: FileSetup, recovery: Duration, index: number) => JsonObject,
 ): JsonObject {
-  const { setups, scenario } = inspectDescription(description, options);
-  const recovery = computeSettleTime(
-    {},
-    scenario.cases.map(({ system }) => system),
-  );
+  const opened = openDescription(description, options);
+  const { setups } = opened;
+  const recovery = findRecoveryTime(opened);
   const apply = (own: JsonObject, index: number) => ({
     ...own,
     ...change(setups[index]!, recovery, index),
@@ -85,4 +83,16 @@ function changeCases(
   return description.cases === undefined
     ? apply(description, 0)
     : { ...description, cases: asObjectArray(description.cases).map(apply) };
+}
+
+let latest: { readonly deployment: string; readonly recovery: Duration } | undefined;
+
+/** Most properties vary only their faults, so the last result is kept. */
+function findRecoveryTime({ data, read }: ReturnType<typeof openDescription>): Duration {
+  const deployment = JSON.stringify({ ...data, faults: 0, seed: 0 });
+  if (latest?.deployment !== deployment) {
+    const systems = read().scenario.cases.map(({ system }) => system);
+    latest = { deployment, recovery: computeSettleTime({}, systems) };
+  }
+  return latest.recovery;
 }

@@ -50,8 +50,8 @@ export const descriptionSources = new WeakMap<
 >();
 
 export function buildDescription(description: unknown, options: ParseScenarioOptions): Scenario {
-  const { text, data, ...parsed } = readDescription(description, options, false);
-  const scenario = finishScenario(parsed, text, options);
+  const { text, data, read } = openDescription(description, options);
+  const scenario = finishScenario(read(), text, options);
   descriptionSources.set(scenario, { data, options });
   // It is not enumerable, because a modified copy of the scenario no longer matches the file.
   return Object.defineProperty(scenario, fileFormatter, {
@@ -59,23 +59,20 @@ export function buildDescription(description: unknown, options: ParseScenarioOpt
   });
 }
 
-/** Reads a description without deploying its systems, so the scenario must not be run. */
-export const inspectDescription = (description: JsonObject, options: ParseScenarioOptions) =>
-  readDescription(description, options, true);
-
-function readDescription(description: unknown, options: ParseScenarioOptions, isValid: boolean) {
+/** Reads the keys that need no system. `read` does the rest, which costs more. */
+export function openDescription(description: unknown, options: ParseScenarioOptions) {
   const text = toYaml(description);
   const { data } = parseScenarioDocument(text, "buildScenario()");
   const locate = (path: Path) => path.join(".") || "buildScenario()";
-  const opened = openSource({
-    text,
-    document: { data, locate, isFromCode: true },
-    options,
-    isValid,
-  });
+  const opened = openSource({ text, document: { data, locate, isFromCode: true }, options });
   const setups = opened.map(({ setup }) => setup);
   const modules = setups.map((setup) => toSystemModules(setup, factories, dynamodbReader));
-  return { ...readScenarioSource(opened, modules), text, data: data as JsonObject, setups };
+  return {
+    read: () => readScenarioSource(opened, modules),
+    text,
+    data: data as JsonObject,
+    setups,
+  };
 }
 
 export const formatDescription = (

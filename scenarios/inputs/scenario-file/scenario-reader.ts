@@ -60,7 +60,7 @@ export interface ScenarioSource {
   readonly text: string;
   readonly document: ParsedDocument;
   readonly options: ParseScenarioOptions;
-  /** The file is validated elsewhere, so loading it need not simulate its start. */
+  /** Tests have validated the file, so loading it need not simulate its start. */
   readonly isValid?: boolean;
 }
 

@@ -89,6 +89,7 @@ const misplacedSettings: Readonly<Record<string, string>> = {
 };
 
 function rejectUnknownNames(sections: SettingSections, systems: readonly FileSystem[]): void {
+  if (listEntries(sections).length === 0) return;
   const known = [...new Set(systems.flatMap((system) => [...listSettingNames(system).keys()]))];
   for (const { entry, name } of listEntries(sections)) {
     if (known.includes(name)) continue;
@@ -132,6 +133,7 @@ function readSections(
   sections: SettingSections,
   system: Pick<FileSystem, "system">,
 ): readonly Assignment[] {
+  if (listEntries(sections).length === 0) return [];
   const names = listSettingNames(system);
   const found: Assignment[] = [];
   for (const { entry, name } of listEntries(sections)) {

@@ -48,6 +48,8 @@ export const isAnsweredRead = ({ kind, outcome }: Operation): boolean =>
 
 /** Removes an operation's level, so that checks treat it as linearizable. */
 export const asStrong = (operation: Operation): Operation => {
+  const { kind, promised, consistency } = operation;
+  if (kind !== "get" && promised === undefined && consistency === undefined) return operation;
   const { promised: _, consistency: __, ...rest } = operation;
-  return { ...rest, consistency: operation.kind === "get" ? "strong" : undefined };
+  return { ...rest, consistency: kind === "get" ? "strong" : undefined };
 };

@@ -1,6 +1,6 @@
 import test from "ava";
 import { asSetup } from "../topology.ts";
-import { hashData } from "./data-hash.ts";
+import { createRecordHasher, hashData } from "./data-hash.ts";
 
 test("different data have different hashes", (t) => {
   const scalars = [0, 1, 1.5, 0x1_0000_0001, "1", "", true, "true", null, undefined];
@@ -11,6 +11,19 @@ test("different data have different hashes", (t) => {
     ...pairs.flatMap(([a, b]) => [[a, b], [[a], b], { a, b }, new Map([[a, b]])]),
   ];
   t.is(new Set(values.map(hashData)).size, values.length);
+});
+
+test("records that share a list have their usual hashes", (t) => {
+  const items = Array.from({ length: 100 }, (_, index) => [`key-${index}`, { index }]);
+  const records = [
+    { items },
+    { items, at: 1 },
+    { items: items.toReversed() },
+    asSetup({ items }),
+    items,
+    null,
+  ];
+  t.deepEqual(records.map(createRecordHasher()), records.map(hashData));
 });
 
 test("the hash ignores insertion order, undefined fields and the contents of a setup", (t) => {

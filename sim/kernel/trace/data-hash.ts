@@ -20,6 +20,23 @@ export function hashData(value: unknown): number {
   return isSetup(value) ? tags.setup : hashFields(value as Readonly<Record<string, unknown>>);
 }
 
+/**
+ * Returns a `hashData` that hashes a list of items only once if several records have it as a field,
+ * as the checkpoints of a partition's replicas do. The lists must not change while it is in use.
+ */
+export function createRecordHasher(): typeof hashData {
+  const known = new Map<object, number>();
+  function hashField(value: unknown): number {
+    if (!Array.isArray(value) || value.length < 64) return hashData(value);
+    if (!known.has(value)) known.set(value, hashArray(value));
+    return known.get(value)!;
+  }
+  return (record) =>
+    record?.constructor === Object && !isSetup(record)
+      ? hashFields(record as Readonly<Record<string, unknown>>, hashField)
+      : hashData(record);
+}
+
 /** Arbitrary starting values that keep 1, "1" and [1] apart. */
 const tags = {
   integer: 0x13198a2e,
@@ -55,11 +72,11 @@ function hashUnordered(tag: number, members: Iterable<unknown>): number {
   return mix(tag, sum);
 }
 
-function hashFields(fields: Readonly<Record<string, unknown>>): number {
+function hashFields(fields: Readonly<Record<string, unknown>>, hash = hashData): number {
   let sum = 0;
   for (const name in fields) {
     const value = fields[name];
-    if (value !== undefined) sum = (sum + mix(hashText(tags.string, name), hashData(value))) | 0;
+    if (value !== undefined) sum = (sum + mix(hashText(tags.string, name), hash(value))) | 0;
   }
   return mix(tags.object, sum);
 }

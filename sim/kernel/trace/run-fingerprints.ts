@@ -1,7 +1,7 @@
 import type { RoleRegistry } from "../role-registry.ts";
 import type { Run } from "../run.ts";
 import { canonicalText } from "./canonical-text.ts";
-import { hashData } from "./data-hash.ts";
+import { createRecordHasher } from "./data-hash.ts";
 import { Fingerprint } from "./fingerprint.ts";
 
 /** Separate hashes of a run up to now, 16 hex digits each. */
@@ -30,11 +30,12 @@ export function createRunFingerprints(run: Run, registry: RoleRegistry): RunFing
   return {
     events: () => hashEvents().hex(),
     storage() {
+      const hashRecord = createRecordHasher();
       const digest = new Fingerprint();
       for (const instance of registry.instances) {
         if (instance === undefined || instance.log.durable.length === 0) continue;
         digest.add(instance.index);
-        for (const record of instance.log.durable) digest.add(hashData(record));
+        for (const record of instance.log.durable) digest.add(hashRecord(record));
       }
       return digest.hex();
     },

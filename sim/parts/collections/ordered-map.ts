@@ -106,6 +106,13 @@ export function entriesBetween<Value>(
 export const listSortedEntries = <Value>(map: OrderedMap<Value>): Entry<Value>[] =>
   entriesBetween(map, "", undefined);
 
+/** Like `listSortedEntries`, but faster and in no particular order. */
+export function listEntries<Value>({ buckets }: OrderedMap<Value>): Entry<Value>[] {
+  const entries: Entry<Value>[] = [];
+  for (const bucket of buckets) for (const entry of bucket) entries.push(entry);
+  return entries;
+}
+
 /** Whether the maps have the same keys with equal values. It does not sort the keys. */
 export function hasSameEntries<Value extends object>(
   left: OrderedMap<Value>,
@@ -113,9 +120,10 @@ export function hasSameEntries<Value extends object>(
   isEqual: (left: Value, right: Value) => boolean,
 ): boolean {
   if (left.size !== right.size) return false;
-  for (const bucket of left.buckets) {
+  const hasSameBuckets = left.buckets.length === right.buckets.length;
+  for (const [index, bucket] of left.buckets.entries()) {
     for (const [key, value] of bucket) {
-      const other = lookUp(right, key);
+      const other = hasSameBuckets ? right.buckets[index]!.get(key) : lookUp(right, key);
       if (other === undefined || !isEqual(value, other)) return false;
     }
   }

@@ -99,7 +99,7 @@ export interface EntryKey extends PrimaryKey {
  * and are unique per item.
  */
 export const entryKey = ({ partition, sort, of: baseKey }: EntryKey): string =>
-  itemKey(partition, sort, readKeySalt(baseKey)) + separator + baseKey;
+  [itemKey(partition, sort, readKeySalt(baseKey)), baseKey].join(separator);
 
 /** The inverse of `entryKey`. */
 export function parseEntryKey(entry: string): EntryKey {

@@ -1,4 +1,4 @@
-import { listSortedEntries } from "../../../../sim/parts/collections/ordered-map.ts";
+import { listEntries } from "../../../../sim/parts/collections/ordered-map.ts";
 import type { Value } from "../../../../sim/parts/items/condition.ts";
 import { parseEntryKey } from "../../../../sim/parts/items/primary-key.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
@@ -89,7 +89,7 @@ function collectItemsByTable(world: World): Map<string, StoredItems> {
       right.state.committed > left.state.committed ? right : left,
     );
     const { table = "" } = state.setup;
-    const ownedItems = listSortedEntries(state.items).filter(([key]) => owns(state.range, key));
+    const ownedItems = listEntries(state.items).filter(([key]) => owns(state.range, key));
     items.set(table, [...(items.get(table) ?? []), ...ownedItems]);
   }
   return items;
@@ -111,15 +111,18 @@ function findIndexMismatch(
   entries: Map<string, Value>,
 ): string | undefined {
   let expected = 0;
+  let first: { key: string; reason: string } | undefined;
   for (const [key, item] of items) {
     const entry = computeExpectedEntry(index, key, item);
     if (entry === undefined) continue;
     expected += 1;
     const actual = entries.get(entry.place);
-    if (actual !== entry.projected) {
-      return `the index has ${actual ?? "no entry"} at ${entry.place}, expected ${entry.projected}`;
+    if (actual !== entry.projected && (first === undefined || key < first.key)) {
+      const reason = `the index has ${actual ?? "no entry"} at ${entry.place}, expected ${entry.projected}`;
+      first = { key, reason };
     }
   }
+  if (first !== undefined) return first.reason;
   return entries.size === expected
     ? undefined
     : `the index has ${counted(entries.size, "entry", "entries")}, expected ${expected} for ${counted(items.length, "item")}`;

@@ -7,10 +7,11 @@
  */
 
 import type { SimTime } from "../../../../sim/kernel/time.ts";
+import { listEntries } from "../../../../sim/parts/collections/ordered-map.ts";
 import type { Value } from "../../../../sim/parts/items/condition.ts";
 import { parseEntryKey } from "../../../../sim/parts/items/primary-key.ts";
 import { preloadLsn } from "../../../../sim/systems/dynamodb/deployment/preloaded-items.ts";
-import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
+import type { Item, LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import {
   type IndexSpec,
@@ -23,7 +24,7 @@ import {
   type LogCursors,
   readNewlyCommitted,
 } from "../recorders/committed-records.ts";
-import { readInitialItems } from "../recorders/initial-items.ts";
+import { claimInitialItems } from "../recorders/initial-items.ts";
 import { computeExpectedEntry, type ExpectedEntry, formatEntryLocation } from "./expected-entry.ts";
 
 /** An index update that a committed write requires and that the index has not yet applied. */
@@ -65,6 +66,8 @@ interface TrackerState {
   readonly cursors: LogCursors;
   /** The entry that each item should have, keyed by "<index> <item key>". */
   readonly currentEntries: Map<string, ExpectedEntry>;
+  /** The preloaded items of each index. Few are written, so their entries are computed only then. */
+  readonly unwrittenItems: Map<string, Map<string, Item>>;
   /** Keyed by "<index> <place>". */
   readonly pending: Map<string, PendingUpdate[]>;
   readonly queueLengths: Map<string, number>;
@@ -82,6 +85,7 @@ export function trackEntries(onLength?: TrackerState["onLength"]): EntryTracker 
   const tracker: TrackerState = {
     cursors: new Map(),
     currentEntries: new Map(),
+    unwrittenItems: new Map(),
     pending: new Map(),
     queueLengths: new Map(),
     expectedValues: new Map(),
@@ -136,6 +140,11 @@ function applyTableRecord(
   const { partition = "", table = "" } = state.setup;
   const name = indexTable(table, index.name);
   const item = `${name} ${record.key}`;
+  const unwritten = tracker.unwrittenItems.get(name);
+  const preloaded = unwritten?.get(record.key);
+  const initial = preloaded && computeExpectedEntry(index, record.key, preloaded);
+  if (initial !== undefined && !currentEntries.has(item)) currentEntries.set(item, initial);
+  unwritten?.delete(record.key);
   const before = currentEntries.get(item);
   const after = computeExpectedEntry(index, record.key, record);
   // A backfill scan may attribute even an unchanged entry to this write.
@@ -200,17 +209,17 @@ function registerIndex(tracker: TrackerState, { setup }: Readonly<ReplicaState>,
 /** Preloaded items already have their entries. */
 function registerInitialEntries(tracker: TrackerState, state: Readonly<ReplicaState>): void {
   const { table = "", derived } = state.setup;
-  for (const [name, item] of readInitialItems(tracker.preloadedPartitions, state)) {
-    if (item.lsn > preloadLsn) continue;
-    const key = name.slice(table.length + 1);
-    for (const index of derived?.table.indexes?.filter(isGlobal) ?? []) {
-      const entry = computeExpectedEntry(index, key, item);
-      if (entry === undefined) continue;
-      const indexName = indexTable(table, index.name);
-      tracker.currentEntries.set(`${indexName} ${key}`, entry);
+  if (!claimInitialItems(tracker.preloadedPartitions, state)) return;
+  for (const index of derived?.table.indexes?.filter(isGlobal) ?? []) {
+    const name = indexTable(table, index.name);
+    const unwritten = tracker.unwrittenItems.get(name) ?? new Map<string, Item>();
+    tracker.unwrittenItems.set(name, unwritten);
+    for (const [key, item] of listEntries(state.items)) {
+      if (item.lsn > preloadLsn) continue;
+      unwritten.set(key, item);
       // An index that is added during the run gets the entry from its backfill.
-      if (index.from !== undefined)
-        tracker.expectedValues.set(`${indexName} ${entry.place} ${item.lsn}`, entry.projected);
+      const entry = index.from !== undefined && computeExpectedEntry(index, key, item);
+      if (entry) tracker.expectedValues.set(`${name} ${entry.place} ${item.lsn}`, entry.projected);
     }
   }
 }

@@ -11,15 +11,25 @@ import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-
  */
 export function readInitialItems(
   visited: Set<string>,
-  { setup, items, committed }: Readonly<ReplicaState>,
+  state: Readonly<ReplicaState>,
 ): readonly (readonly [name: string, item: Item])[] {
-  const { table = "", partition = "", born: splitLsn = 0 } = setup;
+  if (!claimInitialItems(visited, state)) return noItems;
+  const { table = "" } = state.setup;
+  return listSortedEntries(state.items).map(([key, item]) => [`${table} ${key}`, item]);
+}
+
+/** Returns true for the first replica of each partition that has the initial items. */
+export function claimInitialItems(
+  visited: Set<string>,
+  { setup, committed }: Readonly<ReplicaState>,
+): boolean {
+  const { partition = "", born: splitLsn = 0 } = setup;
   // A partition split off after the preload has no initial items of its own.
-  if (splitLsn > preloadLsn || visited.has(partition)) return noItems;
+  if (splitLsn > preloadLsn || visited.has(partition)) return false;
   // A replica that was wiped before its first start does not have them.
-  if (committed < splitLsn) return noItems;
+  if (committed < splitLsn) return false;
   visited.add(partition);
-  return listSortedEntries(items).map(([key, item]) => [`${table} ${key}`, item]);
+  return true;
 }
 
 const noItems: readonly never[] = [];

@@ -118,6 +118,8 @@ export interface AssemblyOptions {
   readonly clientSettings: ClientSettings;
   readonly workload: Workload | undefined;
   readonly roles?: RoleResolution | undefined;
+  /** Omits the initial items, which are slow to load. */
+  readonly onlyValidates?: boolean | undefined;
   /** The cases that are compared with this one, including itself. */
   readonly peers?: readonly FaultPeer[];
   /** Replaces the planned and the random faults, and changes nothing else. */
@@ -147,7 +149,9 @@ export function assemble(
   for (const each of workloads) validateWorkloadSupport(system.name, driver, each);
 
   const clients = clientGroups.reduce((sum, each) => sum + each.clients.length, 0);
-  const stored = listInitialItems([workload, ...tenants.map((each) => each.workload)], topology);
+  const stored = options.onlyValidates
+    ? []
+    : listInitialItems([workload, ...tenants.map((each) => each.workload)], topology);
   const { fullMesh, warmStart } = topology;
   const { regionRouting, ...steps } = planSteps(topology, scenarioCase.table);
   const usesDatagrams = topology.transport === "datagrams";

@@ -26,6 +26,8 @@ export interface PrepareOptions {
   /** Replaces the scenario's workload. */
   readonly workload?: Workload;
   readonly roles?: RoleResolution;
+  /** Omits the initial items, so the cases must not be run. */
+  readonly onlyValidates?: boolean;
 }
 
 export interface PreparedCase {
@@ -39,7 +41,7 @@ export interface PreparedCase {
 /** Returns every case, ready to run. */
 export function prepare(
   source: Scenario,
-  { seed, changes, workload, roles }: PrepareOptions,
+  { seed, changes, workload, roles, onlyValidates }: PrepareOptions,
 ): readonly PreparedCase[] {
   const resolved = resolveScenario(source, { seed, changes });
   const { scenario, settings } = applyTopologyChanges(resolved, changes);
@@ -66,7 +68,7 @@ export function prepare(
       { client: mergeClientChanges(scenario.client, chosen.client) },
       clientChanges,
     );
-    const options = { seed, system, clientSettings, workload, roles, peers };
+    const options = { seed, system, clientSettings, workload, roles, peers, onlyValidates };
     const name = formatCaseName({ ...chosen, system });
     const assembled = assemble(scenario, chosen, options);
     function assembleWithout(disabled: readonly number[]): Assembled {

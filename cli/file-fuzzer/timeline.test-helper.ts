@@ -54,7 +54,7 @@ export function drawTimeline(draw: Draw, file: FileData, shape?: TimelineShape):
       const seconds = shape.length === "short" ? draw.integer(1, 2) : Math.floor(0.7 * slot);
       return drawFault(draw, file, at, at + seconds, shape);
     }
-    // A fault usually ends within its slot, because a fault on a machine that is down is rejected.
+    // A fault usually ends within its slot, because a fault on a machine that is down has no effect.
     const latest = draw.chance(0.15) ? length - 1 : (index + 1) * slot;
     const isPermanent = index === count - 1 && draw.chance(0.2);
     return drawFault(draw, file, at, isPermanent ? undefined : draw.integer(at + 1, latest));
@@ -124,7 +124,8 @@ function drawFault(
     return [entry, { at: `${at}.5s`, crash: entry[action], for: "400ms" }];
   if (until === undefined || !("until" in fields)) return [entry];
   if (kind !== "restart" && draw.chance(0.1)) return [entry, { at: `${until}s`, heal: "all" }];
-  return [{ ...entry, ...(draw.chance(0.8) ? { for: `${until - at}s` } : { until: `${until}s` }) }];
+  const length = shape === undefined && draw.chance(0.05) ? draw.pick([0, 1e-7]) : until - at;
+  return [{ ...entry, ...(draw.chance(0.8) ? { for: `${length}s` } : { until: `${until}s` }) }];
 }
 
 function canApply(file: FileData, kind: FaultKindName): boolean {
@@ -139,18 +140,18 @@ function drawField(draw: Draw, name: string, unit: string, sites: readonly strin
     receivers: [others],
     sides: [others],
     order: [sites],
-    jitter: ["5ms"],
-    by: ["20ms", "-20ms", "3s", "-3s"],
+    jitter: ["5ms", "0ms"],
+    by: ["20ms", "-20ms", "3s", "-3s", "1e-7s"],
   };
   const byUnit: typeof byName = {
     name: [first],
     places: [first],
     "groups of places": [[first, others], sites],
     "two groups of places": [[first, others]],
-    share: ["5%", 0.3],
-    factor: [10, 200],
-    µs: ["20ms", "200ms"],
-    "µs per second": [500, -10_000],
+    share: ["5%", 0.3, "3e+1%", 0.1 + 0.2, 0],
+    factor: [10, 200, 1],
+    µs: ["20ms", "200ms", "5e-3s"],
+    "µs per second": [500, -10_000, 0],
     "true or false": [true],
   };
   return draw.pick(byName[name] ?? byUnit[unit]!);

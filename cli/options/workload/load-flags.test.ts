@@ -23,7 +23,7 @@ test("an invalid value is rejected with an example of a valid one", async (t) =>
     ["--rate", "fast", "a request rate such as 5000/s"],
     ["--rate", "5/s:x", "a request rate such as 5000/s"],
     ["--writes", "2", "the fraction of requests that are writes"],
-    ["--item-bytes", "500KB", "an item size of up to 400KB"],
+    ["--item-bytes", "500KB", "an item size from 1B to 400KB"],
     ["--keys", "zipf:x:10", "a key count such as 100k"],
     ["--clients", "0", "an integer from 1"],
     ["--duration", "5", "a simulated duration"],

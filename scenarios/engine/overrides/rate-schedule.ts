@@ -107,6 +107,8 @@ export function buildArrivals(segments: readonly RateSegment[], duration: Durati
       for (let step = 0; step < count; step += 1) {
         const start = Math.round(segmentStart + (step * length) / count) as Duration;
         if (cycle > 0 && start >= duration) break;
+        // A step that is shorter than a microsecond is left out.
+        if (steps.at(-1)?.from === start) steps.pop();
         steps.push({ from: start, perSecond: from + ((step + 0.5) * (to - from)) / count });
       }
       segmentStart += length;

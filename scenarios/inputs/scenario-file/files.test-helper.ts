@@ -51,7 +51,10 @@ export const malformedFiles: readonly (readonly [text: string, error: string])[]
     `${mongo}workload: {requests: {gett: 1}}`,
     '2:23: unknown kind of request "gett": did you mean get?',
   ],
-  [`${mongo}workload: {requests: {get: 0}}`, "2:28: invalid get 0: expected a weight above 0"],
+  [
+    `${mongo}workload: {requests: {get: -1}}`,
+    "2:28: invalid get -1: expected a weight of 0 or more",
+  ],
   [`${mongo}expect: {metrics: {lots: {max: 0}}}`, '2:20: unknown key "lots": did you mean lost?'],
   [`${mongo}expect: {metrics: {lost: {}}}`, "2:20: invalid lost {}: expected min, max or both"],
   [

@@ -13,8 +13,12 @@ export const limits = {
   zones: 20,
   nodes: 100,
   clients: 1_000,
+  /** Of a table or a GSI. */
+  partitions: 100_000,
   faults: 1_000,
   duration: minutes(12 * 60),
+  /** The time that a system gets to recover after the workload, which follows from its settings. */
+  recovery: minutes(31 * 24 * 60),
   requests: 2_000_000,
   seeds: 1_000_000,
 } as const;

@@ -3,12 +3,18 @@
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { OptionError } from "../../engine/overrides/option-error.ts";
 import { isObject } from "../parsing.ts";
-import { describeOption, type OptionRecord } from "../workload/option-record.ts";
+import {
+  describeOption,
+  type NamedParts,
+  type OptionRecord,
+  type Scalar,
+} from "../workload/option-record.ts";
 import { fileOnlyKinds, requestKinds as flagKinds } from "../workload/request-kinds.ts";
 import {
   allOptions,
   type FlagName,
-  type WorkloadFlagValues,
+  type OptionValues,
+  toFlagText,
   workloadFlagNames,
 } from "../workload/workload-flag-parser.ts";
 import { type Entry, readStandalone } from "./entry.ts";
@@ -33,7 +39,7 @@ const partsSchemas = {
 const requestWeights = {
   type: "object",
   propertyNames: { enum: requestKinds },
-  additionalProperties: { type: "number", exclusiveMinimum: 0 },
+  additionalProperties: { type: "number", minimum: 0 },
   minProperties: 1,
 };
 
@@ -47,56 +53,57 @@ function toSchema(name: string, option: OptionRecord): object {
   return { description, anyOf: [scalar, ...forms], examples };
 }
 
-/** `option` exists only in the type, from which `ScenarioDescription` takes the type of the value. */
 export const toOptionSchemas = <Options extends Readonly<Record<string, OptionRecord>>>(
   options: Options,
 ) =>
   Object.fromEntries(
     Object.entries<OptionRecord>(options).map(([name, option]) => [name, toSchema(name, option)]),
   ) as {
-    [Name in keyof Options]: { readonly description: string; readonly option?: Options[Name] };
+    [Name in keyof Options]: { readonly description: string };
   };
 
-/** Validates each entry, and returns the texts that the flags of the same names would have. */
-export function readOptions(entries: OptionEntries): WorkloadFlagValues {
+/** Validates each entry, and returns the values for `parseWorkloadFlags`. */
+export function readOptions(entries: OptionEntries): OptionValues {
   const present = workloadFlagNames.flatMap((name) => {
     const entry = entries[name];
-    const text = entry && readOptionText(entry, name);
-    if (entry === undefined || text === undefined) return [];
+    const value = entry && readOptionValue(entry, name);
+    if (entry === undefined || value === undefined) return [];
     const { parse, expected } = allOptions[name];
     readStandalone(() => {
-      if (entry.attempt((): unknown => parse(text)) === undefined)
-        entry.failAt([text], `invalid ${entry.key} "${text}": expected ${expected}`);
+      if (entry.attempt((): unknown => parse(value)) !== undefined) return;
+      const text = toFlagText(value);
+      entry.failAt([text], `invalid ${entry.key} "${text}": expected ${expected}`);
     });
-    return [[name, text] as const];
+    return [[name, value] as const];
   });
-  const texts = Object.fromEntries(present);
+  const values = Object.fromEntries(present);
   const provisioned = entries.wcu ?? entries.rcu;
-  const onDemand = ["onDemand", "maxWcu", "maxRcu"].find((name) => name in texts);
+  const onDemand = ["onDemand", "maxWcu", "maxRcu"].find((name) => name in values);
   if (onDemand !== undefined) {
     provisioned?.fail(
       `${provisioned.key} means provisioned mode and ${onDemand} means on-demand mode: expected only one of them`,
       "key",
     );
   }
-  return texts;
+  return values;
 }
 
 /** Returns undefined for a switch that is off. */
-export function readOptionText(entry: Entry, name: FlagName): string | undefined {
+export function readOptionValue(entry: Entry, name: FlagName): Scalar | NamedParts | undefined {
   const { value, parts, expected } = allOptions[name];
   if (value === undefined) return entry.boolean() ? "" : undefined;
   if (name === "requests") rejectUnknownRequests(entry);
-  const readScalar = (each: Entry) =>
-    typeof each.value === "boolean" ? each.expected(expected) : each.text(expected);
+  const readScalar = (each: Entry) => each.scalar(expected);
   if (typeof entry.value !== "object" || parts === undefined) return readScalar(entry);
   if (parts === "list" || (name === "requests" && Array.isArray(entry.value)))
     return entry.items(expected, limits.values).map(readScalar).join(",");
-  return entry
+  const named = entry
     .entries(expected)
     .filter((part) => part.value !== false)
-    .map((part) => (part.value === true ? part.key : `${part.key}=${part.text(expected)}`))
-    .join(",");
+    .map((part): NamedParts[number] =>
+      part.value === true ? [part.key] : [part.key, readScalar(part)],
+    );
+  return named.length > 0 ? named : entry.expected(expected);
 }
 
 function rejectUnknownRequests(entry: Entry): void {
@@ -114,8 +121,8 @@ function rejectUnknownRequests(entry: Entry): void {
   }
   for (const weight of entry.entries(expectation)) {
     requireKind(weight.key, weight, "key");
-    if (typeof weight.value !== "number" || !(weight.value > 0))
-      weight.expected("a weight above 0");
+    if (typeof weight.value !== "number" || !(weight.value >= 0))
+      weight.expected("a weight of 0 or more");
   }
 }
 

@@ -8,10 +8,11 @@ import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import { constant, exponential } from "../../../sim/kernel/random/distribution.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { isObject } from "../parsing.ts";
+import { toNamedParts } from "../workload/option-record.ts";
 import { readKeys } from "../workload/option-values.ts";
 import { fileOnlyKinds, readRequests } from "../workload/request-kinds.ts";
 import type { Entry } from "./entry.ts";
-import { readOptionText } from "./options.ts";
+import { readOptionValue } from "./options.ts";
 import { attributeSchema, fileOnlySchemas, type workloadSchema } from "./schema/workload-schema.ts";
 import { readTransactions } from "./transactions.ts";
 
@@ -24,11 +25,12 @@ export type WorkloadFields = Partial<Record<keyof typeof workloadSchema.properti
 export function applyFileOnlyForms(base: DrawnWorkload, given: WorkloadFields) {
   const fields = { ...given };
   let workload = base;
-  const text = given.requests ? readOptionText(given.requests, "requests")! : "";
-  const kinds = text.split(",").map((part) => part.split("=")[0]!.trim());
+  const weights = given.requests ? toNamedParts(readOptionValue(given.requests, "requests")!) : [];
+  const kinds = weights.map(([kind]) => kind);
   if (kinds.some((kind) => Object.hasOwn(fileOnlyKinds, kind))) {
     const { mix, transactions } =
-      readRequests(text, fileOnlyKinds) ?? given.requests!.expected("each kind of write only once");
+      readRequests(weights, fileOnlyKinds) ??
+      given.requests!.expected("each kind of write only once, and a weight above 0");
     const locking = kinds.some((kind) => /^(put|add-one)-if-unchanged$/.test(kind));
     workload = { ...workload, mix: createMix(mix), ...(transactions && { transactions }) };
     if (locking) workload = { ...workload, optimisticLocking: true };
@@ -63,14 +65,14 @@ function readAttribute(entry: Entry): AttributeChoice {
 
 function readValues(entry: Entry, name: string, hotValue?: Entry): AttributeChoice["values"] {
   const what = "a count, a distribution, integers such as 0..99, or whole seconds such as 1s..5s";
-  const text = entry.text(what);
-  const keys = readKeys(text);
+  const keys = readKeys(entry.scalar(what));
   const prefix = `${name}-`;
   if (keys !== undefined && hotValue === undefined) return prefixed({ prefix, keys });
   if (hotValue !== undefined) {
     const hot = nameHotKey(keys, hotValue);
     return { ...hot, others: prefixed({ prefix, keys: hot.others }) };
   }
+  const text = entry.string(what);
   const [, max] = /^0\.\.(\d{1,9})$/.exec(text) ?? [];
   if (max !== undefined) return { kind: "numbers", below: Number(max) + 1 };
   const [, from, last] = /^(\d{1,9})s\.\.(\d{1,9})s$/.exec(text)?.map(Number) ?? [];

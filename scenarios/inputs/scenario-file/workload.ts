@@ -12,7 +12,12 @@ import { applyWorkloadOverrides } from "../../engine/overrides/workload-override
 import { scenario } from "../../engine/scenario.ts";
 import { isObject } from "../parsing.ts";
 import { createTableWorkload } from "../tables/table-workload.ts";
-import { parseWorkloadFlags, type WorkloadFlagValues } from "../workload/workload-flag-parser.ts";
+import {
+  type OptionValues,
+  parseWorkloadFlags,
+  toFlagText,
+  type WorkloadFlagValues,
+} from "../workload/workload-flag-parser.ts";
 import type { Entry } from "./entry.ts";
 import { limits } from "./limits.ts";
 import { applyOptions, readOptions } from "./options.ts";
@@ -26,8 +31,8 @@ export interface FileWorkload {
   readonly fields: WorkloadFields;
   /** True if `options` leaves out a key or value that no flag has. */
   readonly hasFileOnlyKeys: boolean;
-  /** The workload as flags. */
-  readonly options: WorkloadFlagValues;
+  /** The keys that have a flag. */
+  readonly options: OptionValues;
 }
 
 /** The defaults of a file without a table. */
@@ -39,14 +44,18 @@ const plainWorkload = openLoop({
 
 /** Returns the flags that give `my-table` this workload, without its length. */
 export function toPlanFlags({ options }: FileWorkload, table: DeployedTable): WorkloadFlagValues {
-  const { clients, length: _, ...others } = options;
+  const {
+    clients,
+    length: _,
+    ...others
+  } = Object.fromEntries(Object.entries(options).map(([name, value]) => [name, toFlagText(value)]));
   const plainFlags = {
     rate: "50/s",
     keys: "100",
     items: "0",
     itemBytes: "900B",
     ...(!options.requests && { writes: "0.5" }),
-    ...(!options.index && { reads: "strong" }),
+    ...(!others.index && { reads: "strong" }),
   };
   return {
     ...(table.isImplicit && plainFlags),

@@ -5,6 +5,7 @@ import type { MixKind } from "../../../sim/client/workload/mix.ts";
 import type { TransactionChoice } from "../../../sim/client/workload/transaction-choice.ts";
 import { parseNonNegative } from "../../../sim/parts/text/number-syntax.ts";
 import type { RequestOverrides } from "../../engine/overrides/workload-overrides.ts";
+import { type NamedParts, type Scalar, toNamedParts } from "./option-record.ts";
 
 const kinds: Readonly<Record<string, MixKind>> = {
   get: "get",
@@ -44,21 +45,22 @@ const defaultTransaction = { items: 2, hot: 1, others: uniformKeys({ keys: 100_0
  * cannot be combined.
  */
 export function readRequests(
-  text: string,
+  value: Scalar | NamedParts,
   others: typeof kinds = {},
 ): RequestOverrides | undefined {
   const known = { ...kinds, ...others };
   const mix: Partial<Record<MixKind, number>> = {};
   let transactions: TransactionChoice | undefined;
-  for (const part of text.split(",")) {
-    const [name = "", weight = "1", ...more] = part.trim().split("=");
+  for (const [name, weight = 1] of toNamedParts(value)) {
     const kind = Object.hasOwn(known, name) ? known[name] : undefined;
-    const share = parseNonNegative(weight) ?? 0;
-    if (kind === undefined || kind in mix || share <= 0 || more.length > 0) return undefined;
+    const share = parseNonNegative(weight);
+    if (kind === undefined || kind in mix || share === undefined) return undefined;
     mix[kind] = share;
     if (!name.startsWith("transact-")) continue;
     transactions ??= defaultTransaction;
     if (name === "transact-add-one") transactions = { ...defaultTransaction, writes: "update" };
   }
+  const total = Object.values(mix).reduce((sum, weight) => sum + weight, 0);
+  if (total === 0 || !Number.isFinite(total)) return undefined;
   return transactions === undefined ? { mix } : { mix, transactions };
 }

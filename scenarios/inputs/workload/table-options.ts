@@ -2,7 +2,14 @@
 
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { DescribedReader } from "../../engine/described-table.ts";
-import { choiceOption, type OptionRecord, switchOption } from "./option-record.ts";
+import {
+  choiceOption,
+  type NamedParts,
+  type OptionRecord,
+  type Scalar,
+  switchOption,
+  toNamedParts,
+} from "./option-record.ts";
 import { readIndexCapacity, readProvisioned, readUnits, readUpdates } from "./option-values.ts";
 import { parseBytes, parseCount, parseShare } from "./quantities.ts";
 
@@ -11,22 +18,22 @@ import { parseBytes, parseCount, parseShare } from "./quantities.ts";
 const kinds = ["insert", "modify", "remove", "expired"] as const;
 
 /** A parser for the value of each option. It returns undefined if the value is invalid. */
-const readers: Readonly<Record<string, (text: string) => Partial<DescribedReader> | undefined>> = {
-  batch: (text) => parseCountOption("batch", text, 1, 10_000),
-  window: (text) => {
+const readers: Readonly<Record<string, (value: Scalar) => Partial<DescribedReader> | undefined>> = {
+  batch: (value) => parseCountOption("batch", value, 1, 10_000),
+  window: (value) => {
     // Lambda allows a batching window of at most 300 s (300e6 µs).
-    const window = parseDuration(text);
+    const window = typeof value === "string" ? parseDuration(value) : undefined;
     return window !== undefined && window <= 300e6 ? { window } : undefined;
   },
-  parallel: (text) => parseCountOption("parallel", text, 1, 10),
-  only: (text) => {
-    const only = kinds.find((kind) => kind === text);
+  parallel: (value) => parseCountOption("parallel", value, 1, 10),
+  only: (value) => {
+    const only = kinds.find((kind) => kind === value);
     return only && { only };
   },
-  retries: (text) => parseCountOption("retries", text, 0, 10_000),
-  bisect: (text) => (text === "" ? { bisect: true } : undefined),
-  partial: (text) => (text === "" ? { partial: true } : undefined),
-  "fails-on": (text) => (text === "" ? undefined : { poison: text }),
+  retries: (value) => parseCountOption("retries", value, 0, 10_000),
+  bisect: (value) => (value === "" ? { bisect: true } : undefined),
+  partial: (value) => (value === "" ? { partial: true } : undefined),
+  "fails-on": (value) => (value === "" ? undefined : { poison: `${value}` }),
 };
 
 /**
@@ -34,19 +41,18 @@ const readers: Readonly<Record<string, (text: string) => Partial<DescribedReader
  * "batch=100,bisect". Returns undefined for an unknown or repeated option, or a value outside
  * Lambda's limits.
  */
-export function readFunction(text: string): DescribedReader | undefined {
+export function readFunction(parts: Scalar | NamedParts): DescribedReader | undefined {
   const options = new Map<string, Partial<DescribedReader>>();
-  for (const part of text.split(",")) {
-    const [name = "", ...rest] = part.trim().split("=");
-    const read = Object.hasOwn(readers, name) ? readers[name]!(rest.join("=")) : undefined;
+  for (const [name, value = ""] of toNamedParts(parts)) {
+    const read = Object.hasOwn(readers, name) ? readers[name]!(value) : undefined;
     if (read === undefined || options.has(name)) return undefined;
     options.set(name, read);
   }
   return Object.assign({}, ...options.values());
 }
 
-function parseCountOption(name: keyof DescribedReader, text: string, min: number, max: number) {
-  const count = parseCount(text);
+function parseCountOption(name: keyof DescribedReader, value: Scalar, min: number, max: number) {
+  const count = parseCount(value);
   return count !== undefined && count >= min && count <= max ? { [name]: count } : undefined;
 }
 
@@ -55,7 +61,8 @@ export const tableOptions = {
     value: "n",
     examples: [5, 100, 2500, "10..200"],
     parse: readProvisioned,
-    expected: "a number of WCU (at least 1), or an auto scaling range such as 1..25 or 1..25:50%",
+    expected:
+      "a whole number of WCU from 1 to 1G, or an auto scaling range such as 1..25 or 1..25:50%, with a target from 20% to 90%",
     summary: "provisioned mode with this many WCU; a range such as 1..25 enables auto scaling",
     details:
       "`1..25:50%` sets the target utilization, which is 70% otherwise. If only WCU or only RCU are given, they set both, unless the table file has the other.",
@@ -66,7 +73,8 @@ export const tableOptions = {
     value: "n",
     examples: [5, 20, 500, "10..200:50%"],
     parse: readProvisioned,
-    expected: "a number of RCU (at least 1), or an auto scaling range such as 1..25 or 1..25:50%",
+    expected:
+      "a whole number of RCU from 1 to 1G, or an auto scaling range such as 1..25 or 1..25:50%, with a target from 20% to 90%",
     summary: "provisioned mode with this many RCU; a range such as 1..25 enables auto scaling",
     default: "On-demand mode",
     suitsMetrics: true,
@@ -121,7 +129,7 @@ export const tableOptions = {
     value: "n",
     examples: [6000],
     parse: readUnits,
-    expected: "write units per second, at least 1",
+    expected: "write units per second, a whole number from 1 to 1G",
     summary: "warm throughput of each GSI, in write units per second",
     default: "From the file",
     suitsMetrics: true,
@@ -130,7 +138,7 @@ export const tableOptions = {
     value: "n",
     examples: [18_000],
     parse: readUnits,
-    expected: "read units per second, at least 1",
+    expected: "read units per second, a whole number from 1 to 1G",
     summary: "warm throughput of each GSI, in read units per second",
     default: "From the file",
     suitsMetrics: true,
@@ -156,7 +164,7 @@ export const tableOptions = {
     value: "n",
     examples: [5, 200],
     parse: readUnits,
-    expected: "write units per second, at least 1",
+    expected: "write units per second, a whole number from 1 to 1G",
     summary: "on-demand mode; throttle above n write units per second",
     default: "No maximum",
     suitsMetrics: true,
@@ -165,7 +173,7 @@ export const tableOptions = {
     value: "n",
     examples: [5, 200],
     parse: readUnits,
-    expected: "read units per second, at least 1",
+    expected: "read units per second, a whole number from 1 to 1G",
     summary: "on-demand mode; throttle above n read units per second",
     default: "No maximum",
     suitsMetrics: true,
@@ -174,7 +182,7 @@ export const tableOptions = {
     value: "n",
     examples: [6000],
     parse: readUnits,
-    expected: "write units per second, at least 1",
+    expected: "write units per second, a whole number from 1 to 1G",
     summary: "warm throughput, in write units per second",
     details: "The table can serve this rate immediately.",
     default: "As for a new table",
@@ -184,7 +192,7 @@ export const tableOptions = {
     value: "n",
     examples: [18_000],
     parse: readUnits,
-    expected: "read units per second, at least 1",
+    expected: "read units per second, a whole number from 1 to 1G",
     summary: "warm throughput, in read units per second",
     default: "As for a new table",
     suitsMetrics: true,
@@ -227,7 +235,7 @@ export const tableOptions = {
     examples: ["batch=5", "window=1s,parallel=4", "retries=2,bisect,fails-on=key-1"],
     parse: readFunction,
     expected:
-      "event source mapping options, such as batch=100, window=5s, parallel=10, only=expired, retries=3, bisect, partial, fails-on=key-1",
+      "event source mapping options, such as batch=100, window=5s, parallel=10, only=expired, retries=3, bisect, partial, fails-on=key-1; at most batch=10000, window=5min, parallel=10 and retries=10000",
     summary: "attach a Lambda function to the stream, such as batch=100,window=5s,parallel=10",
     details:
       "It enables a stream if the table has none. `only` filters events by type: `expired`, `insert`, `modify` or `remove`. `fails-on=key-1` fails on that partition key, `retries=3` then sets the batch aside after three retries, `bisect` splits it, and `partial` reports the failed record.",

@@ -2,13 +2,19 @@ import { toFlagName } from "../../../sim/parts/text/flag-name.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import type { WorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
 import { InputError } from "../parsing.ts";
-import type { OptionRecord } from "./option-record.ts";
+import type { NamedParts, OptionRecord, Scalar } from "./option-record.ts";
 import { tableOptions } from "./table-options.ts";
 import type { TableOverrides } from "./table-overrides.ts";
 import { workloadOptions } from "./workload-options.ts";
 
 /** The unparsed value of each table and workload flag, keyed by flag name. */
 export type WorkloadFlagValues = Readonly<Record<string, string>>;
+
+/** The same options in a scenario file, which also has numbers and mappings. */
+export type OptionValues = Readonly<Record<string, Scalar | NamedParts>>;
+
+export const toFlagText = (value: Scalar | NamedParts): string =>
+  typeof value === "object" ? value.map((part) => part.join("=")).join(",") : `${value}`;
 
 export interface ParsedWorkloadFlags {
   readonly load: WorkloadOverrides;
@@ -20,17 +26,19 @@ export interface ParsedWorkloadFlags {
  *
  * @throws InputError if a flag is unknown or its value is invalid
  */
-export function parseWorkloadFlags(texts: WorkloadFlagValues): ParsedWorkloadFlags {
+export function parseWorkloadFlags(values: OptionValues): ParsedWorkloadFlags {
   const parsed = { load: {} as Record<string, unknown>, table: {} as Record<string, unknown> };
-  for (const [name, text] of Object.entries(texts)) {
+  for (const [name, given] of Object.entries(values)) {
     if (!Object.hasOwn(allOptions, name))
       throw new InputError(
         `unknown workload option "${name}"${didYouMean(name, workloadFlagNames)}`,
       );
     const { parse, expected } = allOptions[name as FlagName];
-    const value = parse(text);
+    const value = parse(given);
     if (value === undefined)
-      throw new InputError(`invalid ${toFlagName(name)} "${text}": expected ${expected}`);
+      throw new InputError(
+        `invalid ${toFlagName(name)} "${toFlagText(given)}": expected ${expected}`,
+      );
     parsed[name in tableOptions ? "table" : "load"][name] = value;
   }
   const { requests } = parsed.load as WorkloadOverrides;

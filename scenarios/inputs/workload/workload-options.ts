@@ -1,7 +1,7 @@
 /** The options that describe a workload. */
 
 import { maxPreloadedItems } from "../../../sim/client/request-log/initial-table-state.ts";
-import { choiceOption, type OptionRecord, switchOption } from "./option-record.ts";
+import { choiceOption, type OptionRecord, type Scalar, switchOption } from "./option-record.ts";
 import {
   readAttributes,
   readKeys,
@@ -20,7 +20,7 @@ export const workloadOptions = {
     examples: ["3/s", "10/s", "20/s", "30/s", "5..30/s", "40/s:2s,10/s"],
     parse: readRate,
     expected:
-      "a request rate such as 5000/s, a ramp such as 0..4000/s, or phases such as 0/s:5min,80/s:1min, which repeat if they end with ,repeat",
+      "a request rate such as 5000/s, a ramp such as 0..4000/s, or phases such as 0/s:5min,80/s:1min, which repeat if they end with ,repeat; at most 100M/s",
     summary: "the request rate: 5000/s, a ramp 0..4000/s, or phases 0/s:5min,80/s:1min[,repeat]",
     details:
       "It is the total of all clients, and can be written as `5k/s` or `300k/min`. The last phase needs no duration. Phases that end with `repeat` start again until `--duration` is over: `100/s:55min,5000/s:5min,repeat` is an hourly job.",
@@ -31,7 +31,7 @@ export const workloadOptions = {
     value: "kinds",
     examples: ["get=7,put=3", "add-one"],
     parse: readRequests,
-    expected: `one or more of ${requestKinds.join(", ")}, each with an optional weight, as in get=7,put=3`,
+    expected: `one or more of ${requestKinds.join(", ")}, each with an optional weight, as in get=7,put=3; at least one weight must be above 0`,
     summary: "the request mix, such as get=7,put=3, query, put-if-absent or transact-put",
     details:
       "Other types are `scan` and `delete`; `add-one` (an atomic counter); `put-if-unchanged` and `add-one-if-unchanged` (optimistic locking: a strong read and a conditional write, tried up to three times); `read-then-put` (an unconditional read-modify-write of a counter); and `transact-get` and `transact-add-one`. A transaction has two items, one of which is among the workload's keys.",
@@ -49,8 +49,8 @@ export const workloadOptions = {
   itemBytes: {
     value: "size",
     examples: ["200B", "3KB", "20KB"],
-    parse: (text: string) => within(parseBytes(text), 1, 409_600),
-    expected: "an item size of up to 400KB, such as 900B, 2kB or 2KB (1KB is 1,024 bytes)",
+    parse: (value: Scalar) => within(parseBytes(value), 1, 409_600),
+    expected: "an item size from 1B to 400KB, such as 900B, 2kB or 2KB (1KB is 1,024 bytes)",
     summary: "the item size, such as 900B or 2KB",
     details: "It includes attribute names. `KB` and `KiB` are 1,024 bytes, and `kB` is 1,000.",
     default: "The file's mean item size, or `1kB`",
@@ -61,7 +61,7 @@ export const workloadOptions = {
     examples: [3, 20, 200, "zipf:0.99:50", "hot:0.9:30", "sequential:40", "latest:0.99:30"],
     parse: readKeys,
     expected:
-      "a key count such as 100k and at most 1G, or a distribution such as zipf:0.99:1e6, hot:0.9:1000 or sequential:1000",
+      "a key count such as 100k and at most 1G, or a distribution such as zipf:0.99:1e6, hot:0.9:1000 or sequential:1000, with an exponent of at most 20",
     summary: "the key count and distribution: 100k, zipf:0.99:1e6, hot:0.9:1000 (90 % to one key)",
     details:
       "A plain count is uniform, with the keys `key-0`, `key-1` and so on. With `zipf:0.99`, the nth most popular key has a frequency proportional to n^-0.99. The key of `hot` is `hot-key`, unless the file sets `hotKey`. `sequential:1000` takes the keys in order, and `latest:0.99:1000` favors the newest. With `latest`, every put has a new key. The maximum count is 1G.",
@@ -71,7 +71,7 @@ export const workloadOptions = {
   items: {
     value: "n",
     examples: [0, 2, 100],
-    parse: (text: string) => within(parseCount(text), 0, maxPreloadedItems),
+    parse: (value: Scalar) => within(parseCount(value), 0, maxPreloadedItems),
     expected: "an initial item count of up to 1M, such as 100k",
     summary: "the number of the workload's items that exist at the start",
     details:
@@ -81,7 +81,7 @@ export const workloadOptions = {
   shards: {
     value: "n",
     examples: [4],
-    parse: (text: string) => within(parseCount(text), 1, 1_000),
+    parse: (value: Scalar) => within(parseCount(value), 1, 1_000),
     expected: "a number of shards per partition key, from 1 to 1,000",
     summary: "split each partition key into n shards",
     details: "This is write sharding.",
@@ -92,7 +92,7 @@ export const workloadOptions = {
     examples: [3, "time", "random"],
     parse: readSortKeys,
     expected:
-      "a number of sort keys per partition key, such as 100, or time or random to generate new ones",
+      "a number of sort keys per partition key, such as 100, or time or random to generate new ones; at most 1G",
     summary: "the number of sort keys per partition key; time or random generates new ones",
     details: "With those two, every put creates an item, and none are preloaded.",
     default: "10, if the table has a sort key",
@@ -138,7 +138,7 @@ export const workloadOptions = {
   batch: {
     value: "n",
     examples: [2, 10],
-    parse: (text: string) => within(parseCount(text), 1, 100),
+    parse: (value: Scalar) => within(parseCount(value), 1, 100),
     expected: "a batch size of up to 100 items; DynamoDB allows up to 25 for writes",
     summary: "send n items per request, like BatchWriteItem and BatchGetItem",
     details: "The rate still counts items.",
@@ -147,7 +147,7 @@ export const workloadOptions = {
   index: {
     value: "name",
     examples: ["by-state"],
-    parse: (text: string) => text.trim() || undefined,
+    parse: (value: Scalar) => `${value}`.trim() || undefined,
     expected: "the name of an index",
     summary: "send queries and scans to this index",
     default: "The table",
@@ -155,7 +155,7 @@ export const workloadOptions = {
   filter: {
     value: "attribute",
     examples: ["state"],
-    parse: (text: string) => text.trim() || undefined,
+    parse: (value: Scalar) => `${value}`.trim() || undefined,
     expected: "the name of an index key attribute",
     summary: "filter queries and scans on one value of this attribute",
     details: "It must be an index key. Other items are read and discarded.",
@@ -164,7 +164,7 @@ export const workloadOptions = {
   limit: {
     value: "n",
     examples: [1, 5],
-    parse: (text: string) => within(parseCount(text), 1, 1e6),
+    parse: (value: Scalar) => within(parseCount(value), 1, 1e6),
     expected: "the maximum number of items that a query reads, from 1 to 1M",
     summary: "read at most n items per query, like Query's Limit",
     details:
@@ -174,7 +174,7 @@ export const workloadOptions = {
   segments: {
     value: "n",
     examples: [3],
-    parse: (text: string) => within(parseCount(text), 1, 1_000),
+    parse: (value: Scalar) => within(parseCount(value), 1, 1_000),
     expected: "a number of parallel scan segments, up to 1,000",
     summary: "the number of parallel scan segments",
     default: "1",
@@ -188,7 +188,7 @@ export const workloadOptions = {
   clients: {
     value: "n",
     examples: [1, 3, 12],
-    parse: (text: string) => within(parseCount(text), 1, 100_000),
+    parse: (value: Scalar) => within(parseCount(value), 1, 100_000),
     expected: "an integer from 1 to 100,000",
     summary: "the number of clients that share the workload",
     details: "They are spread over all zones.",

@@ -118,6 +118,9 @@ export function workers(options: {
   throw new RangeError(`expected at least 1 worker per client, got ${perClient}`);
 }
 
+/** Keeps the gaps of a rate such as 5e-324 finite. */
+const maxMeanGap = 1e300;
+
 /** Caches compiled samplers by arrivals and mean, outside the clients' state. */
 const samplerCache = new WeakMap<OpenArrivals, Map<number, Sampler>>();
 
@@ -134,7 +137,7 @@ export function drawArrivalGap(
   const byMean = samplerCache.get(arrivals) ?? new Map<number, Sampler>();
   // The mean is not rounded to whole µs, because every client would be biased in the same
   // direction.
-  const mean = ((clients * 1_000_000) / perSecond) as Duration;
+  const mean = Math.min((clients * 1_000_000) / perSecond, maxMeanGap) as Duration;
   let sampleGap = byMean.get(mean);
   if (sampleGap === undefined) {
     sampleGap = sampler(exponential({ mean }));

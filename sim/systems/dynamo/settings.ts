@@ -158,9 +158,11 @@ export type Config = Values<typeof settings> & { readonly bugs: readonly Bug[] }
 /** As `Config`, but also with the old names of settings. */
 export type AliasedConfig = WithAliases<"dynamo", Config>;
 
-/** Returns the defaults with `changes` applied. Throws a RangeError if R or W exceeds N. */
+/** Returns the defaults with `changes` applied. Throws a RangeError if a given R or W exceeds N. */
 export function configure(changes: Partial<Config> = {}): Config {
   const config = { ...defaults(settings), bugs: [], ...changes };
+  for (const name of ["readQuorumSize", "writeQuorumSize"] as const)
+    config[name] = changes[name] ?? Math.min(config[name], config.replicationFactor);
   const { replicationFactor, readQuorumSize, writeQuorumSize } = config;
   if (readQuorumSize <= replicationFactor && writeQuorumSize <= replicationFactor) return config;
   throw new RangeError(

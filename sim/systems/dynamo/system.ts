@@ -32,7 +32,7 @@ export function dynamo(options: Partial<AliasedConfig> = {}): System {
     name: "dynamo",
     settings: listSettings(config),
     deploy: (plan) => deploy(plan, config),
-    with: (texts) => dynamo({ ...config, ...parseSettings(config, texts) }),
+    with: (texts) => dynamo({ ...changes, ...parseSettings(config, texts) }),
   };
 }
 

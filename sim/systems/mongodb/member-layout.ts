@@ -3,6 +3,7 @@
 import type { Address } from "../../kernel/role.ts";
 import { counted } from "../../parts/text/counted.ts";
 import { didYouMean } from "../../parts/text/nearest.ts";
+import { parseNonNegative } from "../../parts/text/number-syntax.ts";
 
 interface Layout {
   readonly priorities: string;
@@ -29,10 +30,10 @@ export function parseNames(text: string): readonly string[] | undefined {
 export function parsePriorities(text: string): ReadonlyMap<string, number> | undefined {
   const priorities = new Map<string, number>();
   for (const item of text === "none" ? [] : text.split(",")) {
-    const [, name, priority] = /^\s*([^\s:]+):\s*(\d+(?:\.\d+)?)\s*$/.exec(item) ?? [];
-    if (name === undefined || priorities.has(name) || Number(priority) > maxPriority)
-      return undefined;
-    priorities.set(name, Number(priority));
+    const [, name = "", text = ""] = /^\s*([^\s:]+):\s*(\S+)\s*$/.exec(item) ?? [];
+    const priority = parseNonNegative(text);
+    if (priority === undefined || priorities.has(name) || priority > maxPriority) return undefined;
+    priorities.set(name, priority);
   }
   return priorities;
 }

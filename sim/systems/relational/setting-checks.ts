@@ -1,6 +1,7 @@
 /** Checks combinations of settings. `explicitNames` are the names that the user wrote. */
 
 import type { EffectiveSetting } from "../../kernel/system.ts";
+import { us } from "../../kernel/time.ts";
 import { findAlias } from "../../parts/settings/resolve-aliases.ts";
 import { listNativeNames } from "../../parts/settings/setting.ts";
 import { counted } from "../../parts/text/counted.ts";
@@ -42,6 +43,24 @@ const isSpecified = (explicitNames: readonly string[], name: SettingName): boole
     [name, findAlias("relational", name)?.old, ...listNativeNames(settings[name])].includes(each),
   );
 
+const expiresBeforeRenewal = (config: Config): boolean =>
+  config.leaderLockRenewalInterval >= config.leaderLockTtl * (1 - clockMargin);
+
+/** If the lock's TTL or its renewal interval contradicts the other's default, scales the defaults. */
+export function fitLockDefaults(config: Config, explicitNames: readonly string[]): Config {
+  const pair = ["leaderLockTtl", "leaderLockRenewalInterval"] as const;
+  const [given, other] = pair.filter((name) => isSpecified(explicitNames, name));
+  if (given === undefined || other !== undefined || !expiresBeforeRenewal(config)) return config;
+  const fitted = { ...config };
+  for (const name of [...pair, "retryTimeout"] as const) {
+    if (isSpecified(explicitNames, name)) continue;
+    fitted[name] = us(
+      Math.floor(config[given] / (settings[given].default / settings[name].default)),
+    );
+  }
+  return fitted;
+}
+
 /** @throws RangeError for settings that cannot work */
 export function validateSettings(config: Config, explicitNames: readonly string[]): void {
   for (const name of Object.keys(settings) as SettingName[]) {
@@ -52,10 +71,7 @@ export function validateSettings(config: Config, explicitNames: readonly string[
       throw new RangeError(`only MySQL has the setting ${mysqlName}: use ${name} for PostgreSQL`);
   }
   const brokenRule = describeBrokenTtlRule(config, explicitNames);
-  if (
-    brokenRule !== undefined &&
-    config.leaderLockRenewalInterval >= config.leaderLockTtl * (1 - clockMargin)
-  )
+  if (brokenRule !== undefined && expiresBeforeRenewal(config))
     throw new RangeError(`the leader lock would expire before each renewal: ${brokenRule}`);
 }
 

@@ -20,6 +20,7 @@ import type { Change } from "./rows.ts";
 import { server } from "./server.ts";
 import {
   annotateSetting,
+  fitLockDefaults,
   listWarnings,
   validateReplicationMode,
   validateSettings,
@@ -63,11 +64,12 @@ function createSystem(options: Options, explicitNames: readonly string[]): Syste
     ...changes
   } = options;
   const requested = configure({ firstLeader: firstPrimary, ...changes });
-  const config = adjustTimeouts(requested, explicitNames);
+  const adjusted = adjustTimeouts(requested, explicitNames);
+  const config = fitLockDefaults(adjusted, explicitNames);
   for (const { isolation } of options.jobs ?? []) resolveIsolation(config.engine, isolation);
   validateSettings(config, explicitNames);
   const warnings = [
-    ...describeAdjustment(requested, config),
+    ...describeAdjustment(requested, adjusted),
     ...listWarnings(config, changes, explicitNames),
   ];
   return {

@@ -146,9 +146,18 @@ export class RoleFinder {
     }
     if (role.kind === "follower" && !role.isNumbered && preferredFollower !== undefined)
       return { places: [preferredFollower], title: "the synchronous standby" };
-    const followers = machines
-      .map(({ name }) => name)
-      .filter((name) => name !== leader && members.includes(name));
+    const listFollowers = (known: readonly string[]) =>
+      machines.map(({ name }) => name).filter((name) => name !== leader && known.includes(name));
+    let followers = listFollowers(members);
+    // A member that has been down since the start has not been sampled.
+    if (
+      followers.length < (role.kind === "follower" ? role.number : 1) &&
+      this.tracker === undefined
+    )
+      followers = listFollowers([
+        ...members,
+        ...this.probeWithoutFaults(key).findGroup(key, fail).members,
+      ]);
     const chosen =
       role.kind === "follower" ? followers.slice(role.number - 1, role.number) : followers;
     if (chosen.length === 0) fail(`; the number of followers is ${followers.length}`);
@@ -196,17 +205,21 @@ export class RoleFinder {
     key: string | undefined,
     fail: (problem: string) => never,
   ): ReplicaMachines & Pick<SampledGroup, "leaderNoun" | "preferredFollower"> {
-    const { input, checks, tracker, table, simulation } = this;
+    const { input, checks, tracker, table } = this;
     const [partition] = tracker?.listPartitions({ table, key }) ?? [];
     if (partition !== undefined) return { ...partition, leaderNoun: "leader" };
-    const group = this.findSampledGroup(key) ?? this.awaitFirstLeader(key);
+    const group = this.findSampledGroup(key) ?? this.probeWithoutFaults(key).findSampledGroup(key);
     const listServers = () => oneOf(findFaultTargets(input.simulation.machines, []).servers);
     if (group?.leader === undefined)
       return fail(`, but ${input.system.name} reports no leader; expected ${listServers()}`);
     const { leader, leaderNoun, members } = group;
     if (key === undefined || leaderNoun !== undefined || members.size === 1)
       return { ...group, leader, members: [...members] };
-    const replicas = checks.faultTargets?.listReplicas?.(simulation.world, key) ?? [];
+    const listReplicas = ({ simulation }: RoleFinder) =>
+      checks.faultTargets?.listReplicas?.(simulation.world, key) ?? [];
+    // Only a running node knows the ring.
+    const current = listReplicas(this);
+    const replicas = current.length > 0 ? current : listReplicas(this.probeWithoutFaults(key));
     const problem = `, but ${input.system.name} has no leader for a key; expected ${listServers()}`;
     return { leader: replicas[0] ?? fail(problem), members: replicas };
   }
@@ -222,10 +235,11 @@ export class RoleFinder {
     return group?.leader === undefined ? undefined : group;
   }
 
-  private awaitFirstLeader(key: string | undefined): SampledGroup | undefined {
+  /** Follows a run without faults until the key's group has a leader. */
+  private probeWithoutFaults(key: string | undefined): RoleFinder {
     const { finder, runUntil } = startProbe(this.input, []);
     runUntil(firstElectionLimit, () => finder.findSampledGroup(key) !== undefined);
-    return finder.findSampledGroup(key);
+    return finder;
   }
 
   /**

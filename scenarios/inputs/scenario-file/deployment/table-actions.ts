@@ -91,7 +91,8 @@ function updateTable(table: DeployedTable, { at, step, value }: TableAction): De
   if (isOnDemand && mode === "on-demand")
     value.fail(`the table is already in on-demand mode at ${formatDuration(at)}`);
   const [write, read] = [fields.wcu, fields.rcu].map(
-    (entry) => entry && (readUnits(entry.text(what)) ?? entry.expected("a number, at least 1")),
+    (entry) =>
+      entry && (readUnits(entry.scalar(what)) ?? entry.expected("a whole number from 1 to 1G")),
   );
   const update = isOnDemand
     ? { ...step, onDemand: true as const }

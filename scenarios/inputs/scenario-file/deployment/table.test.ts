@@ -138,7 +138,7 @@ for (const [text, error] of [
   ["table: t.yaml", '2:8: the table file "t.yaml" cannot be read from here'],
   ["table: [a]", "2:1: invalid table"],
   ["table: {gsi: []}", '2:9: unknown key "gsi": did you mean indexes?'],
-  ["table: {wcu: many}", '2:14: invalid wcu "many": expected a number of WCU'],
+  ["table: {wcu: many}", '2:14: invalid wcu "many": expected a whole number of WCU'],
   ["table: {wcu: 5, maxWcu: 9}", "2:9: wcu means provisioned mode and maxWcu means on-demand"],
   ["table: {wcu: 90000}", "2:1: provisioned capacity exceeds the quota"],
   ["table: {indexWcu: 5}", "2:19: indexWcu and indexRcu require a table with an index: add it"],

@@ -267,7 +267,7 @@ function applyP99Ratio(topology: Topology, entry: Entry | undefined): Topology {
 
 /** Returns bytes per second, or 0 if a message's size does not affect its delay. */
 function readBandwidth(entry: Entry): number {
-  const expectation = "a bandwidth such as 100MB/s, or unlimited";
+  const expectation = "a bandwidth such as 100MB/s (at least 1B/s), or unlimited";
   const text = entry.string(expectation);
   if (text === "unlimited") return 0;
   return (text.endsWith("/s") && parseBytes(text.slice(0, -2))) || entry.expected(expectation);

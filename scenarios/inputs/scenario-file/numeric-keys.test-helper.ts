@@ -21,6 +21,7 @@ export interface NumericKey {
 }
 
 const ring = { systems: "cassandra", topology: { zones: { a: 2, b: 2, c: 2 } } };
+const untilCapacityChanges = { duration: "3min", workload: { rate: 0.1 } };
 const gsi = { name: "by-state", partitionKey: "state" };
 const regions = ["us-east-1", "eu-west-1"];
 
@@ -32,7 +33,7 @@ const contexts: readonly (readonly [RegExp, Data])[] = [
   [/^topology\.zones/, { systems: "mongodb", topology: { zones: { b: 1, c: 1 } } }],
   [/^topology.(replicationFactor|dataCenters)/, { systems: "cassandra" }],
   [/^topology.dataCenters/, { topology: { roundTrip: "10ms", dataCenters: { b: 3 } } }],
-  [/updateTable/, { duration: "3min", workload: { rate: 0.1 } }],
+  [/updateTable/, untilCapacityChanges],
   [/writesResumeWithin/, { faults: [{ at: "1s", pause: "leader" }] }],
   [/semiSyncTimeout/, { systems: "mysql" }],
   [/clientFailover/, { table: { regions }, topology: { clientFailover: { afterFailures: 2 } } }],
@@ -107,6 +108,7 @@ function createEntryContext({ required, properties }: Data): Data {
   if (properties.streaming) entry.streaming = false;
   return {
     faults: [entry, ...(entry.heal ? [{ at: 0, pause: "leader" }] : [])],
+    ...(entry["update-table"] && untilCapacityChanges),
     ...(entry["switch-region"] && { table: { regions } }),
     ...((entry.join ?? entry.remove) && ring),
   };

@@ -187,7 +187,10 @@ function readZone(entry: Entry): FileZone {
     if (member.nofailover?.boolean() && priorityValue > 0)
       member.priority?.fail("nofailover means priority 0: expected only one of them");
   }
-  replicationFactor?.number(zoneSchema.properties.replicationFactor);
+  replicationFactor?.number({
+    ...zoneSchema.properties.replicationFactor,
+    minimum: Math.min(machines, 1),
+  });
   return {
     name,
     machines,

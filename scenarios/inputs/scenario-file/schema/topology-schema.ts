@@ -27,9 +27,9 @@ export const zoneSchema = mapping("A zone or data center.", {
   },
   clients: integer("The number of clients. Default 2.", 0, limits.clients),
   replicationFactor: integer(
-    "Cassandra: replicas in this data center. Default 3, or the number of nodes if that is less.",
+    "Cassandra: replicas in this data center. Default 3, or the number of nodes if that is less. 0 only without nodes.",
     0,
-    limits.nodes,
+    99,
   ),
   voter: {
     type: "boolean",

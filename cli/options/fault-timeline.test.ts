@@ -26,7 +26,7 @@ test("--faults takes a timeline with roles, groups and heals, and the run replay
 
 for (const [entry, message] of [
   [{ at: "2s", crash: "index-leader" }, /f\.json: Fault 3 \(crash\) refers to "index-leader"/],
-  [{ at: "2s", heal: "all" }, /f\.json: Fault 3 \(heal\) has no effect/],
+  [{ at: "0s", heal: "all" }, /f\.json: Fault 3 \(heal\) has no effect/],
 ] as const) {
   test(`--faults rejects ${JSON.stringify(entry)} with its number`, async (t) => {
     const { code, err } = await run(t, [...start, entry]);

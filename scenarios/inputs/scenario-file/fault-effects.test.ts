@@ -19,7 +19,7 @@ const crash = "at: 1s, crash: storage-a, for: 1s";
 const expecting = "duration: 3s\nexpect: { holds: [acknowledged-writes-survive] }";
 
 for (const [faults, reason] of [
-  [[crash, "at: 7s, heal: all"], /the heal has no effect/],
+  [[crash, "at: 0.5s, heal: all"], /the heal has no effect/],
   [[crash, "at: 1.5s, heal: leader"], /the heal refers to "leader", .* storage-a/],
   [["at: 1s, crash: storage-x"], /unknown machine "storage-x"/],
   [["at: 1s, crash: index-leader"], /has no index: expected leader, or a line such as table:/],

@@ -290,7 +290,12 @@ function validateCase(
 ): void {
   const heading = scenarioCase.column!.name;
   try {
-    const options = { seed: built.seeds.first, changes: {}, roles: "initial" } as const;
+    const options = {
+      seed: built.seeds.first,
+      changes: {},
+      roles: "initial",
+      onlyValidates: true,
+    } as const;
     // Random faults differ by seed, so they cannot make an entry of the timeline invalid.
     const { swarm: _, ...planned } = built;
     prepare({ ...planned, cases: [scenarioCase] }, options);

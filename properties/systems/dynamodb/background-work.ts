@@ -58,7 +58,11 @@ export function getConvergenceDueTime(run: RunConditions): number {
     (findLastMarkTime(run, throttleMarks) > loadEnds || run.usesEarlierWaits);
   const allowance = repairTime + (isThrottled ? maxThrottleTime : 0);
   const limit = Math.max(plannedEnd, progressedAt) + allowance;
-  return Math.max(progressedAt, Math.min(activeAt, limit)) + recovery;
+  const batchingWindow = (run.usesEarlierWaits ? [] : world.instancesOf(streamConsumer)).reduce(
+    (max, { state }) => Math.max(max, state.setup.spec.window ?? 0),
+    0,
+  );
+  return Math.max(progressedAt, Math.min(activeAt, limit)) + recovery + batchingWindow;
 }
 
 /** Whether an active leader has just logged a purge of tombstones. */

@@ -103,13 +103,10 @@ export function factorField(meaning: string, fallback: Default<number>): Field<n
   return { ...defineField("factor", meaning, isValid, expected, fallback), neutral: 1 };
 }
 
-/** A faster clock fires its timers so often that the run would not finish. */
-export const maxDrift = 1_000_000_000;
-
 /** A clock's rate error. 10,000 is 1% fast. */
 export function driftRateField(meaning: string): Field<number> {
-  const isValid = (value: unknown) => isInteger(value) && value > -1_000_000 && value <= maxDrift;
-  const expected = `a whole number of µs per second from -999999 to ${maxDrift}`;
+  const isValid = (value: unknown) => isInteger(value) && value > -1_000_000;
+  const expected = "a whole number of µs per second above -1000000";
   return { ...defineField("µs per second", meaning, isValid, expected), neutral: 0 };
 }
 

@@ -17,8 +17,6 @@ export const limits = {
   partitions: 100_000,
   faults: 1_000,
   duration: minutes(12 * 60),
-  /** The time that a system gets to recover after the workload, which follows from its settings. */
-  recovery: minutes(31 * 24 * 60),
   requests: 2_000_000,
   seeds: 1_000_000,
 } as const;

@@ -43,7 +43,6 @@ function buildWith(key: NumericKey, number: number) {
       /for .*setting \S+ expected at (least|most) ([\w.]+)/.exec(message) ?? [];
     const limit = key.isInteger ? Number(text) : parseDuration(text)! / 1e6;
     if (side === "least" ? number < limit : number > limit) return undefined;
-    if (number > 86_400 && /to recover/.test(message)) return undefined;
     throw new Error(`${formatKey(key)} with ${number}: ${message}`);
   }
 }
@@ -143,9 +142,6 @@ test("a number with which the run would not finish is rejected with its limit", 
   const indexes = [{ partitionKey: "state", warmWcu: 3e8 }];
   for (const table of [{ stored: "3e6GB" }, { warmWcu: 3e8 }, { indexes }])
     t.throws(() => build({ table }), { message: /partitions: expected at most 100000/ });
-  const slow = { systems: "mongodb", settings: { electionTimeout: "3e8s" } };
-  t.throws(() => build(slow), { message: /to recover.*expected at most 744h/ });
-  t.notThrows(() => build({ ...slow, ending: { settle: "1s" } }));
 });
 
 for (const systems of databases) {
@@ -198,4 +194,8 @@ test("input errors keep their fields, but do not print them", (t) => {
     t.true(Object(error).path.length > 0);
     t.true(inspect(error).split("\n").length < 15);
   }
+});
+
+test("a run waits for a stream function's batching window", (t) => {
+  t.is(runCase({ table: { stream: true, function: { window: "100s" } } }).verdict, "holds");
 });

@@ -1,13 +1,8 @@
 /** Builds the case that runs one system of a scenario file. */
 
-import {
-  getSettingValues,
-  getSystemDriver,
-  getSystemTiming,
-} from "../../../properties/system-checks.ts";
+import { getSettingValues, getSystemDriver } from "../../../properties/system-checks.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
-import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import { adaptWorkload } from "../../comparison/consistency-level.ts";
 import type { FileColumn } from "../../comparison/deployments.ts";
 import { getComparisonProfile } from "../../comparison/system-profiles.ts";
@@ -17,7 +12,6 @@ import type { ConfiguredSystem } from "./deployment/configure-system.ts";
 import { bindExpectations } from "./expect/expectations.ts";
 import type { FileExpectation } from "./expect/metric-bounds.ts";
 import type { FileSetup } from "./file-setup.ts";
-import { limits } from "./limits.ts";
 import type { FileNote } from "./notes.ts";
 import { readEnding } from "./run-options.ts";
 import { toTenant, withoutClients } from "./tenants.ts";
@@ -36,12 +30,6 @@ export function createCase(
     forOthers,
   };
   const { deployment, lacks = [] } = file;
-  const ending = readEnding(fields.ending);
-  if ((ending.settle ?? deployment?.settle ?? getSystemTiming(system).recovery) > limits.recovery) {
-    (file.settings ?? fields.settings ?? file.entry).fail(
-      `with these settings, ${file.heading} needs too long to recover after the workload: expected at most ${formatDuration(limits.recovery)}; shorten them, or set ending.settle`,
-    );
-  }
   const adapt = (workload: DrawnWorkload) =>
     adaptWorkload(workload, level ?? {}, getSystemDriver(system)) as DrawnWorkload;
   const workload = adapt(file.workload);
@@ -60,7 +48,7 @@ export function createCase(
     ...(file.caseName !== undefined && { name: file.caseName }),
     column,
     ...deployment,
-    ...ending,
+    ...readEnding(fields.ending),
     ...clients,
     system,
     ...(client && { client }),

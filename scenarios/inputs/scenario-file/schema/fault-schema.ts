@@ -1,6 +1,6 @@
 /** The JSON Schema of one fault, generated from the definitions that the fault reader uses. */
 
-import { type Field, maxDrift } from "../../../../sim/faults/field.ts";
+import type { Field } from "../../../../sim/faults/field.ts";
 import { type FaultKindName, faultKindNames, faultKinds } from "../../../../sim/faults/kinds.ts";
 import { disabledField } from "../../../../sim/faults/shape.ts";
 import {
@@ -37,7 +37,7 @@ const groups = { type: "array", items: reference("targets"), minItems: 2 };
 
 const schemaByUnit: Readonly<Record<string, object>> = {
   µs: reference("signedTime"),
-  "µs per second": { type: "integer", minimum: -999_999, maximum: maxDrift },
+  "µs per second": { type: "integer", minimum: -999_999 },
   share: {
     anyOf: [
       { type: "number", minimum: 0, maximum: 1 },

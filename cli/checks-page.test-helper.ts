@@ -136,7 +136,8 @@ const progress = `
 \`progress-during-faults\` examines each period in which the faults stay unchanged for the system's
 [recovery time plus two failover times](../guarantees.md#declaring-guarantees). The period starts once the TCP backoff and slow flushes of earlier faults have ended.
 
-A *core* is a set of healthy machines that reach one another, while every other machine is down, paused or completely partitioned from them.
+A *core* is a maximal set of healthy machines in which every pair exchanges messages in both directions. In a one-way or partial partition,
+cores overlap, and each is checked. A client needs a route within the core, which may begin at another zone's load balancer.
 Each system [declares](guarantees.md) which writes, GSIs and streams a core must serve. The check fails in two cases:
 
 - After the recovery time, a client in the core sends single-item writes to one partition for at least a failover time, and all fail.
@@ -146,7 +147,8 @@ Each system [declares](guarantees.md) which writes, GSIs and streams a core must
 It holds if a write was served, no client's last write to a partition failed, and every GSI and stream ended at most one recovery time behind.
 Otherwise, or without such a period, it is left out, or is \`unknown\` if the scenario expects it.
 
-There is no core during partial partitions, packet loss or network delays. The check ignores clients that can switch Regions, and clients
+There is no core during partial packet loss or network delays, or next to a degraded machine, because these can pass every failure detector.
+The check ignores clients that can switch Regions, and clients
 that timed out before the first fault.
 `;
 

@@ -48,10 +48,14 @@ export interface Guarantee {
   /** Names of scenario checks that depend on this guarantee and therefore share its exemption. */
   readonly covers?: readonly string[];
   /**
-   * For progress, what the system promises while only the machines of `core` are healthy and
+   * For progress, what the system promises while the machines of `core` are healthy and all
    * connected, or why it promises nothing. It is called during the fault.
    */
-  inspectCore?(run: RunConditions, core: ReadonlySet<string>): CoreProgress | string;
+  inspectCore?(
+    run: RunConditions,
+    core: ReadonlySet<string>,
+    links: Connectivity,
+  ): CoreProgress | string;
 }
 
 /** An assumption of the real system, and the invariants that can fail without it. */
@@ -68,10 +72,19 @@ export interface InvariantExemption {
   ): string | undefined;
 }
 
+/** The links between machines during a fault. A machine that is down or paused has none. */
+export interface Connectivity {
+  delivers(sender: string, receiver: string): boolean;
+  /** True if messages arrive in both directions. */
+  connects(one: string, other: string): boolean;
+}
+
 /** What a set of healthy machines must achieve. It must not refer to the roles' changing states. */
 export interface CoreProgress {
   /** Names the write's partition, or returns undefined if these machines need not serve the write. */
   findPartition(write: Operation): string | undefined;
+  /** Whether the entry point at this address forwards requests within the core. Default: true. */
+  hasRoute?(entry: string): boolean;
   /** By name, the log position that each GSI or stream has reached, and that of the last write. */
   readonly feeds?: ReadonlyMap<string, { readonly position: number; readonly target: number }>;
 }

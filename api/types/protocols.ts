@@ -19,6 +19,7 @@ export type {
   ReplicaMachines,
 } from "../../properties/fault-target-checks.ts";
 export type {
+  Connectivity,
   CoreProgress,
   InvariantExemption,
   SettingValues,

@@ -105,9 +105,10 @@ const withEarlierPrograms = (scenario: Scenario): Scenario => ({
 const release050: ReleaseAdapter = {
   ...current,
   adaptScenario: (scenario) => ({
-    ...withEarlierSettings(scenario, { idleRouterFallback: "off" }),
+    ...withEarlierSettings(scenario, { idleRouterFallback: "off", gsiRouterFailover: "off" }),
     usesEarlierWaits: true,
   }),
+  loadFuzzer: async () => (await import("./fuzzer-0.5.0.ts")).fuzzer,
 };
 
 const release040: ReleaseAdapter = {

@@ -61,6 +61,10 @@ for (const [database, bug, seed] of [
   ["mongodb", "dry-run-waits-for-all-votes", 5],
   ["dynamodb", "index-waits-for-all-replicas", 26],
   ["dynamodb", "stream-waits-for-all-replicas", 26],
+  ["dynamodb", "index-retries-same-router", 49],
+  ["dynamodb", "balancer-stays-in-zone", 27],
+  ["dynamodb", "lookups-stay-in-zone", 27],
+  ["dynamodb", "followers-ignore-expired-lease", 27],
 ] as const) {
   test(`only the progress check finds ${bug}`, (t) => {
     const scenario = fuzzScenario(database, fuzzGenerators.get(database)!);

@@ -12,21 +12,21 @@ export const progressDuringFaults = defineHistoryCheck({
   aspect: "availability",
   violation: "a healthy quorum made no progress during a fault",
   statement:
-    "While a quorum is healthy and connected for long enough, it serves writes, and its GSIs and streams catch up.",
+    "While a quorum and a route to it exchange messages promptly in both directions, it serves writes, and its GSIs and streams catch up.",
   source: "the liveness mode of TigerBeetle's VOPR",
 
   check({ operations, progress }) {
     if (!progress?.periods.length)
       return createUnknownFinding(progress?.reason ?? "the system promises no progress");
+    // Cores can overlap, so several periods can cover one write.
+    const served = new Set<Operation>();
     const findings = progress.periods.flatMap((each) => [
-      checkWrites(operations, each),
+      ...checkWrites(operations, each, served),
       ...checkFeeds(each),
     ]);
-    const problem =
-      findings.find(({ verdict }) => verdict === "broken") ??
-      findings.find(({ verdict }) => verdict === "unknown");
+    const problem = findings.find(({ verdict }) => verdict === "broken") ?? findings[0];
     if (problem) return problem;
-    const checked = findings.reduce((sum, each) => sum + each.checked, 0);
+    const checked = served.size;
     if (checked === 0)
       return createUnknownFinding("no write that the guarantee covers followed the recovery time");
     const reason = `${counted(checked, "write")} served by a healthy quorum during faults`;
@@ -43,12 +43,15 @@ export const defineProgressGuarantee = (
   ...declaration,
 });
 
-function checkWrites(operations: readonly Operation[], period: FaultPeriod): Finding {
+function checkWrites(
+  operations: readonly Operation[],
+  period: FaultPeriod,
+  served: Set<Operation>,
+): Finding[] {
   const { dueAt, until, failover, recovery } = period;
   /** The first and last of the consecutive failures of each client and partition. */
   const stalls = new Map<string, readonly [Operation, Operation]>();
   const responsive = new Set<string>();
-  let checked = 0;
   for (const write of operations) {
     const { invoked, completed = until, process } = write;
     if (invoked < dueAt || invoked >= until || !isWrite(write)) continue;
@@ -57,10 +60,10 @@ function checkWrites(operations: readonly Operation[], period: FaultPeriod): Fin
     if (partition === undefined || isInFlight) continue;
     const name = `${process} ${partition}`;
     const cause = completed < until ? classifyFailure(write)?.cause : "failed";
-    if (cause === undefined) checked += 1;
+    if (cause === undefined) served.add(write);
     if (cause === "failed") {
       const first = stalls.get(name)?.[0] ?? write;
-      if (invoked - first.invoked >= recovery) return reportStall(first, write, period);
+      if (invoked - first.invoked >= recovery) return [reportStall(first, write, period)];
       stalls.set(name, [first, write]);
     } else {
       stalls.delete(name);
@@ -69,12 +72,12 @@ function checkWrites(operations: readonly Operation[], period: FaultPeriod): Fin
   }
   for (const [name, [first, last]] of stalls) {
     if (!responsive.has(name) && last.invoked - first.invoked >= failover)
-      return reportStall(first, last, period);
+      return [reportStall(first, last, period)];
   }
   const [open] = stalls.values();
   return open
-    ? createUnknownFinding(`the last write of ${open[0].process} failed; use a longer fault`)
-    : { verdict: "holds", checked, reason: "" };
+    ? [createUnknownFinding(`the last write of ${open[0].process} failed; use a longer fault`)]
+    : [];
 }
 
 const reportStall = (first: Operation, last: Operation, period: FaultPeriod): Finding => ({

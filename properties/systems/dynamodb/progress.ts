@@ -7,11 +7,14 @@ import { getConfirmedLsn } from "../../../sim/systems/dynamodb/index-propagation
 import { changesItem } from "../../../sim/systems/dynamodb/messages/records.ts";
 import { getConsumerPosition } from "../../../sim/systems/dynamodb/replication-group/consumer-positions.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
+import { loadBalancer } from "../../../sim/systems/dynamodb/request-path/load-balancer.ts";
+import { metadataServer } from "../../../sim/systems/dynamodb/request-path/metadata-service.ts";
+import { requestRouter } from "../../../sim/systems/dynamodb/request-path/request-router.ts";
 import { findShardServer } from "../../../sim/systems/dynamodb/streams/shard-placement.ts";
 import { soleTable } from "../../../sim/systems/dynamodb/tables.ts";
 import { defineProgressGuarantee } from "../../checks/histories/progress-during-faults.ts";
 import { isMajority } from "../../checks/rules/majority.ts";
-import type { RunConditions } from "../../guarantee.ts";
+import type { Connectivity, RunConditions } from "../../guarantee.ts";
 import { unsafeQuorum } from "./exemptions.ts";
 import { findKeySalt } from "./groups/fleet-groups.ts";
 import { RangeIndex } from "./groups/range-index.ts";
@@ -24,14 +27,14 @@ import { dynamodbTiming } from "./timing.ts";
 
 export const dynamodbProgress = defineProgressGuarantee({
   scope:
-    "Applies to partitions with a write quorum that includes a replica that can lead (ATC '22, §6.1). A GSI also needs its own quorum and enough capacity, and a stream needs its shard's server. It excludes synchronous GSIs, which DynamoDB does not offer. As a limit of the model, a zone must not lose only its load balancer, a request router or its metadata server.",
-  inspectCore(run, core) {
-    const exemption = unsafeQuorum(run) ?? explainBrokenRequestPath(run, core);
+    "Applies to partitions with a write quorum that includes a replica that can lead (ATC '22, §6.1). A GSI also needs its own quorum and enough capacity, and a stream needs its shard's server, which the model does not replicate. It excludes synchronous GSIs, which DynamoDB does not offer. A route needs any one load balancer, request router and metadata server. A leader that keeps its quorum is not replaced, even if a router cannot reach it, and without the pre-vote, a replica that cannot hear the leader keeps deposing it (§6.2).",
+  inspectCore(run, core, links) {
+    const exemption = unsafeQuorum(run);
     if (exemption !== undefined) return exemption;
     if (run.settings.gsiPropagationMode === "synchronous")
       return "with synchronous GSIs, a write can outlast the router's timeout without any fault";
     const states = listReplicationGroups(run.world).flatMap(
-      (it) => findQuorumState(it, core) ?? [],
+      (it) => findQuorumState(it, core, links) ?? [],
     );
     if (states.length === 0) return "no partition has a write quorum";
     const tables = new Map<string, RangeIndex<{ range: KeyRange; partition: string }>>();
@@ -44,6 +47,7 @@ export const dynamodbProgress = defineProgressGuarantee({
     }
     const locate = (table: string, key: string) =>
       (tables.get(table) ?? tables.get(soleTable))?.findOwner(key)?.partition;
+    const routes = listRoutes(run, core, links);
     const feeds = new Map<string, { position: number; target: number }>();
     for (const state of states) {
       const {
@@ -67,7 +71,9 @@ export const dynamodbProgress = defineProgressGuarantee({
         if (
           isStream
             ? !core.has(findShardServer(partition, derived!.streams))
-            : isWaiting || isIndexDeleted(state, name)
+            : isWaiting ||
+              !derived!.routers.some((each) => routes.has(each)) ||
+              isIndexDeleted(state, name)
         )
           continue;
         const confirmed = isStream ? publishing?.durableUpTo : queue && getConfirmedLsn(queue);
@@ -80,6 +86,7 @@ export const dynamodbProgress = defineProgressGuarantee({
     const salt = findKeySalt(run.world);
     return {
       feeds,
+      hasRoute: (entry) => routes.has(entry),
       findPartition({ key, item }) {
         return item?.table === undefined
           ? locate(soleTable, key)
@@ -89,17 +96,42 @@ export const dynamodbProgress = defineProgressGuarantee({
   },
 });
 
-function explainBrokenRequestPath({ machines }: RunConditions, core: ReadonlySet<string>) {
-  const zones = new Set(machines.flatMap(({ name, zone }) => (core.has(name) ? zone : [])));
-  const lost = machines.find(
-    ({ name, zone }) =>
-      zones.has(zone) && !core.has(name) && /^(balancer|router|metadata)-/.test(name),
-  );
-  return lost && `the model does not always route around ${lost.name}`;
+/** Lists the routers and load balancers that have everything they need in the core. */
+function listRoutes({ world }: RunConditions, core: ReadonlySet<string>, links: Connectivity) {
+  // One metadata server can stand in for all its peers.
+  const metadata = world
+    .instancesOf(metadataServer)
+    .flatMap((it) => (core.has(it.machine) ? [it.address, ...it.state.setup.peers] : []));
+  const routes = new Set<string>();
+  for (const { address, machine, state } of world.instancesOf(requestRouter)) {
+    if (core.has(machine) && state.setup.metadata.every((each) => metadata.includes(each)))
+      routes.add(address);
+  }
+  for (const { address, machine, state } of world.instancesOf(loadBalancer)) {
+    const { near, far, config } = state.setup;
+    // A router passes its health check even if it cannot reach the storage nodes.
+    const targets = [near, far]
+      .map((all) => all.filter((each) => !config.healthChecks || links.connects(machine, each)))
+      .find((all) => all.length > 0);
+    if (targets?.every((each) => routes.has(each))) routes.add(address);
+  }
+  return routes;
 }
 
-/** Returns the most advanced replica in the core, if the group has a write quorum there. */
-function findQuorumState({ members, views }: ReplicationGroup, core: ReadonlySet<string>) {
+/** Returns the most advanced replica in the core, if the group must have its leader and a quorum there. */
+function findQuorumState(
+  { members, views }: ReplicationGroup,
+  core: ReadonlySet<string>,
+  { connects, delivers }: Connectivity,
+) {
+  const hasRival = views.some(({ machine, state }) => {
+    if (core.has(machine)) return false;
+    if (!state.setup.config.preVote)
+      return views.some((it) => core.has(it.machine) && delivers(machine, it.machine));
+    const peers = views.filter((it) => connects(machine, it.machine));
+    return state.role === "leader" && isMajority(peers.length, members.length);
+  });
+  if (hasRival) return undefined;
   const voters = views.filter(
     ({ machine, state: { role } }) =>
       core.has(machine) && role !== "recovering" && role !== "joining",

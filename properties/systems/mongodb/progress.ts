@@ -7,11 +7,20 @@ import { getDefaultWriteConcern, satisfiesWriteConcern } from "./rules/write-con
 
 export const mongodbProgress = defineProgressGuarantee({
   scope:
-    "Every replica set needs a majority of its voters and an electable member that can catch up. The reachable members must satisfy the write concern, so a primary and an arbiter do not serve majority writes. A step-down blocks writes while it waits for a successor.",
-  inspectCore(run, core) {
+    "Every replica set needs a majority of its voters and an electable member that can catch up. The reachable members must satisfy the write concern, so a primary and an arbiter do not serve majority writes. A step-down blocks writes while it waits for a successor. A primary steps down only if it cannot see a majority, even if clients cannot reach it (manual, Replica Set Elections).",
+  inspectCore(run, core, { connects }) {
     const { world, settings, marks } = run;
     if (marks.has("rollback-refused")) return "a rollback needs an operator";
-    const sets = [...groupReplicaSets(world).values()].map((set) =>
+    const replicaSets = [...groupReplicaSets(world).values()];
+    for (const set of replicaSets) {
+      for (const { machine, state } of set) {
+        if (core.has(machine) || state.primaryState === undefined) continue;
+        const peers = set.filter((it) => connects(machine, it.machine));
+        if (isMajority(peers.length, state.setup.members.length))
+          return `the primary ${machine} keeps its majority across a partial partition`;
+      }
+    }
+    const sets = replicaSets.map((set) =>
       set.flatMap(({ machine, state }) =>
         core.has(machine) && state.role !== "initial-sync" ? state : [],
       ),

@@ -9,11 +9,21 @@ type States = readonly Readonly<ServerState>[];
 
 export const relationalProgress = defineProgressGuarantee({
   scope:
-    "Needs a majority of the lock service, the standbys that commits wait for, and the primary or a standby that Patroni may promote: one without nofailover, within maximum_lag_on_failover, and certain to have every synchronous commit. Transaction ID wraparound stops writes regardless, and without deadlock detection, a write can time out on a locked row.",
-  inspectCore(run, core) {
-    const states = run.world
-      .instancesOf(server)
-      .flatMap(({ machine, state }) => (core.has(machine) && state.hasAllData ? state : []));
+    "Needs a majority of the lock service, the standbys that commits wait for, and the primary or a standby that Patroni may promote: one without nofailover, within maximum_lag_on_failover, and certain to have every synchronous commit. Transaction ID wraparound stops writes regardless, and without deadlock detection, a write can time out on a locked row. Patroni keeps a primary that can renew the leader lock, even if clients cannot reach it (Patroni documentation, DCS Failsafe Mode).",
+  inspectCore(run, core, { connects }) {
+    const servers = run.world.instancesOf(server);
+    for (const { machine, state } of servers) {
+      if (core.has(machine) || state.primaryState === undefined) continue;
+      const voters = listLockService(state.setup);
+      const reached = voters.filter((it) =>
+        connects(machine, run.world.at(it.address)?.machine ?? ""),
+      );
+      if (isMajority(reached.length, voters.length))
+        return `the primary ${machine} keeps its lock across a partial partition`;
+    }
+    const states = servers.flatMap(({ machine, state }) =>
+      core.has(machine) && state.hasAllData ? state : [],
+    );
     // An undetected deadlock keeps its rows locked until the lock timeout.
     const mayDeadlock =
       run.settings.deadlockDetection === "off" &&

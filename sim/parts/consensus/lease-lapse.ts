@@ -10,7 +10,7 @@
 import { between, type LocalTime } from "../../kernel/time.ts";
 import type { Entry } from "./entry.ts";
 import type { Heartbeat } from "./messages.ts";
-import { getSettings } from "./settings.ts";
+import { getSettings, hasConsensusBug } from "./settings.ts";
 import type { MemberState } from "./state.ts";
 
 /** Starts, extends or ends the follower's record of the lapse. */
@@ -21,7 +21,7 @@ export function trackLeaseLapse(
 ): void {
   if (ballot < state.promised) return;
   const lapse = state.leaseLapse;
-  if (expiredAt === undefined) {
+  if (expiredAt === undefined || hasConsensusBug(state, "followers-ignore-expired-lease")) {
     if (lapse !== undefined) state.leaseLapse = undefined;
     return;
   }

@@ -66,6 +66,7 @@ export type ConsensusBug =
   | "follower-accepts-a-hole"
   | "follower-acks-before-persist"
   | "half-of-an-even-group-is-a-majority"
+  | "followers-ignore-expired-lease"
   | "hand-over-keeps-serving"
   | "lease-forgotten-in-a-crash"
   | "lease-from-receipt"

@@ -133,6 +133,18 @@ export const fleetBugs = {
       "A write's size is rounded down to whole kilobytes instead of up when WCU are charged.",
     caughtBy: "units-counted-equal-units-computed",
   },
+  "balancer-stays-in-zone": {
+    mistake: "A load balancer never uses the request routers of other zones.",
+    caughtBy: "progress-during-faults",
+  },
+  "lookups-stay-in-zone": {
+    mistake: "A request router uses only its own zone's metadata server.",
+    caughtBy: "progress-during-faults",
+  },
+  "followers-ignore-expired-lease": {
+    mistake: "Followers keep a leader that sends heartbeats but cannot renew its lease.",
+    caughtBy: "progress-during-faults",
+  },
   ...streamBugs,
   ...indexBugs,
   ...splitBugs,

@@ -4,6 +4,7 @@ import { allowForDiskBacklog } from "../../../../properties/checks/exemptions/di
 import { boundSlowFlushes } from "../../../../properties/checks/exemptions/disk-exemptions.ts";
 import { getDrainTime } from "../../../../properties/facts/machine-load.ts";
 import {
+  type Connectivity,
   type CoreProgress,
   getHealingTime,
   type RunConditions,
@@ -12,11 +13,12 @@ import { lengthText } from "../../../../properties/outcome/number-text.ts";
 import { getSystemChecks, getSystemTiming } from "../../../../properties/system-checks.ts";
 import type { Timing } from "../../../../properties/timing.ts";
 import { client } from "../../../../sim/client/client.ts";
-import type { FaultPeriod } from "../../../../sim/client/history.ts";
-import { findGroupIndex } from "../../../../sim/faults/link.ts";
-import { type FaultSpec, getFaultEnd, stopsMachine } from "../../../../sim/faults/schedule.ts";
+import type { FaultPeriod, Operation } from "../../../../sim/client/history.ts";
+import { type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
+import type { Address } from "../../../../sim/kernel/role.ts";
 import type { SimTime } from "../../../../sim/kernel/time.ts";
 import type { Assembled } from "../prepare/assemble.ts";
+import { findCores } from "./connectivity.ts";
 
 /**
  * Yields each time at which it must inspect the system, and fills in `progress`. It observes no
@@ -33,7 +35,7 @@ export function* watchProgress(
   const timing = getSystemTiming(system);
   const { recovery, failover } = timing;
   const minLength = recovery + 2 * failover;
-  progress.reason = `no crash, pause or complete network partition lasted for ${lengthText(minLength)} undisturbed by other faults`;
+  progress.reason = `no crash, pause or network partition lasted for ${lengthText(minLength)} undisturbed by other faults`;
   // The run replaces the roles in the schedule with machines as the faults begin.
   const listFaults = () => schedule.filter((fault) => !isTolerated(fault, timing));
   const edges = listFaults()
@@ -49,30 +51,38 @@ export function* watchProgress(
     const healedAt = Math.max(from, getHealingTime(past), boundSlowFlushes(past));
     if (until - healedAt < minLength || !listFaults().some(isActive)) continue;
 
-    yield (until - recovery) as SimTime;
-    const earlierRun = describeRun();
-    const cores = listCores(listFaults().filter(isActive), earlierRun);
-    const earlier = cores.map((core) => inspectCore(earlierRun, core));
-    yield (until - 1) as SimTime;
+    // A promise can depend on the leader, so the inspections before and after a write must make it.
+    const times = [Math.min(healedAt + recovery, until - recovery), until - recovery, until - 1];
+    yield times[0] as SimTime;
+    const { cores, links } = findCores(listFaults().filter(isActive), describeRun().machines);
+    const inspections: (CoreProgress | string)[][] = [];
+    for (const time of times) {
+      yield time as SimTime;
+      const run = describeRun();
+      inspections.push(cores.map((core) => inspectCore(run, core, links)));
+    }
     const run = describeRun();
     const dueAt = Math.max(allowForDiskBacklog(run, healedAt), getDrainTime(run.world)) + recovery;
     for (const [position, core] of cores.entries()) {
-      const [before, after] = [earlier[position]!, inspectCore(run, core)];
+      const [first, before, after] = inspections.map((each) => each[position]);
       if (typeof after === "string") progress.reason = after;
       else if (typeof before === "string") progress.reason = before;
       else {
-        const clients = listClients(run, core, edges[0]!);
+        const clients = listClients(run, { core, links, healedAt, ...after }, edges[0]!);
         progress.periods.push({
           from,
           dueAt,
           until,
           failover,
           recovery,
-          findPartition: (write) =>
-            clients.has(write.process) && before.findPartition(write) !== undefined
-              ? after.findPartition(write)
-              : undefined,
-          laggingFeeds: listLaggingFeeds(before, after),
+          findPartition(write) {
+            const earlier = write.invoked < until - recovery ? [first, before] : [before];
+            return write.invoked >= (clients.get(write.process) ?? until) &&
+              earlier.every((it) => typeof it === "object" && it.findPartition(write) !== undefined)
+              ? after!.findPartition(write)
+              : undefined;
+          },
+          laggingFeeds: listLaggingFeeds(before!, after!),
         });
       }
     }
@@ -81,60 +91,58 @@ export function* watchProgress(
 
 /** True for a fault under which every machine stays healthy and connected. */
 function isTolerated(fault: FaultSpec, { clockStep, clockDrift }: Timing): boolean {
+  if (fault.disabled) return true;
   if (fault.kind === "clock-drift") return Math.abs(fault.partsPerMillion) <= clockDrift;
   if (fault.kind === "clock-offset" || fault.kind === "clock-jump")
     return Math.abs(fault.by) <= clockStep;
   return ["duplication", "torn-write", "lost-unsynced-writes"].includes(fault.kind);
 }
 
-/** Lists the sets of healthy machines that reach one another and no other machine, largest last. */
-function listCores(faults: readonly FaultSpec[], { machines }: RunConditions): Set<string>[] {
-  const cuts = faults.filter((fault) => fault.kind === "cut");
-  if (!faults.every((fault) => fault.kind === "cut" || "machine" in fault || "zone" in fault))
-    return [];
-  const sides = new Map<string, Set<string>>();
-  const degraded: string[] = [];
-  for (const { name: machine, zone } of machines) {
-    const own = faults.filter((fault) =>
-      "machine" in fault ? fault.machine === machine : "zone" in fault && fault.zone === zone,
-    );
-    if (own.some((each) => stopsMachine(each) || stoppingKinds.includes(each.kind))) continue;
-    if (own.length > 0) degraded.push(machine);
-    const side = cuts.map(({ groups }) => findGroupIndex({ machine, zone }, groups));
-    // A machine in no group reaches both sides.
-    if (side.includes(-1)) return [];
-    sides.set(side.join(), (sides.get(side.join()) ?? new Set<string>()).add(machine));
-  }
-  return [...sides.values()]
-    .filter((side) => !degraded.some((machine) => side.has(machine)))
-    .sort((one, other) => one.size - other.size);
+interface CoreRoutes extends Pick<CoreProgress, "hasRoute"> {
+  readonly core: ReadonlySet<string>;
+  readonly links: Connectivity;
+  readonly healedAt: number;
 }
 
-const stoppingKinds = ["pause", "wipe", "zone-outage"];
-
 /**
- * Lists the clients that always send to an endpoint in the core. A client whose requests timed out
- * before the first fault has an overload or too short a timeout, which no failover fixes.
+ * Maps each client with a route in the core to the time by which it must have found that route. A
+ * client whose requests timed out before the first fault has an overload or too short a timeout,
+ * which no failover fixes.
  */
 function listClients(
-  { world, history }: RunConditions,
-  core: ReadonlySet<string>,
+  { world, history: { operations } }: RunConditions,
+  { core, links, healedAt, hasRoute }: CoreRoutes,
   firstFault: number,
 ) {
-  const clients = new Map<string, number>();
-  for (const {
-    address,
-    machine,
-    state: { setup },
-  } of world.instancesOf(client)) {
-    if (core.has(machine) && core.has(world.at(setup.entry)?.machine ?? "") && !setup.routing)
-      clients.set(address, setup.settings.timeout);
+  const attempts = new Map<string, Operation[]>();
+  for (const each of operations) {
+    if (!attempts.has(each.process)) attempts.set(each.process, []);
+    attempts.get(each.process)!.push(each);
   }
-  for (const attempt of history.operations) {
-    const { process, invoked, error } = attempt;
-    if (invoked >= firstFault) break;
-    if (error === "time-out" && invoked + (clients.get(process) ?? 0) < firstFault)
-      clients.delete(process);
+  const locate = (entry: Address) => world.at(entry)?.machine ?? "";
+  const clients = new Map<string, number>();
+  for (const { address, machine, state } of world.instancesOf(client)) {
+    const { entry, entryFailover, routing, settings } = state.setup;
+    const own = attempts.get(address) ?? [];
+    const isOverloaded = own.some(
+      ({ error, invoked }) => error === "time-out" && invoked + settings.timeout < firstFault,
+    );
+    if (!core.has(machine) || routing || isOverloaded) continue;
+    const isReachable = (each: Address) => links.connects(machine, locate(each));
+    const { healthCheck, alternatives } = entryFailover ?? {};
+    const entries = [
+      entry,
+      ...((!isReachable(entry) && healthCheck && alternatives?.[entry]) || []),
+    ];
+    const reachable = entries.filter(isReachable);
+    const isRouted = (each: Address) => core.has(locate(each)) && hasRoute?.(each) !== false;
+    if (reachable.length === 0 || !reachable.every(isRouted)) continue;
+    // Only its own requests show a client that an entry point is silent.
+    let routedAt = healedAt;
+    for (let silent = entries.length - reachable.length; silent > 0; silent -= 1)
+      routedAt =
+        (own.find((it) => it.invoked >= routedAt)?.invoked ?? routedAt) + healthCheck!.after;
+    clients.set(address, routedAt);
   }
   return clients;
 }

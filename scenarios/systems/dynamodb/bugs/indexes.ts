@@ -65,6 +65,15 @@ const leaderCrashes: Reproduction = {
   ],
 };
 
+const withLastingCrash = (machine: string): Reproduction => ({
+  ...tableWithGsi,
+  machines: 1,
+  tenants: createWriters({}, 20).map((each) => ({ ...each, until: seconds(17) })),
+  faults: [crash({ machine, from: seconds(1), until: seconds(17) })],
+  lasts: 18,
+  judged: [progressDuringFaults],
+});
+
 const tableWithLsi: Reproduction = {
   ...tableWithGsi,
   table: { sorted: true, indexes: [{ name: "by-total", kind: "local", sort: "total" }] },
@@ -126,12 +135,9 @@ export const indexReproductions: Readonly<Record<keyof typeof indexBugs, Reprodu
     system: { ...fastSplits, splitSizeThreshold: 30_000 },
     judged: [],
   },
-  "index-waits-for-all-replicas": {
-    ...tableWithGsi,
-    machines: 1,
-    tenants: createWriters({}, 20).map((each) => ({ ...each, until: seconds(17) })),
-    faults: [crash({ machine: "storage-c-1", from: seconds(1), until: seconds(17) })],
-    lasts: 18,
-    judged: [progressDuringFaults],
+  "index-waits-for-all-replicas": withLastingCrash("storage-c-1"),
+  "index-retries-same-router": {
+    ...withLastingCrash("router-a-1"),
+    table: { partitions: 6, indexes: [byCustomer] },
   },
 };

@@ -1,14 +1,16 @@
 /**
- * Reproductions of bugs in the request path: frequently changing routes, and pages that span
- * partitions.
+ * Reproductions of bugs in the request path: frequently changing routes, pages that span
+ * partitions, and lasting faults.
  */
 
+import { progressDuringFaults } from "../../../../properties/checks/histories/progress-during-faults.ts";
 import { queriesAreCorrect } from "../../../../properties/checks/histories/queries-are-correct.ts";
 import { scansAreComplete } from "../../../../properties/checks/histories/scans-are-complete.ts";
 import { unitsAgree } from "../../../../properties/checks/histories/units-agree.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { drawnSorts } from "../../../../sim/client/workload/sort-keys.ts";
 import { crash } from "../../../../sim/faults/crash.ts";
+import { oneWayPartition } from "../../../../sim/faults/one-way-cut.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { type Duration, ms, seconds } from "../../../../sim/kernel/time.ts";
 import type { FleetBug } from "../../../../sim/systems/dynamodb/bugs.ts";
@@ -21,6 +23,9 @@ type PathBug = Extract<
   | "page-without-what-lies-behind"
   | "backwards-read-forwards"
   | "write-units-rounded-down"
+  | "balancer-stays-in-zone"
+  | "lookups-stay-in-zone"
+  | "followers-ignore-expired-lease"
 >;
 
 /** Crashes each storage node in turn, so that leaders change about every two seconds. */
@@ -47,6 +52,18 @@ const changingRoutes: Reproduction = {
   load: { writes: 0.3 },
   faults: rollingCrashes,
 };
+
+const lasting = { from: seconds(1), until: seconds(17) };
+
+const writeDuring = (...faults: FaultSpec[]): Reproduction => ({
+  capacity: { mode: "on-demand" },
+  table: { partitions: 3 },
+  perSecond: 20,
+  load: { writes: 1 },
+  faults,
+  lasts: 18,
+  judged: [progressDuringFaults],
+});
 
 export const pathReproductions: Readonly<Record<PathBug, Reproduction>> = {
   "router-keeps-stale-route": changingRoutes,
@@ -79,4 +96,13 @@ export const pathReproductions: Readonly<Record<PathBug, Reproduction>> = {
     lasts: 2,
     judged: [unitsAgree],
   },
+  "balancer-stays-in-zone": writeDuring(crash({ machine: "router-a-1", ...lasting })),
+  "lookups-stay-in-zone": {
+    ...writeDuring(crash({ machine: "metadata-a", ...lasting })),
+    system: { coldRouters: true },
+    quiet: 2,
+  },
+  "followers-ignore-expired-lease": writeDuring(
+    oneWayPartition({ senders: ["b", "c"], receivers: ["a"], ...lasting }),
+  ),
 };

@@ -81,6 +81,8 @@ export function frontPlacements(
   const { config, tables } = options;
   const region = spansRegions(options) ? { region: parseZoneRegion(name) } : {};
   const routerConfig = { ...region, ...routerSetup(zones, layout, options) };
+  if (config.bugs.includes("lookups-stay-in-zone"))
+    routerConfig.metadata = [getZonalAddress("metadata", name)];
   const control = options.changingTables ? { control: controlAddress(options) } : {};
   const otherZones = config.healthChecks ? listOtherZones(name, zones, options) : zones;
   const site = config.healthChecks && machines === 0 && { clientSite: name };

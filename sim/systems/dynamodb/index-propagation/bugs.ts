@@ -48,4 +48,8 @@ export const indexBugs = {
     mistake: "The leader sends a committed change to a GSI only after every replica has stored it.",
     caughtBy: "progress-during-faults",
   },
+  "index-retries-same-router": {
+    mistake: "The leader retries a GSI write at the request router that did not respond.",
+    caughtBy: "progress-during-faults",
+  },
 } as const;

@@ -80,7 +80,7 @@ export function onIndexWriteTimer(
   if (pendingWrite.request !== undefined) {
     effects.mark("index-router-silent");
     propagating.slotByRequest.delete(pendingWrite.request);
-    propagating.router += 1;
+    if (!buggy(state, "index-retries-same-router")) propagating.router += 1;
   }
   send(state, slot, effects);
 }
@@ -106,6 +106,10 @@ export function handleIndexWriteResponse(
     effects.mark("index-throttled");
     propagating.feeds[pendingWrite.feed]!.throttle = response.throttle;
   }
+  // Timeouts that outlast a failover suggest that this router cannot reach the GSI's leader.
+  const { gsiRouterFailover, routerAttemptTimeout, leaderLease } = state.setup.config;
+  const isPersistent = pendingWrite.rejections * routerAttemptTimeout > leaderLease;
+  if (gsiRouterFailover && response.kind === "failed" && isPersistent) propagating.router += 1;
   scheduleRetry(state, slot, pendingWrite, effects);
   return undefined;
 }

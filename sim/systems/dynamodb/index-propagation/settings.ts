@@ -55,6 +55,11 @@ export const indexSettings = {
     meaning: "Maximum number of writes that one partition propagates to one GSI concurrently.",
     source: "assumption: enough for a partition's 1,000 writes per second at the typical delay",
   }),
+  gsiRouterFailover: onOff({
+    default: true,
+    meaning: "Whether a GSI write that keeps failing is sent through another request router.",
+    source: "assumption; off when a run of 0.5.0 or earlier is replayed",
+  }),
   gsiAttemptTimeout: duration({
     default: ms(1_200),
     meaning: "How long the GSI propagator waits for a router before it tries another one.",

@@ -117,8 +117,12 @@ const listAvailable = (
   routers: readonly Address[],
   at: LocalTime,
 ) =>
-  routers.filter((router) =>
-    setup.config.healthChecks ? !skippedUntil.has(router) : (skippedUntil.get(router) ?? at) <= at,
+  routers.filter(
+    (router) =>
+      (setup.config.healthChecks
+        ? !skippedUntil.has(router)
+        : (skippedUntil.get(router) ?? at) <= at) &&
+      !(setup.config.bugs.includes("balancer-stays-in-zone") && setup.far.includes(router)),
   );
 
 /** Traffic triggers the health checks, so an idle load balancer needs no timer. */

@@ -1,0 +1,69 @@
+import test from "ava";
+import { crash } from "../../sim/faults/crash.ts";
+import { oneWayPartition } from "../../sim/faults/one-way-cut.ts";
+import type { FaultSpec } from "../../sim/faults/schedule.ts";
+import { seconds } from "../../sim/kernel/time.ts";
+import { fuzzGenerators } from "../engine/fuzz/databases.ts";
+import { fuzzScenario } from "../engine/fuzz/fuzz-scenario.ts";
+import { simulate } from "../engine/testing/simulate.ts";
+import { buildScenario } from "../inputs/scenario-file/build-scenario.ts";
+import { getReleaseAdapter } from "../releases/adapters.ts";
+
+const name = "progress-during-faults";
+const lasting = { from: seconds(1), until: seconds(20) };
+const lose = (machine: string) => crash({ machine, ...lasting });
+const block = (senders: string[], receivers: string[]) =>
+  oneWayPartition({ senders, receivers, ...lasting });
+
+/** Returns the result of the progress check in a scenario that does not ask for it. */
+function check(fault: FaultSpec, settings = {}) {
+  const scenario = buildScenario({
+    systems: "dynamodb",
+    table: { partitions: 3, indexes: [{ partitionKey: "state" }] },
+    workload: { rate: "10/s", requests: "put", keys: 20 },
+    duration: "20s",
+  });
+  const { cases } = simulate({ ...scenario, faults: [fault] }, { seed: 1, settings });
+  return cases[0]!.properties.find((each) => each.name === name);
+}
+
+test("every client's writes are required without one balancer, router, metadata server or link", (t) => {
+  const { checked } = check(lose("storage-a-1"))!;
+  const faults = ["balancer-a", "router-a-1", "metadata-a"].map(lose);
+  for (const fault of [...faults, block(["storage-a-1"], ["storage-b-1"])])
+    t.like(check(fault), { verdict: "holds", checked });
+});
+
+for (const [bug, fault] of [
+  ["balancer-stays-in-zone", lose("router-a-1")],
+  ["index-retries-same-router", lose("router-a-1")],
+] as const) {
+  test(`${bug} fails a written scenario`, (t) => {
+    t.like(check(fault, { bug }), { verdict: "broken" });
+  });
+}
+
+test("GSI writes leave a router that cannot reach other zones", (t) => {
+  const fault = block(["router-a-1"], ["b", "c"]);
+  t.like(check(fault), { verdict: "holds" });
+  t.like(check(fault, { gsiRouterFailover: "off" }), { verdict: "broken" });
+});
+
+for (const [database, seeds] of [
+  ["mongodb", [7, 27, 45]],
+  ["relational", [194, 200]],
+] as const) {
+  test(`a ${database} primary that only some clients reach is no false alarm`, (t) => {
+    const scenario = fuzzScenario(database, fuzzGenerators.get(database)!);
+    for (const seed of seeds) t.is(simulate(scenario, { seed }).verdict, "holds");
+  });
+}
+
+test("a fuzz run of version 0.5.0 keeps its lasting outage and gets no lasting one-way partition", async (t) => {
+  const { databases, createScenario } = await getReleaseAdapter({ version: "0.5.0" }).loadFuzzer!();
+  const listFaults = (generators: typeof databases, seed: number) =>
+    createScenario("mongodb", generators.get("mongodb")!).generate!(seed, {}).faults;
+  t.deepEqual(listFaults(databases, 5), listFaults(fuzzGenerators, 5));
+  t.like(listFaults(fuzzGenerators, 7).at(-1), { kind: "one-way-cut" });
+  t.deepEqual(listFaults(databases, 7), listFaults(fuzzGenerators, 7).slice(0, -1));
+});

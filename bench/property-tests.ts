@@ -38,6 +38,8 @@ export const propertyTests: Benchmark = {
     const rounds = Array.from({ length: repetitions }, () => ({
       property: measure(program, throughProperty(runs)),
       direct: measure(baseline ?? program, throughSimulate(runs)),
+      // A description with a table has other defaults, such as twice the rate.
+      unindexed: measure(program, throughProperty(runs), { partitionKey: "pk" }),
       indexed: measure(program, throughProperty(runs), { indexes: [{ partitionKey: "state" }] }),
     }));
     type Name = keyof (typeof rounds)[number];
@@ -54,7 +56,12 @@ export const propertyTests: Benchmark = {
         ...compare("property", "direct", 1),
         ratioTo: `\`simulate\`${baseline ? " of the baseline" : ""}`,
       },
-      { name: `${runs} runs with a GSI`, ...compare("indexed", "property", 2), ratioTo: "no GSI" },
+      {
+        name: `${runs} runs with a GSI`,
+        ...compare("indexed", "unindexed", 2),
+        ratioTo: "the same table without it",
+        notes: [`${compare("indexed", "property", 2).ratio.toFixed(2)} × no \`table\``],
+      },
     ];
   },
 };

@@ -139,9 +139,9 @@ test("a default gives way to a value that it would contradict", (t) => {
 });
 
 test("a number with which the run would not finish is rejected with its limit", (t) => {
-  const indexes = [{ partitionKey: "state", warmWcu: 3e8 }];
-  for (const table of [{ stored: "3e6GB" }, { warmWcu: 3e8 }, { indexes }])
-    t.throws(() => build({ table }), { message: /partitions: expected at most 100000/ });
+  const indexes = [{ partitionKey: "state", warmWcu: 1e9, warmRcu: 1e9 }];
+  for (const table of [{ stored: "3e7GB" }, { warmWcu: 1e9, warmRcu: 1e9 }, { indexes }])
+    t.throws(() => build({ table }), { message: /partitions: expected at most 1000000/ });
 });
 
 for (const systems of databases) {

@@ -48,7 +48,7 @@ module.exports = {
       [
         "^sim/faults/",
         "^sim/kernel/",
-        "^sim/parts/(settings/setting|text/(duration-text|nearest))\\.ts$",
+        "^sim/parts/(settings/setting|text/(duration-text|hide-fields|nearest|number-syntax))\\.ts$",
       ],
       "Faults name machines, zones and links, never a system.",
     ),

@@ -13,8 +13,6 @@ export const limits = {
   zones: 20,
   nodes: 100,
   clients: 1_000,
-  /** Of a table or a GSI. */
-  partitions: 1_000_000,
   faults: 1_000,
   duration: minutes(12 * 60),
   requests: 2_000_000,

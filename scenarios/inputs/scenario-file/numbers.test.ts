@@ -138,10 +138,9 @@ test("a default gives way to a value that it would contradict", (t) => {
   t.throws(() => build({ systems: "postgresql", settings }), { message: /would expire/ });
 });
 
-test("a number with which the run would not finish is rejected with its limit", (t) => {
-  const indexes = [{ partitionKey: "state", warmWcu: 1e9, warmRcu: 1e9 }];
-  for (const table of [{ stored: "3e7GB" }, { warmWcu: 1e9, warmRcu: 1e9 }, { indexes }])
-    t.throws(() => build({ table }), { message: /partitions: expected at most 1000000/ });
+test("a run waits for the messages that a very slow link has delayed", (t) => {
+  for (const systems of databases)
+    t.is(runCase({ systems, ...during({ "slow-link": "60s" }) }).verdict, "holds", systems);
 });
 
 for (const systems of databases) {

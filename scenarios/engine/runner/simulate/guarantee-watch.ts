@@ -166,9 +166,14 @@ export class GuaranteeWatch {
     // Replicas can converge only after the last write, but service can resume during the workload.
     const from =
       kind === "recovery" && property.kind === "history" ? getHealingTime(run) : run.loadEnds;
-    const { recovery } = getSystemTiming(this.assembled.system);
+    const { recovery, failover } = getSystemTiming(this.assembled.system);
+    // The recovery time allows for delays of up to a failover.
+    const deliveredAt = run.usesEarlierWaits ? -Infinity : findLastDelivery(run) - failover;
     // Like a fault, a saturated queue must end before the system can recover.
-    return Math.max(dueAt?.(run) ?? from + recovery, this.drainedAt + recovery);
+    return Math.max(
+      dueAt?.(run) ?? from + recovery,
+      Math.max(this.drainedAt, deliveredAt) + recovery,
+    );
   }
 
   /** Runs a check of the final state and records its result. An unknown result counts as passing. */
@@ -181,6 +186,16 @@ export class GuaranteeWatch {
     return finding.verdict !== "broken";
   }
 }
+
+/** A message that a fault has delayed stays in transit after the fault ends. */
+const findLastDelivery = ({ faults, loadEnds }: RunConditions): number =>
+  Math.max(
+    ...faults.flatMap((each) =>
+      "delay" in each
+        ? Math.min(each.until, loadEnds) + each.delay + ("jitter" in each ? each.jitter : 0)
+        : [],
+    ),
+  );
 
 const applies = (guarantee: Guarantee, run: RunConditions): boolean =>
   guarantee.isRelevant?.(run) !== false && !guarantee.exemption?.(run);

@@ -8,7 +8,6 @@ import { configure } from "../../../../sim/systems/dynamodb/config.ts";
 import { evaluateTableChanges } from "../../../../sim/systems/dynamodb/control-plane/table-changes.ts";
 import { indexTablesByName } from "../../../../sim/systems/dynamodb/deployment/deployment-options.ts";
 import { expandGlobalTables } from "../../../../sim/systems/dynamodb/global-tables/regions.ts";
-import { countInitialPartitions } from "../../../../sim/systems/dynamodb/partitions.ts";
 import { parseDynamoDbSettings } from "../../../../sim/systems/dynamodb/settings.ts";
 import type { ConsumerSpec } from "../../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import { withIndexTables } from "../../../../sim/systems/dynamodb/tables.ts";
@@ -29,7 +28,6 @@ import { buildTableSpec, listTableChanges } from "../../tables/dynamodb-table.ts
 import { parseWorkloadFlags } from "../../workload/workload-flag-parser.ts";
 import type { Entry } from "../entry.ts";
 import type { FileSetup } from "../file-setup.ts";
-import { limits } from "../limits.ts";
 import { applyOptions, readOptions } from "../options.ts";
 import { consumerSchema } from "../schema/table-schema.ts";
 import { topologySchema } from "../schema/topology-schema.ts";
@@ -65,7 +63,6 @@ export function deployFileTable(
   const topology = toTableTopology(layout);
   const fleetOptions = readFleetOptions(setup, topology);
   const itemBytes = computeMaxItemSize(load.workload);
-  rejectLargeTable(setup, itemBytes);
   const deployment = applyOptions({}, fields.table ?? entry, () =>
     deployTable(startTable(setup, changes), { topology, changes, fleetOptions, itemBytes }),
   );
@@ -80,19 +77,6 @@ export function deployFileTable(
     workload: load.workload,
     deployment: { ...deployment, table: table.isImplicit ? table : withCapacityModel(table) },
   };
-}
-
-function rejectLargeTable({ table, fields }: FileSetup, itemBytes: number): void {
-  const spec = buildTableSpec(table, itemBytes);
-  const count = Math.max(
-    ...[spec, ...(spec.indexes ?? [])].map((each) =>
-      countInitialPartitions({ capacity: spec.capacity, ...each }),
-    ),
-  );
-  if (count <= limits.partitions) return;
-  fields.table?.fail(
-    `the table or one of its GSIs needs ${count} partitions: expected at most ${limits.partitions}; lower its size or throughput`,
-  );
 }
 
 function readFleetOptions(setup: FileSetup, { zones }: Topology): Partial<FleetOptions> {

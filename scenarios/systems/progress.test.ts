@@ -113,3 +113,8 @@ test("three MongoDB secondaries that replicate from one another return to the pr
   const settings = { leavesLongSyncCycles: "off" };
   t.is(simulate(scenario, { seed: 535, settings }).verdict, "broken");
 });
+
+test("TTL deletions that wait for a GSI do not count toward its backlog limit", (t) => {
+  const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
+  t.is(simulate(scenario, { seed: 840_211 }).verdict, "holds");
+});

@@ -34,6 +34,7 @@ interface PendingUpdate {
   readonly at: SimTime;
   /** The queue that holds the update, as "<partition> <index>". */
   readonly queue: string;
+  readonly isTtlDelete: boolean;
 }
 
 /** An entry that an index has committed. */
@@ -156,7 +157,8 @@ function applyTableRecord(
   const isRemoved = before !== undefined && before.place !== after?.place;
   if (isRemoved) expectedValues.set(`${name} ${before.place} ${record.lsn}`, undefined);
   if (!isIndexActiveAt(state, index, name, record.lsn)) return;
-  const update = { source: record.lsn, at: now, queue: `${partition} ${name}` };
+  const isTtlDelete = record.byService !== undefined;
+  const update = { source: record.lsn, at: now, isTtlDelete, queue: `${partition} ${name}` };
   if (isRemoved) addPendingUpdate(tracker, `${name} ${before.place}`, update);
   if (after !== undefined) addPendingUpdate(tracker, `${name} ${after.place}`, update);
 }

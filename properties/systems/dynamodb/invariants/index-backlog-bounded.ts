@@ -89,7 +89,7 @@ function mayHaveFullQueue({
 
 function findOverfullQueue(
   { setup, consumerPositions }: Readonly<ReplicaState>,
-  { waiting }: EntryTracker,
+  { waiting, listPending }: EntryTracker,
   allowance: number,
 ): string | undefined {
   const { config, derived: derivedData, partition = "" } = setup;
@@ -98,8 +98,13 @@ function findOverfullQueue(
     // Skip a deleted index. `consumerPositions` holds the positions of the log's consumers and also marks
     // deleted indexes.
     if (consumerPositions?.has(`${name} deleted`)) continue;
-    const backlog = waiting.get(`${partition} ${name}`) ?? 0;
+    const queue = `${partition} ${name}`;
     const limit = computeIndexQueueCapacity(config, index);
+    if ((waiting.get(queue) ?? 0) <= limit + allowance) continue;
+    // TTL deletions consume no capacity, so back pressure does not limit them.
+    const backlog = listPending().filter(
+      (each) => each.queue === queue && !each.isTtlDelete,
+    ).length;
     if (backlog > limit + allowance) {
       return `the backlog from ${partition} to ${name} has ${counted(backlog, "entry", "entries")}, expected at most ${limit}, plus ${allowance} for in-flight writes`;
     }

@@ -18,7 +18,7 @@ export interface InvariantContext {
 /** Both methods return a sentence that describes a violation with its values, or undefined. */
 export interface StepChecker<Input = Step> {
   afterStep(step: Input): string | undefined;
-  atEnd?(): string | undefined;
+  atEnd?(stoppedEarly?: boolean): string | undefined;
   /** A violation with `allowedBecause`. Checking continues after it. */
   readonly allowed?: Partial<Finding> | undefined;
 }
@@ -70,7 +70,8 @@ export function defineInvariant<const Roles extends readonly AnyRole[] = readonl
     const watcher = {
       checked: 0,
       after: groupBy ? (step: Step) => getGroupWatcher(step).after(step) : startCheck(),
-      atEnd: () => findFirstError(checkers, (check) => check.atEnd?.()),
+      atEnd: (stoppedEarly?: boolean) =>
+        findFirstError(checkers, (check) => check.atEnd?.(stoppedEarly)),
       findAllowed: () => checkers.find(({ allowed }) => allowed?.allowedBecause)?.allowed,
       ...(groupBy && { of: getGroupWatcher }),
     };

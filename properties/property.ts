@@ -57,8 +57,8 @@ export interface Watcher {
    * default, this watcher handles them.
    */
   of?(first: Step): Watcher;
-  /** A final check at the end of the run. */
-  atEnd?(): string | undefined;
+  /** A final check at the end of the run. A run that stopped early can have unfinished work. */
+  atEnd?(stoppedEarly?: boolean): string | undefined;
   /** The number of checks performed. If it is 0, the verdict is unknown. */
   readonly checked: number;
   /**

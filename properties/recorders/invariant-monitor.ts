@@ -17,7 +17,10 @@ export interface InvariantMonitor {
   readonly observer: Observer;
   readonly broken: boolean;
   /** Returns each invariant's result after the run, in the order given. */
-  findings(world: World): readonly { readonly invariant: Invariant; readonly finding: Finding }[];
+  findings(
+    world: World,
+    stoppedEarly?: boolean,
+  ): readonly { readonly invariant: Invariant; readonly finding: Finding }[];
 }
 
 interface MonitoredInvariant {
@@ -63,9 +66,10 @@ export function monitorInvariants(invariants: readonly Invariant[]): InvariantMo
           .flatMap((monitored) => createListener(monitored, firstStep) ?? []);
       }),
     },
-    findings(world) {
+    findings(world, stoppedEarly) {
       for (const monitored of monitoredInvariants) {
-        const reason = monitored.violation === undefined ? monitored.watcher?.atEnd?.() : undefined;
+        const reason =
+          monitored.violation === undefined ? monitored.watcher?.atEnd?.(stoppedEarly) : undefined;
         if (reason !== undefined) monitored.violation = { reason, at: world.now };
       }
       return monitoredInvariants.map((monitored) => ({

@@ -118,3 +118,8 @@ test("TTL deletions that wait for a GSI do not count toward its backlog limit", 
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
   t.is(simulate(scenario, { seed: 840_211 }).verdict, "holds");
 });
+
+test("a stream may lag in a run that exceeds its event budget", (t) => {
+  const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
+  t.is(simulate(scenario, { seed: 840_815 }).verdict, "unknown");
+});

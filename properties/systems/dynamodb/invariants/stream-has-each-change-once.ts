@@ -78,8 +78,8 @@ export const streamHasEachChangeOnce = defineInvariant({
         const partitionShards = actor.state.shardsByPartition.get(event.message.partition);
         return partitionShards === undefined ? undefined : checkNewRecords(partitionShards);
       },
-      atEnd() {
-        if (world.instancesOf(streamServer).length === 0) return undefined;
+      atEnd(stoppedEarly) {
+        if (stoppedEarly || world.instancesOf(streamServer).length === 0) return undefined;
         for (const [name, { changes, publishedCount, isEnabled }] of partitions) {
           if (isEnabled && publishedCount < changes.length) {
             const { sequence, key } = changes[publishedCount]!;

@@ -58,7 +58,7 @@ export function inspectFinalState(
   const { world, marks, now } = simulation;
   const checks = getSystemChecks(assembled.system);
   const isComplete = stopped === undefined;
-  const invariants = monitor.findings(world);
+  const invariants = monitor.findings(world, !isComplete);
   const unfinished = watch.describeRun();
   const finalState = isComplete && checks.readFinalState?.(unfinished);
   const indexes = checks.listIndexes?.(unfinished) ?? listQueriedIndexes(unfinished.workloads);

@@ -90,7 +90,7 @@ const refusals: readonly (readonly [data: unknown, sentence: string])[] = [
   ],
   [
     [{ kind: "clock-drift", machine: "a", partsPerMillion: -1_000_000, ...spell }],
-    'Fault 1 (clock-drift): "partsPerMillion" is -1000000; expected a whole number of µs per second from -999999 to 1000000000.',
+    'Fault 1 (clock-drift): "partsPerMillion" is -1000000; expected a whole number of µs per second above -1000000.',
   ],
   [
     [{ kind: "clock-jump", machine: "a", by: 5, ...spell }],

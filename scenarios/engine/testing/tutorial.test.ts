@@ -12,7 +12,7 @@ const page =
 const blocks = [...page.matchAll(/^```js\n([\s\S]*?)^```$/gm)].map(([, code = ""]) => code);
 
 test("every code block of the tutorial is a passing test", (t) => {
-  t.is(blocks.length, 2);
+  t.is(blocks.length, 4);
   const examples = new URL("../../../docs/example/library.js", import.meta.url);
   const files = [...blocks, readFileSync(examples, "utf8")];
   const { directory, run } = consumer(t);
@@ -23,7 +23,7 @@ test("every code block of the tutorial is a passing test", (t) => {
   writeFileSync(join(directory, "all.js"), all);
   const { status, printed } = run("all.js");
   t.is(status, 0, printed);
-  t.regex(printed, /# tests 7\n/);
+  t.regex(printed, /# tests 9\n/);
   t.regex(printed, /# fail 0\n/);
 });
 
@@ -35,5 +35,5 @@ test("every arbitrary in the tutorial's table is exported", async (t) => {
 });
 
 test("the one-line property returns nothing, as the types of node:test, vitest and jest require", (t) => {
-  t.regex(blocks[0]!, /^test\("[^"]+", \(\) => void everySeedHolds\(.*\);$/m);
+  t.regex(blocks[2]!, /^test\("[^"]+", \(\) => void everySeedHolds\(.*\);$/m);
 });

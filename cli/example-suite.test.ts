@@ -7,6 +7,7 @@ import test from "ava";
 import { transformSync } from "esbuild";
 import { parse } from "yaml";
 import { consumer } from "../scenarios/engine/testing/consumer.test-helper.ts";
+import { buildScenario } from "../scenarios/inputs/scenario-file/build-scenario.ts";
 import { createTestCli } from "./commands.test-helper.ts";
 
 const read = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
@@ -122,4 +123,18 @@ test("the README's property passes, and fails with a bound of 1 s", (t) => {
   };
   t.regex(runCode(code).printed, /# pass 1\n/);
   t.regex(runCode(code.replace('"4s"', '"1s"')).printed, /# Save as scenario.yaml/);
+});
+
+test("every example in the README's table of keys is valid", (t) => {
+  const rows = [...read("README.md").matchAll(/^\| `(\w+)` \| `(.*?)` \|/gm)];
+  t.is(rows.length, 5);
+  const table = { indexes: [{ partitionKey: "state" }] };
+  for (const [, key = "", examples = ""] of rows)
+    for (const value of examples.split("`, `").map((text) => parse(text))) {
+      const keys = {
+        ...(key !== "systems" && { table }),
+        [key]: key === "faults" ? [value] : value,
+      };
+      t.notThrows(() => buildScenario({ systems: "dynamodb", ...keys }));
+    }
 });

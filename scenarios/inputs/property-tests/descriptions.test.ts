@@ -248,3 +248,16 @@ test("a duration is filled in only where nothing else gives the length", (t) => 
     { cases: [{ duration: "14s" }, { duration: "1s" }] },
   );
 });
+
+test("a failure says why the system does not guarantee the property", (t) => {
+  const faults = [{ at: "0s", isolate: "a" }];
+  t.throws(
+    checkOne({
+      systems: "cassandra:ONE",
+      faults,
+      duration: "5s",
+      expect: { holds: "no-stale-reads" },
+    }),
+    { message: /^The system does not guarantee this: .*ONE/m },
+  );
+});

@@ -82,7 +82,9 @@ function tryToBuild(...input: Parameters<typeof buildDescription>): Scenario | u
 
 function formatInvalid(value: unknown, drawnSeed: number): string | undefined {
   try {
-    return isObject(value) ? formatDescription(value, value.seed ?? drawnSeed) : undefined;
+    return isObject(value)
+      ? formatDescription(value, value.seed ?? drawnSeed, "", "lists all errors in the description")
+      : undefined;
   } catch {
     // The value is not plain data, as the sample's error says.
     return undefined;

@@ -79,9 +79,10 @@ export const formatDescription = (
   { seed: _, ...file }: JsonObject,
   seed: unknown,
   flags = "",
+  effect = "replays the run and writes its HTML report",
 ): string => `
 # Save as scenario.yaml, and run: npx quorate run scenario.yaml${flags}
-# That replays the run and writes its HTML report.
+# That ${effect}.
 ${toYaml(file)}seed: ${seed ?? "1 # or the seed that the test passed to simulate()"}
 `;
 

@@ -105,7 +105,12 @@ const withEarlierPrograms = (scenario: Scenario): Scenario => ({
 const release050: ReleaseAdapter = {
   ...current,
   adaptScenario: (scenario) => ({
-    ...withEarlierSettings(scenario, { idleRouterFallback: "off", gsiRouterFailover: "off" }),
+    ...withEarlierSettings(scenario, {
+      idleRouterFallback: "off",
+      gsiRouterFailover: "off",
+      promotionExpires: "off",
+      resumesMapRequests: "off",
+    }),
     usesEarlierWaits: true,
   }),
   loadFuzzer: async () => (await import("./fuzzer-0.5.0.ts")).fuzzer,

@@ -59,6 +59,27 @@ for (const [database, seeds] of [
   });
 }
 
+for (const [title, database, seed, setting] of [
+  ["a new primary that receives nothing is demoted", "relational", 840_035, "promotionExpires"],
+  [
+    "a shard requests its metadata after a failed stepdown",
+    "mongodb",
+    840_087,
+    "resumesMapRequests",
+  ],
+] as const) {
+  test(title, (t) => {
+    const scenario = fuzzScenario(database, fuzzGenerators.get(database)!);
+    t.is(simulate(scenario, { seed }).verdict, "holds");
+    t.is(simulate(scenario, { seed, settings: { [setting]: "off" } }).verdict, "broken");
+  });
+}
+
+test("no failover is required if only a standby that is never promoted has the whole log", (t) => {
+  const scenario = fuzzScenario("relational", fuzzGenerators.get("relational")!);
+  for (const seed of [840_154, 840_258]) t.is(simulate(scenario, { seed }).verdict, "holds");
+});
+
 test("a fuzz run of version 0.5.0 keeps its lasting outage and gets no lasting one-way partition", async (t) => {
   const { databases, createScenario } = await getReleaseAdapter({ version: "0.5.0" }).loadFuzzer!();
   const listFaults = (generators: typeof databases, seed: number) =>

@@ -10,13 +10,15 @@ type States = readonly Readonly<ServerState>[];
 export const relationalProgress = defineProgressGuarantee({
   scope:
     "Needs a majority of the lock service, the standbys that commits wait for, and the primary or a standby that Patroni may promote: one without nofailover, within maximum_lag_on_failover, and certain to have every synchronous commit. Transaction ID wraparound stops writes regardless, and without deadlock detection, a write can time out on a locked row. Patroni keeps a primary that can renew the leader lock, even if clients cannot reach it (Patroni documentation, DCS Failsafe Mode).",
-  inspectCore(run, core, { connects }) {
+  inspectCore(run, core, { connects, delivers }) {
+    // Without fencing, a primary keeps renewing its lock even if no response arrives.
+    const renewsAt = run.settings.fencing === "off" ? delivers : connects;
     const servers = run.world.instancesOf(server);
     for (const { machine, state } of servers) {
       if (core.has(machine) || state.primaryState === undefined) continue;
       const voters = listLockService(state.setup);
       const reached = voters.filter((it) =>
-        connects(machine, run.world.at(it.address)?.machine ?? ""),
+        renewsAt(machine, run.world.at(it.address)?.machine ?? ""),
       );
       if (isMajority(reached.length, voters.length))
         return `the primary ${machine} keeps its lock across a partial partition`;
@@ -54,19 +56,36 @@ function explainNoQuorum(states: States): string | undefined {
     .flatMap(({ syncKey }) => syncKey ?? [])
     .sort(compareSyncKeys)
     .at(-1);
-  const missing = servers.filter(({ isWitness }) => !isWitness).length - withData.length;
-  const hasEveryCommit = ({ self }: States[number]) =>
+  const countMissing = (candidate: States[number]) =>
+    countWithData(servers) - countWithData(listConsenting(candidate));
+  const hasEveryCommit = (candidate: States[number], self = candidate.self) =>
     key === undefined
-      ? !synchronousMode || synchronousStandbys === 0 || missing <= synchronousStandbys
+      ? !synchronousMode ||
+        synchronousStandbys === 0 ||
+        countMissing(candidate) <= synchronousStandbys
       : key.leader === self ||
         (key.standbys.includes(self) &&
           key.standbys.filter((it) => !isHealthy(it)).length < key.count);
   const maxBytes = Math.max(...states.map(({ lock }) => lock.bytes));
+  // Without a /sync key, a longer log may hold a commit, even on a server that is never promoted.
+  const listConsenting = (candidate: States[number]) =>
+    states.filter((it) => key !== undefined || it.isWitness || !hasLongerLog(it, candidate));
   const isEligible = (state: States[number]) =>
     hasEveryCommit(state) &&
+    isMajority(
+      listConsenting(state).filter(({ self }) => voters.includes(self)).length,
+      voters.length,
+    ) &&
     maxBytes - state.wal.bytes <= config.maximumLagOnFailover &&
     !servers.some((each) => each.address === state.self && each.isNeverPromoted);
   return withData.some((state) => state.primaryState !== undefined || isEligible(state))
     ? undefined
     : "no standby is eligible for promotion";
 }
+
+const countWithData = (servers: readonly { readonly isWitness?: boolean }[]): number =>
+  servers.filter(({ isWitness }) => !isWitness).length;
+
+const hasLongerLog = ({ wal: own }: States[number], { wal: other }: States[number]): boolean =>
+  ((own.starts.at(-1)?.timeline ?? 0) - (other.starts.at(-1)?.timeline ?? 0) ||
+    own.log.last - other.log.last) > 0;

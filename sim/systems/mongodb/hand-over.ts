@@ -6,6 +6,7 @@
 
 import { after, seconds } from "../../kernel/time.ts";
 import type { MongoEffects } from "./messages.ts";
+import { requestClusterMap } from "./sharding/ownership.ts";
 import { listOtherMembers, type MemberState } from "./state.ts";
 import { notifyDrivers, stepDown } from "./terms.ts";
 
@@ -45,6 +46,7 @@ export function tryHandOver(state: MemberState, effects: MongoEffects): void {
   primaryState.handingOverSince = undefined;
   primaryState.isWritable = true;
   notifyDrivers(state, effects);
+  if (state.setup.config.resumesMapRequests) requestClusterMap(state, effects);
 }
 
 /**

@@ -232,7 +232,11 @@ export const server: Role<ServerState, RelationalMessage, DiskRecord, ServerSetu
 
 function demoteIfLockLost(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   const { primaryState, setup } = state;
-  if (primaryState?.isOpen !== true || !isFenced(setup) || at < primaryState.lockedUntil) return;
+  if (primaryState === undefined || !isFenced(setup) || at < primaryState.lockedUntil) return;
+  // A new primary has one TTL to get its lock confirmed. Its renewals block all other candidates.
+  const { promotionExpires, leaderLockTtl } = setup.config;
+  if (!primaryState.isOpen && !(promotionExpires && at >= primaryState.lockedUntil + leaderLockTtl))
+    return;
   // Patroni restarts the server as a standby, which ends its replication connections.
   for (const standby of primaryState.standbys.keys()) effects.disconnect(standby);
   demote(state, effects);

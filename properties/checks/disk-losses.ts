@@ -14,6 +14,11 @@ export class DiskLosses {
     return this.losses.length;
   }
 
+  /** Makes an empty disk count as a loss even at the machine's first start. */
+  notePreloaded(address: Address): void {
+    this.flushed.set(address, 1);
+  }
+
   countFlushed(address: Address): number {
     return this.flushed.get(address) ?? 0;
   }

@@ -145,7 +145,9 @@ function formatFailureMessage(
     );
   return [
     `${getCheckName(row.name)} fails on seed ${seed} of ${scenario.name}${caseName}: ${(shrunk?.found ?? row).reason}.`,
-    ...(row.notGuaranteed ? [`The system does not guarantee this: ${row.notGuaranteed}.`] : []),
+    ...(row.notGuaranteed && !row.isNumeric
+      ? [`The system does not guarantee this: ${row.notGuaranteed}.`]
+      : []),
     ...(shrunk === undefined ? [] : omitMiddle(listShrunkRun(shrunk))),
     ...replay.map((line) => `replay: ${line}`),
   ].join("\n");

@@ -198,3 +198,12 @@ test("input errors keep their fields, but do not print them", (t) => {
 test("a run waits for a stream function's batching window", (t) => {
   t.is(runCase({ table: { stream: true, function: { window: "100s" } } }).verdict, "holds");
 });
+
+test("a disk with initial items can be wiped at time 0", (t) => {
+  const keys = {
+    workload: { rate: 5, keys: 5, items: 5 },
+    ...during({ at: "0s", wipe: "storage-a" }),
+  };
+  for (const systems of databases)
+    t.is(runCase({ systems, duration: "45s", ...keys }).verdict, "holds", systems);
+});

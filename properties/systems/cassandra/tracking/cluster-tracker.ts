@@ -189,8 +189,11 @@ export class ClusterTracker {
     this.setup = setup;
     this.factors = listReplicationFactors(setup);
     this.addMutations(listInitialMutations(setup));
-    for (const each of this.created)
-      confirmInitialItem(this.getLog(each.key), each, this.listReplicas(each.key, ring), setup);
+    for (const each of this.created) {
+      const replicas = this.listReplicas(each.key, ring);
+      confirmInitialItem(this.getLog(each.key), each, replicas, setup);
+      for (const address of replicas) this.losses.disks.notePreloaded(address);
+    }
   }
 
   private beginRequest({ actor, effects }: NodeStep, { request, stamp }: CoordinatorRequest): void {

@@ -33,7 +33,7 @@ export class DataLosses {
   hasLostDisk = false;
   /** If this step is a restart, the records that a periodic commit log may have lost. */
   unsynced: readonly CassandraRecord[] = none;
-  private readonly disks = new DiskLosses();
+  readonly disks = new DiskLosses();
   private readonly losses: DataLoss[] = [];
 
   get count(): number {

@@ -1,5 +1,6 @@
 /** The esbuild options that let the command line's readers run in a browser. */
 
+import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { BuildOptions, Plugin } from "esbuild";
 
@@ -20,6 +21,15 @@ const plugin: Plugin = {
     for (const [filter, file] of replacements) {
       build.onResolve({ filter }, () => ({ path: toPath(file) }));
     }
+    // Commander needs paths only to name and start programs, and `require` would keep all of pathe.
+    build.onResolve({ filter: /^node:path$/ }, ({ importer }) =>
+      /[\\/]commander[\\/]/.test(importer) ? { path: toPath("node.js") } : undefined,
+    );
+    // Our modules are imported only for their exports, so unused ones can be dropped.
+    build.onResolve({ filter: /^\..*\.ts$/ }, ({ path, resolveDir }) => ({
+      path: resolve(resolveDir, path),
+      sideEffects: false,
+    }));
     // Only terminal output uses this library, so the bundle drops it.
     build.onResolve({ filter: /^cli-table3$/ }, () => ({ external: true, sideEffects: false }));
   },

@@ -168,7 +168,7 @@ export class GuaranteeWatch {
       kind === "recovery" && property.kind === "history" ? getHealingTime(run) : run.loadEnds;
     const { recovery, failover } = getSystemTiming(this.assembled.system);
     // The recovery time allows for delays of up to a failover.
-    const deliveredAt = run.usesEarlierWaits ? -Infinity : findLastDelivery(run) - failover;
+    const deliveredAt = run.usesEarlierWaits ? -Infinity : findLastDelivery(run, failover);
     // Like a fault, a saturated queue must end before the system can recover.
     return Math.max(
       dueAt?.(run) ?? from + recovery,
@@ -188,13 +188,13 @@ export class GuaranteeWatch {
 }
 
 /** A message that a fault has delayed stays in transit after the fault ends. */
-const findLastDelivery = ({ faults, loadEnds }: RunConditions): number =>
+const findLastDelivery = ({ faults, loadEnds }: RunConditions, allowedDelay: number): number =>
   Math.max(
-    ...faults.flatMap((each) =>
-      "delay" in each
-        ? Math.min(each.until, loadEnds) + each.delay + ("jitter" in each ? each.jitter : 0)
-        : [],
-    ),
+    ...faults.flatMap((each) => {
+      if (!("delay" in each)) return [];
+      const excess = each.delay + ("jitter" in each ? each.jitter : 0) - allowedDelay;
+      return excess > 0 ? Math.min(each.until, loadEnds) + excess : [];
+    }),
   );
 
 const applies = (guarantee: Guarantee, run: RunConditions): boolean =>

@@ -32,7 +32,7 @@ export type {
 } from "../../scenarios/engine/runner/simulate/case-fingerprint.ts";
 export type { CaseSetup, MissingFeature, Transport } from "../../scenarios/engine/scenario.ts";
 export type { ScenarioOrigin } from "../../scenarios/engine/study/variants.ts";
-export type { TableNote } from "../../scenarios/engine/table-note.ts";
+export type { TableNote, TableSetting } from "../../scenarios/engine/table-note.ts";
 export type { FailedCheck, FailedRun } from "../../scenarios/engine/testing/check-failure.ts";
 export type { TableReader } from "../../scenarios/inputs/scenario-file/deployment/table.ts";
 export type { CheckName } from "../../scenarios/inputs/scenario-file/schema/check-name.ts";

@@ -56,7 +56,7 @@ test("only its logical ID selects a table whose condition is false", (t) => {
   t.deepEqual(listMissing(text), []);
   for (const name of [undefined, "orders"]) {
     t.throws(() => parseTables(createTemplate({ Live: twins.Live }, "test"), { name }), {
-      message: /does not create the table Live.*#Live$/,
+      message: /does not create the table Live.*--parameter Stage=live,.*#Live$/,
     });
   }
 });

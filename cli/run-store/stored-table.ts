@@ -5,6 +5,7 @@
 
 import * as v from "valibot";
 import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
+import { tableSettings } from "../../scenarios/engine/table-note.ts";
 import { isObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
 import { warnIgnored } from "../../scenarios/inputs/tables/notes.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
@@ -71,6 +72,8 @@ const note = objectSchema({
   text,
   flags: v.exactOptional(text),
   missing: v.exactOptional(text),
+  decides: v.exactOptional(listOf(oneOfThese(tableSettings))),
+  indexes: v.exactOptional(listOf(text)),
 });
 
 const described = objectSchema({

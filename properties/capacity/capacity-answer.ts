@@ -16,7 +16,7 @@ import {
   isNo,
   qualifyAnswer,
 } from "./capacity-verdict.ts";
-import { describeCost, describeCostRange, exceedsMaxCost } from "./cost-answer.ts";
+import { describeCost, describeCostRange, exceedsMaxCost, isCostUnknown } from "./cost-answer.ts";
 import { describeRecordedEvents } from "./recorded-metrics-text.ts";
 
 export type { CapacityAnswer, CapacityTargets };
@@ -306,8 +306,13 @@ function composeAnswer(
   if (plan?.placementRisk !== undefined) parts.push(describePlacementRisk(plan.placementRisk));
   if (!isCostFirst) parts.push(...cost);
   const answer = { isYes, sentence: parts.join(" ") };
-  if (!plan?.unmodeled) return answer;
-  return qualifyAnswer(answer, describeUnmodeled(plan.unmodeled), plan.isTableUnresolved);
+  if (plan === undefined) return answer;
+  // A missed throttling target decides the answer at any cost.
+  const needsCost =
+    isCostUnknown(plan, targets) && (isServed || targets.maxThrottled === undefined);
+  const gaps = [...(plan.unmodeled ?? []), ...(needsCost ? plan.missingCosts! : [])];
+  if (gaps.length === 0) return answer;
+  return qualifyAnswer(answer, describeUnmodeled(gaps), plan.isTableUnresolved || needsCost);
 }
 
 /** For example: "starting after 5 min: table orders needs 120 WCU and has 100 provisioned". */

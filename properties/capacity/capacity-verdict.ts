@@ -1,7 +1,7 @@
 /** The first word of a capacity answer, and the targets that turn it into an exit code. */
 
 import type { CapacityPlan } from "./capacity-plan.ts";
-import { exceedsMaxCost } from "./cost-answer.ts";
+import { exceedsMaxCost, isCostUnknown } from "./cost-answer.ts";
 
 export interface CapacityAnswer {
   readonly isYes: boolean;
@@ -56,5 +56,6 @@ export const missesTargets = (
   throttledShare: number,
   plan: CapacityPlan | undefined,
 ): boolean =>
-  throttledShare > (targets.maxThrottled ?? 1) ||
-  (plan !== undefined && exceedsMaxCost(plan, targets));
+  !plan?.isTableUnresolved &&
+  (throttledShare > (targets.maxThrottled ?? 1) ||
+    (plan !== undefined && exceedsMaxCost(plan, targets) && !isCostUnknown(plan, targets)));

@@ -23,6 +23,9 @@ function computeLimitedCost(plan: CapacityPlan, { maxThrottled }: CostLimit): nu
 export const exceedsMaxCost = (plan: CapacityPlan, limit: CostLimit): boolean =>
   limit.maxCost !== undefined && computeLimitedCost(plan, limit) > limit.maxCost;
 
+export const isCostUnknown = (plan: CapacityPlan, { maxCost }: CostLimit): boolean =>
+  maxCost !== undefined && plan.missingCosts !== undefined;
+
 export function describeCost(plan: CapacityPlan, limit: CostLimit): readonly string[] {
   const { mode, monthlyCost, month12Cost = monthlyCost } = plan;
   const { maxCost = Number.POSITIVE_INFINITY } = limit;
@@ -101,7 +104,9 @@ const growsMaterially = ({ monthlyCost, month12Cost = monthlyCost }: Costs): boo
 const describeOtherCharges = ({
   bill: { prewarming },
   pricing,
+  missingCosts,
 }: CapacityPlan): readonly string[] => [
   ...(prewarming ? [`Pre-warming costs about ${dollarText(prewarming.dollars)} once.`] : []),
   ...describeUnpricedRegions(pricing),
+  ...(missingCosts ? [`The actual cost depends on ${missingCosts.join(", and ")}.`] : []),
 ];

@@ -18,6 +18,7 @@ import {
 } from "../engine/case-demand.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
 import { finishesWithinEventLimit } from "../engine/runner/evaluate/early-stop.ts";
+import { listMissingValues } from "../engine/unresolved-values.ts";
 import { toCaseOptions, tryPlan } from "./case-plan.ts";
 
 /** Returns a table whose runs have a capacity answer. */
@@ -37,9 +38,15 @@ function evaluate(demand: CaseDemand, result: CaseResult, options: CapacityOptio
     return { answer, facts: { failsCapacity: isVisible ? "now" : "later" } as const };
   }
   // Provisioned capacity saves up units, which can hide an overload for a whole run.
-  const isUnknown = !answer?.isYes && demand.table.capacity.mode === "provisioned";
+  const isUnknown =
+    !answer?.isYes &&
+    (demand.table.capacity.mode === "provisioned" || listMissing(demand).length > 0);
   return { answer, ...(isUnknown && { facts: { hasUnknownCapacity: true } as const }) };
 }
+
+/** Without a plan, the mix of requests is not known. */
+const listMissing = ({ table }: CaseDemand): readonly string[] =>
+  listMissingValues(table, { reads: true, writes: true }, ["requests"]);
 
 function answerCapacity(
   demand: CaseDemand,
@@ -70,16 +77,21 @@ function answerCapacity(
         ? " The run sent no requests, so this answer comes from a plan alone."
         : "";
   const caveats = usesPlanOnly ? plan!.caveats.map((text) => ` Caveat: ${text}`).join("") : "";
+  const missing = plan ? [] : listMissing(demand);
+  const gap = missing.length > 0 ? ` The answer depends on ${missing.join(", and ")}.` : "";
   return {
     ...(planOrError instanceof Error
       ? qualifyAnswer(
           answer,
-          `The cost, and whether this load can last, were not checked: ${planOrError.message}.`,
+          `The cost, and whether this load can last, were not checked: ${planOrError.message}.${gap}`,
+          missing.length > 0,
         )
       : { ...answer, sentence: `${answer.sentence}${planNote}${caveats}` }),
     throttledShare,
     ...(plan && { monthlyCost: plan.monthlyCost }),
-    missesTargets: missesTargets(targets, Math.max(throttledShare, longTermThrottledShare), plan),
+    missesTargets:
+      missing.length === 0 &&
+      missesTargets(targets, Math.max(throttledShare, longTermThrottledShare), plan),
   };
 }
 

@@ -82,9 +82,9 @@ async function planAndPrint(io: Io, file: string | undefined, flags: PlanFlags):
     io.out.write(renderAnswerLine(answer, paint, warnings));
     io.out.write(renderPlanSummary(request, result, { ...display, report, worstMomentCommand }));
   }
-  if (hasTargets(request.targets) && plan.isTableUnresolved) return exitCode.unknown;
   if (missesTargets(request.targets, plan.throttledShare, plan)) return exitCode.broken;
-  return hasTargets(request.targets) && plan.unmodeled ? exitCode.unknown : exitCode.holds;
+  const isUnknown = answer.isUnknown || plan.unmodeled;
+  return hasTargets(request.targets) && isUnknown ? exitCode.unknown : exitCode.holds;
 }
 
 function loadScenario({ scenarios, directory }: Io, name: string, { set }: PlanFlags) {

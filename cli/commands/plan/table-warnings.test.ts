@@ -8,7 +8,8 @@ import { restoreWarnings } from "../../run-store/stored-table.ts";
 
 const defineTable = (body: string) => `resource "aws_dynamodb_table" "orders" {\n${body}\n}\n`;
 const settings = 'name = "orders"\nhash_key = "id"\nread_capacity = 100\nwrite_capacity = 100';
-const override = defineTable("write_capacity = 5");
+const invalid = { "scaling.tf": "locals {" };
+const warning = "Ignored scaling.tf: it is not valid Terraform source code.";
 
 function createModule(t: ExecutionContext, files: Readonly<Record<string, string>>) {
   const { directory, type } = createTestCli(t);
@@ -19,24 +20,18 @@ function createModule(t: ExecutionContext, files: Readonly<Record<string, string
   return { directory, run };
 }
 
-for (const [name, text, warning] of [
-  ["prod_override.tf", override, "Ignored the override file prod_override.tf."],
-  ["resources_override.tf", override, "Ignored the override file resources_override.tf."],
-  ["scaling.tf", "locals {", "Ignored scaling.tf: it is not valid Terraform source code."],
-] as const) {
-  test(`plan warns that it ignored ${name}`, async (t) => {
-    const { run } = createModule(t, { [name]: text });
-    t.like(JSON.parse(await run("plan --json --no-report")), {
-      warnings: [warning],
-      tableNotes: [warning],
-    });
+test("plan warns that it ignored an invalid file", async (t) => {
+  const { run } = createModule(t, invalid);
+  t.like(JSON.parse(await run("plan --json --no-report")), {
+    warnings: [warning],
+    tableNotes: [warning],
   });
-}
+});
 
 test("plan and advise do not repeat a warning as a note", async (t) => {
-  const { run } = createModule(t, { "prod_override.tf": override });
+  const { run } = createModule(t, invalid);
   for (const command of ["plan --no-report", "advise"])
-    t.is((await run(command)).match(/prod_override/g)?.length, 1, command);
+    t.is((await run(command)).match(/scaling\.tf/g)?.length, 1, command);
 });
 
 test("the name of an unknown field does not make its note a warning", (t) => {
@@ -47,9 +42,9 @@ test("the name of an unknown field does not make its note a warning", (t) => {
 });
 
 test("a table that was stored with only the sentences keeps its warnings", (t) => {
-  const { directory } = createModule(t, { "prod_override.tf": override });
+  const { directory } = createModule(t, invalid);
   const { noteDetails: _, ...described } = readTableFrom(directory, "main.tf");
   t.deepEqual(listTableWarnings(restoreWarnings({ from: "main.tf", described }).described), [
-    "Ignored the override file prod_override.tf.",
+    warning,
   ]);
 });

@@ -32,6 +32,7 @@ import { createPlanState, type PlanState } from "./setup.ts";
 import { simulate } from "./simulate.ts";
 import { buildTraffic, scaleToFirstRate } from "./starting-capacity.ts";
 import { sumBy, type Timeline, toMicroseconds } from "./timeline.ts";
+import { findMissingValues } from "./unresolved-table.ts";
 import { computeStorage } from "./usage.ts";
 import { describeWorstMoment } from "./worst-moment.ts";
 
@@ -89,7 +90,13 @@ export function planVariation(
   const placementRisk = traffic.recorded ? undefined : estimatePlacementRisk(resources);
   const fullCollection = findFullCollection(state, length);
   const unmodeled = [options, input, traffic].flatMap((source) => source.unmodeled ?? []);
-  const missing = new Set(described.noteDetails?.flatMap((note) => note.missing ?? []));
+  const access = {
+    reads: [reads, ...gsiReads].some((flow) => flow.requests > 0),
+    writes: writes.requests > 0,
+  };
+  const { missing, missingCosts } = findMissingValues(table, access, (change) =>
+    planVariation({ ...options, table: change(described) }, vary),
+  );
   unmodeled.push(...missing);
   // A request costs as much as the item that it finds, which a tenant with larger ones may have written.
   const sizes = input.tenants.map(computeMaxItemSize);
@@ -136,7 +143,8 @@ export function planVariation(
     ],
     caveats: listCaveats(state, length),
     ...(unmodeled.length > 0 && { unmodeled }),
-    ...(missing.size > 0 && { isTableUnresolved: true }),
+    ...(missing.length > 0 && { isTableUnresolved: true }),
+    ...(missingCosts.length > 0 && { missingCosts }),
     ...(resources.some(canBeHot) && { dependsOnSeed: true }),
   };
 }

@@ -19,8 +19,8 @@ import {
 import { apiFields } from "./api-fields.ts";
 import { applyScalingRules } from "./auto-scaling.ts";
 import { auditFields, noteIgnoredField } from "./field-audit.ts";
-import { dropHarmlessMissing } from "./missing-values.ts";
-import { type AddNote, noteAssumed, toNoteFields, warnIgnored } from "./notes.ts";
+import { classifyMissing } from "./missing-values.ts";
+import { type AddNote, type Note, noteAssumed, toNoteFields, warnIgnored } from "./notes.ts";
 import {
   isUnresolved,
   quote,
@@ -108,8 +108,13 @@ export function parseTableDefinition(
     ...parseRegions(shape),
     ...parseRecovery(shape),
     ...(isWarmed && !(shape.TableStatus ?? shape.TableArn) && { requestsPrewarming: true }),
-    ...toNoteFields(notes.map((each) => dropHarmlessMissing(each, overrides))),
+    ...toNoteFields(notes.map((each) => classifyMissing(nameIndex(each, indexes)))),
   };
+}
+
+function nameIndex(note: Note, indexes: readonly DescribedIndex[]): Note {
+  const index = indexes.find(({ name }) => name === sanitizeName(note.index));
+  return index && note.missing ? { ...note, indexes: [index.name] } : note;
 }
 
 /**

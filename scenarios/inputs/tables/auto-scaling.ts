@@ -2,7 +2,11 @@
 
 import { seconds } from "../../../sim/kernel/time.ts";
 import type { DescribedCapacity, DescribedScaling } from "../../engine/described-table.ts";
-import { canDecide, getCapacityField } from "./missing-values.ts";
+import {
+  describeUnreadScaling,
+  getCapacitySetting,
+  listDecidedSettings,
+} from "./missing-values.ts";
 import { type AddNote, type Note, noteAssumed, noteIgnored, warnIgnored } from "./notes.ts";
 import { isUnresolved, quote, type ScalingRule, toPlaceholderText } from "./table-resource.ts";
 
@@ -40,19 +44,24 @@ export function selectScalingRules(
       const [, units] = /:(Read|Write)CapacityUnits$/.exec(String(dimension)) ?? [];
       if (!names.includes(table) && allNames.includes(table)) return [];
       if (!names.includes(table) || units === undefined) {
-        note(
-          warnIgnored(
+        const value = names.includes(table) ? dimension : resourceId;
+        note({
+          ...warnIgnored(
             id,
-            `Ignored the auto scaling target ${id}: ${quote(names.includes(table) ? dimension : resourceId)} does not identify the capacity of a table in this file.`,
+            `Ignored the auto scaling target ${id}: ${quote(value)} does not identify the capacity of a table in this file.`,
             "--wcu MIN..MAX, --rcu MIN..MAX",
           ),
-        );
+          ...(isCreated !== false &&
+            isUnresolved(value) &&
+            describeUnreadScaling(`the target ${id}`)),
+        });
         return [];
       }
       const kind = units === "Read" ? "read" : "write";
       // The flag that replaces a capacity also replaces its auto scaling.
-      const field = getCapacityField(kind, index);
-      for (const each of notes) note(canDecide(each) ? { ...each, field } : each);
+      const decides = [getCapacitySetting(kind, index)];
+      for (const each of notes)
+        note(listDecidedSettings(each).length > 0 ? { ...each, decides, index } : each);
       if (isCreated === false) {
         note(
           warnIgnored(
@@ -150,18 +159,20 @@ function parsePolicy(
   note: AddNote,
 ): DescribedScaling | undefined {
   const [least, most, percent] = [Number(min), Number(max), Number(target)];
+  const describeMissing = (value: unknown) =>
+    isUnresolved(value) && {
+      missing: `the value of ${quote(value)} in ${subject} (${flag})`,
+      decides: [getCapacitySetting(kind, index)],
+      index,
+    };
   if (!(Number.isInteger(least) && Number.isInteger(most) && least >= 1 && most >= least)) {
-    const open = [min, max].find(isUnresolved);
     note({
       ...warnIgnored(
         subject,
         `Ignored ${subject}: ${quote(min)} to ${quote(max)} is not a range of units.`,
         `${flag} MIN..MAX`,
       ),
-      ...(open !== undefined && {
-        missing: `the value of ${quote(open)} in ${subject}`,
-        field: getCapacityField(kind, index),
-      }),
+      ...describeMissing([min, max].find(isUnresolved)),
     });
     return undefined;
   }
@@ -169,13 +180,14 @@ function parsePolicy(
   const found =
     target === undefined ? "no target tracking policy" : `the unusable target ${quote(target)}`;
   if (least < most) {
-    note(
-      noteAssumed(
+    note({
+      ...noteAssumed(
         subject,
         `The ${subject} has ${found}, so 70 % is assumed.`,
         `${flag} ${least}..${most}:50%`,
       ),
-    );
+      ...describeMissing(target),
+    });
   }
   return { least, most };
 }

@@ -8,7 +8,13 @@ import { sanitizeName } from "./api-shape.ts";
 import { notSimulated, type ScalableTarget, selectScalingRules } from "./auto-scaling.ts";
 import { auditFields, type FieldRules, known } from "./field-audit.ts";
 import { convertGlobalTable, convertTracking, trackingFields } from "./global-table.ts";
-import { createResolver, expandLoops, type TemplateContext } from "./intrinsic-functions.ts";
+import {
+  createResolver,
+  expandLoops,
+  findEnablingParameter,
+  type TemplateContext,
+} from "./intrinsic-functions.ts";
+import { describeUnreadScaling } from "./missing-values.ts";
 import {
   type AddNote,
   type Note,
@@ -59,6 +65,9 @@ export function findTemplateTables(
   ];
   const targets = listScalableTargets(resources);
   const unexpanded = Object.keys(Resources).filter((name) => name.startsWith("Fn::"));
+  const scalingLoops = new Set(
+    unexpanded.filter((name) => JSON.stringify(Resources[name]).includes("::ScalableTarget")),
+  );
   const allNames = tables.flatMap(namesOf);
   const created = new Set(tables.flatMap((each) => (each.isCreated ? namesOf(each)[1]! : [])));
   const names = tables.map((each) => namesOf(each)[1]!);
@@ -82,12 +91,13 @@ export function findTemplateTables(
     const isOmitted = !table.isCreated && (!isUndecided || created.has(namesOf(table)[1]!));
     const note: AddNote = (each) => notes.push(each);
     for (const name of unexpanded)
-      note(
-        warnIgnored(
+      note({
+        ...warnIgnored(
           name,
           `Ignored the resources of ${quote(name)}: the file does not resolve them.`,
         ),
-      );
+        ...(scalingLoops.has(name) && describeUnreadScaling(quote(name))),
+      });
     if (!table.isCreated)
       note(noteAssumed(id, "The table's condition is false, but the table is read anyway."));
     const { shape, scaling = [] } = converters[type]!(properties, note);
@@ -108,6 +118,12 @@ export function findTemplateTables(
     return {
       id,
       isOmitted,
+      findEnablingParameter: () =>
+        findEnablingParameter(
+          template,
+          context,
+          substitute(asObject(Resources[id]).Condition, () => {}),
+        ),
       shape: {
         ...shape,
         TableName: hasName ? TableName : generateName(id),
@@ -138,10 +154,12 @@ function listResources(
     budget.read(resource);
     // A property that is indented too little becomes an attribute of the resource.
     const notes = [...auditFields(attributes, resourceAttributes, `${id}.`)];
-    const resolveField = (name: string, value: unknown, field: string): unknown => {
-      const note: AddNote = (each) => notes.push({ ...each, field });
-      const { resolve } = createResolver(template, context, note);
-      return asObject(resolve(substitute({ [name]: value }, note)))[name];
+    const resolveWith = (value: unknown, note: AddNote): unknown =>
+      createResolver(template, context, note).resolve(substitute(value, note));
+    const resolveField: FieldConverter = (name, value, field, indexName) => {
+      const note: AddNote = (each) =>
+        notes.push({ ...each, field, index: each.missing && resolveWith(indexName, () => {}) });
+      return asObject(resolveWith({ [name]: value }, note))[name];
     };
     const properties = budget.within(id, () =>
       budget.readResource(asObject(mapFields(Properties, [], resolveField))),
@@ -155,20 +173,25 @@ function listResources(
   });
 }
 
+type FieldConverter = (name: string, value: unknown, field: string, indexName: unknown) => unknown;
+
 /** Converts each innermost field or intrinsic function. A result of undefined removes the field. */
 function mapFields(
   value: unknown,
   path: readonly string[],
-  convert: (name: string, value: unknown, field: string) => unknown,
+  convert: FieldConverter,
+  indexName: unknown = asObject(value).IndexName,
 ): unknown {
   const name = path.at(-1) ?? "Properties";
   if (typeof value !== "object" || value === null || isUnresolved(value) || isOpaqueField(name))
-    return convert(name, value, path.join(".") || name);
+    return convert(name, value, path.join(".") || name, indexName);
   if (Array.isArray(value))
-    return value.map((each) => mapFields(each, path, convert)).filter((each) => each !== undefined);
+    return value
+      .map((each) => mapFields(each, path, convert, indexName))
+      .filter((each) => each !== undefined);
   return Object.fromEntries(
     Object.entries(value)
-      .map(([key, each]) => [key, mapFields(each, [...path, key], convert)])
+      .map(([key, each]) => [key, mapFields(each, [...path, key], convert, indexName)])
       .filter(([, each]) => each !== undefined),
   );
 }

@@ -57,7 +57,7 @@ function auditValue(value: unknown, rule: FieldRule, path: string): readonly Not
   const { fields, fallback = fields && "it is ignored" } = rule;
   if (fallback !== undefined && isUnresolved(value)) {
     const text = `${path} is ${quote(value)}, which the file does not resolve, so ${fallback}.`;
-    const missing = `the value of ${quote(value)} in ${path}`;
+    const missing = `the value of ${quote(value)} in ${path}${rule.flags ? ` (${rule.flags})` : ""}`;
     return [{ ...noteAssumed(path, text, rule.flags), missing, field: path }];
   }
   if (fields === undefined) return [];

@@ -2,6 +2,7 @@
 
 import { countOf } from "../../../properties/outcome/number-text.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
+import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { detectFileKind } from "../file-kind.ts";
 import { asObject, InputError, isObject, type JsonObject, tryParseJson } from "../parsing.ts";
 import type { Yaml } from "../yaml-reader.ts";
@@ -144,9 +145,10 @@ export function listDeployedTables(
   return deployed;
 }
 
-function rejectOmitted({ id }: TableResource, from: string): never {
+function rejectOmitted({ id, findEnablingParameter }: TableResource, from: string): never {
+  const parameter = shellQuote(findEnablingParameter?.() ?? "NAME=VALUE");
   throw new InputError(
-    `${from} does not create the table ${id}, because its condition is false: change the condition with --parameter, or select the logical ID, as in --table ${from}#${id}`,
+    `${from} does not create the table ${id}, because its condition is false: change the condition with --parameter ${parameter}, or select the logical ID, as in --table ${from}#${id}`,
   );
 }
 

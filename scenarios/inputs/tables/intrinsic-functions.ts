@@ -10,6 +10,8 @@ export interface TemplateContext {
   readonly parameters: ParameterValues;
   readonly budget: TemplateBudget;
   readonly secrets: Secrets;
+  /** Reports the unread sources behind the value at a path, such as that of a parameter's default. */
+  readonly noteSources?: (path: readonly string[], note: AddNote) => void;
 }
 
 export interface Resolver {
@@ -32,7 +34,7 @@ export function createResolver(
   const { budget } = context;
   let silent: Resolver | undefined;
   const resolve = (value: unknown): unknown => budget.step(() => resolveOnce(value));
-  const isTrue = createConditionEvaluator(template, resolve, budget, note);
+  const isTrue = createConditionEvaluator(template, resolve, context, note);
 
   const functions: Readonly<Record<string, (argument: unknown) => unknown>> = {
     Ref: (name) => resolveRef(template, context, String(name), note),
@@ -43,6 +45,7 @@ export function createResolver(
     "Fn::FindInMap": (argument) => {
       const [map, first, second] = asList(argument).map((each) => String(resolve(each)));
       const found = asObject(asObject(asObject(template.Mappings)[map!])[first!])[second!];
+      context.noteSources?.(["Mappings", map!, first!, second!], note);
       return found === undefined ? { "Fn::FindInMap": argument } : found;
     },
     "Fn::Select": (argument) => {
@@ -93,7 +96,7 @@ export function createResolver(
 /** Returns undefined for "AWS::NoValue", which removes its property. */
 function resolveRef(
   template: JsonObject,
-  { parameters: given, secrets }: TemplateContext,
+  { parameters: given, secrets, noteSources }: TemplateContext,
   name: string,
   note: AddNote,
 ): unknown {
@@ -114,6 +117,7 @@ function resolveRef(
   if (Object.hasOwn(given, name)) return convert(given[name]);
   // The default of such a parameter is a path in Parameter Store, not the value.
   if (Default === undefined || String(Type).startsWith("AWS::SSM::")) return { Ref: name };
+  noteSources?.(["Parameters", name, "Default"], note);
   note(describeDefault(name, convert(Default), isOn(NoEcho)));
   return convert(Default);
 }
@@ -121,7 +125,7 @@ function resolveRef(
 function createConditionEvaluator(
   template: JsonObject,
   resolve: Resolver["resolve"],
-  budget: TemplateBudget,
+  { budget, noteSources }: TemplateContext,
   note: AddNote,
 ) {
   const results = new Map<string, boolean | undefined>();
@@ -138,6 +142,7 @@ function createConditionEvaluator(
         name in conditions ? undefined : findNearestName(name, Object.keys(conditions));
       if (nearest !== undefined)
         budget.reject(`unknown condition ${quote(name)}: did you mean ${nearest}?`);
+      noteSources?.(["Conditions", name], note);
       results.set(name, undefined);
       results.set(name, evaluate(conditions[name] ?? name));
     }
@@ -181,6 +186,33 @@ function createConditionEvaluator(
   }
 
   return isTrue;
+}
+
+/** Tries the allowed values of each parameter, and the values with which conditions compare it. */
+export function findEnablingParameter(
+  template: JsonObject,
+  context: TemplateContext,
+  condition: unknown,
+): string | undefined {
+  const listComparisons = (value: unknown): readonly (readonly unknown[])[] =>
+    Object.entries(typeof value === "object" ? (value ?? {}) : {}).flatMap(([key, child]) =>
+      key === "Fn::Equals" ? [asList(child)] : listComparisons(child),
+    );
+  const comparisons = listComparisons(template.Conditions);
+  for (const [name, declaration] of Object.entries(asObject(template.Parameters))) {
+    const { AllowedValues, NoEcho } = asObject(declaration);
+    const compared = context.budget
+      .read(comparisons)
+      .filter((pair) => pair.some((each) => asObject(each).Ref === name));
+    if (compared.length === 0 || isOn(NoEcho)) continue;
+    for (const value of asList(AllowedValues ?? compared.flat())) {
+      if (typeof value === "object" || isUnresolved(value)) continue;
+      const parameters = { ...context.parameters, [name]: String(value) };
+      if (createResolver(template, { ...context, parameters }, () => {}).isTrue(condition))
+        return `${name}=${value}`;
+    }
+  }
+  return undefined;
 }
 
 const isOpen = (value: unknown): boolean => isUnresolved(value) || value === "this-region";

@@ -1,37 +1,48 @@
-/** Decides which of the values that a file does not resolve can change the answer of a plan. */
+/** Finds the settings of a table that depend on a value which its file does not resolve. */
 
-import type { TableOverrides } from "../workload/table-overrides.ts";
+import type { TableSetting } from "../../engine/table-note.ts";
 import type { Note } from "./notes.ts";
 
-/** The fields that determine the capacity, or the units that a request consumes. */
-const decidingField =
-  /(?:Units|UnitsPerSecond|Capacity|Throughput|(?:Throughput|Scaling)Settings|TargetValue|BillingMode|Indexes|Projection|ProjectionType|Replicas|Consistency|^Properties)$/;
+/** The patterns match a field's path in the API or in Terraform, without case and underscores. */
+const fieldSettings: readonly (readonly [RegExp, TableSetting])[] = [
+  [/tableclass(?:summary)?$/, "table-class"],
+  [/pointintimerecovery(?:specification|enabled)?$/, "pitr"],
+  [/^streamspecification(?:\.stream\w+)?$/, "stream"],
+  [/^(?:timetolivespecification(?:\.enabled)?|ttl)$/, "ttl"],
+  [/(?:projection|projectiontype|nonkeyattributes)$/, "projection"],
+  [/billingmode$/, "mode"],
+  [/(?:secondaryindex(?:es)?|replicas?|consistency|^properties)$/, "structure"],
+];
 
-export const canDecide = ({ field }: Note): boolean =>
-  field === undefined || decidingField.test(field);
+const capacityField =
+  /(?:units|unitspersecond|capacity|throughput|(?:throughput|scaling)settings|targetvalue|policyconfiguration)$/;
 
-/** @param index the name of a GSI, or undefined for the table itself */
-export const getCapacityField = (kind: "read" | "write", index: unknown): string =>
-  `${index === undefined ? "" : "GlobalSecondaryIndexes."}ProvisionedThroughput.${kind === "read" ? "Read" : "Write"}CapacityUnits`;
-
-/** Removes `missing` from a note whose field is irrelevant or is replaced by a flag. */
-export function dropHarmlessMissing(note: Note, overrides: TableOverrides): Note {
-  const { missing: _, field = "", ...rest } = note;
-  return canDecide(note) && !isReplaced(field, overrides) ? note : rest;
+export function listDecidedSettings({ field, decides }: Note): readonly TableSetting[] {
+  if (decides !== undefined || field === undefined) return decides ?? ["structure"];
+  const path = field.replaceAll("_", "").toLowerCase();
+  const [, setting] = fieldSettings.find(([pattern]) => pattern.test(path)) ?? [];
+  if (setting !== undefined || !capacityField.test(path)) return setting ? [setting] : [];
+  const index = path.includes("secondaryindex") ? "index-" : "";
+  const limit = path.includes("warm") ? "warm-" : path.includes("ondemand") ? "max-" : "";
+  const [direction] = /read|write/.exec(path) ?? [];
+  return (["rcu", "wcu"] as const)
+    .filter((units) => direction === undefined || direction[0] === units[0])
+    .map((units) => `${index}${limit}${units}` as const);
 }
 
-function isReplaced(field: string, overrides: TableOverrides): boolean {
-  const { onDemand, wcu, rcu, maxWcu, maxRcu } = overrides;
-  const isOnDemand = onDemand || maxWcu || maxRcu;
-  const isProvisioned = wcu || rcu;
-  const replacements: Readonly<Record<string, unknown>> = {
-    BillingMode: isOnDemand || isProvisioned,
-    ProvisionedThroughput: isOnDemand || (wcu && rcu),
-    "ProvisionedThroughput.WriteCapacityUnits": isOnDemand || wcu,
-    "ProvisionedThroughput.ReadCapacityUnits": isOnDemand || rcu,
-    OnDemandThroughput: onDemand || isProvisioned || (maxWcu && maxRcu),
-    "OnDemandThroughput.MaxWriteRequestUnits": onDemand || isProvisioned || maxWcu,
-    "OnDemandThroughput.MaxReadRequestUnits": onDemand || isProvisioned || maxRcu,
-  };
-  return Boolean(replacements[field]);
+/** @param index the name of a GSI, or undefined for the table itself */
+export const getCapacitySetting = (kind: "read" | "write", index: unknown): TableSetting =>
+  `${index === undefined ? "" : "index-"}${kind === "read" ? "rcu" : "wcu"}`;
+
+/** The fields of a note about a source that is not read and may hold auto scaling for the table. */
+export const describeUnreadScaling = (source: string): Pick<Note, "missing" | "decides"> => ({
+  missing: `any auto scaling from ${source} (--wcu and --rcu, and for a GSI --index-wcu and --index-rcu)`,
+  decides: ["wcu", "rcu", "index-wcu", "index-rcu"],
+});
+
+/** Adds `decides` to a note, or removes `missing` if no simulated setting depends on it. */
+export function classifyMissing(note: Note): Note {
+  const { missing, decides: _, ...rest } = note;
+  const decides = listDecidedSettings(note);
+  return missing === undefined || decides.length === 0 ? rest : { ...note, decides };
 }

@@ -7,6 +7,8 @@ export interface Note extends TableNote {
   readonly list?: readonly [before: string, item: string, after: string];
   /** The path of the field that depends on the `missing` value. */
   readonly field?: string;
+  /** The name of the GSI that has the field, as the file gives it. */
+  readonly index?: unknown;
 }
 
 export type AddNote = (note: Note) => void;
@@ -40,12 +42,30 @@ function mergeNotes(notes: readonly Note[]): readonly TableNote[] {
     groups.get(key)!.push(note);
   }
   return [...groups.values()].map((group) => {
-    const { list, field: _, ...first } = group.find(({ missing }) => missing) ?? group[0]!;
-    if (list === undefined) return first;
+    const {
+      list,
+      field: _,
+      index: __,
+      indexes: ___,
+      ...first
+    } = group.find(({ missing }) => missing) ?? group[0]!;
+    if (list === undefined) return { ...first, ...mergeSettings(group) };
     const join = (select: (note: Note) => string) => [...new Set(group.map(select))].join(", ");
     const text = list[0] + join((note) => note.list![1]) + list[2];
     return { ...first, subject: join((note) => note.subject), text };
   });
+}
+
+function mergeSettings(notes: readonly Note[]): Pick<TableNote, "decides" | "indexes"> {
+  const decides = [...new Set(notes.flatMap((note) => note.decides ?? []))];
+  const lists = notes
+    .filter((note) => note.decides?.some((setting) => setting.startsWith("index-")))
+    .map(({ indexes }) => indexes);
+  const isNamed = lists.length > 0 && lists.every((list) => list !== undefined);
+  return {
+    ...(decides.length > 0 && { decides }),
+    ...(isNamed && { indexes: [...new Set(lists.flat())] }),
+  };
 }
 
 export const streamConsumerNote = noteIgnored(

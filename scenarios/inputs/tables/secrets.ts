@@ -48,7 +48,8 @@ export function maskTable(table: DescribedTable, secrets: Secrets): DescribedTab
   return masked;
 }
 
-const unmaskedFields = /^(?:mode|kind|projection|stream|tableClass|column|regions?|witness)$/;
+const unmaskedFields =
+  /^(?:mode|kind|projection|stream|tableClass|column|regions?|witness|decides)$/;
 
 function convertNames<Data>(data: Data, convert: (text: string) => string): Data {
   const visit = (value: unknown, field: string): unknown => {

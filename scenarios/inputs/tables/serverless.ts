@@ -3,8 +3,10 @@
 import { asObject, asObjectArray, InputError, isObject, type JsonObject } from "../parsing.ts";
 import { findTemplateTables } from "./cloudformation.ts";
 import type { TemplateContext } from "./intrinsic-functions.ts";
+import { describeUnreadScaling } from "./missing-values.ts";
 import { type AddNote, type Note, noteAssumed, streamConsumerNote, warnIgnored } from "./notes.ts";
 import { validateParameterNames, validateParameterValues } from "./parameters.ts";
+import { createPluginAudit } from "./serverless-plugins.ts";
 import {
   describeDefault,
   isOn,
@@ -36,7 +38,7 @@ export function findServerlessTables(
     Object.fromEntries(
       asObjectArray(parts).flatMap((part) => Object.entries(asObject(part[section]))),
     );
-  const Resources = merge("Resources");
+  const Resources = applyExtensions(merge("Resources"), merge("extensions"));
   const notes: Note[] = [];
   const sections = {
     Parameters: merge("Parameters"),
@@ -44,7 +46,7 @@ export function findServerlessTables(
     Mappings: merge("Mappings"),
   };
   const template: JsonObject = {
-    ...asObject(substitute(sections, () => {}, { isSilent: true })),
+    ...asObject(substitute(sections, () => {})),
     Resources,
   };
   const declarations = asObject(template.Parameters);
@@ -61,7 +63,15 @@ export function findServerlessTables(
     ...asObjectArray(parts).map((part) => part.Resources),
     ...Object.values(Resources),
   ].filter(isUnresolved);
-  const tables = findTemplateTables(template, context, substitute);
+  const noteSources: TemplateContext["noteSources"] = (path, note) => {
+    // A variable can stand for the rest of the path.
+    const written = path.reduce<unknown>(
+      (value, key) => (isObject(value) ? value[key] : value),
+      sections,
+    );
+    substitute(written, (each) => each.missing && note(each));
+  };
+  const tables = findTemplateTables(template, { ...context, noteSources }, substitute);
   const accepted = [...Object.keys(declarations), ...variables, ...names];
   validateParameterNames(context.parameters, accepted, from);
   if (tables.length === 0) {
@@ -71,39 +81,41 @@ export function findServerlessTables(
         : `${from} takes its resources from ${quote(externalIncludes[0])}: expected the file that defines the table, or the output of \`serverless print\``,
     );
   }
-  for (const each of externalIncludes)
-    notes.push(
-      warnIgnored(
-        "resources",
-        `Ignored the resources in ${quote(each)}: other files are not read.`,
-      ),
-    );
-  for (const plugin of [service.plugins, asObject(service.plugins).modules].flat()) {
-    for (const [pattern, addition, flags] of tablePlugins) {
-      if (!pattern.test(String(plugin))) continue;
-      const text = `Ignored the ${addition} that the plugin ${quote(plugin)} adds.`;
-      notes.push(warnIgnored(String(plugin), text, flags));
-    }
+  for (const each of externalIncludes) {
+    const text = `Ignored the resources in ${quote(each)}: other files are not read.`;
+    notes.push({ ...warnIgnored("resources", text), ...describeUnreadScaling(quote(each)) });
   }
-  if (asObjectArray(parts).some(({ extensions }) => extensions !== undefined)) {
-    notes.push(warnIgnored("resources.extensions", "Ignored resources.extensions."));
+  for (const each of asObjectArray(parts)
+    .map(({ extensions }) => extensions)
+    .filter(isUnresolved)) {
+    const missing = `the value of ${quote(each)} in resources.extensions`;
+    notes.push({
+      ...warnIgnored("resources.extensions", "Ignored resources.extensions."),
+      missing,
+    });
   }
+  const listPluginNotes = createPluginAudit(service, (value) => substitute(value, () => {}));
   const hasConsumer = JSON.stringify(service.functions ?? {}).includes('"stream":');
   return tables.map((table) => ({
     ...table,
     notes: [
       ...(table.notes ?? []),
-      ...context.budget.read(notes),
+      ...context.budget.read([...notes, ...listPluginNotes(table.id)]),
       ...(hasConsumer && table.shape.StreamSpecification ? [streamConsumerNote] : []),
     ],
   }));
 }
 
-/** The plugins that change a table during its deployment. */
-const tablePlugins: readonly (readonly [name: RegExp, addition: string, flags?: string])[] = [
-  [/dynamo.*scal/i, "auto scaling", "--wcu MIN..MAX, --rcu MIN..MAX"],
-  [/global.*(?:dynamo|table)|dynamo.*(?:global|replica)/i, "replicas"],
-];
+/** An extension replaces the condition and the individual properties of a resource. */
+const applyExtensions = (resources: JsonObject, extensions: JsonObject): JsonObject =>
+  Object.fromEntries(
+    Object.entries(resources).map(([id, resource]) => {
+      const extension = extensions[id];
+      if (!isObject(resource) || !isObject(extension)) return [id, resource];
+      const Properties = { ...asObject(resource.Properties), ...asObject(extension.Properties) };
+      return [id, { ...resource, ...extension, Properties }];
+    }),
+  );
 
 /** The sources of variables that the command line or the environment of a deployment sets. */
 const externalSource = /\b(?:opt:|param:|env:|sls:(?=stage\b)|aws:(?=region\b))([\w-]+)/g;
@@ -120,8 +132,6 @@ interface Scope extends TemplateContext {
   readonly external: Set<string>;
   /** Receives the names that `--parameter` can set. */
   readonly names: Set<string>;
-  /** True if notes are discarded, so that no fallback may replace a source that is not read. */
-  readonly isSilent?: boolean;
 }
 
 /** The result for a source that may have a value which is not in the file. */
@@ -175,7 +185,7 @@ function lookUpVariable(sources: string, scope: Scope): unknown {
     .map((each) => each.trim());
   const found = lookUpSource(source, scope);
   if (found !== undefined && found !== unread) return budget.read(found);
-  if (fallbacks.length === 0 || (found === unread && scope.isSilent)) return undefined;
+  if (fallbacks.length === 0) return undefined;
   const rest = fallbacks.join(",");
   // After an inner variable is replaced, its value is the fallback, without quotes.
   const fallback =

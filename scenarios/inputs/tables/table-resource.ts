@@ -17,6 +17,8 @@ export interface TableResource {
   readonly isReplica?: boolean;
   /** True if the template's condition leaves the table out, so that only its logical ID selects it. */
   readonly isOmitted?: boolean;
+  /** Returns a NAME=VALUE that makes the condition of an omitted table true. */
+  readonly findEnablingParameter?: () => string | undefined;
 }
 
 /** The Terraform variables without a value on which the required arguments depend. */

@@ -2,6 +2,7 @@
 
 import { asObject, InputError, type JsonObject, tryParseJson } from "../parsing.ts";
 import type { HclParser } from "./hcl-expression.ts";
+import { describeUnreadScaling } from "./missing-values.ts";
 import { type Note, warnIgnored } from "./notes.ts";
 import {
   isNumeric,
@@ -14,6 +15,8 @@ import { type TableResource, variablesRemedy, workspaceReference } from "./table
 import { createBudget } from "./template-budget.ts";
 import { convertResources } from "./terraform.ts";
 import { evaluateModule, listSection } from "./terraform-evaluator.ts";
+import { createModuleAudit } from "./terraform-modules.ts";
+import { applyOverrides, isOverrideFile } from "./terraform-overrides.ts";
 import { firstBlock } from "./terraform-resource.ts";
 
 export interface TerraformSource {
@@ -62,23 +65,14 @@ export function findSourceTables(
   const own = typeof source === "string" ? parse(from, source) : source;
   if (own instanceof Error) throw own;
   const [files, assignments, notes] = [[own], [] as [string, JsonObject][], [] as Note[]];
+  const overrides: JsonObject[] = [];
   for (const [name, text] of Object.entries(readModuleFiles?.() ?? {}).sort(byPrecedence)) {
-    const file = /(?:^|_)override\.tf/.test(name) ? undefined : parse(name, text);
-    if (file === undefined) notes.push(warnIgnored(name, `Ignored the override file ${name}.`));
-    else if (file instanceof Error)
-      notes.push(warnIgnored(name, `Ignored ${name}: it is not valid Terraform source code.`));
+    const file = parse(name, text);
+    if (file instanceof Error) notes.push(describeInvalidFile(name, text));
     else if (name.includes(".tfvars")) assignments.push([name, file]);
-    else files.push(file);
+    else (isOverrideFile(name) ? overrides : files).push(file);
   }
-  for (const [name, module] of listSection(files, "module")) {
-    if (!/dynamo/i.test(String(firstBlock(module).source))) continue;
-    notes.push(
-      warnIgnored(
-        `module.${name}`,
-        `Ignored module.${name}: modules are read only from a plan (terraform show -json PLAN).`,
-      ),
-    );
-  }
+  applyOverrides(files, overrides);
   const { values, workspace } = convertParameters(parameters, files, from);
   assignments.push(["--parameter", values]);
   const module = { files, assignments, secrets, workspace };
@@ -95,7 +89,26 @@ export function findSourceTables(
       `${from} is Terraform source code (HCL) that creates no aws_dynamodb_table resource itself: expected the file that does, or the output of \`terraform show -json PLAN\`, which includes modules`,
     );
   }
-  return tables.map((table) => ({ ...table, notes: [...(table.notes ?? []), ...notes] }));
+  const listModuleNotes = createModuleAudit(
+    files,
+    assignments.map(([, each]) => each),
+    budget,
+  );
+  return tables.map((table) => ({
+    ...table,
+    notes: [...(table.notes ?? []), ...notes, ...listModuleNotes(table)],
+  }));
+}
+
+function describeInvalidFile(name: string, text: string): Note {
+  const note = warnIgnored(name, `Ignored ${name}: it is not valid Terraform source code.`);
+  if (
+    name.includes(".tfvars") ||
+    isOverrideFile(name) ||
+    /"aws_dynamodb_(?:global|table_r)/.test(text)
+  )
+    return { ...note, missing: `the content of ${name} (correct its syntax)` };
+  return text.includes("aws_appautoscaling_") ? { ...note, ...describeUnreadScaling(name) } : note;
 }
 
 /** Converts each text to the type of its variable, or else to the type of its default. */

@@ -8,6 +8,12 @@ import type {
   DescribedUpdate,
 } from "../../engine/described-table.ts";
 import { addIndexToFile, OptionError } from "../../engine/overrides/option-error.ts";
+import { resolveSettings } from "../../engine/unresolved-values.ts";
+import {
+  buildProvisionedCapacity,
+  switchToOnDemand,
+  withWarmThroughput,
+} from "./capacity-changes.ts";
 
 /** The provisioned capacity of every GSI, or of the named ones. */
 export type IndexCapacity =
@@ -77,6 +83,7 @@ export function applyTableOverrides<Table extends Partial<DescribedTable>>(
   const indexes = table.indexes?.map((index) =>
     applyIndexOverrides(scaleIndexSize(index, sizeFactor), capacity, table.capacity, overrides),
   );
+  const globals = indexes?.flatMap(({ kind, name }) => (kind === "global" ? name : [])) ?? [];
   const isFirstWarming =
     (warmWcu ?? warmRcu ?? overrides.indexWarmWcu ?? overrides.indexWarmRcu) !== undefined &&
     (table.capacity?.warmWrite ?? table.capacity?.warmRead) === undefined;
@@ -99,6 +106,24 @@ export function applyTableOverrides<Table extends Partial<DescribedTable>>(
     ...(updateTable === undefined ? {} : { updates: updateTable }),
     ...(capacity && { capacity: withWarmThroughput(capacity, warmWcu, warmRcu) }),
     ...(indexes && { indexes }),
+    ...resolveSettings(table, (note) => listGivenSettings(note.indexes ?? globals, overrides)),
+  };
+}
+
+/** A setting of the other capacity mode needs no entry, because it has no effect. */
+function listGivenSettings(indexes: readonly string[], flags: TableOverrides) {
+  const { onDemand, wcu, rcu, maxWcu, maxRcu } = flags;
+  const isGivenForAll = (direction: "read" | "write") =>
+    indexes.every((name) => selectCapacityFlags(flags, name)[direction]);
+  return {
+    ...{ wcu, rcu, mode: onDemand || maxWcu || maxRcu || wcu || rcu },
+    ...{ "max-wcu": onDemand || maxWcu, "max-rcu": onDemand || maxRcu },
+    ...{ "warm-wcu": flags.warmWcu, "warm-rcu": flags.warmRcu },
+    ...{ "index-wcu": isGivenForAll("write"), "index-rcu": isGivenForAll("read") },
+    ...{ "index-max-wcu": onDemand, "index-max-rcu": onDemand },
+    ...{ "index-warm-wcu": flags.indexWarmWcu, "index-warm-rcu": flags.indexWarmRcu },
+    ...{ projection: flags.projection, "table-class": flags.tableClass },
+    ...{ pitr: flags.pitr, stream: flags.function },
   };
 }
 
@@ -241,77 +266,4 @@ function resolveCapacity(
   if (wcu !== undefined || rcu !== undefined) return buildProvisionedCapacity(current, wcu, rcu);
   const isWarmed = warmWcu !== undefined || warmRcu !== undefined;
   return isWarmed ? (current ?? { mode: "on-demand" }) : undefined;
-}
-
-/** The initial throughput of a new on-demand table, in units per second. */
-const newTableThroughput = { write: 4_000, read: 12_000 };
-
-/**
- * Returns on-demand capacity without a maximum. A switched table can still serve what it was
- * provisioned or warmed for (Developer Guide, "Considerations when switching capacity modes").
- */
-function switchToOnDemand(current: DescribedCapacity | undefined): DescribedCapacity {
-  const { write = 0, read = 0, warmWrite, warmRead } = current ?? {};
-  return withWarmThroughput(
-    { mode: "on-demand" },
-    write > Math.max(warmWrite ?? 0, newTableThroughput.write) ? write : warmWrite,
-    read > Math.max(warmRead ?? 0, newTableThroughput.read) ? read : warmRead,
-  );
-}
-
-const withWarmThroughput = (
-  capacity: DescribedCapacity,
-  warmWrite: number | undefined,
-  warmRead: number | undefined,
-): DescribedCapacity => ({
-  ...capacity,
-  ...(warmWrite === undefined ? {} : { warmWrite }),
-  ...(warmRead === undefined ? {} : { warmRead }),
-});
-
-/**
- * Builds provisioned capacity from the flags, starting at each range's minimum (`least`). If only
- * one of read and write capacity is specified and the table does not define the other, both get the
- * same value.
- */
-function buildProvisionedCapacity(
-  current: DescribedCapacity | undefined,
-  write: DescribedScaling | undefined,
-  read: DescribedScaling | undefined,
-): DescribedCapacity {
-  const base =
-    current?.mode === "provisioned"
-      ? current
-      : withWarmThroughput({ mode: "provisioned" }, current?.warmWrite, current?.warmRead);
-  const either = write ?? read;
-  const writes = write ?? (base.write === undefined ? either : undefined);
-  const reads = read ?? (base.read === undefined ? either : undefined);
-  const scaling = {
-    ...resolveScalingPolicy("write", writes, base),
-    ...resolveScalingPolicy("read", reads, base),
-  };
-  const { scaling: _, ...withoutScaling } = base;
-  return {
-    ...withoutScaling,
-    write: writes?.least ?? base.write ?? 1,
-    read: reads?.least ?? base.read ?? 1,
-    ...(Object.keys(scaling).length === 0 ? {} : { scaling }),
-  };
-}
-
-/**
- * Returns the auto scaling policy for reads or writes. A flag with a single number instead of a
- * range disables any auto scaling that the table file defines.
- */
-function resolveScalingPolicy(
-  kind: "read" | "write",
-  overrides: DescribedScaling | undefined,
-  { scaling }: DescribedCapacity,
-): DescribedCapacity["scaling"] {
-  // No flag sets the cooldown, so a new range keeps the file's.
-  const { scaleInCooldown } = scaling?.[kind] ?? {};
-  const policy = overrides
-    ? { ...(scaleInCooldown && { scaleInCooldown }), ...overrides }
-    : scaling?.[kind];
-  return policy === undefined || policy.least === policy.most ? {} : { [kind]: policy };
 }

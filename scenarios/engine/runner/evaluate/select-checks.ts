@@ -11,6 +11,7 @@ import type { Assembled } from "../prepare/assemble.ts";
 import type { GuaranteeWatch } from "../simulate/guarantee-watch.ts";
 import { guardTimeline } from "./required-expectations.ts";
 import { deriveStandings, type ExplainNoGuarantee } from "./standing.ts";
+import { guardUnresolvedTable } from "./unresolved-expectations.ts";
 
 export interface SelectedChecks {
   /** The scenario's own expectations, without those that the system does not guarantee in a modified run. */
@@ -96,7 +97,10 @@ export function selectChecks(
     }));
   return {
     explainNoGuarantee: deriveStandings(systemChecks, assessed, run),
-    expect: [...expect.map(addHints), ...guardTimeline(scenarioCase, assembled)],
+    expect: [
+      ...guardUnresolvedTable(expect.map(addHints), scenarioCase, run.history),
+      ...guardTimeline(scenarioCase, assembled),
+    ],
     guarantees: [...selected.values()].map((check) => holds(check)),
     skipped: skipped.filter(({ name }) => !checked.has(name)),
   };

@@ -1,6 +1,7 @@
 /** Reads `table`: the path of a table file, or an inline description. */
 
 import type { DeployedTable, DescribedTable, StreamView } from "../../../engine/described-table.ts";
+import { resolveSettings } from "../../../engine/unresolved-values.ts";
 import { isObject } from "../../parsing.ts";
 import { defaultTable } from "../../tables/table-workload.ts";
 import { applyTableOverrides } from "../../workload/table-overrides.ts";
@@ -47,6 +48,7 @@ export function readTable(entry: Entry, readFile: TableReader | undefined): Depl
     ...(ttl && { expiry: ttl.line() }),
     ...(partitions && { partitions: partitions.number(partitionCountSchema) }),
   };
+  table = { ...table, ...resolveSettings(table, () => ({ stream, ttl })) };
   const isKey = (attribute?: string) => attribute === table.partitionKey;
   if (isKey(table.sortKey)) sortKey?.expected("an attribute other than the partition key");
   if (isKey(table.expiry) || table.expiry === table.sortKey)

@@ -1,0 +1,46 @@
+/** Makes an expectation unknown if a value that the table's file does not resolve could change it. */
+
+import { toCheckId } from "../../../../properties/checks/check-aliases.ts";
+import { toStandardMetric } from "../../../../properties/metrics/metric-aliases.ts";
+import { findMetricRecord } from "../../../../properties/metrics/metric-labels.ts";
+import type { Property } from "../../../../properties/property.ts";
+import { type History, isWrite } from "../../../../sim/client/history.ts";
+import { mayWrite } from "../../../../sim/client/request-classes.ts";
+import { getCapacityModel } from "../../case-demand.ts";
+import type { Case, Expectation } from "../../scenario.ts";
+import { listMissingValues, type TableEffect } from "../../unresolved-values.ts";
+import { createUndecided } from "./required-expectations.ts";
+
+export function guardUnresolvedTable(
+  expectations: readonly Expectation[],
+  { table }: Pick<Case, "table">,
+  history: History,
+): readonly Expectation[] {
+  if (!getCapacityModel(table) || !table?.noteDetails?.some(({ missing }) => missing))
+    return expectations;
+  const requests = history.operations.filter(({ phase }) => phase === "load");
+  const access = { reads: !requests.every(isWrite), writes: requests.some(mayWrite) };
+  return expectations.map((each) => {
+    const { name, label, statement } = each.property;
+    const effects = each.isRequired ? listEffects(each.property) : [];
+    const missing = listMissingValues(table, access, effects);
+    if (missing.length === 0) return each;
+    const reason = `it depends on ${missing.join(", and ")}`;
+    return createUndecided({ name, statement, ...(label && { label }) }, reason);
+  });
+}
+
+/** Consistency and durability hold with any table, and the guard only requires one response. */
+function listEffects(check: Property): readonly TableEffect[] {
+  if (check.kind === "invariant" || check.name === "serves-requests") return [];
+  if (check.kind === "sometimes" || check.name === toCheckId("throttling-errors-are-correct"))
+    return ["requests"];
+  if (check.kind !== "figure")
+    return check.isNumeric || check.aspect === "availability" ? ["requests"] : [];
+  const metric = findMetricRecord(toStandardMetric(check.metric?.split(".").at(-1) ?? ""));
+  if (metric?.isDamage) return [];
+  if (metric?.unit === "dollars") return ["requests", "prices"];
+  return metric?.needs === "stream" || metric?.needs === "ttl"
+    ? ["requests", metric.needs]
+    : ["requests"];
+}

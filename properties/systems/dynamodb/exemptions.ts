@@ -9,6 +9,7 @@ import type { Operation } from "../../../sim/client/history.ts";
 import { isWrite } from "../../../sim/client/history.ts";
 import { type FaultSpec, getFaultEnd } from "../../../sim/faults/schedule.ts";
 import { listSortedEntries } from "../../../sim/parts/collections/ordered-map.ts";
+import type { PreparedPart } from "../../../sim/systems/dynamodb/messages/transactions.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { listPreparedParts } from "../../../sim/systems/dynamodb/replication-group/transactions/prepared-parts.ts";
 import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
@@ -222,24 +223,25 @@ export const latePrepares: Exemption = ({ world, marks, lastMarked, loadEnds, se
   if (!repeatedPrepareMarks.some((name) => marks.has(name))) return undefined;
   const duringFinalReads = (name: string): boolean =>
     (lastMarked.get(name) ?? 0) >= loadEnds + settle;
-  // The run can end before a recovery that a final read has started.
-  const isReleasing =
-    duringFinalReads("late-prepare-released") ||
-    (duringFinalReads("transaction-recovered") &&
-      world.instancesOf(transactionCoordinator).some(({ state }) => state.running.size > 0));
-  if (duringFinalReads("transaction-stalled") && !isReleasing) return undefined;
   // A transaction is identified by its timestamp.
   const completed = new Set<number>();
-  const prepared: number[] = [];
+  const prepared: PreparedPart[] = [];
   for (const { state } of world.instancesOf(replica)) {
     for (const [, { value, extras }] of listSortedEntries(state.items)) {
-      prepared.push(...listPreparedParts(extras).map(({ stamp }) => stamp));
+      prepared.push(...listPreparedParts(extras));
       const entry =
         value !== undefined && isLedger(state.setup.table) ? parseLedgerEntry(value) : undefined;
       if (entry?.stage === "completed") completed.add(entry.stamp);
     }
   }
-  return prepared.length > 0 && prepared.every((timestamp) => completed.has(timestamp))
+  // The run can end before a recovery that a final read has started.
+  const isRecovering = ({ id }: PreparedPart): boolean =>
+    world.instancesOf(transactionCoordinator).some(({ state }) => state.running.has(id));
+  const isReleasing =
+    duringFinalReads("late-prepare-released") ||
+    (duringFinalReads("transaction-recovered") && prepared.some(isRecovering));
+  if (duringFinalReads("transaction-stalled") && !isReleasing) return undefined;
+  return prepared.length > 0 && prepared.every(({ stamp }) => completed.has(stamp))
     ? "a prepare that arrives after its transaction has ended stays until the item is requested again"
     : undefined;
 };

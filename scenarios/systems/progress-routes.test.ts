@@ -45,6 +45,13 @@ test("a client whose connections all wait for a silent balancer owes no progress
   const { verdict, cases } = simulate({ ...scenario, faults: [lose("balancer-a")] }, { seed: 1 });
   t.is(verdict, "holds");
   t.true(cases[0]!.measures.longestOutage!.value > 15_000);
+  // The check examined no write, so it must not count as passed.
+  const { properties, evidence } = cases[0]!;
+  t.false(properties.some((each) => each.name === name));
+  t.like(
+    evidence!.skipped!.find((each) => each.name === name),
+    { cause: "nothing-to-check" },
+  );
 });
 
 for (const [bug, fault] of [

@@ -43,3 +43,15 @@ test("stored runs of 0.5.0 keep that release's timeout and retry cost", async (t
   t.deepEqual(resolve(adaptScenario(await parse("{ attempts: 3 }")), java), [1, 14]);
   t.deepEqual(resolve(adaptScenario(await parse("{ sdk: botocore-1.43 }"))), [1, 0]);
 });
+
+test("an explicit SDK also replaces the timeout of a strongly consistent global table", async (t) => {
+  const scenario = await parseScenario(`systems: [dynamodb]
+table: { regions: [us-east-1, us-west-2, us-east-2], consistency: strong }
+workload: { rate: 5/s }
+duration: 1s`);
+  t.deepEqual(resolve(scenario), [3, 14]);
+  t.deepEqual(resolve(scenario, java), [30, 5]);
+  t.deepEqual(resolve(scenario, { ...java, "client.timeout": "3s" }), [3, 5]);
+  const { adaptScenario } = getReleaseAdapter({ version: "0.5.0" });
+  t.deepEqual(resolve(adaptScenario(scenario), java), [3, 14]);
+});

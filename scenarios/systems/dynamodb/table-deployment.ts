@@ -1,10 +1,11 @@
 /** The one deployment of a user's table, for `my-table`, scenario files and comparisons. */
 
-import type { SystemUnderTest } from "../../../properties/system-checks.ts";
+import { type SystemUnderTest, underTest } from "../../../properties/system-checks.ts";
 import type { Zone } from "../../../sim/kernel/system.ts";
 import { minutes, seconds } from "../../../sim/kernel/time.ts";
 import { suggestNearest } from "../../../sim/parts/text/nearest.ts";
 import { configure } from "../../../sim/systems/dynamodb/config.ts";
+import { strongTableDriver } from "../../../sim/systems/dynamodb/driver.ts";
 import { crossRegionTimeouts } from "../../../sim/systems/dynamodb/global-tables/strong-tables.ts";
 import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts";
 import { describeFirstLeader } from "../../../sim/systems/dynamodb/system.ts";
@@ -48,7 +49,7 @@ export function deployTable(
   const { tableQuota, accountQuota } = configure(
     parseDynamoDbSettings(configure(), pickQuotas(changes)),
   );
-  const system = withReplaceableSteps(({ table: planned = table, drains }) =>
+  const deployed = withReplaceableSteps(({ table: planned = table, drains }) =>
     fleet({
       tables: [buildTableSpec(planned, itemBytes)],
       changes: listTableChanges(omitDisabledChanges(planned)),
@@ -64,11 +65,12 @@ export function deployTable(
       accountQuota,
     }),
   );
+  const system = table.strong ? underTest(deployed, deployed.checks, strongTableDriver) : deployed;
   return {
     system: table.isImplicit && table.regions === undefined ? withFirstLeader(system) : system,
     table,
     topology,
-    client: { maxConnections: 50, ...(table.strong && { timeout: seconds(3) }) },
+    client: { maxConnections: 50 },
     settle: seconds(2),
     drain: minutes(5),
     readsBackWrites: true,

@@ -7,7 +7,8 @@ export const sdks: SdkPresets = {
   usual: "javascript",
   figures: {
     // maxSockets of @smithy/node-http-handler; maxConnections of Java's HTTP clients.
-    // JavaScript has no timeout, but Linux abandons a silent connection after about 15 minutes.
+    // JavaScript has no timeout, but Linux abandons a connection with unacknowledged data after
+    // about 15 minutes (at least 924.6 s: tcp_retries2 in the kernel's ip-sysctl documentation).
     javascript: { timeout: seconds(900), maxConnections: 50 },
     // SdkHttpConfigurationOption, DynamoDbRetryPolicy and the legacy DefaultRetryStrategy of
     // aws-sdk-java-v2.
@@ -57,4 +58,13 @@ export const dynamodbDriver: Driver = {
     cancelled: { error: "transaction-canceled", reason: "TransactionConflict" },
   },
   reads: { strong: "linearizable", eventual: "weaker" },
+};
+
+/**
+ * A write with multi-Region strong consistency waits for another Region, so the assumed timeout is
+ * longer. An explicit SDK replaces it.
+ */
+export const strongTableDriver: Driver = {
+  ...dynamodbDriver,
+  retries: { ...dynamodbDriver.retries!, settings: { timeout: seconds(3) } },
 };

@@ -11,6 +11,7 @@ import {
 import { listWorkloadOperations } from "../../../../properties/metrics/workload-operations.ts";
 import type { NetworkSide } from "../../../../properties/results/client-impact.ts";
 import type { Recorder } from "../../../../properties/system-checks.ts";
+import { getSystemDriver } from "../../../../properties/system-checks.ts";
 import type { History } from "../../../../sim/client/history.ts";
 import { clientSettings } from "../../../../sim/client/settings.ts";
 import { parseDuration } from "../../../../sim/parts/text/duration-text.ts";
@@ -32,6 +33,7 @@ export const chooseDeadline = (
   parseDuration(changes["client.timeout"] ?? "") ??
   (isDemonstration && scenarioCase.client?.timeout) ??
   client?.timeout ??
+  (isDemonstration && getSystemDriver(scenarioCase.system).retries?.settings?.timeout) ??
   defaultDeadline;
 
 export function measureAvailability(

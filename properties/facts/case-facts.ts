@@ -64,6 +64,8 @@ export interface CaseFacts extends SystemFacts {
   };
   /** Why the system does not guarantee fresh reads, or that writes survive. */
   readonly notGuaranteed?: { readonly freshness?: string; readonly durability?: string };
+  /** The timeout of clients whose attempts timed out, if no setting chose it or an SDK. */
+  readonly assumedTimeout?: number;
   /** Absent if the staleness of reads was not measured. */
   readonly staleness?: StalenessFacts;
   /** Absent if no query, scan or read transaction succeeded. */

@@ -47,6 +47,7 @@ export function listFindingRows(result: CaseResult, maxEntries = 3): readonly Fi
     ["replica lag", describeReplicaLag(facts)],
     ...listLagRows(result, facts),
     ["replacement", (facts.repairs ?? []).map(describeRepair)],
+    ["timeout", describeAssumedTimeout(facts)],
   ];
   const rows = groups.flatMap(([name, texts, summaries = []]) => {
     const named = summaries.slice(maxEntries, maxEntries + maxSummaries);
@@ -70,6 +71,13 @@ export function listFindingRows(result: CaseResult, maxEntries = 3): readonly Fi
     ...rows,
   ];
 }
+
+export const describeAssumedTimeout = ({ assumedTimeout }: CaseFacts): readonly string[] =>
+  assumedTimeout === undefined
+    ? []
+    : [
+        `attempts timed out after an assumed ${lengthText(assumedTimeout)}; set client.sdk or client.timeout`,
+      ];
 
 function listThrottlingRows({ throttling = [], splits = [] }: CaseFacts): readonly RowGroup[] {
   const noSplits = throttling.flatMap(({ noSplit }) => (noSplit ? describeNoSplit(noSplit) : []));

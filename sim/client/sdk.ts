@@ -40,6 +40,8 @@ export function getClientSettingDefinitions(policy: RetryPolicy = plainRetries):
 export interface SdkOptions {
   /** No layer of the settings specifies a timeout, so choosing an SDK brings its own. */
   readonly usesSdkTimeout?: boolean;
+  /** The run's settings name an SDK. */
+  readonly isChosen?: boolean;
   /** Replaces the driver's presets. */
   readonly presets?: SdkPresets["figures"] | undefined;
 }

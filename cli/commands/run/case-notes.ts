@@ -10,6 +10,7 @@ import {
   describeReadOutage,
   describeUnsent,
 } from "../../../properties/outcome/fact-text.ts";
+import { describeAssumedTimeout } from "../../../properties/outcome/finding-rows.ts";
 import { formatProblem } from "../../../properties/outcome/findings.ts";
 import {
   describeAssumedSettings,
@@ -82,6 +83,7 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
           noteRanks.assumption,
         );
     }
+    for (const text of describeAssumedTimeout(facts)) add(text, "degraded", noteRanks.assumption);
     const unsent = facts.requests && describeUnsent(facts.requests);
     if (unsent && explainsCase) add(unsent, "degraded", noteRanks.failures);
     const outage = findEarlyStop(each) ? undefined : describeOutages(facts);

@@ -28,6 +28,7 @@ import { describeClientSettings } from "../prepare/client-settings.ts";
 import { listNetworkWarnings } from "../prepare/network-spec.ts";
 import type { CaseObservers } from "../simulate/case-observers.ts";
 import type { GuaranteeWatch } from "../simulate/guarantee-watch.ts";
+import { findAssumedTimeout } from "./assumed-timeout.ts";
 import { measureAvailability } from "./availability-metrics.ts";
 import { type CaseVerdict, runFinalChecks } from "./case-verdict.ts";
 import { listFaultEffects, listFaultWarnings } from "./fault-effects.ts";
@@ -209,6 +210,7 @@ export function buildCaseResult(
     ...(faultEffects.length > 0 && { faultEffects }),
     ...summarizeZones(history, staleness.reads.stale),
     ...observers.topology.facts(),
+    ...(!stopped && findAssumedTimeout(history, assembled.clientGroups)),
   };
   const warnings = [
     ...(system.warnings ?? []),

@@ -32,6 +32,8 @@ export interface ClientGroup {
   readonly tenant: string | undefined;
   readonly workload: Workload;
   readonly settings: ClientSettings;
+  /** The system has SDK presets, but no setting chose an SDK or a timeout for these clients. */
+  readonly hasAssumedTimeout?: boolean;
   readonly from: Duration;
   readonly until: Duration;
   readonly clients: readonly ClientLocation[];
@@ -75,12 +77,24 @@ export function buildClientGroups({
   return [
     ...(workload === undefined
       ? []
-      : [{ ...wholeRun, tenant: undefined, workload, settings, clients: own }]),
+      : [
+          {
+            ...wholeRun,
+            tenant: undefined,
+            workload,
+            settings,
+            hasAssumedTimeout: isTimeoutAssumed(retries, sdk),
+            clients: own,
+          },
+        ]),
     ...tenants.map((tenant) =>
       buildTenantGroup(tenant, { zones, settings, retries, sdk, loadEnds }),
     ),
   ];
 }
+
+const isTimeoutAssumed = (retries?: RetryPolicy, sdk?: SdkOptions): boolean =>
+  retries?.sdks !== undefined && sdk?.usesSdkTimeout === true && !sdk.isChosen;
 
 function rejectDuplicateTenants(tenants: readonly Tenant[]): void {
   const names = new Set<string>();
@@ -108,6 +122,7 @@ function buildTenantGroup(
     tenant: name,
     workload: rates === undefined ? workload : withRateSteps(name, workload, rates),
     settings: applyClientChanges(settings, own, retries, sdk),
+    hasAssumedTimeout: isTimeoutAssumed(retries, sdk) && (own?.sdk ?? own?.timeout) === undefined,
     from,
     until: Math.min(until, loadEnds) as Duration,
     clients: locateClients(name, zones, (zone) => tenant.zones[zone.name] ?? 0),

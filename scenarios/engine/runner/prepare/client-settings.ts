@@ -58,6 +58,7 @@ export const getSdkOptions = (
   texts: Readonly<Record<string, string>>,
 ): SdkOptions => ({
   usesSdkTimeout: (client?.timeout ?? texts.timeout) === undefined,
+  isChosen: (client?.sdk ?? texts.sdk) !== undefined,
   presets: sdkPresets,
 });
 

@@ -31,8 +31,10 @@ export interface LagFacts {
   readonly backfill?: {
     readonly from: number;
     readonly until?: number;
-    /** The time that the stored data needs at the GSI's initial write capacity. */
+    /** The time that the stored data needs. */
     readonly storedDataTime?: number;
+    /** The setting of the assumed rate. Without it, the rate was the GSI's initial write capacity. */
+    readonly assumedBy?: string;
   };
 }
 

@@ -117,12 +117,13 @@ export function describeLagSpread(
 }
 
 export function describeBackfill(backfill: NonNullable<LagFacts["backfill"]>): string {
-  const { from, until, storedDataTime } = backfill;
+  const { from, until, storedDataTime, assumedBy } = backfill;
+  const rate = assumedBy ? `an assumed rate (${assumedBy})` : "the GSI's initial write capacity";
   const progress =
     until === undefined
       ? `began at ${lengthText(from)} and had not finished when the run ended`
       : `took ${lengthText(until - from)}, from ${lengthText(from)} to ${lengthText(until)}`;
   return storedDataTime === undefined
     ? progress
-    : `${progress}; the stored data needs about ${lengthText(storedDataTime)} at the GSI's initial write capacity, and its load is not simulated`;
+    : `${progress}; the stored data needs about ${lengthText(storedDataTime)} at ${rate}, and its load is not simulated`;
 }

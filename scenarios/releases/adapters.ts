@@ -122,6 +122,8 @@ const release050: ReleaseAdapter = {
       gsiRejectsDelayedWrites: "off",
       promotionExpires: "off",
       resumesMapRequests: "off",
+      unmeteredBackfill: "off",
+      primaryRetakesLock: "off",
     }),
     usesEarlierWaits: true,
     sdkPresets: earlierSdkPresets,

@@ -177,7 +177,7 @@ test("a later change replaces an earlier one under the other name", (t) => {
 test("the configuration hash does not change with the name of a setting", (t) => {
   const hash = (source: Scenario, changes: Record<string, string>) =>
     computeConfigHash(source, prepare(source, { seed: 1, changes }));
-  t.is(hash(leaderCrash, { preVote: "off", "client.maxBackoff": "1s" }), "16fe74f8370a62c4");
+  t.is(hash(leaderCrash, { preVote: "off", "client.maxBackoff": "1s" }), "f323754210a485fa");
 });
 
 test("released imports still have the old keys", (t) => {

@@ -1,6 +1,7 @@
 import test from "ava";
 import { simulate } from "../../engine/testing/simulate.ts";
 import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
+import { getReleaseAdapter } from "../../releases/adapters.ts";
 
 async function runSeeds(count: number, text: string, mode = "off") {
   const scenario = await parseScenario(`
@@ -74,4 +75,36 @@ test("the primary demotes itself only if a majority of etcd's disks stall", asyn
   t.true((await measureOutage("lock-servers", 1e6)) > 20);
   t.true((await measureOutage("lock-servers", 1e3)) < 1);
   t.true((await measureOutage("lock-a-1", 1e6)) < 1);
+});
+
+const oneClient =
+  "topology: { zones: { a: { clients: 1 }, b: { clients: 0 }, c: { clients: 0 } } }";
+
+test("a paused primary retakes a free lock without waiting for silent standbys", async (t) => {
+  const scenario = await parseScenario(`
+    systems: [postgres]
+    settings: { synchronous_mode: "off" }
+    ${oneClient}
+    workload: { rate: 10/s, writes: 100%, keys: 100 }
+    faults:
+      - { at: 2s, crash: [storage-b-1, storage-c-1], for: 48s }
+      - { at: 5s, pause: storage-a-1, for: 40s }
+    duration: 50s`);
+  const released = getReleaseAdapter({ version: "0.5.0" }).adaptScenario(scenario);
+  const outages = [scenario, released].map(
+    (each) => simulate(each, { seed: 1 }).cases[0]!.measures.longestOutage!.value,
+  );
+  t.deepEqual(
+    outages.map((outage) => Math.round(outage / 1_000)),
+    [40, 42],
+  );
+});
+
+test("a paused primary does not retake the lock after a successor has lost it too", async (t) => {
+  const file = `${oneClient}
+    faults:
+      - { at: 5s, pause: storage-a-1, until: 100s }
+      - { at: 55s, pause: [storage-b-1, storage-c-1], until: 101s }
+    duration: 110s`;
+  for (const run of await runSeeds(3, file)) t.like(run, { verdict: "holds", lost: 0 });
 });

@@ -12,7 +12,7 @@ import type { Address, DisconnectReason } from "../../kernel/role.ts";
 import { type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
 import { majority } from "../../parts/replication/quorum.ts";
 import { adoptTimeline, demote, promote } from "./failover.ts";
-import { hasLostLockService } from "./lock-reads.ts";
+import { hasLostLockService, runsAsPrimary } from "./lock-reads.ts";
 import { getWalEnd, isBehind, type WalPosition } from "./log.ts";
 import type { RequestVote, ServerEffects, Vote } from "./messages.ts";
 import {
@@ -44,8 +44,10 @@ export function startTrialIfLockFree(
   const { lock, self, isWitness, hasAllData, setup, wal, preVoteRound } = state;
   if (isWitness || !hasAllData || state.isStopping || preVoteRound?.awaited.size) return;
   // Patroni keeps the lock while a primary recovers, and need not wait for it to expire.
-  // Once the lock has expired, its last holder is a candidate like any other.
-  const isHolder = isLastHolder(state) && (at < lock.until || !hasFullLeaderRace(setup));
+  // Once the lock has expired, its last holder is a candidate like any other, unless it still runs
+  // as a primary (`is_healthiest_node` in `ha.py`).
+  const skipsRace = at < lock.until || runsAsPrimary(state, at) || !hasFullLeaderRace(setup);
+  const isHolder = isLastHolder(state) && skipsRace;
   if (!isHolder && (at < lock.until || state.isRecovering)) return;
   if (exceedsMaxLag(state, wal.bytes)) return effects.mark("lags-too-far-behind");
   if (getOwnSpec(state).isNeverPromoted) return;

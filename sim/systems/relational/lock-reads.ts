@@ -8,23 +8,39 @@ import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
 import { majority } from "../../parts/replication/quorum.ts";
 import type { LockState, ReadLock, ServerEffects } from "./messages.ts";
-import { listLockMembers, type ServerSetup, type ServerState } from "./state.ts";
+import { listLockMembers, readsLock, type ServerSetup, type ServerState } from "./state.ts";
 
 export function readLock(state: ServerState, at: LocalTime, effects: ServerEffects): void {
   state.lockRead = { since: state.lockRead?.since ?? at, remaining: new Map() };
+  const own = runsAsPrimary(state, at) && { timeline: state.timeline };
   for (const { address } of listLockMembers(state.setup))
-    effects.send(address, { kind: "read-lock", sentAt: at });
+    effects.send(address, { kind: "read-lock", sentAt: at, ...own });
 }
 
+/**
+ * Called when a primary stops serving because its lock has lapsed. If it was paused, Patroni's loop
+ * has not run, and demotes it only after the lock service has been silent for `retry_timeout`.
+ */
+export function recordMissedLoop(state: ServerState, at: LocalTime): void {
+  const { primaryRetakesLock, retryTimeout } = state.setup.config;
+  const { isOpen, lockedUntil } = state.primaryState!;
+  if (primaryRetakesLock && readsLock(state) && isOpen && state.loopDue < lockedUntil)
+    state.runsAsPrimaryUntil = at + retryTimeout;
+}
+
+export const runsAsPrimary = (state: ServerState, at: LocalTime): boolean =>
+  state.runsAsPrimaryUntil !== undefined && at < state.runsAsPrimaryUntil;
+
 export function onReadLock(
-  { lock }: ServerState,
+  state: ServerState,
   from: Address,
-  { sentAt }: ReadLock,
+  { sentAt, timeline = state.timeline }: ReadLock,
   at: LocalTime,
   effects: ServerEffects,
 ): void {
-  const remaining = Math.max(0, lock.until - at) as Duration;
-  effects.send(from, { kind: "lock-state", sentAt, remaining });
+  const remaining = Math.max(0, state.lock.until - at) as Duration;
+  const history = timeline < state.timeline && ({ hasLaterTimeline: true } as const);
+  effects.send(from, { kind: "lock-state", sentAt, remaining, ...history });
 }
 
 /**
@@ -42,10 +58,11 @@ function getAttemptTimeout(setup: ServerSetup): number {
 export function recordLockState(
   state: ServerState,
   from: Address,
-  { sentAt, remaining }: LockState,
+  { sentAt, remaining, hasLaterTimeline }: LockState,
   at: LocalTime,
 ): LocalTime | undefined {
   const { lockRead, setup } = state;
+  if (hasLaterTimeline) delete state.runsAsPrimaryUntil;
   if (lockRead === undefined || at - sentAt > getAttemptTimeout(setup)) return undefined;
   if (lockRead.remaining.set(from, remaining).size < majority(listLockMembers(setup).length))
     return undefined;

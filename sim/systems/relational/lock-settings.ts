@@ -57,6 +57,12 @@ export const lockSettings = {
       "Whether servers that return from a crash or a partition compare their logs before one takes an expired lock from a dedicated lock service.",
     source: "Patroni, is_healthiest_node in ha.py; off when a run of 0.4.0 or earlier is replayed",
   }),
+  primaryRetakesLock: onOff({
+    default: true,
+    meaning:
+      "Whether a primary that resumes after a pause takes a free lock without a leader race, unless a later timeline exists.",
+    source: "Patroni, is_healthiest_node in ha.py; off when a run of 0.5.0 or earlier is replayed",
+  }),
   promotionExpires: onOff({
     default: true,
     meaning: "Whether a new primary that cannot confirm its lock is demoted before it has served.",

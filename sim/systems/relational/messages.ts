@@ -127,6 +127,8 @@ export interface Renewed {
 
 export interface ReadLock {
   readonly kind: "read-lock";
+  /** The timeline of a primary that may retake the lock without a race. */
+  readonly timeline?: number;
   readonly sentAt: LocalTime;
 }
 
@@ -136,6 +138,8 @@ export interface LockState {
   readonly sentAt: LocalTime;
   /** The time until the lock expires. */
   readonly remaining: Duration;
+  /** Set if the lock service knows a later timeline than that of the read. */
+  readonly hasLaterTimeline?: true;
 }
 
 /** A standby renews or withdraws its member key in the lock service. */

@@ -30,7 +30,7 @@ import {
 import { createServerState } from "./initial-state.ts";
 import { abortSessions, onCancel, onLockWaitTimer } from "./interrupted-waits.ts";
 import { isJobTimer, onJobResponse, onJobTimer, scheduleJobs } from "./jobs.ts";
-import { onReadLock } from "./lock-reads.ts";
+import { onReadLock, recordMissedLoop } from "./lock-reads.ts";
 import { getWalEnd } from "./log.ts";
 import type {
   DiskRecord,
@@ -239,6 +239,7 @@ function demoteIfLockLost(state: ServerState, at: LocalTime, effects: ServerEffe
     return;
   // Patroni restarts the server as a standby, which ends its replication connections.
   for (const standby of primaryState.standbys.keys()) effects.disconnect(standby);
+  recordMissedLoop(state, at);
   demote(state, effects);
 }
 

@@ -151,6 +151,8 @@ export interface ServerState {
   lock: LeaderLock;
   /** The timeline that demoted this server. Its candidate may have lost the race for the lock. */
   deposedBy?: number;
+  /** Set after a pause that outlasted the lock. Until then, Patroni has not demoted the server. */
+  runsAsPrimaryUntil?: number;
   /** The /sync key that this server stores for the lock service. A lost disk erases it. */
   storedSyncKey?: SyncKey | undefined;
   /** The newest /sync key that this server knows of, including those that voters reported. */

@@ -42,7 +42,7 @@ export function getRequestDemand(request: AnyRequest): Demand {
     case "cancel-part":
       return { table, kind: "write", bytes: 0, times: 0 };
     default: {
-      const isFree = request.kind === "index-write" && request.expired === true;
+      const isFree = request.kind === "index-write" && (request.expired ?? request.isBackfill);
       const { bytes } = request;
       return isFree ? { table, kind: "write", bytes, times: 0 } : { table, kind: "write", bytes };
     }

@@ -42,6 +42,7 @@ for (const start of ["new", "in-service"]) {
     const file = await parse(`table: {partitionKey: id, wcu: 20, rcu: 20, start: ${start}}
 workload: {rate: 2/s, keys: 500, itemBytes: 900B}
 faults: [{at: 20s, add-index: {name: by-day, partitionKey: day, wcu: 50}}]
+settings: {unmeteredBackfill: off}
 duration: 40s
 expect: {metrics: {indexBackfillTime: {min: 7s, max: 13s}}}`);
     const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;

@@ -1,6 +1,9 @@
 import test from "ava";
 import { describeCaseOutcome } from "../../../../properties/outcome/case-outcome.ts";
+import { listFindingRows } from "../../../../properties/outcome/finding-rows.ts";
 import { runScenario } from "../../../engine/run.ts";
+import { simulate } from "../../../engine/testing/simulate.ts";
+import { getReleaseAdapter } from "../../../releases/adapters.ts";
 import { runFile } from "../run-file.test-helper.ts";
 import { parseScenario } from "../scenario-file.ts";
 
@@ -49,6 +52,8 @@ ${more}`);
   return result.cases[0]!;
 }
 
+const slowRate = "settings: { backfillRate: 50 }";
+
 test("a backfill takes one write for each stored item, also across a failover", async (t) => {
   for (const [seconds, steps, workload] of [
     [4, addIndex, "itemBytes: 1000"],
@@ -56,7 +61,7 @@ test("a backfill takes one write for each stored item, also across a failover", 
     [8, `${addIndex}, { at: 4s, crash: leader, for: 3s }`, "itemBytes: 500"],
     [1, addIndex.replace("wcu", "projection: keys-only, wcu"), "itemBytes: 4000"],
   ] as const) {
-    const { verdict, measures } = await backfill("200KB", steps, "", workload);
+    const { verdict, measures } = await backfill("200KB", steps, slowRate, workload);
     t.is(verdict, "holds");
     t.is(Math.round(measures.indexBackfillTime!.value), seconds);
   }
@@ -65,7 +70,47 @@ test("a backfill takes one write for each stored item, also across a failover", 
 test("an unfinished backfill is neither a pass nor a broken guarantee", async (t) => {
   const result = await backfill("100GB", addIndex);
   t.deepEqual([result.verdict, describeCaseOutcome(result).tone], ["holds", "unknown"]);
-  t.is(Math.round(result.facts!.lags![0]!.backfill!.storedDataTime! / 86_400e6), 25, "days");
+  t.is(Math.round(result.facts!.lags![0]!.backfill!.storedDataTime! / 3_600e6), 2, "hours");
   const limit = "expect: { metrics: { indexBackfillTime: { max: 1h } } }";
   t.is((await backfill("100GB", addIndex, limit)).verdict, "unknown");
+});
+
+const compareCapacities = (file: string, high: number) =>
+  parseScenario(`systems: [dynamodb]
+${file}
+cases:
+  - { name: low, faults: [${addIndex.replace("50", "10")}] }
+  - { name: high, faults: [${addIndex.replace("50", String(high))}] }`);
+
+test("a GSI's write capacity does not change the time of its backfill", async (t) => {
+  const file = `table: { wcu: 100, rcu: 100, stored: 10GB }
+workload: { rate: 5/s, keys: 20, itemBytes: 1000 }
+duration: 6s`;
+  const scenario = await compareCapacities(file, 10_000);
+  const released = getReleaseAdapter({ version: "0.5.0" }).adaptScenario(scenario);
+  for (const [source, minutes, rate] of [
+    [scenario, [89, 89], /at an assumed rate \(backfillRate\)/],
+    [released, [17_896, 18], /at the GSI's initial write capacity/],
+  ] as const) {
+    const { cases } = simulate(source, { seed: 1 });
+    const times = cases.map(({ facts }) => facts!.lags![0]!.backfill!.storedDataTime!);
+    t.deepEqual<unknown, unknown>(
+      times.map((time) => Math.round(time / 60e6)),
+      minutes,
+    );
+    t.regex(listFindingRows(cases[0]!).join(), rate);
+  }
+});
+
+test("a backfill alone does not throttle a GSI", async (t) => {
+  const file = `table: { wcu: 100, rcu: 100 }
+workload: { rate: 5/s, requests: put, keys: 400, items: 400, itemBytes: 500, attributes: { day: 100 } }
+duration: 20s`;
+  const { cases } = simulate(await compareCapacities(file, 1_000), { seed: 1 });
+  for (const { verdict, facts, measures } of cases) {
+    t.is(verdict, "holds");
+    t.is(facts!.throttling, undefined);
+    t.true(facts!.lags![0]!.max < 1e6);
+    t.true(measures.indexBackfillTime!.value < 1);
+  }
 });

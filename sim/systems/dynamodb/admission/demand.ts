@@ -42,10 +42,10 @@ export function computeDemand(request: AnyRequest): Demand {
     case "change-document":
     case "replicate":
       return { table, kind: "write", bytes: request.bytes };
-    // An index write that results from a TTL deletion is free.
+    // An index write that results from a TTL deletion or a backfill is free.
     case "index-write": {
       const demand = { table, kind: "write", bytes: request.bytes } as const;
-      return request.expired === undefined ? demand : { ...demand, times: 0 };
+      return request.expired || request.isBackfill ? { ...demand, times: 0 } : demand;
     }
     case "delete":
       return { table, kind: "write", bytes: 0 };

@@ -1,29 +1,38 @@
 /**
  * A table's initial `bytes` have no items, so their backfill is only a delay: one write for each
- * entry, at the GSI's initial write capacity (developer guide, managing GSIs).
+ * entry, at an assumed rate per partition. A GSI's write capacity does not shorten it (developer
+ * guide, managing GSIs).
  */
 
 import type { Duration } from "../../../kernel/time.ts";
 import { tableRate } from "../admission/allocation.ts";
 import type { Config } from "../config.ts";
-import { applyDefaultPeaks } from "../partitions.ts";
+import { applyDefaultPeaks, countInitialPartitions } from "../partitions.ts";
 import type { IndexSpec, TableSpec } from "../tables.ts";
 
 const writeUnitBytes = 1_024;
 
 export function computeStoredBackfillTime(
-  { bytes }: TableSpec,
+  table: TableSpec,
   index: IndexSpec,
   config: Config,
 ): Duration {
+  const { bytes } = table;
   if (!bytes || !config.backfillsStoredData) return 0 as Duration;
-  const { name, capacity = { mode: "on-demand" }, projection = "all", coverage = 1 } = index;
+  const { projection = "all", coverage = 1 } = index;
   const { storedItemBytes = writeUnitBytes } = index;
   const projectedBytes =
     projection === "all" ? storedItemBytes : projection === "keys-only" ? 0 : projection.bytes;
   const entryUnits = Math.ceil(Math.min(storedItemBytes, projectedBytes) / writeUnitBytes) || 1;
   const units = (bytes / storedItemBytes) * coverage * entryUnits;
-  const [indexTable] = applyDefaultPeaks([{ name, capacity }], config);
-  const rate = Math.max(1, tableRate(indexTable!, "write", config.tableQuota));
+  const rate = config.unmeteredBackfill
+    ? config.backfillRate * countInitialPartitions(table)
+    : getInitialWriteCapacity(index, config);
   return Math.ceil((units / rate) * 1e6) as Duration;
+}
+
+function getInitialWriteCapacity(index: IndexSpec, config: Config): number {
+  const { name, capacity = { mode: "on-demand" } } = index;
+  const [indexTable] = applyDefaultPeaks([{ name, capacity }], config);
+  return Math.max(1, tableRate(indexTable!, "write", config.tableQuota));
 }

@@ -67,7 +67,9 @@ function send(state: ReplicaState, slot: number, effects: ReplicaEffects, at?: L
   const validAt = hasLease ? (pendingWrite.wasTooOld ? undefined : at) : state.leaseEnd;
   const kind = "index-write";
   const write = { kind, request, key, table, value, bytes, source, extras, validAt } as const;
-  effects.send(router, expired === undefined ? write : { expired, ...write }, bytes);
+  const isFree = expired ?? (pendingWrite.scanned && setup.config.unmeteredBackfill);
+  const reason = expired ? { expired } : ({ isBackfill: true } as const);
+  effects.send(router, isFree ? { ...reason, ...write } : write, bytes);
   const { gsiAttemptTimeout } = setup.config;
   effects.setTimer(formatTimerName(slot), gsiAttemptTimeout, gsiAttemptTimeout);
 }

@@ -116,9 +116,20 @@ export const indexSettings = {
   }),
   backfillsStoredData: onOff({
     default: true,
-    meaning:
-      "Whether a new GSI waits until its initial write capacity could index the table's stored size.",
+    meaning: "Whether the backfill of a new GSI takes time for the table's stored size.",
     source: "developer guide, managing GSIs; off when a run of 0.4.0 or earlier is replayed",
+  }),
+  backfillRate: count({
+    default: 1_000,
+    min: 1,
+    meaning: "Write units per second at which each table partition backfills its stored size.",
+    source: "assumption: a partition's write limit; the developer guide gives no rate",
+  }),
+  unmeteredBackfill: onOff({
+    default: true,
+    meaning:
+      "Whether a backfill consumes no write capacity. If this is off, the GSI's WCU limit its speed.",
+    source: "developer guide, managing GSIs; off when a run of 0.5.0 or earlier is replayed",
   }),
   maxItemCollectionBytes: count({
     default: 10_737_418_240,

@@ -36,6 +36,8 @@ export interface IndexWrite extends InternalRequestBase {
   readonly source: Lsn;
   /** Set for a TTL deletion, which consumes no capacity. */
   readonly expired?: true;
+  /** Set for an entry of a backfill, which consumes no capacity either. */
+  readonly isBackfill?: true;
   readonly extras: ItemExtras;
   /**
    * The last time at which the sender knew that no later change had been sent. Undefined if its

@@ -90,6 +90,7 @@ export function computeTableWriteUnits(
     case "cancel-part":
       return 0;
     case "index-write":
+      if (write.isBackfill) return 0;
       return write.expired === undefined ? writeUnits(oldBytes, newBytes) : expiryUnits;
     default:
       return writeUnits(oldBytes, newBytes);

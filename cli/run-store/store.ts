@@ -10,12 +10,19 @@ import {
 } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { toFileNamePart } from "../catalog/user-scenario/path.ts";
-import { readQuorateJson } from "../commands/stored/folders.ts";
 import type { Io } from "../io.ts";
 import { readText } from "../reading/text-file.ts";
 import { printable } from "../terminal/printable.ts";
 import { describeSystemError, isSystemError, UsageError } from "../usage-error.ts";
 import { assertFolderWritable } from "./check-writable.ts";
+import {
+  type ClearOptions,
+  clearEarlierOutput,
+  completionMarker,
+  hasOwnCsv,
+  readMarker,
+  runFileNames,
+} from "./earlier-output.ts";
 import { clearLeftovers, createTempPath, findLeftovers } from "./temp-paths.ts";
 import { type FileChunks, writeChunks } from "./write-file.ts";
 
@@ -23,9 +30,6 @@ export interface RunArtifact {
   readonly name: string;
   readonly contents: FileChunks;
 }
-
-/** This file is written last and removed first, so its presence marks a complete run. */
-const completionMarker = "config.json";
 
 /**
  * Returns the output folder for a run: `out` if given, else `store/<scenario>/<timestamp>`. The
@@ -63,11 +67,17 @@ export const checkFolder = (io: Io, folder: string): void =>
 
 /**
  * Writes a run's files to a temporary folder and then renames it atomically. If the target folder
- * already exists, the files are moved one by one, with config.json last.
+ * already exists, its earlier output is removed, and the files are moved one by one, with
+ * config.json last.
  *
  * @throws UsageError if writing fails, in which case no files of the run remain
  */
-export function writeFolder(io: Io, folder: string, artifacts: readonly RunArtifact[]): void {
+export function writeFolder(
+  io: Io,
+  folder: string,
+  artifacts: readonly RunArtifact[],
+  options: ClearOptions = {},
+): void {
   const inPlace = existsSync(folder);
   const parent = inPlace ? folder : dirname(folder);
   let tempFolder: string | undefined;
@@ -76,7 +86,7 @@ export function writeFolder(io: Io, folder: string, artifacts: readonly RunArtif
     tempFolder = createTempFolder(parent);
     for (const { name, contents } of artifacts)
       writeChunks(join(tempFolder, name), contents, { flag: "wx" });
-    if (inPlace) replaceFiles(tempFolder, folder);
+    if (inPlace) replaceFiles(tempFolder, folder, options);
     else renameSync(tempFolder, folder);
     clearLeftovers(parent);
   } catch (error) {
@@ -123,11 +133,8 @@ export function displayPath(io: Io, path: string): string {
   return relativePath === "" ? "." : relativePath.startsWith("..") ? path : relativePath;
 }
 
-function replaceFiles(tempFolder: string, folder: string): void {
-  // Delete the earlier run's event files, because the new run may not overwrite all of them.
-  const outdated = isRunFolder(folder) ? eventFileNames : [];
-  if (hasOwnCsv(folder)) rmSync(join(folder, "runs.csv"), { force: true });
-  for (const name of [completionMarker, ...outdated]) rmSync(join(folder, name), { force: true });
+function replaceFiles(tempFolder: string, folder: string, options: ClearOptions): void {
+  clearEarlierOutput(folder, options);
   const files = readdirSync(tempFolder).filter((name) => name !== completionMarker);
   for (const name of [...files, completionMarker])
     renameSync(join(tempFolder, name), join(folder, name));
@@ -136,7 +143,7 @@ function replaceFiles(tempFolder: string, folder: string): void {
 
 /** Throws a UsageError if the run would overwrite a file that no earlier run wrote. */
 function rejectForeignFiles(io: Io, folder: string): void {
-  const conflictingName = readdirSync(folder).find((name) => fileNames.has(name));
+  const conflictingName = readdirSync(folder).find((name) => runFileNames.includes(name));
   if (conflictingName === undefined || isRunFolder(folder)) return;
   // A process that was killed while moving a run into place leaves config.json in its temporary
   // folder.
@@ -146,26 +153,12 @@ function rejectForeignFiles(io: Io, folder: string): void {
   );
 }
 
-/** A comparison of many seeds also writes runs.csv. */
-const hasOwnCsv = (folder: string): boolean => "seeds" in Object(readMarker(folder)?.comparison);
-
 export function rejectForeignCsv(io: Io, folder: string): void {
   if (!existsSync(join(folder, "runs.csv")) || hasOwnCsv(folder)) return;
   throw new UsageError(
     `${displayPath(io, folder)} contains a runs.csv that was not written by a comparison: expected an empty or new folder`,
   );
 }
-
-const eventFileNames = ["history.jsonl", "history.txt", "trace.jsonl", "trace.bin"];
-
-const fileNames: ReadonlySet<string> = new Set([
-  "report.html",
-  "results.json",
-  ...eventFileNames,
-  completionMarker,
-]);
-
-const readMarker = (folder: string) => readQuorateJson(join(folder, completionMarker));
 
 const isRunFolder = (folder: string): boolean => readMarker(folder) !== undefined;
 

@@ -1,5 +1,5 @@
 import { mkdirSync } from "node:fs";
-import { dirname, resolve } from "node:path";
+import { basename, dirname, resolve } from "node:path";
 import { countText } from "../../../properties/outcome/number-text.ts";
 import {
   type CommandFactory,
@@ -7,6 +7,7 @@ import {
   formatExamples,
   type OutputFlags,
 } from "../../command.ts";
+import { listSweepSummaries, removeFiles } from "../../run-store/earlier-output.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import { describeSystemError, UsageError } from "../../usage-error.ts";
@@ -63,7 +64,10 @@ export const mergeCommand: CommandFactory = (io, done) =>
         try {
           const path = resolve(io.directory, flags.out);
           mkdirSync(dirname(path), { recursive: true });
+          const summaries =
+            basename(path) === "results.jsonl" ? listSweepSummaries(dirname(path)) : [];
           writeResults(path, merged);
+          removeFiles(summaries);
         } catch (error) {
           throw new UsageError(`cannot write ${flags.out}: ${describeSystemError(error)}`);
         }

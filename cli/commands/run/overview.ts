@@ -1,6 +1,5 @@
 /** `run A B C`: stores each scenario as an ordinary run, and summarizes them in one scorecard. */
 
-import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
 import { getMetrics } from "../../../properties/metrics/metric-aliases.ts";
@@ -16,6 +15,7 @@ import {
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import { type Io, withoutOutput } from "../../io.ts";
+import { clearEarlierOutput } from "../../run-store/earlier-output.ts";
 import { formatRunOptions, shellQuote } from "../../run-store/replay-command.ts";
 import {
   chooseFolder,
@@ -43,14 +43,20 @@ import type { RunRequest } from "./run-request.ts";
 export async function runOverview(io: Io, requests: readonly RunRequest[]): Promise<ExitCode> {
   const { flags } = requests[0]!;
   const files = flags.report ? chooseFiles(io, requests) : undefined;
-  // If this command is interrupted, an earlier overview would link to runs that it does not describe.
-  if (files) withFolderWriteError(io, files.root, () => rmSync(files.page, { force: true }));
+  const options = { isOverview: true, keepsSweep: flags.baseline === true };
+  const clear =
+    files &&
+    (() => withFolderWriteError(io, files.root, () => clearEarlierOutput(files.root, options)));
   const printsRuns = !flags.json && (flags.verbose || flags.bill || flags.prices || flags.advise);
   const runs: (OverviewRun & Awaited<ReturnType<typeof runOnce>>)[] = [];
   for (const [index, request] of requests.entries()) {
     const out = files?.folders[index];
     const own = { ...request, flags: { ...flags, ...(out && { out }) } };
-    const run = await runOnce(printsRuns ? io : withoutOutput(io), own);
+    const run = await runOnce(
+      printsRuns ? io : withoutOutput(io),
+      own,
+      index === 0 ? clear : undefined,
+    );
     if (printsRuns) io.out.write("\n");
     runs.push({ ...run, report: out && relativeUrl(files.root, join(out, "report.html")) });
   }

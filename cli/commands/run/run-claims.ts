@@ -1,8 +1,11 @@
+import { basename, dirname, join } from "node:path";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { readClaimIds, type SelectedClaim } from "../../options/claim-ids.ts";
 import { parseParallelism } from "../../options/jobs.ts";
+import { clearEarlierOutput } from "../../run-store/earlier-output.ts";
+import { notePageInFolder, withFolderWriteError } from "../../run-store/store.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import {
   createPaint,
@@ -35,6 +38,15 @@ export async function runClaims(
   const paint = createPaint(io.out, io, flags.color);
   const printsDetails = !flags.json && !flags.quiet;
   const plans = planClaims(io, selected, scenarios, flags);
+  const [first] = plans;
+  if (first?.folder !== undefined) {
+    const root = dirname(first.folder);
+    notePageInFolder(io, root, join(basename(first.folder), "report.html"));
+    // Otherwise, an interruption would leave earlier runs that look like results of this command.
+    withFolderWriteError(io, root, () => {
+      for (const folder of [root, ...plans.map((plan) => plan.folder!)]) clearEarlierOutput(folder);
+    });
+  }
   if (printsDetails) io.out.write(renderHeader(io, selected, flags, paint));
   const evaluation = await evaluateClaims(io, selected, plans, parallelism);
   if (printsDetails) {

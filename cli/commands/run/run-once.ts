@@ -67,7 +67,8 @@ const largeFolderBytes = 50 * 2 ** 20;
 const isBilled = ({ flags }: RunRequest): boolean =>
   flags.bill === true || flags.prices !== undefined;
 
-export async function runOnce(io: Io, request: RunRequest) {
+/** @param beforeStore is called when the run has succeeded, and before its files are written */
+export async function runOnce(io: Io, request: RunRequest, beforeStore?: () => void) {
   const { scenario, flags } = request;
   const checksTargets = hasTargets(request.targets);
   // Targets need a plan, so a workload that has none is rejected before the run.
@@ -110,6 +111,7 @@ export async function runOnce(io: Io, request: RunRequest) {
   if (folder !== undefined) {
     const minimalRun = shrinkForReport(io, request, billed);
     const recording = { ...output.recording, result, ...(minimalRun && { leastRun: minimalRun }) };
+    beforeStore?.();
     const bytes = storeRun(io, folder, request, { ...output, recording });
     if (bytes > largeFolderBytes && !flags.reportOnly) {
       const note = `This run wrote ${bytesText(bytes)}. --report-only skips the history and trace files.\n`;

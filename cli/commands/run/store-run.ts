@@ -41,7 +41,8 @@ export function storeRun(io: Io, folder: string, request: RunRequest, output: Ru
   const artifacts = flags.reportOnly
     ? createReportOnlyArtifacts(recording, run, page)
     : createRunArtifacts(recording, traces, run, flags.traceAll === true, page);
-  writeFolder(io, folder, artifacts);
+  // A run with a baseline follows the study that the same command wrote.
+  writeFolder(io, folder, artifacts, { keepsSweep: flags.baseline === true });
   recordOwnCode(io, run.scenario, join(folder, "config.json"));
   if (flags.out === undefined) {
     linkLatest(io, folder);

@@ -12,6 +12,7 @@ import type { Io } from "../../io.ts";
 import { type Parallelism, parseParallelism } from "../../options/jobs.ts";
 import { parseSeed } from "../../options/seed.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
+import { clearEarlierSite } from "../../run-store/earlier-output.ts";
 import {
   checkFolder,
   displayPath,
@@ -45,7 +46,7 @@ export const siteCommand: CommandFactory = (io, done) =>
     .argument("[scenarios...]", "the scenarios to include; default all, which takes minutes")
     .requiredOption(
       "--out <dir>",
-      "the output folder; existing pages with the same names are replaced",
+      "the output folder; an earlier site and pages with the same names are replaced",
     )
     .option("--seed <n>", "the seed for all scenarios", "1")
     .option("--compare", "compare databases in every scenario that supports it; takes longer")
@@ -68,7 +69,10 @@ export const siteCommand: CommandFactory = (io, done) =>
       const folder = resolve(io.directory, out);
       checkFolder(io, folder);
       notePageInFolder(io, folder, "index.html");
-      withFolderWriteError(io, folder, () => mkdirSync(folder, { recursive: true }));
+      withFolderWriteError(io, folder, () => {
+        mkdirSync(folder, { recursive: true });
+        clearEarlierSite(folder);
+      });
       const worker = readWorkerBundle();
       const hasPlayground = worker !== undefined;
       const written = await writePages(io, { folder, seed, hasPlayground, pages }, parallelism);

@@ -32,6 +32,14 @@ export function renderMatrixText(
 
 const parsedTableFile = "parsed-table.json";
 
+export const listCellFiles = (folder: string, { matrix, manner }: SweepPlan): readonly string[] =>
+  matrix === undefined
+    ? []
+    : [
+        ...matrix.cells.map(({ file }) => basename(file)),
+        ...(manner.table ? [parsedTableFile] : []),
+      ].map((name) => join(folder, "cells", name));
+
 export function writeCellFiles(
   directory: string,
   folder: string,

@@ -1,3 +1,4 @@
+import { basename } from "node:path";
 import { countText } from "../../../properties/outcome/number-text.ts";
 import { watchInterruption } from "../../interruption.ts";
 import type { Io } from "../../io.ts";
@@ -151,7 +152,14 @@ async function sweepInto(
       "The interruption came before shrinking had finished. Use `quorate shrink` with a failing seed.\n",
     );
   if (folder !== undefined) {
-    writeSweepPage(io, folder.path, results, study);
+    // A shrunk scenario of an earlier sweep can have the same seed and check, but other options.
+    writeSweepPage(
+      io,
+      folder.path,
+      results,
+      study,
+      shrunk.map(({ path }) => basename(path)),
+    );
     if (flags.out === undefined) updateStoreIndex(io);
     if (outcome.isComplete || (isOpenEnded && !isInterrupted)) folder.journal.discard();
     else folder.journal.close();

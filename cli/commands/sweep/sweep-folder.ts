@@ -3,20 +3,26 @@
  * holds a journal of completed runs. Afterward, it holds the results and the summary.
  */
 
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import type { Study } from "../../../properties/study/study-types.ts";
 import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { sweepPageMarker } from "../../../reports/sweep/sweep-page.ts";
 import { filePath, isDataFile, isFile, toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import type { Io } from "../../io.ts";
-import { readTextChunks } from "../../reading/text-file.ts";
+import {
+  clearEarlierOutput,
+  isStudyCsv,
+  removeFiles,
+  removeIfEmpty,
+} from "../../run-store/earlier-output.ts";
 import {
   checkFolder,
   displayPath,
   notePageInFolder,
   withFolderWriteError,
 } from "../../run-store/store.ts";
+import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import { clearLeftovers } from "../../run-store/temp-paths.ts";
 import { replaceFile } from "../../run-store/write-file.ts";
 import { printable } from "../../terminal/printable.ts";
@@ -25,8 +31,8 @@ import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.
 import { listSubfolders, readQuorateJson, relativeUrl, tryReadFile } from "../stored/folders.ts";
 import { lockFolder } from "./folder-lock.ts";
 import { isJournal, type Journal, openJournal } from "./journal.ts";
-import { nameCasesByColumn, writeCellFiles } from "./matrix-output.ts";
-import { planName } from "./plan.ts";
+import { listCellFiles, nameCasesByColumn, writeCellFiles } from "./matrix-output.ts";
+import { planName, type SweepPlan } from "./plan.ts";
 import { hashProgram, hashScenarioInputs } from "./program-hash.ts";
 import {
   createResultsHeader,
@@ -42,6 +48,8 @@ import { collectStudy } from "./sweep-study.ts";
 export interface SweepFolder {
   readonly path: string;
   readonly journal: Journal;
+  /** Removes the output of earlier commands, unless that is already done. */
+  clear(): void;
   release(): void;
 }
 
@@ -68,8 +76,8 @@ export async function openSweepFolder(
   const path = resolve(io.directory, out ?? join("store", "sweeps", planName(plan)));
   const name = displayPath(io, path);
   checkFolder(io, path);
-  if (existsSync(path)) rejectForeignFiles(path, name);
-  notePageInFolder(io, path, "sweep.html");
+  const earlierPlan = existsSync(path) ? rejectForeignFiles(path, name) : undefined;
+  if (plan.compared === undefined) notePageInFolder(io, path, "sweep.html");
   withFolderWriteError(io, path, () => mkdirSync(path, { recursive: true }));
   clearLeftovers(path);
   const lock = await lockFolder(path).catch((error: unknown) =>
@@ -96,11 +104,27 @@ export async function openSweepFolder(
     const journal = withFolderWriteError(io, path, () =>
       openJournal(join(path, fileNames.journal), head),
     );
+    const inputPaths = requested
+      .flatMap((scenario) => listInputPaths(scenario, plan.manner))
+      .flatMap((input) => (input === undefined ? [] : [resolve(io.directory, input)]));
+    let isCleared = false;
+    const clear = (): void => {
+      if (isCleared) return;
+      isCleared = true;
+      clearEarlierOutput(path, { inputs: inputPaths });
+      // A comparison keeps only its journal here, and does not replace a sweep's results.
+      if (earlierPlan && plan.compared === undefined) removeResults(path, earlierPlan, inputPaths);
+    };
     return {
       path,
+      clear,
       journal: {
         earlierRuns: journal.earlierRuns,
-        append: (line) => withFolderWriteError(io, path, () => journal.append(line)),
+        append: (line) =>
+          withFolderWriteError(io, path, () => {
+            clear();
+            journal.append(line);
+          }),
         close: () => withFolderWriteError(io, path, () => journal.close()),
         discard: () => withFolderWriteError(io, path, () => journal.discard()),
       },
@@ -121,11 +145,24 @@ const fileNames = {
   runs: "runs.csv",
 };
 
-/** Throws if the sweep would overwrite a file that no earlier sweep wrote. */
-function rejectForeignFiles(path: string, name: string): void {
+/** Shrunk scenarios stay, because users keep them as regression tests. */
+function removeResults(path: string, plan: SweepPlan, inputs: readonly string[]): void {
+  const cells = listCellFiles(path, plan);
+  // A cell that is an input may refer to the table beside it.
+  if (!cells.some((file) => inputs.includes(file))) removeFiles(cells);
+  if (cells.length > 0) removeIfEmpty(join(path, "cells"));
+  removeFiles([join(path, fileNames.results)]);
+}
+
+/**
+ * Throws if the sweep would overwrite a file that no earlier sweep wrote. Returns the plan of the
+ * folder's results, if it has any.
+ */
+function rejectForeignFiles(path: string, name: string): SweepPlan | undefined {
   const has = (file: string): boolean => existsSync(join(path, file));
-  if (has(fileNames.results))
-    readResults(join(path, fileNames.results), join(name, fileNames.results));
+  const results = has(fileNames.results)
+    ? readResults(join(path, fileNames.results), join(name, fileNames.results))
+    : undefined;
   const hasEarlierSweep = has(fileNames.results) || has(fileNames.journal);
   rejectForeignPage(path, name);
   const foreignJournal =
@@ -136,6 +173,7 @@ function rejectForeignFiles(path: string, name: string): void {
     foreignJournal ??
     (hasEarlierSweep ? undefined : [fileNames.summary, fileNames.timing].find(has));
   if (conflictingFile !== undefined) throw foreignFileError(name, conflictingFile);
+  return results?.head;
 }
 
 const foreignFileError = (name: string, conflictingFile: string): UsageError =>
@@ -151,7 +189,7 @@ function rejectForeignPage(path: string, name: string): void {
 
 export function storeSweep(
   io: Io,
-  { path }: SweepFolder,
+  { path, clear }: SweepFolder,
   results: SweepResults,
   summary: Summary,
   timing: Timing,
@@ -160,6 +198,7 @@ export function storeSweep(
   withFolderWriteError(io, path, () => {
     // Create the folder again, because it may have been deleted during the sweep.
     mkdirSync(path, { recursive: true });
+    clear();
     writeResults(join(path, fileNames.results), results);
     replaceFile(join(path, fileNames.summary), text(summary));
     replaceFile(join(path, fileNames.timing), text(timing));
@@ -171,6 +210,7 @@ export const isSweepFolder = (path: string): boolean => existsSync(join(path, fi
 /**
  * Writes `sweep.html` and `runs.csv` from the folder's contents.
  *
+ * @param names the files among which the shrunk scenarios of these results are
  * @throws UsageError if the results are invalid, or if the folder has a `sweep.html` that Quorate
  * did not write
  */
@@ -182,10 +222,11 @@ export function writeSweepPage(
     displayPath(io, join(path, fileNames.results)),
   ),
   study = collectStudy(results.head, results.lines),
+  names = readdirSync(path),
 ): void {
   rejectForeignPage(path, displayPath(io, path));
   // The folder's other JSON files may be shrunk scenarios.
-  const shrunk = readdirSync(path)
+  const shrunk = names
     .filter((name) => name.endsWith(".json") && !Object.values(fileNames).includes(name))
     .map((name) => [name, readFileSync(join(path, name), "utf8")] as const)
     .filter(([, text]) => isScenarioFile(text))
@@ -212,8 +253,7 @@ export function writeSweepPage(
 
 /** Earlier versions wrote no `runs.csv`, so their folders may have a user's file of that name. */
 function writeRunsFile(io: Io, file: string, study: Study | undefined): void {
-  const [start] = existsSync(file) ? readTextChunks(file) : [];
-  const isOwn = start === undefined || /^scenario,.*,lowerBounds\b/.test(start);
+  const isOwn = !existsSync(file) || statSync(file).size === 0 || isStudyCsv(file);
   const name = printable(displayPath(io, file));
   if (isOwn && study) replaceFile(file, formatRunsCsv(study));
   else if (isOwn) rmSync(file, { force: true });

@@ -180,7 +180,11 @@ for (const line of [
   `advise ${tableFlags} --rate 9/s:1s --json`,
   `shrink my-table ${tableFlags} --rate 9/s:1s --bug ack-before-quorum --json --out @o/least.json`,
   "film @s.yaml --out @o/film.html",
+  `film my-table ${tableFlags} --rate 9/s:1s --out @o/film.html`,
   "trace @s.yaml",
+  `trace my-table ${tableFlags} --rate 9/s:1s`,
+  "run @s.yaml @cases.yaml --seeds 1..1 --jobs 1 --out @o",
+  "run @s.yaml @cases.yaml --jobs 1 --out @o",
 ]) {
   test(`no output has a secret, and no page an absolute path: ${line.replace(tableFlags, "TABLE")}`, async (t) => {
     const [{ type, cli }, files] = [createUser(t), createUser(t)];
@@ -207,7 +211,7 @@ for (const line of [
       findContext(readOutputs(files.path(folder), /\.html$/), basename(files.path("."))),
       undefined,
     );
-    if (!/^run(?!.*--vary)/.test(line)) return;
+    if (!existsSync(join(output, "report.html")) || !line.startsWith("run")) return;
     const replay = await type("replay", join(output, "report.html"));
     t.regex(replay.out, /^(?!.*edited).*\nidentical/s, replay.err);
   });
@@ -405,6 +409,8 @@ for (const line of [
   "run tf-study.yaml --seeds 1..50",
   "sweep stack-study.yaml --seeds 1..50",
   "run tf-study.yaml --faults each --rate 1/s",
+  "sweep tf-study.yaml --vary workload.keys=2,3 --baseline --weather 50 --seeds 1..50",
+  `run my-table --table stack.yaml#orders --parameter Suffix=${mark} --rate 1/s --faults each --max-events 500`,
   `sweep my-table --table stack.yaml#orders --parameter Suffix=${mark} --rate 9/s:1s`,
 ]) {
   test(`an interrupted command stores no secret: ${line}`, async (t) => {
@@ -415,7 +421,7 @@ for (const line of [
   });
 }
 
-test("a study resumes unless its table has changed, and replaces a journal of 0.5.0", async (t) => {
+test("a study resumes unless its table has changed", async (t) => {
   const user = createUser(t, tableFiles);
   const line = "sweep tf-study.yaml --seeds 1..50";
   const resumed = /resumed +\d+ run/;
@@ -424,27 +430,51 @@ test("a study resumes unless its table has changed, and replaces a journal of 0.
   t.regex(await interrupt(user, line), resumed);
   user.write("main.tf", user.read("main.tf").replace("rcu = 40", "rcu = 41"));
   t.notRegex(await interrupt(user, line), resumed);
-
-  const [header, ...runs] = user.read(journal).split("\n");
-  const old = { ...JSON.parse(header!), version: "0.5.0", inputs: undefined, texts: [[mark]] };
-  user.write(journal, [JSON.stringify(old), ...runs].join("\n"));
-  await interrupt(user, line);
-  t.is(findContext(readOutputs(user.path("o")), mark), undefined);
 });
 
-test("the jobs of a sweep on Redis have no secret [needs redis-server]", async (t) => {
+test("the journal of a comparison has no secret", async (t) => {
+  const { cli, path, read } = createUser(t, tableFiles);
+  // A comparison cannot be interrupted in this process, so its folder is read while it runs.
+  let files = "";
+  const now = () => {
+    if (existsSync(path(journal)) && read(journal).split("\n").length > 2)
+      files += readOutputs(path("o"));
+    return new Date(0);
+  };
+  const line = "compare tf-study.yaml --systems dynamodb --seeds 1..2 --jobs 1 --out o";
+  await cli.with({ now }).type(...line.split(" "));
+  t.regex(files, /"is":"journal"/);
+  t.is(findContext(files, mark), undefined);
+});
+
+test("the jobs and results of a sweep on Redis have no secret [needs redis-server]", async (t) => {
   const { url } = await startServer(t);
-  const { cli, type } = createUser(t, tableFiles);
+  const { cli, type, path } = createUser(t, tableFiles);
   const redis = new Redis(url);
   t.teardown(() => redis.disconnect());
   const monitor = await redis.monitor();
   t.teardown(() => monitor.disconnect());
   const commands: string[] = [];
   monitor.on("monitor", (_, words: string[]) => commands.push(words.join(" ")));
-  // There is no worker, so the sweep is interrupted once it has queued a job.
+  const line = `sweep my-table --table stack.yaml#orders --parameter Suffix=${mark} --rate 9/s:1s --seeds 1..2 --redis ${url}`;
+  // There is no worker yet, so this sweep is interrupted once it has queued a job.
   const askedToEnd = () => until(() => commands.some((each) => each.includes("sharedOptions")));
-  const line = `sweep my-table --table stack.yaml#orders --parameter Suffix=${mark} --rate 9/s:1s`;
-  await cli.with({ askedToEnd }).type(...line.split(" "), "--redis", url);
+  const interrupted = await cli.with({ askedToEnd }).type(...`${line} --out o/a`.split(" "));
+  const worker = createUser(t);
+  const finished = type(`${line} --out o/b`);
+  const worked = await worker.cli
+    .with({ askedToEnd: async () => void (await finished) })
+    .type("work", "--jobs", "1", "--redis", url);
+  t.is((await finished).code, 0);
+  const outputs = JSON.stringify([interrupted, await finished, worked]);
+  t.is(
+    findContext(outputs + readOutputs(path("o")) + readOutputs(worker.path(".")), mark),
+    undefined,
+  );
+  // The monitor has seen every write to a key once it has seen this command.
+  await redis.echo("end of test");
+  await until(() => commands.includes("echo end of test"));
+  t.true(commands.some((each) => each.includes("fingerprint")));
   t.regex((await type(`sweep tf-study.yaml --redis ${url}`)).err, /refers to a table file/);
   t.true(commands.join().includes("orders-masked-1"));
   t.is(findContext(commands.join(), mark), undefined);

@@ -12,12 +12,30 @@ import {
   truncateSync,
   writeSync,
 } from "node:fs";
+import type { Verdict } from "../../../properties/property.ts";
+import { isObject, type JsonObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { UsageError } from "../../usage-error.ts";
 import { parseLine, type SeedLine } from "./seed-line.ts";
+
+/**
+ * Releases differ in their checks as well as their models, and an adapter restores only the models.
+ * A run of another release could therefore be a false pass, so it is repeated and compared.
+ */
+export interface ReleaseProgress {
+  readonly version: string;
+  /** The verdict of each finished run, by `identifyRun`. */
+  readonly verdicts: ReadonlyMap<string, Verdict>;
+}
+
+/** A variant's position is left out, because releases can plan different cells. */
+export const identifyRun = ({ scenario, seed, variant }: SeedLine): string =>
+  JSON.stringify([scenario, seed, variant?.values, variant?.baseline]);
 
 export interface Journal {
   /** The runs that an earlier sweep of the same plan completed. */
   readonly earlierRuns: readonly SeedLine[];
+  /** The progress of the same command under another release. */
+  readonly otherRelease?: ReleaseProgress | undefined;
   append(line: SeedLine): void;
   close(): void;
   /** Closes and deletes the journal, once the results file contains all of its lines. */
@@ -36,7 +54,9 @@ const linesPerSync = 64;
  * @param header identifies the plan and the program; a journal with a different header is replaced
  */
 export function openJournal(path: string, header: string): Journal {
-  const { earlierRuns, bytes } = readJournal(path, header);
+  const texts = readLines(path);
+  const { earlierRuns, bytes } =
+    texts.length > 1 && texts[0] === header ? readRuns(texts, path) : { earlierRuns: [], bytes: 0 };
   if (bytes > 0) truncateSync(path, bytes);
   const file = openSync(path, bytes > 0 ? "a" : "w");
   if (bytes === 0) writeSync(file, `${header}\n`);
@@ -47,6 +67,7 @@ export function openJournal(path: string, header: string): Journal {
   };
   return {
     earlierRuns,
+    otherRelease: readReleaseProgress(texts, header, path),
     append(line) {
       writeAll(file, Buffer.from(`${JSON.stringify(line)}\n`));
       unsynced = (unsynced + 1) % linesPerSync;
@@ -78,11 +99,32 @@ interface JournalContents {
   readonly bytes: number;
 }
 
-function readJournal(path: string, header: string): JournalContents {
-  const texts = readLines(path);
-  if (texts.length < 2 || texts[0] !== header) return { earlierRuns: [], bytes: 0 };
+/** The fields of a header that come from the command line, and not from the release. */
+const commandFields = ["scenarios", "seeds", "manner", "vary", "baseline", "shard", "compared"];
+
+function readReleaseProgress(
+  texts: readonly string[],
+  header: string,
+  path: string,
+): ReleaseProgress | undefined {
+  const [earlier, current] = [texts[0] ?? "", header].map(tryParseJson);
+  if (!isObject(earlier) || !isObject(current)) return undefined;
+  const { version } = earlier;
+  if (typeof version !== "string" || version === current.version) return undefined;
+  // Releases parse and mask a table differently, so only its path is compared.
+  const format = (head: JsonObject) =>
+    JSON.stringify([Boolean(head.matrix), commandFields.map((name) => head[name])], (key, value) =>
+      key === "table" && isObject(value) ? value.from : value,
+    );
+  if (format(earlier) !== format(current)) return undefined;
+  const { earlierRuns } = readRuns(texts, path);
+  const verdicts = new Map(earlierRuns.map((line) => [identifyRun(line), line.verdict]));
+  return verdicts.size > 0 ? { version, verdicts } : undefined;
+}
+
+function readRuns(texts: readonly string[], path: string): JournalContents {
   const earlierRuns: SeedLine[] = [];
-  let bytes = Buffer.byteLength(header) + 1;
+  let bytes = Buffer.byteLength(texts[0]!) + 1;
   // Any text after the last newline is an incomplete line.
   for (const text of texts.slice(1, -1)) {
     try {

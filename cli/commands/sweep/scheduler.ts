@@ -1,9 +1,10 @@
-import { countText, plainText } from "../../../properties/outcome/number-text.ts";
+import { countOf, countText, plainText } from "../../../properties/outcome/number-text.ts";
 import { createCoverageGuide } from "../../../scenarios/engine/guided-search/guide.ts";
 import type { Io } from "../../io.ts";
+import { printable } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { type FinishedRuns, trackFinishedRuns } from "./finished-runs.ts";
-import type { Journal } from "./journal.ts";
+import { identifyRun, type Journal, type ReleaseProgress } from "./journal.ts";
 import { isBefore, listPlanUnits, type SweepUnit, type UnitList } from "./plan.ts";
 import type { RunOrder } from "./run-unit.ts";
 import { compactLine, type SeedLine } from "./seed-line.ts";
@@ -41,6 +42,12 @@ export async function scheduleRuns(
   const { plan, budget = Number.POSITIVE_INFINITY, flags } = request;
   const units = listPlanUnits(plan);
   const earlierRuns = journal?.earlierRuns ?? [];
+  const otherRelease = journal?.otherRelease;
+  if (otherRelease) {
+    io.err.write(
+      `quorate: note: continuing a sweep of version ${printable(otherRelease.version)}; the models and checks have changed, so this version repeats its ${countOf(otherRelease.verdicts.size, "finished run")}\n`,
+    );
+  }
   const finished = trackFinishedRuns(units, earlierRuns);
   const onFailure = flags.stopOnFailure === true;
   const findStoppingRunIndex = createStopFinder(finished, {
@@ -108,7 +115,20 @@ export async function scheduleRuns(
     const line = finished.at(at);
     if (line !== undefined) lines.push(line);
   }
+  if (otherRelease) io.err.write(formatChangedVerdicts(otherRelease, lines));
   return { newRunCount, lines, isComplete: lines.length === needed };
+}
+
+function formatChangedVerdicts(
+  { version, verdicts }: ReleaseProgress,
+  lines: readonly SeedLine[],
+): string {
+  const getEarlier = (line: SeedLine) => verdicts.get(identifyRun(line)) ?? line.verdict;
+  const changed = lines.filter((line) => getEarlier(line) !== line.verdict);
+  const [first] = changed;
+  if (first === undefined) return "";
+  const example = `seed ${first.seed} of ${first.scenario}, from ${getEarlier(first)} to ${first.verdict}`;
+  return `quorate: note: ${printable(`the verdict of ${countOf(changed.length, "run")} changed since version ${version}, such as ${example}`)}\n`;
 }
 
 /** Estimates how many runs fit into the time budget, at the rate so far. */

@@ -120,6 +120,7 @@ export async function openSweepFolder(
       clear,
       journal: {
         earlierRuns: journal.earlierRuns,
+        otherRelease: journal.otherRelease,
         append: (line) =>
           withFolderWriteError(io, path, () => {
             clear();

@@ -1,15 +1,11 @@
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { lengthText } from "../../properties/outcome/number-text.ts";
-import type { PrepareOptions } from "../../scenarios/engine/runner/prepare/prepare.ts";
+import { FaultLimitError } from "../../scenarios/engine/runner/prepare/fault-limit.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { isObject } from "../../scenarios/inputs/parsing.ts";
-import {
-  maxYamlCharacters,
-  parseYaml,
-  type Yaml,
-  YamlLimitError,
-} from "../../scenarios/inputs/yaml-reader.ts";
+import { parseYaml, type Yaml, YamlLimitError } from "../../scenarios/inputs/yaml-reader.ts";
+import type { Workload } from "../../sim/client/workload/workload.ts";
 import { FaultError } from "../../sim/faults/fault-error.ts";
 import { readSchedule, readTimeline } from "../../sim/faults/read-schedule.ts";
 import { isTimelineEntry } from "../../sim/faults/timeline-entry.ts";
@@ -20,7 +16,7 @@ import { parseJson } from "../reading/file-schemas.ts";
 import { readText, TextLimitError } from "../reading/text-file.ts";
 import type { RunFile, UserFaultSchedule } from "../run-store/run-file.ts";
 import { describeSystemError, UsageError } from "../usage-error.ts";
-import { checkChanges } from "./settings.ts";
+import { type Changes, checkChanges } from "./settings.ts";
 
 export interface FaultFlags {
   /** `none`, `random`, `random:<intensity>`, or the path of a fault schedule. */
@@ -57,8 +53,10 @@ export function readFaultFlags(
   };
 }
 
-/** The limit is higher than for YAML, because a shrunk scenario also lists its requests. */
-const maxJsonCharacters = 10_000_000;
+/** A file is limited before it is parsed. This allows 80 characters for each of the most faults. */
+const maxYamlCharacters = 10_000_000;
+/** JSON is often indented, and a shrunk scenario also lists its requests. */
+const maxJsonCharacters = 20_000_000;
 
 function readFaultFile(io: Io, from: string): UserFaultSchedule {
   const isYaml = /\.ya?ml$/i.test(from);
@@ -105,7 +103,10 @@ function parseYamlSchedule(text: string, path: string): unknown {
   const yaml: Yaml = createRequire(import.meta.url)("yaml");
   let data: unknown;
   try {
-    const { problem, findStrayLine, locate, toData } = parseYaml(text, yaml, { logLevel: "error" });
+    const { problem, findStrayLine, locate, toData } = parseYaml(text, yaml, {
+      logLevel: "error",
+      maxCharacters: maxYamlCharacters,
+    });
     const cause = problem && (findStrayLine() ?? problem);
     if (cause) throw new Error(`line ${locate(cause.offset).line}: ${cause.message}`);
     data = toData();
@@ -129,13 +130,16 @@ function parseYamlSchedule(text: string, path: string): unknown {
 export function validateUserSchedule(
   schedule: UserFaultSchedule,
   scenario: Scenario,
-  options: PrepareOptions,
+  changes: Changes,
+  workload?: Workload,
 ): void {
   const { entries } = schedule;
   try {
-    rejectLateFaults(schedule, checkChanges(scenario, options.changes, options.workload));
+    rejectLateFaults(schedule, checkChanges(scenario, changes, workload));
   } catch (error) {
     const cause = error instanceof UsageError && error.cause;
+    if (cause instanceof FaultLimitError)
+      throw new UsageError(`${schedule.from}: ${cause.message}`);
     if (!(cause instanceof FaultError && cause.location && entries)) throw error;
     const { index, kind } = cause.location;
     throw new UsageError(

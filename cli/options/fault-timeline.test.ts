@@ -68,7 +68,7 @@ test("--faults reads a YAML file, and rejects a broken one or a scenario file", 
   t.throws(() => read("[]\n---\n[]"), { message: /not valid YAML: .*multiple documents/ });
   t.throws(() => read("[".repeat(100_000)), { message: /nested more than 200 levels/ });
   t.throws(() => read("- { at: 1s, kill: leader }\n".repeat(1e6)), {
-    message: /^f\.yaml is too large .* limit of 2 million characters/,
+    message: /^f\.yaml is too large .* limit of 10 million characters/,
   });
   t.throws(() => read("# Faults\n```yaml\n- { at: 1s, kill: leader }\n```\n"), {
     message: "f.yaml is not valid YAML: line 2: this line is a Markdown code fence: remove it",
@@ -84,6 +84,6 @@ test("--faults rejects a JSON file with a million entries", (t) => {
   t.throws(() => readFaultFlags({ directory } as never, { faults: "f.json" }), {
     name: "UsageError",
     message:
-      "f.json is too large for a fault schedule: it exceeds the limit of 10 million characters",
+      "f.json is too large for a fault schedule: it exceeds the limit of 20 million characters",
   });
 });

@@ -1,7 +1,9 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
+import { runScenario } from "../../scenarios/engine/run.ts";
 import { createTestCli } from "../commands.test-helper.ts";
+import allWell from "../fixtures/all-well.ts";
 
 function createCli(t: ExecutionContext) {
   const cli = createTestCli(t);
@@ -60,3 +62,27 @@ for (const [expected, command, ...flags] of [
     t.is(code, expected, err);
   });
 }
+
+const crash = { kind: "crash", machine: "storage-a-1", from: 1, until: 2 } as const;
+
+for (const command of ["run", "sweep", "compare"]) {
+  test(`${command} rejects a fault file with too many faults`, async (t) => {
+    const { type, directory } = createCli(t);
+    writeFileSync(join(directory, "f.json"), JSON.stringify(Array(125_001).fill(crash)));
+    const { code, err } = await type(command, "small.yaml", "--faults", "f.json");
+    t.is(code, 254);
+    t.regex(err.replace(/\s+/g, " "), /the run has 125,001 faults, and the limit is 125,000/);
+    t.deepEqual(readdirSync(directory), ["f.json", "small.yaml"]);
+  });
+}
+
+test("the limit on faults applies to a scenario in code", (t) => {
+  const faults = Array(125_001).fill(crash);
+  t.throws(
+    () =>
+      runScenario({ ...allWell, faults }, { seed: 1, changes: {}, mode: "fast", record: false }),
+    {
+      message: /125,001 faults, and the limit is 125,000/,
+    },
+  );
+});

@@ -1,6 +1,6 @@
 import { suggestSetting } from "../../scenarios/comparison/setting-hint.ts";
 import { topologyPaths } from "../../scenarios/engine/overrides/topology-changes.ts";
-import { checkRunSize, estimateRunSize, type RunSize } from "../../scenarios/engine/run-size.ts";
+import { estimateRunSize, type RunSize } from "../../scenarios/engine/run-size.ts";
 import { listAllSettings } from "../../scenarios/engine/runner/prepare/client-settings.ts";
 import { prepare } from "../../scenarios/engine/runner/prepare/prepare.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
@@ -54,22 +54,6 @@ export function checkChanges(scenario: Scenario, changes: Changes, workload?: Wo
     rejectUnknownSettings(scenario, omitEdits(changes, scenario.file));
     const cases = previewCases(scenario, changes, workload);
     return Math.max(...cases.map(({ loadEnds }) => loadEnds)) as SimTime;
-  });
-}
-
-/**
- * Applies the engine's size limit before a command starts workers or writes files.
- *
- * @throws UsageError if a case is too large to finish
- */
-export function rejectOversizedRun(
-  scenario: Scenario,
-  { changes, maxEvents }: { readonly changes: Changes; readonly maxEvents?: number | undefined },
-  workload?: Workload,
-): void {
-  withRangeErrorsAsUsage(() => {
-    for (const { size } of previewCases(scenario, changes, workload))
-      checkRunSize(size, maxEvents ?? scenario.eventBudget);
   });
 }
 

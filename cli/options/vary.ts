@@ -22,16 +22,11 @@ import { isDataFile } from "../catalog/user-scenario/path.ts";
 import type { Io } from "../io.ts";
 import type { RunParameters } from "../run-store/replay-command.ts";
 import { UsageError, withRangeErrorsAsUsage } from "../usage-error.ts";
-import { type FaultFlags, noFaults, validateUserSchedule } from "./fault-flags.ts";
+import { type FaultFlags, noFaults } from "./fault-flags.ts";
 import { applyScenarioOptions } from "./scenario-options.ts";
-import {
-  type Changes,
-  checkChanges,
-  collect,
-  parseChanges,
-  rejectOversizedRun,
-} from "./settings.ts";
+import { type Changes, collect, parseChanges } from "./settings.ts";
 import { splitSystemSuffix } from "./system-flag.ts";
+import { validateRun } from "./validate-run.ts";
 
 export interface VaryFlags {
   readonly vary?: readonly string[];
@@ -151,16 +146,14 @@ export async function readVariation(
 
 async function validateVariant(io: Io, name: string, options: Options, variant: Variant) {
   try {
-    const { schedule, load = {} } = applyVariant(name, options, variant);
+    const { load = {} } = applyVariant(name, options, variant);
     if (
       (load.wcu ?? load.rcu) !== undefined &&
       (load.onDemand ?? load.maxWcu ?? load.maxRcu) !== undefined
     )
       throw new UsageError("a table cannot have options of both provisioned and on-demand mode");
     const { scenario, changes } = await loadVariant(io, name, options, variant);
-    if (schedule === undefined) checkChanges(scenario, changes);
-    else validateUserSchedule(schedule, scenario, { seed: scenario.seeds.first, changes });
-    rejectOversizedRun(scenario, { ...options, changes });
+    validateRun(scenario, applyVariant(name, options, variant));
     const values = Object.entries(variant.values).filter(([each]) => each in changes);
     return validatePoint(scenario, options.changes, Object.fromEntries(values));
   } catch (error) {

@@ -6,15 +6,13 @@ import { countText } from "../../properties/outcome/number-text.ts";
 /** Callers pass the library, so that a command without a YAML file need not load it. */
 export type Yaml = typeof import("yaml");
 
-export const maxYamlCharacters = 2_000_000;
-
-const limits = { characters: maxYamlCharacters, aliases: 5_000, nesting: 200 };
+const limits = { characters: 2_000_000, aliases: 5_000, nesting: 200 };
 
 export class YamlLimitError extends RangeError {
   readonly limit: keyof typeof limits;
 
-  constructor(limit: keyof typeof limits) {
-    const max = countText(limits[limit]);
+  constructor(limit: keyof typeof limits, maxAmount = limits[limit]) {
+    const max = countText(maxAmount);
     super(
       {
         characters: `as YAML with its aliases expanded, it has more than ${max} characters`,
@@ -26,8 +24,8 @@ export class YamlLimitError extends RangeError {
   }
 }
 
-function check(limit: keyof typeof limits, amount: number): void {
-  if (amount > limits[limit]) throw new YamlLimitError(limit);
+function check(limit: keyof typeof limits, amount: number, max = limits[limit]): void {
+  if (amount > max) throw new YamlLimitError(limit, max);
 }
 
 export interface YamlProblem {
@@ -54,9 +52,12 @@ export interface ParsedYaml {
 export function parseYaml(
   text: string,
   yaml: Yaml,
-  options: ParseOptions & DocumentOptions & SchemaOptions = {},
+  {
+    maxCharacters,
+    ...options
+  }: ParseOptions & DocumentOptions & SchemaOptions & { readonly maxCharacters?: number } = {},
 ): ParsedYaml {
-  check("characters", text.length);
+  check("characters", text.length, maxCharacters);
   // The nesting is measured first, because the stack that the library needs depends on it.
   const parser = new yaml.Parser();
   for (const lexeme of new yaml.Lexer().lex(text)) {
@@ -88,7 +89,7 @@ export function parseYaml(
     toData() {
       check("aliases", extent.aliases);
       check("nesting", extent.depth);
-      check("characters", extent.size);
+      check("characters", extent.size, maxCharacters);
       return document.toJS({ maxAliasCount: -1 });
     },
   };

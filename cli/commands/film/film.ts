@@ -20,7 +20,7 @@ import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import type { FaultFlags } from "../../options/fault-flags.ts";
 import { seedHelp } from "../../options/seed.ts";
-import { collect, parseChanges, rejectOversizedRun } from "../../options/settings.ts";
+import { collect, parseChanges } from "../../options/settings.ts";
 import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
 import { type LoadFlags, withLoadFlags } from "../../options/workload/load-flags.ts";
 import { OwnCrash } from "../../own-crash.ts";
@@ -126,7 +126,6 @@ async function runNamed(io: Io, name: string, flags: Flags) {
     report: false,
     color: false,
   });
-  rejectOversizedRun(scenario, parameters);
   return {
     scenario,
     output: run(io, scenario, { seed: parameters.seed, changes, incident: flags.incident }),

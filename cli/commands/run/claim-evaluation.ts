@@ -13,7 +13,6 @@ import type { Io } from "../../io.ts";
 import type { SelectedClaim } from "../../options/claim-ids.ts";
 import type { Parallelism } from "../../options/jobs.ts";
 import type { SeedRange } from "../../options/seed.ts";
-import { rejectOversizedRun } from "../../options/settings.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
 import { chooseFolder, displayPath } from "../../run-store/store.ts";
 import { createProgress } from "../../terminal/progress.ts";
@@ -111,7 +110,6 @@ function createPlan(io: Io, scenario: Scenario, flags: RunFlags): ClaimRunPlan {
   const seed = selectClaimSeed(io, flags.seed, String(scenario.seeds.first));
   const hasSeedRange = flags.seeds !== undefined;
   const request = readRequest(io, scenario, hasSeedRange ? flags : { ...flags, seed });
-  rejectOversizedRun(request.scenario, request.parameters);
   const singleSeed = { first: request.parameters.seed, last: request.parameters.seed };
   return {
     request,

@@ -9,11 +9,7 @@ import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { OutputFlags } from "../../command.ts";
 import type { Io } from "../../io.ts";
 import { readTargets, type TargetFlags } from "../../options/capacity-targets.ts";
-import {
-  type FaultFlags,
-  readFaultFlags,
-  validateUserSchedule,
-} from "../../options/fault-flags.ts";
+import { type FaultFlags, readFaultFlags } from "../../options/fault-flags.ts";
 import { parseJobs } from "../../options/jobs.ts";
 import { parseScale } from "../../options/scale-flag.ts";
 import { applyScenarioOptions, parseLength } from "../../options/scenario-options.ts";
@@ -21,7 +17,9 @@ import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { type ChosenSeed, chooseSeed, parseSeedRange, type SeedRange } from "../../options/seed.ts";
 import { checkChanges, parseChanges } from "../../options/settings.ts";
 import type { SystemFlag } from "../../options/system-flag.ts";
+import { validateRun } from "../../options/validate-run.ts";
 import type { VaryFlags } from "../../options/vary.ts";
+import { isStudy } from "../../options/vary.ts";
 import { hasCapacityAnswer } from "../../options/workload/file-plan.ts";
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
 import { chooseWorkload, type WorkloadInput } from "../../options/workload-input.ts";
@@ -82,9 +80,15 @@ export interface RunRequest {
 /**
  * Validates the flags and reads the workload, if there is one.
  *
+ * @param isPartial the command may run only the beginning, and limits the size of that part
  * @throws UsageError for invalid input
  */
-export function readRequest(io: Io, scenario: Scenario, flags: RunFlags): RunRequest {
+export function readRequest(
+  io: Io,
+  scenario: Scenario,
+  flags: RunFlags,
+  { isPartial = false } = {},
+): RunRequest {
   const changes = parseChanges([...sdkSetting(flags), ...(flags.set ?? [])]);
   if (Object.keys(changes).length > 0) checkChanges(scenario, changes);
   const seeds = flags.seeds === undefined ? undefined : parseSeedRange(flags.seeds);
@@ -125,10 +129,8 @@ export function readRequest(io: Io, scenario: Scenario, flags: RunFlags): RunReq
     ...(maxEvents === undefined ? {} : { maxEvents }),
   };
   const chosen = applyScenarioOptions(scenario, parameters, input?.workload);
-  if (parameters.schedule !== undefined) {
-    const workload = input && { workload: input.workload };
-    validateUserSchedule(parameters.schedule, chosen, { seed, changes, ...workload });
-  }
+  const skipsSize = isPartial || isStudy(chosen, flags);
+  validateRun(chosen, parameters, { workload: input?.workload, skipsSize });
   return {
     scenario: chosen,
     parameters,

@@ -6,7 +6,7 @@ import { type Io, withoutOutput } from "../../io.ts";
 import { maxCostOption, maxThrottledOption } from "../../options/capacity-targets.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
 import { type SeedRange, seedHelp } from "../../options/seed.ts";
-import { collect, parseChanges, rejectOversizedRun } from "../../options/settings.ts";
+import { collect, parseChanges } from "../../options/settings.ts";
 import { systemOption, withSystemSuffix } from "../../options/system-flag.ts";
 import { isFaultMatrix, isStudy, withVaryFlags } from "../../options/vary.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
@@ -237,10 +237,6 @@ async function runNamed(
   const scenarios = requests.map(({ scenario }) => scenario);
   const { baseline, ...otherFlags } = flags;
   const isVaried = scenarios.some((each) => isStudy(each, otherFlags));
-  // A study checks each of its variants instead.
-  if (!isVaried)
-    for (const { scenario, parameters, input } of requests)
-      rejectOversizedRun(scenario, parameters, input?.workload);
   const runEach = async () =>
     others.length > 0 ? runOverview(io, requests) : (await runOnce(io, request)).code;
   if (!(request.seeds || isVaried || baseline)) return runEach();

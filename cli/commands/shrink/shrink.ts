@@ -18,8 +18,9 @@ import type { Io } from "../../io.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
 import { chooseSeed } from "../../options/seed.ts";
-import { checkChanges, collect, rejectOversizedRun } from "../../options/settings.ts";
+import { collect } from "../../options/settings.ts";
 import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
+import { validateRun } from "../../options/validate-run.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { recordOwnCode } from "../../run-store/own-code.ts";
@@ -136,8 +137,8 @@ async function shrinkRun(io: Io, unit: Task, flags: Flags): Promise<ExitCode> {
   const { scenario: name, sharedOptions: options, directory, inputs } = unit;
   const scenario = await findScenario({ ...io, directory }, name, { ...options, ...inputs });
   const configured = applyScenarioOptions(scenario, options);
-  checkChanges(configured, options.changes);
-  rejectOversizedRun(configured, options);
+  // A stored run can have faults that start after its workload.
+  validateRun(configured, { ...options, schedule: undefined });
   const resolveOutputPath = (file: string): string =>
     resolve(io.directory, flags.out ?? join("store", "shrunk", file));
   checkScenarioPath(io, resolveOutputPath("x.json"));

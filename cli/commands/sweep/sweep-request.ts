@@ -3,17 +3,14 @@ import { formatDuration, parseDuration } from "../../../sim/parts/text/duration-
 import { isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
 import type { OutputFlags } from "../../command.ts";
 import type { Io } from "../../io.ts";
-import {
-  type FaultFlags,
-  readFaultFlags,
-  validateUserSchedule,
-} from "../../options/fault-flags.ts";
+import { type FaultFlags, readFaultFlags } from "../../options/fault-flags.ts";
 import { parseJobs } from "../../options/jobs.ts";
 import { applyScenarioOptions, parseLength } from "../../options/scenario-options.ts";
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
 import { parseSeedRange } from "../../options/seed.ts";
-import { checkChanges, parseChanges, previewCases } from "../../options/settings.ts";
-import { readVariation, type VaryFlags } from "../../options/vary.ts";
+import { parseChanges, previewCases } from "../../options/settings.ts";
+import { validateRun } from "../../options/validate-run.ts";
+import { isStudy, readVariation, type VaryFlags } from "../../options/vary.ts";
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
 import { UsageError } from "../../usage-error.ts";
 import { parseDepth, parseLimit } from "../run/run-request.ts";
@@ -83,11 +80,11 @@ export function readSweep(io: Io, scenarios: readonly Scenario[], flags: SweepFl
     applyScenarioOptions(scenario, sharedOptions),
   );
   for (const scenario of configuredScenarios) {
-    const { schedule, changes } = sharedOptions;
-    if (schedule === undefined) checkChanges(scenario, changes);
-    else validateUserSchedule(schedule, scenario, { seed: scenario.seeds.first, changes });
+    validateRun(scenario, sharedOptions, { skipsSize: isStudy(scenario, flags) });
     if (scenario.swarm?.kinds === undefined) continue;
-    const warnings = previewCases(scenario, changes).flatMap((each) => each.faultWarnings);
+    const warnings = previewCases(scenario, sharedOptions.changes).flatMap(
+      (each) => each.faultWarnings,
+    );
     for (const warning of new Set(warnings)) io.err.write(`warning: ${warning}\n`);
   }
   const generated = scenarios.find(({ generate }) => generate !== undefined);

@@ -1,8 +1,8 @@
 import { findScenario, loadAllScenarios } from "../../catalog/catalog.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
-import { parseChanges, rejectOversizedRun } from "../../options/settings.ts";
+import { parseChanges } from "../../options/settings.ts";
 import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
-import { isFaultMatrix, isStudy, type VaryFlags, withVaryFlags } from "../../options/vary.ts";
+import { isFaultMatrix, type VaryFlags, withVaryFlags } from "../../options/vary.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
 import { UsageError } from "../../usage-error.ts";
 import { runSweep } from "./run-sweep.ts";
@@ -53,9 +53,6 @@ export const sweepCommand: CommandFactory = (io, done) => {
             ),
           );
       const request = readSweep(io, scenarios, flags);
-      // A study checks each of its variants instead.
-      if (!scenarios.some((each) => isStudy(each, flags)))
-        for (const each of request.requested) rejectOversizedRun(each, request.plan.manner);
       const plan = await addVariants(io, request.plan, flags);
       const summary = await runSweep(io, { ...request, plan });
       done(sweepExitCode(summary));

@@ -114,11 +114,16 @@ export const traceCommand: CommandFactory = (io, done) =>
       const changes = parseChanges(flags.set);
       const scenario = await findScenario(io, withSystemSuffix(name, flags), { changes });
       // Interpret the flags in the same way as `quorate run`.
-      const runRequest = readRequest(io, scenario, {
-        ...flags,
-        ...(flags.bug !== undefined && { set: [...(flags.set ?? []), `bug=${flags.bug}`] }),
-        ...{ report: false, color: false },
-      });
+      const runRequest = readRequest(
+        io,
+        scenario,
+        {
+          ...flags,
+          ...(flags.bug !== undefined && { set: [...(flags.set ?? []), `bug=${flags.bug}`] }),
+          ...{ report: false, color: false },
+        },
+        { isPartial: true },
+      );
       printTrace(io, runRequest.scenario, readSelection(runRequest, flags));
       done(exitCode.holds);
     });

@@ -36,6 +36,7 @@ import {
   createClientMachines,
   placeClients,
 } from "./client-placement.ts";
+import { checkFaultCount } from "./fault-limit.ts";
 import {
   createRunFault,
   type FaultContext,
@@ -266,6 +267,7 @@ function planFaults(
   servers: Deployment,
   peers: readonly FaultPeer[] = [],
 ) {
+  checkFaultCount(planned.length);
   const isRandom = hasRandomFaults(scenario);
   // The user did not write the faults of a shrunk scenario, a demonstration or a fuzzer's run.
   const isGiven = isRandom || (scenario.isDemonstration && !modified?.faults);
@@ -280,6 +282,7 @@ function planFaults(
   const avoidsPlanned = modified !== undefined && isRandom;
   const options = { machines: servers.machines, avoidsPlanned, peers };
   const { origins, drawnCount } = addRandomFaults(scenario, planned, context, options);
+  checkFaultCount(planned.length + drawnCount);
   const enabled = selectEnabled([...origins].map(([spec, origin]) => ({ spec, origin })));
   return {
     schedule: enabled.map(({ spec }) => spec),

@@ -66,6 +66,26 @@ test("a hint names the scenario's own path, also inside its cases", async (t) =>
   t.is(findHint(await findFileError(text, { "faults.0.at": "2s" })), "cases.1.faults.0.at");
 });
 
+test("a hint names a table's path only if the scenario has such a table", async (t) => {
+  for (const [name, text, hint] of [
+    ["f.yaml", "systems: dynamodb", "table.wcu"],
+    ["f.yaml", "systems: [dynamodb, mongodb]", "table.wcu"],
+    ["f.yaml", "systems: mongodb"],
+    ["f.yaml", "systems: dynamodb-partition", "nodeCpuTimePerWcu"],
+    ["my-table", undefined, "--wcu, or --vary table.wcu"],
+  ])
+    t.is(findHint(await findError(name!, { wcu: "9" }, text)), hint, text);
+});
+
+test("in a scenario that is written in code, a hint names the flag for a path", async (t) => {
+  const { type } = createTestCli(t);
+  const run = (...flags: string[]) => type("run", "all-well", "--no-report", ...flags);
+  t.is(findHint((await run("--set", "rate=5/s")).err), "--rate, or --vary workload.rate");
+  t.is((await run("--rate", "5/s")).code, 0);
+  t.is((await run("--vary", "workload.rate=5/s,6/s", "--seed", "1")).code, 0);
+  t.notRegex((await run("--set", "wcu=5")).err, /--wcu|table\.wcu/);
+});
+
 test("--vary shows the same hint as --set", async (t) => {
   const { directory, type } = createTestCli(t);
   writeFileSync(join(directory, "f.yaml"), "systems: dynamo\nworkload: { keys: 1 }");
@@ -161,7 +181,8 @@ test("the hints for a misspelled or shortened path lead to a valid one", async (
 test("the hint for a misspelled flag removes its error", async (t) => {
   const { directory, type } = createTestCli(t);
   const hints = [];
-  for (const { name, load } of commands.filter((each) => /^(list|run|compare)$/.test(each.name))) {
+  // These commands would start a process or a connection if they ignored the last flag.
+  for (const { name, load } of commands.filter((each) => !/^(serve|test|work)$/.test(each.name))) {
     const { options } = (await load())(memoryIo({ directory }), () => {});
     for (const [seed, { long }] of options.entries()) {
       // The last flag is unknown too, so that no command runs.

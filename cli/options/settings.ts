@@ -82,7 +82,7 @@ function rejectUnknownSettings(scenario: Scenario, changes: Changes): void {
 }
 
 function describeUnknownName(
-  { file }: Scenario,
+  { file, about: isForAnyTable, cases }: Scenario,
   name: string,
   systems: readonly System[],
   settings: readonly StandardSetting[],
@@ -100,11 +100,21 @@ function describeUnknownName(
   const respelled = nearestRoot ? [nearestRoot, ...rest].join(".") : undefined;
   if (respelled && rest.length > 0 && own.includes(resolve(respelled)))
     return `unknown setting "${name}": did you mean ${resolve(respelled)}?`;
-  const general = [...optionsByPath.keys(), ...topologyPaths, ...(respelled ? [respelled] : [])];
+  // Only a DynamoDB table in a file, or that of my-table, can be changed.
+  const hasTable = file ? cases.some(({ table }) => table) : isForAnyTable !== undefined;
+  const options = [...optionsByPath.keys()].filter(
+    (path) => hasTable || !path.startsWith("table."),
+  );
+  const general = [...options, ...topologyPaths, ...(respelled ? [respelled] : [])];
   const paths = [...own, ...general.map(resolve)];
   if (isPath(name) && findNearestName(name, paths) === undefined)
     return `the path ${name} works only in a YAML or JSON scenario, and this one is written in code`;
-  return `unknown setting "${name}"${suggestSetting(name, systems, settings, paths)}`;
+  const hint = suggestSetting(name, systems, settings, paths);
+  // In a scenario that is written in code, --set does not take these paths.
+  const path = file ? undefined : options.find((each) => hint.endsWith(` ${each}?`));
+  return path === undefined
+    ? `unknown setting "${name}"${hint}`
+    : `unknown setting "${name}": did you mean ${toFlagName(optionsByPath.get(path)!)}, or --vary ${path}?`;
 }
 
 export interface CaseSettings {

@@ -442,7 +442,7 @@ test("the journal of a comparison has no secret", async (t) => {
     return new Date(0);
   };
   const line = "compare tf-study.yaml --systems dynamodb --seeds 1..2 --jobs 1 --out o";
-  await cli.with({ now }).type(...line.split(" "));
+  await cli.with({ now, terminal: true }).type(...line.split(" "));
   t.regex(files, /"is":"journal"/);
   t.is(findContext(files, mark), undefined);
 });

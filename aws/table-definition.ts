@@ -51,6 +51,8 @@ export interface ParseTableOptions {
    * is called only for Terraform source code.
    */
   readonly readModuleFiles?: () => Readonly<Record<string, string>>;
+  /** Returns the text of a YAML or JSON file that a `serverless.yml` includes, by its relative path. */
+  readonly readIncludedFile?: (path: string) => string;
   /** The values of template parameters and variables, as for `--parameter`. */
   readonly parameters?: Readonly<Record<string, string>> | undefined;
   /** The `load` of the plan. Its capacity flags supply numbers that the file does not resolve. */
@@ -61,6 +63,7 @@ const optionKeys: OptionKeys<ParseTableOptions> = {
   from: true,
   name: true,
   readModuleFiles: true,
+  readIncludedFile: true,
   parameters: true,
   load: true,
 };
@@ -74,9 +77,16 @@ function readTables(
   secrets: Secrets,
   selectsOne: boolean,
 ): readonly TableDefinition[] {
-  const { from = "the input", name, readModuleFiles, parameters } = options;
+  const { from = "the input", name, readModuleFiles, readIncludedFile, parameters } = options;
   try {
-    const parsers = { loadYaml, hcl: hclParser, readModuleFiles, parameters, secrets };
+    const parsers = {
+      loadYaml,
+      hcl: hclParser,
+      readModuleFiles,
+      readIncludedFile,
+      parameters,
+      secrets,
+    };
     const tables = findTables(text, from, parsers);
     return (
       selectsOne ? [selectTable(tables, from, name, secrets)] : listDeployedTables(tables, from)

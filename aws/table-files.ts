@@ -59,7 +59,8 @@ export function parseTableFile<Parsed>(
         read(join(dirname(from), file)),
       ]),
     );
-  return parse(read(from), { from, name, readModuleFiles });
+  const readIncludedFile = (path: string) => read(join(dirname(from), path));
+  return parse(read(from), { from, name, readModuleFiles, readIncludedFile });
 }
 
 /** A "#" starts the table's name, unless it is part of the name of a file that exists. */

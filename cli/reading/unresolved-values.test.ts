@@ -153,6 +153,97 @@ test("unresolved dynamic blocks of GSIs make the answer unknown", (t) => {
   t.is(decide(defineTable(`${settings}\n${block}`)), "Unknown");
 });
 
+test("a parameter of type any or of a collection type is HCL or JSON", (t) => {
+  const read = (type: string, value: string, v: string) =>
+    parseTable(`variable "v" { type = ${type} }\n${defineTable(settings.replace(/50$/, value))}`, {
+      parameters: { v },
+    }).described.capacity.write;
+  for (const type of ["any", "map(number)"]) {
+    for (const text of ['{"min":7}', "{ min = 7 }"]) t.is(read(type, "var.v.min", text), 7);
+    for (const text of ["{ min = ", "{ min = other }"])
+      t.throws(() => read(type, "var.v.min", text), { message: /invalid parameter v/ });
+  }
+  for (const text of ["live", '"live"']) t.is(read("any", 'var.v == "live" ? 7 : 1', text), 7);
+});
+
+test("a count or for_each that cannot be used never drops its block", (t) => {
+  for (const value of ['"text"', '""', "null", "-1", "true"]) {
+    const block = `dynamic "global_secondary_index" {\nfor_each = ${value}\ncontent {}\n}`;
+    t.is(decide(defineTable(`${settings}\n${block}`)), "Unknown", value);
+    for (const repeat of ["count", "for_each"]) {
+      const target = `resource "aws_appautoscaling_target" "t" {\n${repeat} = ${value}
+service_namespace = "dynamodb"\nresource_id = "table/orders"\nmin_capacity = 50\nmax_capacity = 60
+scalable_dimension = "dynamodb:table:WriteCapacityUnits"\n}\n`;
+      t.is(decide(target + defineTable(settings)), "Unknown", `${repeat} = ${value}`);
+    }
+  }
+});
+
+test("a module without instances cannot scale the table", (t) => {
+  for (const [repeat, expected] of [
+    ["count = var.on ? 1 : 0", "Yes"],
+    ["for_each = var.on ? { a = 1 } : {}", "Yes"],
+    ["count = var.on ? 0 : 1", "Unknown"],
+    ["count = data.a.b.c", "Unknown"],
+  ]) {
+    const module = `module "m" {\nsource = "./scaling"\ntable = "orders"\n${repeat}\n}\n`;
+    t.is(decide(`variable "on" { default = false }\n${module}${defineTable(settings)}`), expected!);
+  }
+});
+
+test("an override file is read with its module, in alphabetical order", (t) => {
+  const readModuleFiles = () => ({
+    "main.tf": defineTable(settings),
+    "z_override.tf": defineTable("write_capacity = 9"),
+  });
+  const text = defineTable("read_capacity = 2\nwrite_capacity = 3");
+  const { capacity } = parseTable(text, { from: "app/override.tf", readModuleFiles }).described;
+  t.like(capacity, { read: 2, write: 9 });
+});
+
+test("an unread extension or scaling resource makes the answer unknown", (t) => {
+  const file = variable("file(other.js)");
+  for (const Orders of [file, { Properties: file }])
+    t.is(decide(createService({}, {}, { extensions: { Orders } })), "Unknown");
+  for (const type of ["ScalableTarget", "ScalingPolicy"]) {
+    const service = JSON.parse(createService({}));
+    const Type = `AWS::ApplicationAutoScaling::${type}`;
+    service.resources.Resources.Scaling = { Type, Properties: file };
+    t.is(decide(JSON.stringify(service)), "Unknown", type);
+  }
+});
+
+test("a service includes local YAML and JSON files at any level", (t) => {
+  const include = (path: string, key = "") => variable(`file(${path})${key}`);
+  const files: Values = {
+    "db.yml": JSON.stringify(
+      JSON.parse(createService(units(variable("self:custom.wcu")))).resources,
+    ),
+    "dev.yml": `wcu: ${include("sizes.json", ":table.wcu")}`,
+    "sizes.json": '{"table": {"wcu": 7}}',
+    "extension.yml": JSON.stringify(units(9)),
+    "loop.yml": `wcu: ${include("loop.yml", ":wcu")}`,
+  };
+  const read = (custom: string, ...parts: object[]) => {
+    const resources = [include("db.yml"), ...parts];
+    const text = JSON.stringify({ service: "s", provider: {}, custom: include(custom), resources });
+    return parseTable(text, { readIncludedFile: (path) => files[path]! }).described.capacity.write;
+  };
+  t.is(read(`${variable("sls:stage")}.yml`), 7);
+  t.is(read("dev.yml", { extensions: { Orders: { Properties: include("extension.yml") } } }), 9);
+  t.throws(() => read("loop.yml"), { message: /circular/ });
+  t.throws(() => read("/dev.yml"), { message: /self:custom\.wcu/ });
+});
+
+test("a parameter sets a variable of an included file, or one that an unread file defines", (t) => {
+  const custom = variable("file(custom.js)");
+  const service = createService(units(variable("self:custom.wcu")), { custom });
+  for (const text of [service, JSON.stringify(JSON.parse(service).resources)]) {
+    const parameters = { "self:custom.wcu": "7" };
+    t.is(parseTable(text, { parameters }).described.capacity.write, 7);
+  }
+});
+
 test("override files replace arguments, nested blocks, defaults and locals, in order", (t) => {
   const index = (name: string) =>
     `name = "${name}"\nhash_key = "${name}"\nread_capacity = 1\nwrite_capacity = 1`;

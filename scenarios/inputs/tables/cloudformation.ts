@@ -36,6 +36,8 @@ interface Resource {
   readonly id: string;
   readonly type: string;
   readonly properties: JsonObject;
+  /** True if the properties as a whole, or those of its target tracking, are unresolved. */
+  readonly isUnread: boolean;
   /** False if the resource's condition is false. */
   readonly isCreated: boolean;
   /** What was assumed to evaluate the condition. */
@@ -73,7 +75,16 @@ export function findTemplateTables(
   const names = tables.map((each) => namesOf(each)[1]!);
   const twins = new Set(names.filter((name, position) => names.indexOf(name) < position));
   const eventSources = listStreamEventSources(Resources);
+  const unreadScaling = resources
+    .filter(
+      ({ type, isUnread, isCreated }) => isUnread && isCreated && type.includes("AutoScaling"),
+    )
+    .map(({ id }) => ({
+      ...warnIgnored(id, `Ignored the properties of ${id}: the file does not resolve them.`),
+      ...describeUnreadScaling(id),
+    }));
   const comparedWithEachTable = [
+    unreadScaling,
     unexpanded,
     eventSources,
     targets.map(({ resourceId }) => resourceId),
@@ -86,6 +97,7 @@ export function findTemplateTables(
     // Whether a table exists changes the answer only if another definition can take its place.
     const notes = [
       ...table.notes,
+      ...unreadScaling,
       ...table.conditionNotes.map((each) => (isTwin ? each : { ...each, field: "Condition" })),
     ];
     const isOmitted = !table.isCreated && (!isUndecided || created.has(namesOf(table)[1]!));
@@ -161,15 +173,19 @@ function listResources(
         notes.push({ ...each, field, index: each.missing && resolveWith(indexName, () => {}) });
       return asObject(resolveWith({ [name]: value }, note))[name];
     };
-    const properties = budget.within(id, () =>
-      budget.readResource(asObject(mapFields(Properties, [], resolveField))),
+    const resolved = budget.within(id, () =>
+      budget.readResource(mapFields(Properties, [], resolveField)),
+    );
+    const properties = asObject(resolved);
+    const isUnread = [resolved, properties.TargetTrackingScalingPolicyConfiguration].some(
+      isUnresolved,
     );
     const conditionNotes: Note[] = [];
     const note: AddNote = (each) => conditionNotes.push(each);
     const { isTrue } = createResolver(template, context, note);
     const isCreated =
       Condition === undefined || budget.within(id, () => isTrue(substitute(Condition, note)));
-    return { id, type: String(Type), properties, isCreated, conditionNotes, notes };
+    return { id, type: String(Type), properties, isUnread, isCreated, conditionNotes, notes };
   });
 }
 
@@ -233,7 +249,7 @@ function listScalableTargets(resources: readonly Resource[]): readonly ScalableT
     resources.filter(({ type }) => type === `AWS::ApplicationAutoScaling::${name}`);
   const targets = ofType("ScalableTarget").filter(
     ({ properties }) =>
-      isObject(properties.ServiceNamespace) || properties.ServiceNamespace === "dynamodb",
+      isUnresolved(properties.ServiceNamespace) || properties.ServiceNamespace === "dynamodb",
   );
   const policies = ofType("ScalingPolicy");
   const policyIds = policies.map(({ properties }) => toPlaceholderText(properties.ResourceId));

@@ -5,7 +5,6 @@ import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { detectFileKind } from "../file-kind.ts";
 import { asObject, InputError, isObject, type JsonObject, tryParseJson } from "../parsing.ts";
-import type { Yaml } from "../yaml-reader.ts";
 import { sanitizeName } from "./api-shape.ts";
 import { findTemplateTables, isResourceList } from "./cloudformation.ts";
 import { auditFields, known } from "./field-audit.ts";
@@ -13,6 +12,8 @@ import { noteAssumed } from "./notes.ts";
 import { validateParameterNames, validateParameterValues } from "./parameters.ts";
 import { createMask, type Secrets } from "./secrets.ts";
 import { findServerlessTables, isServerless } from "./serverless.ts";
+import { createIncludeLoader, type IncludeSource } from "./serverless-includes.ts";
+import { applyIncludeParameters } from "./serverless-variables.ts";
 import type { TableResource } from "./table-resource.ts";
 import { createBudget, type TemplateBudget } from "./template-budget.ts";
 import { findTerraformTables, isTerraform } from "./terraform-plan.ts";
@@ -21,9 +22,7 @@ import { findWorkbenchTables, isWorkbench } from "./workbench.ts";
 import { tryParseYaml } from "./yaml-template.ts";
 
 /** The parsers are loaded on first use, so that they do not slow down every command. */
-export interface TableParsers extends TerraformSource {
-  readonly loadYaml: () => Yaml;
-}
+export interface TableParsers extends TerraformSource, IncludeSource {}
 
 export const expected =
   "the output of `aws dynamodb describe-table`, a CloudFormation template, a serverless.yml, Terraform source code or a plan as JSON, or a NoSQL Workbench model";
@@ -70,18 +69,20 @@ function explainSyntaxError(text: string, error: Error): string {
 }
 
 function tablesIn(
-  document: JsonObject,
+  written: JsonObject,
   from: string,
-  source: TerraformSource,
+  source: TableParsers,
   budget: TemplateBudget,
 ): readonly TableResource[] {
   const { parameters = {}, secrets } = source;
   const context = { parameters, budget, secrets };
-  const isPlan = isTerraform(document);
-  if (!isPlan && isObject(document.resource)) return findSourceTables(document, from, source);
-  if (isServerless(document)) return findServerlessTables(document, from, context);
+  const isPlan = isTerraform(written);
+  if (!isPlan && isObject(written.resource)) return findSourceTables(written, from, source);
+  if (isServerless(written))
+    return findServerlessTables(written, from, context, createIncludeLoader(source, budget));
+  const { document, names } = applyIncludeParameters(written, context);
   const declarations = asObject(document.Parameters);
-  validateParameterNames(parameters, Object.keys(declarations), from);
+  validateParameterNames(parameters, [...Object.keys(declarations), ...names], from);
   validateParameterValues(parameters, declarations, from);
   if (isPlan) return findTerraformTables(document, budget, secrets);
   if (isWorkbench(document)) {

@@ -86,12 +86,16 @@ export function mergeAttachments(
   for (const { resource, tables } of attachments) {
     const argument = tableArguments[resource.type]!;
     if (tables.length === 0) {
-      note(
-        warnIgnored(
+      const value = resource.values[argument];
+      note({
+        ...warnIgnored(
           resource.address,
-          `Ignored the resource ${resource.address}: its ${argument} is ${quote(resource.values[argument])}, which does not identify a table in this file.`,
+          `Ignored the resource ${resource.address}: its ${argument} is ${quote(value)}, which does not identify a table in this file.`,
         ),
-      );
+        ...(isUnresolved(value) && {
+          missing: `the value of ${quote(value)} in ${resource.address}`,
+        }),
+      });
     }
     if (!tables.includes(table)) continue;
     for (const each of resource.notes ?? []) note(each);

@@ -16,7 +16,6 @@ import { type Note, noteAssumed } from "./notes.ts";
 import type { Secrets } from "./secrets.ts";
 import {
   describeDefault,
-  isOn,
   isOpaqueField,
   isUnresolved,
   quote,
@@ -27,6 +26,8 @@ import type { TemplateBudget } from "./template-budget.ts";
 import {
   asBlocks,
   firstBlock,
+  isCollection,
+  isSensitive,
   relevantTypes,
   type TerraformResource,
   tableType,
@@ -121,7 +122,13 @@ export function evaluateModule(module: ModuleFiles, hcl: HclParser, budget: Temp
     const variables = [...environment.trace.variables.keys()];
     return variables.length === 0 ? [] : [{ address: block.address, variables }];
   });
-  return { resources, emptyTable };
+  /** Returns what was assumed if a `module` block has no instances, and otherwise undefined. */
+  const explainEmptyModule = (name: string, body: JsonObject): readonly Note[] | undefined => {
+    const environment = createEnvironment(evaluator);
+    const block = { type: "module", name, address: `module.${name}`, body };
+    return listInstances(block, environment).length > 0 ? undefined : [...environment.trace.notes];
+  };
+  return { resources, emptyTable, explainEmptyModule };
 }
 
 const createEnvironment = (evaluator: Evaluator, bindings: JsonObject = {}): Environment => ({
@@ -174,8 +181,6 @@ function resolvePath(path: readonly string[], environment: Environment) {
     evaluator.secrets.add(selectPath(result.value, rest));
   return [result.value, rest] as const;
 }
-
-const isSensitive = (variable: unknown): boolean => isOn(firstBlock(variable).sensitive);
 
 function lookUp(root: string, name: string, environment: Environment): unknown {
   const { evaluator } = environment;
@@ -238,9 +243,10 @@ function evaluateBody(body: JsonObject, environment: Environment): JsonObject {
     const generated = asBlocks(dynamicBlocks).flatMap((generator): readonly unknown[] => {
       const collection = evaluate(generator.for_each, environment);
       // The placeholder is reported like any other unresolved value.
-      if (typeof collection !== "object") return [collection];
+      if (!isCollection(collection))
+        return [[collection, generator.for_each].find(isUnresolved) ?? `\${for_each}`];
       const iterator = String(generator.iterator ?? name).replace(/^\$\{(.*)\}$/, "$1");
-      return Object.entries(collection ?? {}).map(([key, value]) =>
+      return Object.entries(collection).map(([key, value]) =>
         evaluateBlock(firstBlock(generator.content), {
           ...environment.bindings,
           [iterator]: { key, value },
@@ -269,26 +275,28 @@ function listInstances(
 ): readonly { readonly key?: string | number; readonly bindings: JsonObject }[] {
   if (body.for_each === undefined && body.count === undefined) return [{ bindings: {} }];
   const { budget } = environment.evaluator;
-  const repeat = budget.read(evaluate(body.for_each ?? body.count, environment));
   const isCounted = body.for_each === undefined;
-  const entries = Object.entries(typeof repeat === "object" ? (repeat ?? {}) : {});
+  const source = isCounted ? body.count : body.for_each;
+  const repeat = budget.read(evaluate(source, environment));
+  const entries = isCollection(repeat) ? Object.entries(repeat) : [];
   const count = isCounted ? Number(repeat) : entries.length;
-  if (isUnresolved(repeat) || Number.isNaN(count)) {
+  const isUsable = isCounted
+    ? !isCollection(repeat) && /^\d+(?:e\+\d+)?$/.test(String(repeat))
+    : isCollection(repeat);
+  if (!isUsable) {
+    const value = quote(isUnresolved(repeat) ? repeat : source);
     environment.trace.notes.add({
       ...noteAssumed(
         address,
-        `The instances of ${address} depend on ${quote(repeat)}, so one instance is assumed.`,
+        `The instances of ${address} depend on ${value}, so one instance is assumed.`,
       ),
-      ...(type !== tableType && { missing: `the value of ${quote(repeat)} in ${address}` }),
+      ...(type !== tableType && { missing: `the value of ${value} in ${address}` }),
     });
     return [{ key: 0, bindings: isCounted ? { count: { index: 0 } } : {} }];
   }
-  budget.spend(Math.max(0, count));
+  budget.spend(count);
   if (isCounted)
-    return Array.from({ length: count }, (_, key) => ({
-      key,
-      bindings: { count: { index: key } },
-    }));
+    return [...Array(count).keys()].map((key) => ({ key, bindings: { count: { index: key } } }));
   return entries.map(([position, value]) => {
     const key = Array.isArray(repeat) ? String(value) : position;
     return { key, bindings: { each: { key, value } } };

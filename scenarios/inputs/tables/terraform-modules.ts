@@ -19,6 +19,7 @@ export function createModuleAudit(
   files: readonly JsonObject[],
   assignments: readonly JsonObject[],
   budget: TemplateBudget,
+  explainEmptyModule: (name: string, body: JsonObject) => readonly Note[] | undefined,
 ) {
   const definitions = new Map<string, unknown>([
     ...listSection(files, "locals").map(([name, value]) => [`local.${name}`, value] as const),
@@ -41,8 +42,9 @@ export function createModuleAudit(
     const isRelated =
       /dynamo|scal/i.test(`${name} ${source}`) ||
       Object.keys(inputs).some((key) => capacityArgument.test(key));
-    if (!isRelated || inputs.count === 0) return [];
-    return { address: `module.${name}`, source: String(source), text: expand(inputs) };
+    if (!isRelated) return [];
+    const emptyNotes = explainEmptyModule(name, inputs);
+    return { address: `module.${name}`, source: String(source), text: expand(inputs), emptyNotes };
   });
   const tables = new Map(
     listSection(files, "resource").flatMap(([type, named]) =>
@@ -50,11 +52,12 @@ export function createModuleAudit(
     ),
   );
   return ({ id, shape }: TableResource): readonly Note[] =>
-    budget.read(modules).flatMap(({ address, source, text }) => {
+    budget.read(modules).flatMap(({ address, source, text, emptyNotes }) => {
       const names = [shape.TableName, firstBlock(tables.get(id)).name ?? id];
       const receivesTable =
         text.match(/\baws_dynamodb_table\.[\w-]+/g)?.includes(`${tableType}.${id}`) ||
         names.some((name) => text.includes(`"${name}"`) || text.includes(`"table/${name}`));
+      if (emptyNotes !== undefined) return receivesTable ? emptyNotes : [];
       const note = warnIgnored(
         address,
         `Ignored ${address}: modules are read only from a plan (terraform show -json PLAN).`,

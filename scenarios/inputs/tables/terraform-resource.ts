@@ -2,7 +2,7 @@
 
 import { asObject, asObjectArray, type JsonObject } from "../parsing.ts";
 import type { Note } from "./notes.ts";
-import { isUnresolved, type UnsetVariables } from "./table-resource.ts";
+import { isOn, isUnresolved, type UnsetVariables } from "./table-resource.ts";
 
 /** One instance of a resource, with its arguments as a plan shows them. */
 export interface TerraformResource {
@@ -57,3 +57,8 @@ export function isSameRegion(left: TerraformResource, right: TerraformResource):
 
 export const relevantTypes =
   /^aws_(?:dynamodb_(?!table_item)|appautoscaling_|lambda_event_source_mapping)/;
+
+export const isCollection = (value: unknown): value is object =>
+  typeof value === "object" && value !== null;
+
+export const isSensitive = (variable: unknown): boolean => isOn(firstBlock(variable).sensitive);

@@ -11,7 +11,12 @@ import {
   validateParameterNames,
 } from "./parameters.ts";
 import type { Secrets } from "./secrets.ts";
-import { type TableResource, variablesRemedy, workspaceReference } from "./table-resource.ts";
+import {
+  isUnresolved,
+  type TableResource,
+  variablesRemedy,
+  workspaceReference,
+} from "./table-resource.ts";
 import { createBudget } from "./template-budget.ts";
 import { convertResources } from "./terraform.ts";
 import { evaluateModule, listSection } from "./terraform-evaluator.ts";
@@ -34,7 +39,7 @@ export const isHcl = (text: string): boolean =>
 
 /**
  * Returns the tables of one file. The module's other files supply variables, locals, GSIs,
- * replicas and auto scaling.
+ * replicas and auto scaling. An override file stands for all tables of its module.
  *
  * @throws InputError if the syntax is invalid, a limit is exceeded or the file defines no table
  */
@@ -64,20 +69,30 @@ export function findSourceTables(
   };
   const own = typeof source === "string" ? parse(from, source) : source;
   if (own instanceof Error) throw own;
-  const [files, assignments, notes] = [[own], [] as [string, JsonObject][], [] as Note[]];
-  const overrides: JsonObject[] = [];
-  for (const [name, text] of Object.entries(readModuleFiles?.() ?? {}).sort(byPrecedence)) {
+  const others = Object.entries(readModuleFiles?.() ?? {}).sort(byPrecedence);
+  const ownName = from.split(/[/\\]/).at(-1)!;
+  const isOverride =
+    isOverrideFile(ownName) &&
+    others.some(([name]) => !isOverrideFile(name) && !name.includes(".tfvars"));
+  const [assignments, notes] = [[] as [string, JsonObject][], [] as Note[]];
+  const files = isOverride ? [] : [own];
+  const overrides: [string, JsonObject][] = isOverride ? [[ownName, own]] : [];
+  for (const [name, text] of others) {
     const file = parse(name, text);
     if (file instanceof Error) notes.push(describeInvalidFile(name, text));
     else if (name.includes(".tfvars")) assignments.push([name, file]);
-    else (isOverrideFile(name) ? overrides : files).push(file);
+    else if (isOverrideFile(name)) overrides.push([name, file]);
+    else files.push(file);
   }
-  applyOverrides(files, overrides);
-  const { values, workspace } = convertParameters(parameters, files, from);
+  applyOverrides(
+    files,
+    overrides.sort(byPrecedence).map(([, file]) => file),
+  );
+  const { values, workspace } = convertParameters(parameters, files, from, hcl);
   assignments.push(["--parameter", values]);
   const module = { files, assignments, secrets, workspace };
-  const { resources, emptyTable } = evaluateModule(module, hcl, budget);
-  const tables = convertResources(resources.flat(), resources[0]);
+  const { resources, emptyTable, explainEmptyModule } = evaluateModule(module, hcl, budget);
+  const tables = convertResources(resources.flat(), isOverride ? undefined : resources[0]);
   if (tables.length === 0 && emptyTable !== undefined) {
     const { address, variables } = emptyTable;
     throw new InputError(
@@ -93,6 +108,7 @@ export function findSourceTables(
     files,
     assignments.map(([, each]) => each),
     budget,
+    explainEmptyModule,
   );
   return tables.map((table) => ({
     ...table,
@@ -111,8 +127,32 @@ function describeInvalidFile(name: string, text: string): Note {
   return text.includes("aws_appautoscaling_") ? { ...note, ...describeUnreadScaling(name) } : note;
 }
 
-/** Converts each text to the type of its variable, or else to the type of its default. */
-function convertParameters(given: ParameterValues, files: readonly JsonObject[], from: string) {
+/** Parses a constant in JSON or HCL syntax. Returns undefined for any other text. */
+function parseConstant(name: string, text: string, hcl: HclParser): unknown {
+  const budget = createBudget(`the parameter ${name}`);
+  const json = tryParseJson(text);
+  budget.checkDocument(json);
+  if (json !== undefined) return json;
+  budget.addSource(text);
+  try {
+    const { value, ...rest } = hcl.parseFile(name, `value = ${text}\n`);
+    return Object.keys(rest).length > 0 || isUnresolved(JSON.stringify(value)) ? undefined : value;
+  } catch (error) {
+    if (error instanceof InputError) throw error;
+    return undefined;
+  }
+}
+
+/**
+ * Converts each text to the type of its variable, or else to the type of its default. As with
+ * `terraform -var`, the text is an expression for `any` and for collections.
+ */
+function convertParameters(
+  given: ParameterValues,
+  files: readonly JsonObject[],
+  from: string,
+  hcl: HclParser,
+) {
   const variables = new Map(listSection(files, "variable"));
   const workspaceNames = JSON.stringify(files).includes(workspaceReference)
     ? [workspaceReference, "workspace"].filter((name) => !variables.has(name))
@@ -122,13 +162,16 @@ function convertParameters(given: ParameterValues, files: readonly JsonObject[],
     const { default: initial, type = typeof (initial ?? "") } = firstBlock(variables.get(name));
     const [kind = "any"] = /[a-z]+/.exec(String(type)) ?? [];
     const reject = (expected: string) => rejectParameter(from, name, expected);
-    if (kind === "string" || kind === "any") return text;
+    if (kind === "string") return text;
     if (kind === "number") return isNumeric(text) ? Number(text) : reject("a number");
-    const value = tryParseJson(text);
+    const value = parseConstant(name, text, hcl);
+    // Terraform requires quotes around a string here, but plain text is unambiguous without them.
+    if (kind === "any" && value === undefined)
+      return /^\s*["[{]/.test(text) ? reject("a constant in HCL or JSON") : text;
+    if (kind === "any") return value;
     if (kind.startsWith("bool"))
       return typeof value === "boolean" ? value : reject("true or false");
-    createBudget(`the parameter ${name}`).checkDocument(value);
-    return typeof value === "object" ? value : reject("a list or an object in JSON");
+    return typeof value === "object" ? value : reject("a list or an object in HCL or JSON");
   };
   const values = Object.fromEntries(
     Object.entries(given).map(([name, text]) => [name, convert(name, text)]),
@@ -138,8 +181,8 @@ function convertParameters(given: ParameterValues, files: readonly JsonObject[],
 
 /** Terraform loads terraform.tfvars first and then the other files in alphabetical order. */
 function byPrecedence(
-  [left]: readonly [string, string],
-  [right]: readonly [string, string],
+  [left]: readonly [string, unknown],
+  [right]: readonly [string, unknown],
 ): number {
   const key = (name: string) => (name.startsWith("terraform.tfvars") ? ` ${name}` : name);
   return key(left) < key(right) ? -1 : 1;

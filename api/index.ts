@@ -270,7 +270,6 @@ export {
   validatedUnderTest as underTest,
 } from "../scenarios/engine/testing/validate-declarations.ts";
 export type { Driver } from "../sim/client/driver.ts";
-export type { Request, RequestId, Response } from "../sim/client/operation.ts";
 export type { Observer, Step, World } from "../sim/kernel/observer.ts";
 export type {
   Address,
@@ -292,6 +291,7 @@ export {
   executeMeteredRequest,
   executeMeteredRequest as answer,
 } from "../sim/parts/items/metered-request.ts";
+export type { Request, RequestId, Response } from "../sim/parts/requests/operation.ts";
 export { choice, count, duration, onOff, share } from "../sim/parts/settings/setting.ts";
 
 // Supporting types

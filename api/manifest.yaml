@@ -1741,7 +1741,7 @@ scenarios/testing/api:
   scenarios/engine/testing/protocol.ts: type Protocol, protocol
   sim/parts/replication/region.ts: region
   properties/systems/dynamodb/finals/replicas-converge.ts: replicasConverge
-  sim/client/operation.ts: type Request, type RequestId, type Response
+  sim/parts/requests/operation.ts: type Request, type RequestId, type Response
   scenarios/engine/run.ts: type RunOptions, type RunOutput, runScenario
   properties/generators/fault-schedule.ts: type ScheduleOptions
   scenarios/engine/testing/simulate.ts: simulate, type SimulateOptions
@@ -1897,7 +1897,7 @@ sim/client/client:
 sim/client/client-state: sim/former
 sim/client/csv-line: sim/former
 sim/client/describe:
-  sim/client/describe.ts: describeAction, describeAny, describeOperation, describeRequest, describeResponse, describeSortKeyCondition as describeWanted
+  sim/parts/requests/describe.ts: describeAction, describeAny, describeOperation, describeRequest, describeResponse, describeSortKeyCondition as describeWanted
 sim/client/driver:
   sim/client/driver.ts: type Driver, type ReadLevels as Levels, plainDriver, type ConsistencyGuarantee as Promised, findExplicitGuarantee as promisedBeside
 sim/client/facts:
@@ -1909,7 +1909,7 @@ sim/client/history:
 sim/client/interactive:
   sim/client/interactive.ts: beginTransaction, isSessionTimer, onSessionResponse as onSessionAnswer, onSessionTimer
 sim/client/item-key:
-  sim/client/item-key.ts: type ItemKey, toItemKey as itemKeyOf, itemName, sortKeyBytes as sortBytes
+  sim/parts/requests/item-key.ts: type ItemKey, toItemKey as itemKeyOf, itemName, sortKeyBytes as sortBytes
 sim/client/items-named:
   sim/client/call-items.ts: listCallItems as itemsNamed
 sim/client/keys:
@@ -1970,7 +1970,7 @@ sim/client/recorded-table:
 sim/client/recorded-time:
   scenarios/inputs/request-log/time-reader.ts: createTimeReader as timeReader, type TimeReader
 sim/client/refusals:
-  sim/client/error-reasons.ts: type FailReason, type RejectReason, type Throttle
+  sim/parts/requests/error-reasons.ts: type FailReason, type RejectReason, type Throttle
 sim/client/request-of:
   sim/client/request-builder.ts: buildRequest as requestOf
 sim/client/retry:
@@ -2088,7 +2088,7 @@ sim/former:
   sim/systems/dynamodb/request-path/requests.ts: isEventualRead as anyReplicaWillDo, computeMessageBytes as bytesOf, sumActionBytes as bytesTogether, isBackwards, isBatch, isBoundary, isInternalRequest as isOwn, isPageRequest, isTransactionPart as isPart, isRead, isRequest, isResponse, isTransaction, getKeyJustBefore as justBefore, getKeyJustAfter as justBehind, getRemainingRange as remainingRange, getStoredKey as storedKey, getRequestTable as tableOf, getFullRequestRange as wantedRange
   sim/client/attempts.ts: startRequest as ask, sendNextFinalRead as auditNext, sendNextFinalRead as nextFinalRead, onResponse, onAttemptTimeout as onTimeOut, sendAttempt as tryOnce
   sim/client/client-state.ts: type Attempt, type PendingBatch as BatchUnderWay, type ClientEffects, type ClientMessage, type ClientSetup, type ClientState, type LogicalRequest as Errand, type LogicalRequest, nextRequestId as nextId, type QueuedAttempt as Queued, type TransactionRound as Round, type Session
-  sim/client/operation.ts: type Attributes, type Batch, type Batched, type Change, type ChangeAction, type Consistency, type Delete, type Done, type Failed, type Get, type Page, type PageItem, type PageRequest, type PartDone, type PlainRequest, type Put, type Query, type Rejected, type Request, type RequestId, type Response, type Scan, type SessionRequest, type ResultSelection as Shown, type SortKey, type SortKeyCondition as SortWanted, type TransactAction, type TransactGet, type TransactRequest, type TransactWrite, type Update, type Write
+  sim/parts/requests/operation.ts: type Attributes, type Batch, type Batched, type Change, type ChangeAction, type Consistency, type Delete, type Done, type Failed, type Get, type Page, type PageItem, type PageRequest, type PartDone, type PlainRequest, type Put, type Query, type Rejected, type Request, type RequestId, type Response, type Scan, type SessionRequest, type ResultSelection as Shown, type SortKey, type SortKeyCondition as SortWanted, type TransactAction, type TransactGet, type TransactRequest, type TransactWrite, type Update, type Write
   sim/kernel/observers.ts: Observers as Audience
   sim/systems/dynamodb/errors.ts: type CancellationReason, type ThrottlingReason
   sim/kernel/effect-buffer.ts: type CancelTimer, EffectBuffer, type Fetch, type Mark, type Note, EffectBuffer as Pen, type Persist, type Send, type SetTimer
@@ -2097,7 +2097,7 @@ sim/former:
   sim/kernel/event-dispatcher.ts: type CheckWindow, describeEvent as eventInWords, EventDispatcher as Performer
   scenarios/inputs/request-log/timestamp.ts: daysSince1970, parseTimestamp as parseTimeStamp, parseTimestamp, type TimeUnit
   scenarios/inputs/request-log/log-entry.ts: parseLogEntry as entryOf, type FieldLookup as Fields, type LogEntry, parseOperationName as operationNamed, operationNames, type LogEntry as Row, type LogFormats as Spelling
-  sim/client/error-reasons.ts: type FailReason, type RejectReason, type Throttle
+  sim/parts/requests/error-reasons.ts: type FailReason, type RejectReason, type Throttle
   sim/kernel/hardware/network.ts: type FilteringFault, type FilteringFault as Judge, Network
   sim/systems/dynamodb/partitions.ts: initialOnDemandPeaks as firstPeaks, getPreviousPeak as peakOf
   sim/kernel/hardware/machine-faults.ts: MachineFaults as Hardships
@@ -2287,7 +2287,7 @@ sim/parts/capacity-units:
   sim/parts/items/capacity-units.ts: conditionCheckUnits, deleteUnits, type EntrySize, expiryUnits, indexWriteUnits, queryUnits, readUnits, failedConditionWriteUnits as refusedWriteUnits, replayedActionUnits, transactReadUnits, transactWriteUnits, writeUnits
   api/compat/dynamodb.ts: batchReadUnits, batchWriteUnits, fetchingQueryUnits
 sim/parts/condition:
-  sim/parts/items/condition.ts: type Condition, satisfies, type Value
+  sim/parts/requests/condition.ts: type Condition, satisfies, type Value
 sim/parts/consensus/commit:
   sim/parts/consensus/commit.ts: applyUpTo, commit, sendCommitNotice
 sim/parts/consensus/context:
@@ -2428,13 +2428,13 @@ sim/systems/cassandra/batches:
 sim/systems/cassandra/bugs:
   sim/systems/cassandra/bugs.ts: type Bug, bugs
 sim/systems/cassandra/client-driver:
-  sim/systems/cassandra/client-driver.ts: clientDriver
+  sim/systems/cassandra/driver/client-driver.ts: clientDriver
 sim/systems/cassandra/counters:
   sim/systems/cassandra/counters.ts: coordinateCount, onCount, onCounted, onCountTimeOut
 sim/systems/cassandra/describe:
   sim/systems/cassandra/describe.ts: describe
 sim/systems/cassandra/driver:
-  sim/systems/cassandra/driver.ts: cassandraDriver
+  sim/systems/cassandra/driver/driver.ts: cassandraDriver
 sim/systems/cassandra/errors:
   sim/systems/cassandra/errors.ts: type CassandraRejectionReason as Refusal, type CassandraTimeoutReason as TimedOut
 sim/systems/cassandra/gossip:
@@ -2452,7 +2452,7 @@ sim/systems/cassandra/levels:
 sim/systems/cassandra/membership:
   sim/systems/cassandra/membership.ts: scheduleRingChange as awaitChange, joinRing as join, leaveRing as leave, onStreamed, onTakeOver
 sim/systems/cassandra/messages:
-  sim/systems/cassandra/driver-messages.ts: type Ping
+  sim/systems/cassandra/driver/driver-messages.ts: type Ping
   sim/systems/cassandra/messages.ts: type Accept, type CoordinatorRequest as Ask, type CassandraEffects, type CassandraMessage, type CassandraRecord, type Compare, type ReadResponse as Found, type Gossip, type Heartbeat, type Hint, type Hinted, type KeyedAcceptor, type Leaves, type IndexMatches as Matching, type NodeMessage, type Prepare, type PrepareResponse as PromiseGiven, type Propose, type Read, type Rows, type Search, type Stream, type Streamed, type Synchronize as Synchronise, type TakeOver, type AckTarget as Told, type Tree, type Validate, type Write, type WriteAck as Written
 sim/systems/cassandra/node:
   sim/systems/cassandra/node.ts: node
@@ -3292,7 +3292,7 @@ sim/systems/mongodb/bugs:
 sim/systems/mongodb/changing:
   sim/systems/mongodb/document-changes.ts: type WriteAction as Action, type PriorContent as Before, computeChange as changeBy, findWriteRejection as whyNot
 sim/systems/mongodb/client-driver:
-  sim/systems/mongodb/client-driver.ts: clientDriver
+  sim/systems/mongodb/driver/client-driver.ts: clientDriver
 sim/systems/mongodb/concerns:
   sim/systems/mongodb/concerns.ts: getRequiredCopies as copiesOf, getImplicitWriteConcern as implicitWriteConcern, type ReadConcern, readConcerns, type WriteConcern, writeConcerns
 sim/systems/mongodb/copying:
@@ -3302,7 +3302,7 @@ sim/systems/mongodb/describe:
 sim/systems/mongodb/documents:
   sim/systems/mongodb/documents.ts: applyDocumentChange as change, type Change, type Content, type Documents, getNewestVersion as newest, rollBackDocument as takeBack, type Version, getVersionAt as versionAt
 sim/systems/mongodb/driver:
-  sim/systems/mongodb/driver.ts: mongodbDriver
+  sim/systems/mongodb/driver/driver.ts: mongodbDriver
 sim/systems/mongodb/elections:
   sim/systems/mongodb/elections.ts: onElectionTimer, onRequestVote, onVote, onVotePersisted as onVoted, startDryRunElection as stand
 sim/systems/mongodb/entry:
@@ -3319,7 +3319,7 @@ sim/systems/mongodb/heartbeats:
 sim/systems/mongodb/journal:
   sim/systems/mongodb/journal.ts: installDataSnapshot as beginWith, computeEntryBytes as bytesOf, computeSnapshotBytes as bytesOfCopy, writeMemberCheckpoint as checkpoint, createDataSnapshot as copyOfData, getReportedPosition as countedAs, reportsOnlyDurable as countsOnlyDisks, flushJournal as flush, scheduleJournalFlush as flushSoon, noteJournaled, replayDiskRecord as readBack
 sim/systems/mongodb/kept-back:
-  sim/systems/mongodb/request-queue.ts: rotateDuplicateFilter as forgetOlder, rejectTimedOutRequests as giveUp, retryQueuedRequests as goOn, checkAndRecordDuplicate as isCopy, enqueueRequest as keepBack, type RequestQueueState as KeptBack, type QueuedRequest as Waiting, scheduleSelectionTimeout as watch
+  sim/systems/mongodb/driver/request-queue.ts: rotateDuplicateFilter as forgetOlder, rejectTimedOutRequests as giveUp, retryQueuedRequests as goOn, checkAndRecordDuplicate as isCopy, enqueueRequest as keepBack, type RequestQueueState as KeptBack, type QueuedRequest as Waiting, scheduleSelectionTimeout as watch
 sim/systems/mongodb/leading:
   sim/systems/mongodb/primary.ts: becomePrimary, startAcceptingWrites as beginToWrite, catchUp, onMajorityTimer
 sim/systems/mongodb/member:
@@ -3345,8 +3345,8 @@ sim/systems/mongodb/searching:
   sim/systems/mongodb/queries.ts: isSupportedQuery as canFind, type DocumentMatch as Found, findMatchingDocuments as matching, buildPage as pageOf
 sim/systems/mongodb/servers:
   api/compat/mongodb.ts: sendHellos as askHow, dropSilentServers as forgetSilent
-  sim/systems/mongodb/driver-settings.ts: monitorInterval as lookEvery
-  sim/systems/mongodb/server-selection.ts: isPlainRead, selectMember as memberFor, noteHello, noteNoPrimary, getReadPreference as preferenceOf, type ServerDescription as Server, type TopologyView as ServersSeen
+  sim/systems/mongodb/driver/driver-settings.ts: monitorInterval as lookEvery
+  sim/systems/mongodb/driver/server-selection.ts: isPlainRead, selectMember as memberFor, noteHello, noteNoPrimary, getReadPreference as preferenceOf, type ServerDescription as Server, type TopologyView as ServersSeen
 sim/systems/mongodb/settings:
   sim/systems/mongodb/settings.ts: type AliasedConfig as Config, type ReadPreference, readPreferences
   api/compat/settings.ts: configureMongodb as configure, mongodbSettings as settings
@@ -3421,9 +3421,9 @@ sim/systems/relational/driver:
 sim/systems/relational/errors:
   sim/systems/relational/errors.ts: type SqlErrorReason as Refusal
 sim/systems/relational/failover:
-  sim/systems/relational/failover.ts: demote, adoptTimeline as hearOf, onRenew, onRenewed, startServingIfReady as openIfReady
-  sim/systems/relational/election.ts: onRequestVote, onVote, onVotePersisted as onVoted, startTrialIfLockFree as standIfFree
-  sim/systems/relational/supervisor.ts: onFailoverLoop as onLoop
+  sim/systems/relational/patroni/failover.ts: demote, adoptTimeline as hearOf, onRenew, onRenewed, startServingIfReady as openIfReady
+  sim/systems/relational/patroni/election.ts: onRequestVote, onVote, onVotePersisted as onVoted, startTrialIfLockFree as standIfFree
+  sim/systems/relational/patroni/supervisor.ts: onFailoverLoop as onLoop
 sim/systems/relational/indexes:
   sim/systems/relational/indexes.ts: queryIndex as answerByIndex, updateIndexEntries as changeEntries, createIndexes as emptyIndexes, type Index, type IndexSpec
 sim/systems/relational/isolation:

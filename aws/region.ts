@@ -1,7 +1,7 @@
 /** The interface through which the API's operations reach a simulated Region. */
 
-import type { Response } from "../sim/client/operation.ts";
 import type { KeyRange } from "../sim/parts/items/key-range.ts";
+import type { Response } from "../sim/parts/requests/operation.ts";
 import type {
   GetIterator,
   GetRecords,

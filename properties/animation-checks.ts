@@ -1,6 +1,6 @@
 import type { RoleView } from "../sim/kernel/observer.ts";
 import type { AnyMessage, AnyRole } from "../sim/kernel/role.ts";
-import type { Value } from "../sim/parts/items/condition.ts";
+import type { Value } from "../sim/parts/requests/condition.ts";
 import type { LogPositions } from "./results/animation.ts";
 
 /** The members of `SystemChecks` with which an animation shows the protocol. */

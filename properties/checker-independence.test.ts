@@ -13,7 +13,7 @@ import { type DeclarationId, findCallPath, parseSource } from "./call-graph.test
 const decisionFunctions: Readonly<Record<DeclarationId, string>> = {
   "sim/parts/replication/quorum.ts majority": "checks/rules/majority.ts",
   "sim/parts/replication/quorum.ts positionReachedBy": "checks/rules/majority.ts",
-  "sim/parts/items/condition.ts satisfies": "checks/rules/condition.ts",
+  "sim/parts/requests/condition.ts satisfies": "checks/rules/condition.ts",
   "sim/parts/items/capacity-units.ts readUnits": "checks/rules/capacity-units.ts",
   "sim/parts/items/capacity-units.ts writeUnits": "checks/rules/capacity-units.ts",
   "sim/parts/items/capacity-units.ts indexWriteUnits": "systems/dynamodb/rules/write-charge.ts",

@@ -5,15 +5,15 @@
 
 import { type Driver, plainDriver } from "../sim/client/driver.ts";
 import type { FinalState, History } from "../sim/client/history.ts";
-import type { ItemKey } from "../sim/client/item-key.ts";
-import type { Done, RequestId } from "../sim/client/operation.ts";
 import type { Observer, RoleView, Step, StepSelection, World } from "../sim/kernel/observer.ts";
 import type { Address, AnyMessage, AnyRole } from "../sim/kernel/role.ts";
 import type { Environment } from "../sim/kernel/search/environment.ts";
 import type { Stored, System } from "../sim/kernel/system.ts";
 import type { LocalTime, SimTime } from "../sim/kernel/time.ts";
 import type { Placement } from "../sim/kernel/topology.ts";
-import type { Value } from "../sim/parts/items/condition.ts";
+import type { Value } from "../sim/parts/requests/condition.ts";
+import type { ItemKey } from "../sim/parts/requests/item-key.ts";
+import type { Done, RequestId } from "../sim/parts/requests/operation.ts";
 import { indexSettingValues } from "../sim/parts/settings/setting.ts";
 import type { AnimationChecks } from "./animation-checks.ts";
 import type { Usage } from "./capacity/bills.ts";

@@ -1,11 +1,11 @@
 /** Released DynamoDB functions that the simulator no longer uses. */
 
-import type { Consistency } from "../../sim/client/operation.ts";
 import { assertNever } from "../../sim/kernel/assert.ts";
 import type { Distribution } from "../../sim/kernel/random/distribution.ts";
 import { computeDistributionQuantile } from "../../sim/kernel/random/distribution-statistics.ts";
 import { us } from "../../sim/kernel/time.ts";
 import { queryUnits, readUnits, writeUnits } from "../../sim/parts/items/capacity-units.ts";
+import type { Consistency } from "../../sim/parts/requests/operation.ts";
 import { formatDuration } from "../../sim/parts/text/duration-text.ts";
 import type { NodeAdmission } from "../../sim/systems/dynamodb/admission/node-admission.ts";
 import type {

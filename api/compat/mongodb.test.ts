@@ -2,8 +2,8 @@ import test from "ava";
 import { EffectBuffer } from "../../sim/kernel/effect-buffer.ts";
 import type { Address } from "../../sim/kernel/role.ts";
 import { ms } from "../../sim/kernel/time.ts";
+import type { TopologyView } from "../../sim/systems/mongodb/driver/server-selection.ts";
 import { replicaSet } from "../../sim/systems/mongodb/replica-set.test-helper.ts";
-import type { TopologyView } from "../../sim/systems/mongodb/server-selection.ts";
 import { configure } from "../../sim/systems/mongodb/settings.ts";
 import { dropSilentServers, recordTailerPosition, sendHellos } from "./mongodb.ts";
 

@@ -1,11 +1,14 @@
 /** Released MongoDB functions from before the model had connections and streaming monitors. */
 
 import type { Address, Effects } from "../../sim/kernel/role.ts";
-import { monitorInterval } from "../../sim/systems/mongodb/driver-settings.ts";
+import { monitorInterval } from "../../sim/systems/mongodb/driver/driver-settings.ts";
+import {
+  markUnknown,
+  type TopologyView,
+} from "../../sim/systems/mongodb/driver/server-selection.ts";
 import type { MongoEffects, MongoMessage } from "../../sim/systems/mongodb/messages.ts";
 import { hasEntry } from "../../sim/systems/mongodb/oplog.ts";
 import { getOpTimeLsn, type OpTime } from "../../sim/systems/mongodb/optime.ts";
-import { markUnknown, type TopologyView } from "../../sim/systems/mongodb/server-selection.ts";
 import type { MemberState } from "../../sim/systems/mongodb/state.ts";
 import { sendBatch } from "../../sim/systems/mongodb/sync-source.ts";
 

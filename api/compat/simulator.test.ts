@@ -1,9 +1,9 @@
 /** Functions that programs written for an earlier release call must keep their behavior. */
 
 import test from "ava";
-import type { RequestId } from "../../sim/client/operation.ts";
 import { emptyStore } from "../../sim/parts/items/item-store.ts";
 import { executeMeteredRequest as respond } from "../../sim/parts/items/metered-request.ts";
+import type { RequestId } from "../../sim/parts/requests/operation.ts";
 import { readerFor, rowOf, splitCsvLine, timesOutOfOrder } from "./simulator.ts";
 
 test("the lines of a log can be parsed one at a time", (t) => {

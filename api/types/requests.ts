@@ -1,12 +1,6 @@
 // Types for requests and histories
 
 export type {
-  FailReason,
-  RejectReason,
-  SystemErrorName,
-  Throttle,
-} from "../../sim/client/error-reasons.ts";
-export type {
   FaultPeriod,
   FinalState,
   History,
@@ -17,7 +11,15 @@ export type {
   PageRange,
   PartOperation,
 } from "../../sim/client/history.ts";
-export type { ItemKey } from "../../sim/client/item-key.ts";
+export type { Failure, FailureCause } from "../../sim/client/request-classes.ts";
+export type { Condition, Value } from "../../sim/parts/requests/condition.ts";
+export type {
+  FailReason,
+  RejectReason,
+  SystemErrorName,
+  Throttle,
+} from "../../sim/parts/requests/error-reasons.ts";
+export type { ItemKey } from "../../sim/parts/requests/item-key.ts";
 export type {
   Attributes,
   BaseRequest,
@@ -47,6 +49,4 @@ export type {
   TransactWrite,
   Update,
   Write,
-} from "../../sim/client/operation.ts";
-export type { Failure, FailureCause } from "../../sim/client/request-classes.ts";
-export type { Condition, Value } from "../../sim/parts/items/condition.ts";
+} from "../../sim/parts/requests/operation.ts";

@@ -1,8 +1,8 @@
 /** What a program's code receives from the simulator, and what it returns. */
 
-import type { Get, Write } from "../../sim/client/operation.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
-import type { Value } from "../../sim/parts/items/condition.ts";
+import type { Value } from "../../sim/parts/requests/condition.ts";
+import type { Get, Write } from "../../sim/parts/requests/operation.ts";
 
 export interface ProgramOptions {
   /**

@@ -3,12 +3,12 @@
 import { dirname } from "node:path";
 import { pathToFileURL } from "node:url";
 import { inspect } from "node:util";
-import type { Get, Request, Response, Write } from "../../sim/client/operation.ts";
 import { createUnsupportedError, isUnsupportedError } from "../../sim/kernel/assert.ts";
 import type { Address, AnyMessage, Effects, Event } from "../../sim/kernel/role.ts";
 import { type Duration, us } from "../../sim/kernel/time.ts";
 import { avalanche } from "../../sim/kernel/trace/fingerprint.ts";
-import type { Value } from "../../sim/parts/items/condition.ts";
+import type { Value } from "../../sim/parts/requests/condition.ts";
+import type { Get, Request, Response, Write } from "../../sim/parts/requests/operation.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { startTime } from "../clock/date.ts";
 import { setStepRuntime, type VirtualRuntime } from "../clock/process-context.ts";

@@ -1,7 +1,7 @@
 /** The errors that faults inject into transactions, statements and table operations. */
 
 import { asObject } from "../../scenarios/inputs/parsing.ts";
-import type { Rejected } from "../../sim/client/operation.ts";
+import type { Rejected } from "../../sim/parts/requests/operation.ts";
 import type { Account } from "../operations/account.ts";
 import { type ApiError, inUse, limitExceeded, notFound } from "../operations/api-error.ts";
 import type { RegionWrapper } from "../operations/context.ts";

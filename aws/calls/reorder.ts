@@ -1,7 +1,7 @@
 /** Reverses the orders that DynamoDB does not promise. */
 
 import { asObject, asObjectArray, isObject } from "../../scenarios/inputs/parsing.ts";
-import type { PageItem } from "../../sim/client/operation.ts";
+import type { PageItem } from "../../sim/parts/requests/operation.ts";
 import type { ApiResponse } from "../operations/call.ts";
 import type { RegionWrapper } from "../operations/context.ts";
 import type { ResponseOrder } from "./call-fault.ts";

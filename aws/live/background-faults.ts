@@ -1,7 +1,7 @@
 /** Applies one run's background faults, which trigger TTL deletes, splits and stream anomalies. */
 
-import type { Response } from "../../sim/client/operation.ts";
 import { toMs } from "../../sim/kernel/time.ts";
+import type { Response } from "../../sim/parts/requests/operation.ts";
 import { counted } from "../../sim/parts/text/counted.ts";
 import type { TableSpec } from "../../sim/systems/dynamodb/tables.ts";
 import {

@@ -3,12 +3,12 @@
  * commands to the Region's own roles, so the work has all of its usual effects.
  */
 
-import type { SortKey } from "../../sim/client/operation.ts";
 import type { Address } from "../../sim/kernel/role.ts";
 import type { LocalTime } from "../../sim/kernel/time.ts";
 import { listSortedEntries, lookUp } from "../../sim/parts/collections/ordered-map.ts";
 import { contains } from "../../sim/parts/items/key-range.ts";
 import { itemKey } from "../../sim/parts/items/primary-key.ts";
+import type { SortKey } from "../../sim/parts/requests/operation.ts";
 import type { Item } from "../../sim/systems/dynamodb/messages/records.ts";
 import type { DynamoMessage } from "../../sim/systems/dynamodb/messages.ts";
 import { findMiddleKey } from "../../sim/systems/dynamodb/replication-group/partition-size.ts";

@@ -12,11 +12,11 @@ import {
 } from "../../sim/client/entry-failover.ts";
 import { createCompletedFact, toAttemptOutcome } from "../../sim/client/fact-builders.ts";
 import type { Invoked } from "../../sim/client/facts.ts";
-import type { RequestId, Response } from "../../sim/client/operation.ts";
 import { type ConnectionHistory, recordDisconnect } from "../../sim/client/socket-errors.ts";
 import type { Address, Effects, Role } from "../../sim/kernel/role.ts";
 import type { EntryFailover } from "../../sim/kernel/system.ts";
 import { after, between, type Duration, type LocalTime } from "../../sim/kernel/time.ts";
+import type { RequestId, Response } from "../../sim/parts/requests/operation.ts";
 import type { RegionRequest } from "../operations/region-request.ts";
 import type { StreamRequest } from "../region.ts";
 import {

@@ -1,7 +1,7 @@
 import test from "ava";
-import type { Response } from "../../sim/client/operation.ts";
 import { crash } from "../../sim/faults/crash.ts";
 import { ms, seconds, us } from "../../sim/kernel/time.ts";
+import type { Response } from "../../sim/parts/requests/operation.ts";
 import type { RegionRequest } from "../operations/region-request.ts";
 import { type OpenRegion, openRegion, type RegionOptions } from "./open-region.ts";
 import type { RegionProcess } from "./region-process.ts";

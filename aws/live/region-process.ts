@@ -1,7 +1,6 @@
 /** Turns the calls of a program into commands for its caller role in an open Region. */
 
 import { listReplicationGroups } from "../../properties/systems/dynamodb/groups/replication-groups.ts";
-import type { Response } from "../../sim/client/operation.ts";
 import type { World } from "../../sim/kernel/observer.ts";
 import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import type { Address } from "../../sim/kernel/role.ts";
@@ -9,6 +8,7 @@ import type { Simulation } from "../../sim/kernel/simulation.ts";
 import { ms, toMs } from "../../sim/kernel/time.ts";
 import { listSortedEntries } from "../../sim/parts/collections/ordered-map.ts";
 import { findCoverageError, type KeyRange } from "../../sim/parts/items/key-range.ts";
+import type { Response } from "../../sim/parts/requests/operation.ts";
 import { projectIndexEntry } from "../../sim/systems/dynamodb/index-propagation/entries.ts";
 import { formatScannedMarker } from "../../sim/systems/dynamodb/index-propagation/index-lifecycle.ts";
 import type { ReplicaState } from "../../sim/systems/dynamodb/replication-group/state.ts";

@@ -3,7 +3,13 @@
  * Region assigns.
  */
 
-import type { Get, Query, Scan, TransactGet, TransactWrite } from "../../sim/client/operation.ts";
+import type {
+  Get,
+  Query,
+  Scan,
+  TransactGet,
+  TransactWrite,
+} from "../../sim/parts/requests/operation.ts";
 import type { ChangeDocument } from "../../sim/systems/dynamodb/messages/internal-requests.ts";
 
 type NumberedRequest =

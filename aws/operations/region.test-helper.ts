@@ -1,11 +1,11 @@
 /** An in-memory Region with no replication lag, for testing the API layer on its own. */
 
-import type { Query, Response, Scan } from "../../sim/client/operation.ts";
 import type { LocalTime } from "../../sim/kernel/time.ts";
 import { contains, inKeyOrder, pointAt, wholeRange } from "../../sim/parts/items/key-range.ts";
 import { computeQueryBounds, entryKey, itemKey } from "../../sim/parts/items/primary-key.ts";
 import { toSortRange } from "../../sim/parts/items/sort-range.ts";
 import type { Lsn } from "../../sim/parts/replication/replicated-log.ts";
+import type { Query, Response, Scan } from "../../sim/parts/requests/operation.ts";
 import { changeDocument } from "../../sim/systems/dynamodb/documents/change.ts";
 import type { Document } from "../../sim/systems/dynamodb/documents/document.ts";
 import { documentSize } from "../../sim/systems/dynamodb/documents/item-size.ts";

@@ -1,6 +1,6 @@
 /** Converts a Region's rejected or failed response to an API error. */
 
-import type { Failed, Rejected } from "../../sim/client/operation.ts";
+import type { Failed, Rejected } from "../../sim/parts/requests/operation.ts";
 import type { Account } from "./account.ts";
 import { ApiError, internalError, invalid, limitExceeded } from "./api-error.ts";
 

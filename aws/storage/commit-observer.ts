@@ -8,8 +8,8 @@
  */
 
 import type { Observer } from "../../sim/kernel/observer.ts";
-import type { Value } from "../../sim/parts/items/condition.ts";
 import { recordAt } from "../../sim/parts/replication/replicated-log.ts";
+import type { Value } from "../../sim/parts/requests/condition.ts";
 import type { LogRecord } from "../../sim/systems/dynamodb/messages/records.ts";
 import type { PreparedPart, Timestamp } from "../../sim/systems/dynamodb/messages/transactions.ts";
 import { evaluateDocumentChange } from "../../sim/systems/dynamodb/replication-group/document-writes.ts";

@@ -4,7 +4,7 @@
  */
 
 import { matchesSortCondition } from "../../properties/checks/histories/sort-order.ts";
-import type { Page, PartDone, Response, SortKey } from "../../sim/client/operation.ts";
+import type { Page, PartDone, Response, SortKey } from "../../sim/parts/requests/operation.ts";
 import { projectIndexEntry } from "../../sim/systems/dynamodb/index-propagation/entries.ts";
 import type { IndexSpec } from "../../sim/systems/dynamodb/tables.ts";
 import type { CallRecord } from "../calls/call-record.ts";

@@ -1,8 +1,8 @@
 import test from "ava";
 import { decodeLines } from "../../properties/export/text-writer.ts";
 import type { Operation } from "../../sim/client/history.ts";
-import type { RequestId } from "../../sim/client/operation.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
+import type { RequestId } from "../../sim/parts/requests/operation.ts";
 import { historyTable } from "./history-table.ts";
 
 test("a history is formatted as a readable table", (t) => {

@@ -4,7 +4,7 @@
  */
 
 import type { Outcome } from "../../sim/client/history.ts";
-import type { Condition, Value } from "../../sim/parts/items/condition.ts";
+import type { Condition, Value } from "../../sim/parts/requests/condition.ts";
 
 export interface Examples {
   /** At most one per pattern. Anomalies come first, the shortest one before the others. */

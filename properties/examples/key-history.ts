@@ -3,7 +3,7 @@
 import { getEnd, getStart, precedes } from "../../sim/client/event-order.ts";
 import { type History, isWrite, type Operation } from "../../sim/client/history.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";
-import type { Value } from "../../sim/parts/items/condition.ts";
+import type { Value } from "../../sim/parts/requests/condition.ts";
 import { getRegionlessItemName } from "../checks/histories/global-item-name.ts";
 import type { Columns, VersionRead, VersionStamp, VersionWrite } from "./example-data.ts";
 

@@ -1,7 +1,7 @@
 /** Finds concurrent changes to a value that is a set of items, such as a shopping cart. */
 
 import { splitWords } from "../../sim/client/workload/word-sets.ts";
-import type { Value } from "../../sim/parts/items/condition.ts";
+import type { Value } from "../../sim/parts/requests/condition.ts";
 import type { VersionExample, VersionWrite } from "./example-data.ts";
 import type { KeyHistory } from "./key-history.ts";
 

@@ -4,9 +4,9 @@
  */
 
 import type { Completed, Invoked } from "../../sim/client/facts.ts";
-import { itemName } from "../../sim/client/item-key.ts";
-import type { Get, Put, Response } from "../../sim/client/operation.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";
+import { itemName } from "../../sim/parts/requests/item-key.ts";
+import type { Get, Put, Response } from "../../sim/parts/requests/operation.ts";
 import type { Statement } from "./example-data.ts";
 
 /** Statements by the request ID of their transaction, in the order in which they were sent. */

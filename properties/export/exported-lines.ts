@@ -1,6 +1,6 @@
 import { isPaged, isWeak, type Operation } from "../../sim/client/history.ts";
-import type { RequestId } from "../../sim/client/operation.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import type { RequestId } from "../../sim/parts/requests/operation.ts";
 import { splitHistoryByItem } from "../checks/histories/by-item.ts";
 import {
   mergeTokenAttempts,

@@ -1,7 +1,7 @@
 import test from "ava";
 import { createShortHistory } from "../../reports/sample/short-history.ts";
 import type { Operation, OutageScopes } from "../../sim/client/history.ts";
-import type { RequestId } from "../../sim/client/operation.ts";
+import type { RequestId } from "../../sim/parts/requests/operation.ts";
 import { measureOutages } from "./outages.ts";
 
 type Attempts = Parameters<typeof createShortHistory>[0];

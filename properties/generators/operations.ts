@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import type { Call } from "../../sim/client/call.ts";
-import type { ItemKey } from "../../sim/client/item-key.ts";
-import type { Consistency } from "../../sim/client/operation.ts";
 import type { MixKind } from "../../sim/client/workload/mix.ts";
+import type { ItemKey } from "../../sim/parts/requests/item-key.ts";
+import type { Consistency } from "../../sim/parts/requests/operation.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
 import type { Arbitrary } from "./arbitrary.ts";
 

@@ -1,7 +1,6 @@
 /** Counts the final outcome of each request, after all of its retries. */
 
 import type { Operation } from "../../sim/client/history.ts";
-import type { RequestId } from "../../sim/client/operation.ts";
 import { minOutage } from "../../sim/client/outage.ts";
 import {
   classifyFailure,
@@ -11,6 +10,7 @@ import {
   mayWrite,
   stillWaiting,
 } from "../../sim/client/request-classes.ts";
+import type { RequestId } from "../../sim/parts/requests/operation.ts";
 import type { FailureCount, RequestFacts } from "../facts/case-facts.ts";
 import type { Measure } from "../property.ts";
 import { toReleasedMetric, toStandardMetric } from "./metric-aliases.ts";

@@ -1,7 +1,7 @@
 /** Matches the log entries that servers rolled back with the acknowledgments that clients got. */
 
 import type { History } from "../../sim/client/history.ts";
-import type { RequestId } from "../../sim/client/operation.ts";
+import type { RequestId } from "../../sim/parts/requests/operation.ts";
 import { summarizeLostWrites } from "../checks/histories/durability.ts";
 
 /** The first position that the primary of one term wrote. */

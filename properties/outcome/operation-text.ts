@@ -1,7 +1,7 @@
 /** Formats operations as text for chart boxes, tooltips and tables. */
 
 import { isStrong, type Operation } from "../../sim/client/history.ts";
-import type { SortKeyCondition } from "../../sim/client/operation.ts";
+import type { SortKeyCondition } from "../../sim/parts/requests/operation.ts";
 import { countOf, instantText, lengthText } from "./number-text.ts";
 
 export const formatCondition = ({ condition }: Pick<Operation, "condition">): string => {

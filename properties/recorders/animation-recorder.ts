@@ -3,10 +3,10 @@
  * logs and leases.
  */
 
-import type { ItemKey } from "../../sim/client/item-key.ts";
 import type { MessageRecord, Observer, Step, World } from "../../sim/kernel/observer.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import type { Placement } from "../../sim/kernel/topology.ts";
+import type { ItemKey } from "../../sim/parts/requests/item-key.ts";
 import type { PropagatedUpdate } from "../animation-checks.ts";
 import type { DrawnMessage, LeaseChange, ReplicaValueChange } from "../result.ts";
 import type { LogChange } from "../results/animation.ts";

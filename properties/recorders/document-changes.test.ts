@@ -1,10 +1,10 @@
 import test from "ava";
 import type { Completed, Invoked } from "../../sim/client/facts.ts";
-import type { Change, RequestId } from "../../sim/client/operation.ts";
 import type { Step, World } from "../../sim/kernel/observer.ts";
 import type { Address } from "../../sim/kernel/role.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import type { Value } from "../../sim/parts/items/condition.ts";
+import type { Value } from "../../sim/parts/requests/condition.ts";
+import type { Change, RequestId } from "../../sim/parts/requests/operation.ts";
 import { linearizable } from "../checks/histories/linearizable.ts";
 import type { CommittedWrite } from "../system-checks.ts";
 import { documentSize } from "../systems/dynamodb/rules/document-size.ts";

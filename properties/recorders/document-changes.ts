@@ -7,8 +7,8 @@
 
 import type { Completed, Invoked } from "../../sim/client/facts.ts";
 import type { Operation, PartOperation } from "../../sim/client/history.ts";
-import type { PartDone } from "../../sim/client/operation.ts";
-import type { Condition, Value } from "../../sim/parts/items/condition.ts";
+import type { Condition, Value } from "../../sim/parts/requests/condition.ts";
+import type { PartDone } from "../../sim/parts/requests/operation.ts";
 
 export type MutableOperation = { -readonly [Field in keyof Operation]: Operation[Field] };
 

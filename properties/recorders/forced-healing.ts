@@ -4,9 +4,9 @@
  */
 
 import type { Operation } from "../../sim/client/history.ts";
-import type { RequestId } from "../../sim/client/operation.ts";
 import { minOutage } from "../../sim/client/outage.ts";
 import { classifyFailure, classifyRequest } from "../../sim/client/request-classes.ts";
+import type { RequestId } from "../../sim/parts/requests/operation.ts";
 
 /** From the start of the last permanent fault until the run heals it, in µs. */
 export interface PermanentFaults {

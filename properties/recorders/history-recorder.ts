@@ -13,14 +13,14 @@ import type {
   TransactionSteps,
 } from "../../sim/client/facts.ts";
 import type { History, Operation, PartOperation } from "../../sim/client/history.ts";
-import { toItemKey } from "../../sim/client/item-key.ts";
-import type { Done, PartDone, Rejected } from "../../sim/client/operation.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";
 import type { Address, AnyMessage } from "../../sim/kernel/role.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import type { Value } from "../../sim/parts/items/condition.ts";
 import { parseItemKey } from "../../sim/parts/items/primary-key.ts";
+import type { Value } from "../../sim/parts/requests/condition.ts";
+import { toItemKey } from "../../sim/parts/requests/item-key.ts";
+import type { Done, PartDone, Rejected } from "../../sim/parts/requests/operation.ts";
 import type { CommitReader, CommittedWrite, ConsumedUnits } from "../system-checks.ts";
 import {
   changesDocuments,

@@ -3,11 +3,11 @@
  * description.
  */
 
-import { describeAny } from "../../sim/client/describe.ts";
-import type { Batch, Change, Request, Response } from "../../sim/client/operation.ts";
 import type { MessageRecord } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import type { Deployment } from "../../sim/kernel/system.ts";
+import { describeAny } from "../../sim/parts/requests/describe.ts";
+import type { Batch, Change, Request, Response } from "../../sim/parts/requests/operation.ts";
 import type { DrawnMessage } from "../result.ts";
 import type { SystemChecks } from "../system-checks.ts";
 import { stripKeyHashes } from "./readable-keys.ts";

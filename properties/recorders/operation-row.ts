@@ -5,7 +5,7 @@
 
 import type { Operation } from "../../sim/client/history.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import type { Condition } from "../../sim/parts/items/condition.ts";
+import type { Condition } from "../../sim/parts/requests/condition.ts";
 
 /** The column indexes of a row. NaN encodes undefined. */
 export const column = {

@@ -2,7 +2,9 @@
 
 import type { Invoked } from "../../sim/client/facts.ts";
 import type { Operation, PartOperation } from "../../sim/client/history.ts";
-import { itemName, toItemKey } from "../../sim/client/item-key.ts";
+import type { Address } from "../../sim/kernel/role.ts";
+import type { SimTime } from "../../sim/kernel/time.ts";
+import { itemName, toItemKey } from "../../sim/parts/requests/item-key.ts";
 import type {
   Change,
   ChangeAction,
@@ -10,9 +12,7 @@ import type {
   TransactAction,
   TransactGet,
   TransactWrite,
-} from "../../sim/client/operation.ts";
-import type { Address } from "../../sim/kernel/role.ts";
-import type { SimTime } from "../../sim/kernel/time.ts";
+} from "../../sim/parts/requests/operation.ts";
 import { type MutableOperation, unsatisfiableCondition } from "./document-changes.ts";
 
 /**

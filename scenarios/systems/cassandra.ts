@@ -9,7 +9,7 @@ import { cassandraChecks } from "../../properties/systems/cassandra/checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
 import { acceptAliases, resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
-import { cassandraDriver } from "../../sim/systems/cassandra/driver.ts";
+import { cassandraDriver } from "../../sim/systems/cassandra/driver/driver.ts";
 import {
   type ReadLevel,
   readLevels,

@@ -1,9 +1,9 @@
 /** Computes a trial's metrics from its writes, with the simulator's definition of an outage. */
 
 import type { Operation } from "../../sim/client/history.ts";
-import type { RequestId } from "../../sim/client/operation.ts";
 import { longestOutage } from "../../sim/client/outage.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
+import type { RequestId } from "../../sim/parts/requests/operation.ts";
 import type { TrialResult } from "./measurements.ts";
 
 export interface Write {

@@ -8,7 +8,9 @@
 
 import { type Duration, type LocalTime, ms } from "../kernel/time.ts";
 import { emptyBucketMap, insert } from "../parts/collections/bucket-map.ts";
-import type { Value } from "../parts/items/condition.ts";
+import type { Value } from "../parts/requests/condition.ts";
+import { itemName, toItemKey } from "../parts/requests/item-key.ts";
+import type { Done, Rejected, RequestId, Response } from "../parts/requests/operation.ts";
 import { onBatchResponse, startBatch } from "./batches.ts";
 import type { AnyCall, Call } from "./call.ts";
 import {
@@ -35,8 +37,6 @@ import {
 } from "./final-reads.ts";
 import { planFirstStep, planFollowUp } from "./follow-up.ts";
 import { beginTransaction, onSessionResponse } from "./interactive.ts";
-import { itemName, toItemKey } from "./item-key.ts";
-import type { Done, Rejected, RequestId, Response } from "./operation.ts";
 import { planNextRound } from "./optimistic-locking.ts";
 import { scheduleThinkTime } from "./pacing.ts";
 import { countFailure, routeRequest } from "./region-routing.ts";

@@ -5,6 +5,7 @@
  */
 
 import type { LocalTime } from "../kernel/time.ts";
+import type { Batched, RequestId, Response } from "../parts/requests/operation.ts";
 import type { BatchCall, BatchedCall } from "./call.ts";
 import {
   type ClientEffects,
@@ -16,7 +17,6 @@ import { selectEntry } from "./entry-failover.ts";
 import { createCompletedFact, createInvokedFact, toAttemptOutcome } from "./fact-builders.ts";
 import type { RetryDenied } from "./facts.ts";
 import { mayRetryAt } from "./final-reads.ts";
-import type { Batched, RequestId, Response } from "./operation.ts";
 import { scheduleThinkTime } from "./pacing.ts";
 import { countFailure, getEntry, routeRequest } from "./region-routing.ts";
 import { buildRequest } from "./request-builder.ts";

@@ -1,5 +1,5 @@
+import { type ItemKey, itemName, toItemKey } from "../parts/requests/item-key.ts";
 import { type AnyCall, isPageCall } from "./call.ts";
-import { type ItemKey, itemName, toItemKey } from "./item-key.ts";
 
 /**
  * Lists the items that a call refers to by key. A query or scan has none, and a transaction or

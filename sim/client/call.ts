@@ -1,7 +1,6 @@
 import type { Duration } from "../kernel/time.ts";
-import type { Condition, Value } from "../parts/items/condition.ts";
-import type { ItemKey } from "./item-key.ts";
-import type { Move } from "./move.ts";
+import type { Condition, Value } from "../parts/requests/condition.ts";
+import type { ItemKey } from "../parts/requests/item-key.ts";
 import type {
   Attributes,
   Consistency,
@@ -9,7 +8,8 @@ import type {
   ResultSelection,
   SortKeyCondition,
   TransactAction,
-} from "./operation.ts";
+} from "../parts/requests/operation.ts";
+import type { Move } from "./move.ts";
 import type { SetChange } from "./workload/word-sets.ts";
 
 /**

@@ -4,13 +4,19 @@ import type { Address, Effects } from "../kernel/role.ts";
 import type { EntryFailover } from "../kernel/system.ts";
 import type { Duration, LocalTime } from "../kernel/time.ts";
 import type { BucketMap } from "../parts/collections/bucket-map.ts";
-import type { Value } from "../parts/items/condition.ts";
+import type { Value } from "../parts/requests/condition.ts";
+import type { ItemKey } from "../parts/requests/item-key.ts";
+import type {
+  Batch,
+  Request,
+  RequestId,
+  Response,
+  SessionRequest,
+} from "../parts/requests/operation.ts";
 import type { BatchedCall, Call, InteractiveCall, WriteCall } from "./call.ts";
 import type { Driver, HealthMessage, ReportedOutcome } from "./driver.ts";
 import type { EntryUser } from "./entry-failover.ts";
 import type { PartOperation } from "./history.ts";
-import type { ItemKey } from "./item-key.ts";
-import type { Batch, Request, RequestId, Response, SessionRequest } from "./operation.ts";
 import { type ScriptedIds, takeScriptedId } from "./scripted-ids.ts";
 import type { SendingRate } from "./sending-rate.ts";
 import type { ClientSettings } from "./settings.ts";

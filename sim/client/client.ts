@@ -12,6 +12,8 @@ import type { Role } from "../kernel/role.ts";
 import type { Duration, LocalTime } from "../kernel/time.ts";
 import { ms } from "../kernel/time.ts";
 import { emptyBucketMap } from "../parts/collections/bucket-map.ts";
+import { describeOperation } from "../parts/requests/describe.ts";
+import type { Request } from "../parts/requests/operation.ts";
 import { onAttemptTimeout, onResponse, sendAttempt, sendNextFinalRead } from "./attempts.ts";
 import { isBatchTimer, onBatchTimer } from "./batches.ts";
 import type {
@@ -21,13 +23,11 @@ import type {
   ClientState,
   FinalReadsCommand,
 } from "./client-state.ts";
-import { describeOperation } from "./describe.ts";
 import { onDisconnect } from "./disconnect.ts";
 import { recordEntryResponse } from "./entry-failover.ts";
 import { isBusy } from "./final-reads.ts";
 import { isSessionTimer, onSessionTimer } from "./interactive.ts";
 import { onWorkloadTimer, startWorkload } from "./load.ts";
-import type { Request } from "./operation.ts";
 import { updateRoute } from "./region-routing.ts";
 import { sendQueued } from "./send-queue.ts";
 import { createWorkloadKeyState } from "./workload/choose-item.ts";

@@ -1,10 +1,10 @@
 /** The client's reaction to the end of its connection to the entry point. */
 
 import type { Address, Disconnect } from "../kernel/role.ts";
+import type { RequestId } from "../parts/requests/operation.ts";
 import { onResponse } from "./attempts.ts";
 import type { ClientEffects, ClientState } from "./client-state.ts";
 import { abortUncommittedSessions } from "./interactive.ts";
-import type { RequestId } from "./operation.ts";
 import { getEntry, isOnCurrentRoute } from "./region-routing.ts";
 import { recordDisconnect } from "./socket-errors.ts";
 

@@ -1,7 +1,7 @@
 /** What clients know about a system, as its driver or SDK would. Plain data. */
 
 import type { LocalTime } from "../kernel/time.ts";
-import type { Consistency, Request, RequestId, Response } from "./operation.ts";
+import type { Consistency, Request, RequestId, Response } from "../parts/requests/operation.ts";
 import type { RetryPolicy } from "./retry-policy.ts";
 
 export interface Driver {

@@ -3,9 +3,9 @@
  * object spreads are slow and this code runs for every request.
  */
 
+import type { RequestId, Response } from "../parts/requests/operation.ts";
 import type { ClientSetup, ClientState, LogicalRequest } from "./client-state.ts";
 import type { Completed, Invoked } from "./facts.ts";
-import type { RequestId, Response } from "./operation.ts";
 
 type Writable<Fact> = { -readonly [Field in keyof Fact]: Fact[Field] };
 

@@ -3,8 +3,7 @@
  * pairs into operations.
  */
 
-import type { Value } from "../parts/items/condition.ts";
-import type { Operation, Outcome, PartOperation } from "./history.ts";
+import type { Value } from "../parts/requests/condition.ts";
 import type {
   Change,
   ChangeAction,
@@ -16,7 +15,8 @@ import type {
   Throttle,
   TransactAction,
   TransactWrite,
-} from "./operation.ts";
+} from "../parts/requests/operation.ts";
+import type { Operation, Outcome, PartOperation } from "./history.ts";
 
 /** Recorded when an attempt is sent. */
 export interface Invoked {

@@ -1,10 +1,10 @@
 /** Decides when a client starts its final reads, and which items they read. */
 
 import type { LocalTime } from "../kernel/time.ts";
+import { type ItemKey, itemName } from "../parts/requests/item-key.ts";
 import type { AnyCall } from "./call.ts";
 import { listCallItems } from "./call-items.ts";
 import type { ClientSetup, ClientState, LogicalRequest } from "./client-state.ts";
-import { type ItemKey, itemName } from "./item-key.ts";
 
 /** True while requests of the workload may be retried. */
 export const mayRetryAt = ({ workload, auditAt, drainEnds }: ClientSetup, at: LocalTime): boolean =>

@@ -5,11 +5,11 @@
  */
 
 import type { LocalTime } from "../kernel/time.ts";
+import { toItemKey } from "../parts/requests/item-key.ts";
+import type { Done } from "../parts/requests/operation.ts";
 import { type Call, isPageCall, type WriteCall } from "./call.ts";
 import type { ClientState, LogicalRequest } from "./client-state.ts";
 import type { Driver } from "./driver.ts";
-import { toItemKey } from "./item-key.ts";
-import type { Done } from "./operation.ts";
 import { withExpectedValue } from "./optimistic-locking.ts";
 import { nextTransferStep } from "./transfer-steps.ts";
 import { type CreatedItem, rememberCreatedItem } from "./workload/created-items.ts";

@@ -6,9 +6,8 @@
  */
 
 import type { SimTime } from "../kernel/time.ts";
-import type { Condition, Value } from "../parts/items/condition.ts";
-import type { ConsistencyGuarantee } from "./driver.ts";
-import type { ItemKey } from "./item-key.ts";
+import type { Condition, Value } from "../parts/requests/condition.ts";
+import type { ItemKey } from "../parts/requests/item-key.ts";
 import type {
   Attributes,
   Consistency,
@@ -21,7 +20,8 @@ import type {
   ResultSelection,
   SortKeyCondition,
   Throttle,
-} from "./operation.ts";
+} from "../parts/requests/operation.ts";
+import type { ConsistencyGuarantee } from "./driver.ts";
 
 export type Outcome = "ok" | "fail" | "info";
 

@@ -10,6 +10,8 @@
  */
 
 import type { Duration } from "../kernel/time.ts";
+import { itemName } from "../parts/requests/item-key.ts";
+import type { PartDone, Response } from "../parts/requests/operation.ts";
 import type { InteractiveCall, InteractiveStep } from "./call.ts";
 import {
   type ClientEffects,
@@ -20,8 +22,6 @@ import {
 import { createCompletedFact, createInvokedFact } from "./fact-builders.ts";
 import type { TransactionSteps } from "./facts.ts";
 import type { PartOperation } from "./history.ts";
-import { itemName } from "./item-key.ts";
-import type { PartDone, Response } from "./operation.ts";
 import { scheduleThinkTime } from "./pacing.ts";
 import type { ErrorName } from "./retry-policy.ts";
 

@@ -1,4 +1,4 @@
-import type { ItemKey } from "./item-key.ts";
+import type { ItemKey } from "../parts/requests/item-key.ts";
 
 /** The progress of a money transfer that is made with single-item requests. */
 export interface Move {

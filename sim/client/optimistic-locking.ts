@@ -3,9 +3,9 @@
  * reads an item, writes it on the condition that it is unchanged, and starts over if it has changed.
  */
 
-import type { Value } from "../parts/items/condition.ts";
+import type { Value } from "../parts/requests/condition.ts";
+import type { Rejected } from "../parts/requests/operation.ts";
 import { type Call, resolveCondition, type WriteCall } from "./call.ts";
-import type { Rejected } from "./operation.ts";
 
 /** An assumption. Without a limit, retries on a contended item would pile up indefinitely. */
 export const maxLockingRounds = 3;

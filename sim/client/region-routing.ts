@@ -5,10 +5,10 @@
 
 import type { Address } from "../kernel/role.ts";
 import type { LocalTime } from "../kernel/time.ts";
+import type { ItemKey } from "../parts/requests/item-key.ts";
+import type { Request, RequestId } from "../parts/requests/operation.ts";
 import type { ClientEffects, ClientState, RegionRouting, Route } from "./client-state.ts";
 import type { RegionSwitched } from "./facts.ts";
-import type { ItemKey } from "./item-key.ts";
-import type { Request, RequestId } from "./operation.ts";
 import { classifyError } from "./retry.ts";
 import type { ErrorName } from "./retry-policy.ts";
 

@@ -1,4 +1,13 @@
-import type { Condition, Value } from "../parts/items/condition.ts";
+import type { Condition, Value } from "../parts/requests/condition.ts";
+import { toItemKey } from "../parts/requests/item-key.ts";
+import type {
+  PageRequest,
+  Request,
+  RequestId,
+  ResultSelection,
+  TransactRequest,
+  Write,
+} from "../parts/requests/operation.ts";
 import {
   type Call,
   isPageCall,
@@ -7,15 +16,6 @@ import {
   type TransactCall,
   type WriteCall,
 } from "./call.ts";
-import { toItemKey } from "./item-key.ts";
-import type {
-  PageRequest,
-  Request,
-  RequestId,
-  ResultSelection,
-  TransactRequest,
-  Write,
-} from "./operation.ts";
 
 /**
  * Builds the request message for one attempt at a call, with the given ID, value and resolved

@@ -1,7 +1,7 @@
 /** Latency as the caller sees it: from the first attempt to the last response, with backoff. */
 
+import type { RequestId } from "../parts/requests/operation.ts";
 import type { Operation } from "./history.ts";
-import type { RequestId } from "./operation.ts";
 import { classifyFailure, getClientOutcome, isServed } from "./request-classes.ts";
 
 export interface CallerLatencies {

@@ -1,4 +1,4 @@
-import type { FailReason, RejectReason } from "./operation.ts";
+import type { FailReason, RejectReason } from "../parts/requests/operation.ts";
 import type { AliasedClientSettings } from "./settings.ts";
 
 /** Selects the backoff to use before the next attempt. */

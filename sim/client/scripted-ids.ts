@@ -4,7 +4,7 @@
  * it, so each replayed request keeps the IDs that it had in the original run.
  */
 
-import type { RequestId } from "./operation.ts";
+import type { RequestId } from "../parts/requests/operation.ts";
 
 /** For each entry of a log: the IDs of its attempts and steps, in order. */
 export interface ReservedIds {

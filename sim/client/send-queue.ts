@@ -1,10 +1,10 @@
 /** Sends attempts when a connection is free and the client's rate limiter allows it. */
 
 import { after, type Duration, type LocalTime } from "../kernel/time.ts";
+import type { Request } from "../parts/requests/operation.ts";
 import type { ClientEffects, ClientState, QueuedAttempt } from "./client-state.ts";
 import type { ReportingRequest } from "./driver.ts";
 import { selectEntry } from "./entry-failover.ts";
-import type { Request } from "./operation.ts";
 import { getEntry } from "./region-routing.ts";
 import { adaptSendingRate, takeToken } from "./sending-rate.ts";
 

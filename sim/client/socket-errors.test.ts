@@ -1,5 +1,5 @@
 import test from "ava";
-import type { RequestId } from "./operation.ts";
+import type { RequestId } from "../parts/requests/operation.ts";
 import { recordDisconnect } from "./socket-errors.ts";
 
 test("a reset also ends the requests that outlived a timeout of the connection", (t) => {

@@ -4,7 +4,7 @@
  */
 
 import type { DisconnectReason } from "../kernel/role.ts";
-import type { Failed, Rejected, RequestId } from "./operation.ts";
+import type { Failed, Rejected, RequestId } from "../parts/requests/operation.ts";
 
 export interface ConnectionHistory {
   /**

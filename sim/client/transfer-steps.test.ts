@@ -1,6 +1,6 @@
 import test from "ava";
+import type { RequestId } from "../parts/requests/operation.ts";
 import type { Move } from "./move.ts";
-import type { RequestId } from "./operation.ts";
 import { nextTransferStep, parseAccount, readAccount, rereadAccount } from "./transfer-steps.ts";
 
 const move: Move = {

@@ -7,10 +7,10 @@
  * In the code, a `Move` is a transfer in progress, and a `mark` is a transfer ID.
  */
 
-import type { Value } from "../parts/items/condition.ts";
+import type { Value } from "../parts/requests/condition.ts";
+import type { RequestId } from "../parts/requests/operation.ts";
 import type { Call, GetCall } from "./call.ts";
 import type { Move } from "./move.ts";
-import type { RequestId } from "./operation.ts";
 
 /**
  * Number of recent transfer IDs that an account keeps. This exceeds the number that can arrive

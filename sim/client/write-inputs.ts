@@ -1,11 +1,11 @@
 /** Derives a write's condition, value and version context from what the client has read. */
 
 import { lookUp } from "../parts/collections/bucket-map.ts";
-import type { Condition, Value } from "../parts/items/condition.ts";
+import type { Condition, Value } from "../parts/requests/condition.ts";
+import { itemName } from "../parts/requests/item-key.ts";
+import type { Request, RequestId } from "../parts/requests/operation.ts";
 import { type Call, resolveCondition } from "./call.ts";
 import type { ClientState, LogicalRequest } from "./client-state.ts";
-import { itemName } from "./item-key.ts";
-import type { Request, RequestId } from "./operation.ts";
 import { applySetChange, type SetRead } from "./workload/word-sets.ts";
 
 /** Attaches to a write the version context that the store last returned to this client. */

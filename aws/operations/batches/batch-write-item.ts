@@ -1,4 +1,4 @@
-import type { Done } from "../../../sim/client/operation.ts";
+import type { Done } from "../../../sim/parts/requests/operation.ts";
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
 import { invalid } from "../api-error.ts";

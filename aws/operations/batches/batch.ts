@@ -1,7 +1,7 @@
 /** The rules that all batch operations share. */
 
-import { itemName } from "../../../sim/client/item-key.ts";
-import type { Done, Failed, Rejected } from "../../../sim/client/operation.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
+import type { Done, Failed, Rejected } from "../../../sim/parts/requests/operation.ts";
 import { invalid } from "../api-error.ts";
 import type { Context } from "../context.ts";
 import type { ItemLocation } from "../items/keys.ts";

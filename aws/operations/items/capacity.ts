@@ -2,7 +2,7 @@
  * The value of `ReturnConsumedCapacity`, which selects the level of detail in `ConsumedCapacity`.
  */
 
-import type { Done } from "../../../sim/client/operation.ts";
+import type { Done } from "../../../sim/parts/requests/operation.ts";
 
 export type CapacityDetail = "INDEXES" | "TOTAL" | "NONE" | undefined;
 

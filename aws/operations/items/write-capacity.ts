@@ -3,9 +3,9 @@
  * only totals.
  */
 
-import type { Done } from "../../../sim/client/operation.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
 import { itemKey } from "../../../sim/parts/items/primary-key.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
+import type { Done } from "../../../sim/parts/requests/operation.ts";
 import { documentSize } from "../../../sim/systems/dynamodb/documents/item-size.ts";
 import {
   computeEntryChange,

@@ -1,7 +1,7 @@
 /** The keys that a query selects: one partition key and a range of sort keys. */
 
-import type { SortKeyCondition } from "../../../sim/client/operation.ts";
 import { encodeOrderedText } from "../../../sim/parts/items/ordered-text.ts";
+import type { SortKeyCondition } from "../../../sim/parts/requests/operation.ts";
 import type { AttributeValue } from "../../../sim/systems/dynamodb/documents/document.ts";
 import {
   encodeKeyAttribute,

@@ -1,9 +1,9 @@
 /** Reads one page for Query or Scan, and applies the filter and the projection to it. */
 
-import type { Done, PageItem, Scan } from "../../../sim/client/operation.ts";
 import { contains } from "../../../sim/parts/items/key-range.ts";
 import { computeQueryBounds } from "../../../sim/parts/items/primary-key.ts";
 import { toSortRange } from "../../../sim/parts/items/sort-range.ts";
+import type { Done, PageItem, Scan } from "../../../sim/parts/requests/operation.ts";
 import { satisfies } from "../../../sim/systems/dynamodb/documents/condition.ts";
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import type { Condition, Path } from "../../../sim/systems/dynamodb/documents/expression.ts";

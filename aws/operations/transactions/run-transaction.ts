@@ -1,13 +1,13 @@
 /** Runs the transactions of both the classic operations and PartiQL. */
 
-import { itemName } from "../../../sim/client/item-key.ts";
-import type { Done } from "../../../sim/client/operation.ts";
 import {
   replayedActionUnits,
   transactReadUnits,
   transactWriteUnits,
 } from "../../../sim/parts/items/capacity-units.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
+import type { Done } from "../../../sim/parts/requests/operation.ts";
 import type { Document } from "../../../sim/systems/dynamodb/documents/document.ts";
 import type {
   Condition,

@@ -1,5 +1,5 @@
 import type { Operation } from "../../../sim/client/history.ts";
-import { itemName } from "../../../sim/client/item-key.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
 
 /**
  * Returns an item's name without the Region prefix of its table ("us:orders"), so that all replicas

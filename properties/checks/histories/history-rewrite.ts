@@ -1,5 +1,5 @@
 import type { Operation, PartOperation } from "../../../sim/client/history.ts";
-import { itemName } from "../../../sim/client/item-key.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
 import {
   defineHistoryCheck,
   type HistoryCheck,

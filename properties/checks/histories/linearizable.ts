@@ -3,7 +3,7 @@ import type { Operation } from "../../../sim/client/history.ts";
 import { isPaged, isStrong, isWeak } from "../../../sim/client/history.ts";
 import { toSeconds } from "../../../sim/kernel/time.ts";
 import { appendTo } from "../../../sim/parts/collections/group-by.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../property.ts";
 import { checkLinearizable } from "../linearizability/check.ts";

@@ -1,5 +1,5 @@
 import type { Operation } from "../../../sim/client/history.ts";
-import { itemName } from "../../../sim/client/item-key.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { defineHistoryCheck } from "../../property.ts";
 import { indexFreshness } from "../staleness/freshness-by-value.ts";

@@ -6,8 +6,8 @@
 
 import { precedes } from "../../../sim/client/event-order.ts";
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
-import { itemName, toItemKey } from "../../../sim/client/item-key.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
+import { itemName, toItemKey } from "../../../sim/parts/requests/item-key.ts";
 import { createUnknownFinding, type Finding } from "../../property.ts";
 import { getRegionlessItemName } from "./global-item-name.ts";
 import { getOperationItem, mayProduce } from "./possible-writes.ts";

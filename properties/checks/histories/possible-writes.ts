@@ -1,8 +1,8 @@
 import { getEnd, getStart } from "../../../sim/client/event-order.ts";
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
-import { type ItemKey, itemName } from "../../../sim/client/item-key.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
+import { type ItemKey, itemName } from "../../../sim/parts/requests/item-key.ts";
 
 /** The states that an item may have had during an interval, based on the client history. */
 export interface PossibleStates {

@@ -1,9 +1,9 @@
 import test from "ava";
 import type { Operation, PageRange } from "../../../sim/client/history.ts";
-import { itemName } from "../../../sim/client/item-key.ts";
-import type { Page, RequestId, SortKey } from "../../../sim/client/operation.ts";
 import { at, ms } from "../../../sim/kernel/time.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
+import type { Page, RequestId, SortKey } from "../../../sim/parts/requests/operation.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
 import { queriesAgreeGivenIndexes, queriesAreCorrect } from "./queries-are-correct.ts";
 

@@ -1,7 +1,7 @@
 import { isStrong, isWrite, type Operation } from "../../../sim/client/history.ts";
-import type { SortKey } from "../../../sim/client/operation.ts";
 import { toSeconds } from "../../../sim/kernel/time.ts";
 import { appendTo } from "../../../sim/parts/collections/group-by.ts";
+import type { SortKey } from "../../../sim/parts/requests/operation.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { defineHistoryCheck, type HistoryCheck } from "../../property.ts";
 import { toCheckId } from "../check-aliases.ts";

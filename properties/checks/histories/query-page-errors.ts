@@ -2,7 +2,7 @@
 
 import { getEnd, getStart } from "../../../sim/client/event-order.ts";
 import type { Operation } from "../../../sim/client/history.ts";
-import type { PageItem, SortKey } from "../../../sim/client/operation.ts";
+import type { PageItem, SortKey } from "../../../sim/parts/requests/operation.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { findPossibleWrites, getOperationItem, isPossibleValue } from "./possible-writes.ts";
 import { compareSortKeys, matchesSortCondition } from "./sort-order.ts";

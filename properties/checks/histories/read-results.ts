@@ -1,7 +1,7 @@
 /** Classifies successful reads and extracts the item versions that they returned. */
 
 import { isStrong, type Operation } from "../../../sim/client/history.ts";
-import { itemName } from "../../../sim/client/item-key.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
 
 /** Whether a read is served by the leader, by any replica or by an index. */
 export type ReadType = "strong" | "eventual" | "index";

@@ -1,8 +1,8 @@
 import test from "ava";
 import type { Operation, PageRange } from "../../../sim/client/history.ts";
-import { itemName } from "../../../sim/client/item-key.ts";
-import type { RequestId } from "../../../sim/client/operation.ts";
 import { at, ms } from "../../../sim/kernel/time.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
 import { scansAreComplete } from "./scans-are-complete.ts";
 

@@ -1,8 +1,8 @@
 import { getEnd, getStart } from "../../../sim/client/event-order.ts";
 import { isStrong, isWrite, type Operation } from "../../../sim/client/history.ts";
-import { type ItemKey, itemName, toItemKey } from "../../../sim/client/item-key.ts";
-import type { PageItem } from "../../../sim/client/operation.ts";
 import { appendTo } from "../../../sim/parts/collections/group-by.ts";
+import { type ItemKey, itemName, toItemKey } from "../../../sim/parts/requests/item-key.ts";
+import type { PageItem } from "../../../sim/parts/requests/operation.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { createUnknownFinding, defineHistoryCheck } from "../../property.ts";
 import { toCheckId } from "../check-aliases.ts";

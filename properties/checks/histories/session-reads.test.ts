@@ -1,7 +1,7 @@
 import test from "ava";
 import type { Operation } from "../../../sim/client/history.ts";
-import type { RequestId } from "../../../sim/client/operation.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { causalReads, neverBackInTime, writesKeepSessionOrder } from "./never-back-in-time.ts";
 import { checkSessionGuarantees } from "./session-reads.ts";
 

@@ -1,7 +1,7 @@
 import test from "ava";
 import type { Operation, PartOperation } from "../../../sim/client/history.ts";
-import type { RequestId } from "../../../sim/client/operation.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { linearizable } from "./linearizable.ts";
 import { splitTransactions } from "./single-item-operations.ts";
 import { transactionsSerializable } from "./transactions-serializable.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { SortKey } from "../../../sim/client/operation.ts";
+import type { SortKey } from "../../../sim/parts/requests/operation.ts";
 import { compareSortKeys, matchesSortCondition } from "./sort-order.ts";
 
 test("strings sort by UTF-8 bytes, not by UTF-16 code units", (t) => {

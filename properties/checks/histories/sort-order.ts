@@ -2,7 +2,7 @@
  * The reference sort order against which queries are checked. It shares no code with any system.
  */
 
-import type { SortKey, SortKeyCondition } from "../../../sim/client/operation.ts";
+import type { SortKey, SortKeyCondition } from "../../../sim/parts/requests/operation.ts";
 
 /** Numbers compare by value and strings by their UTF-8 bytes. A missing sort key comes first. */
 export function compareSortKeys(one: SortKey | undefined, other: SortKey | undefined): number {

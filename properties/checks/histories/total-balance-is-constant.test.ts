@@ -1,8 +1,8 @@
 import test from "ava";
 import type { Operation, PartOperation } from "../../../sim/client/history.ts";
-import type { RequestId } from "../../../sim/client/operation.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { totalBalanceIsConstant } from "./total-balance-is-constant.ts";
 import { transfersApplyOnce } from "./transfers-apply-once.ts";
 

@@ -6,9 +6,9 @@
 
 import test from "ava";
 import type { History, Operation } from "../../../sim/client/history.ts";
-import type { RequestId } from "../../../sim/client/operation.ts";
 import { createStreams, type RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { type HistoryProperty, runCheck } from "../../property.ts";
 import { computeStalenessCurves } from "../staleness/curves.ts";
 import { computeStalenessMetrics } from "../staleness/staleness-metrics.ts";

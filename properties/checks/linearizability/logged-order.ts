@@ -5,7 +5,7 @@
  */
 
 import type { Operation } from "../../../sim/client/history.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
 import { illegal } from "./model.ts";
 import { keyValue } from "./models/key-value.ts";
 import type { Part } from "./part.ts";

@@ -4,10 +4,10 @@
  */
 
 import type { Operation } from "../../../sim/client/history.ts";
-import type { RequestId } from "../../../sim/client/operation.ts";
 import type { RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
-import { type Condition, satisfies, type Value } from "../../../sim/parts/items/condition.ts";
+import { type Condition, satisfies, type Value } from "../../../sim/parts/requests/condition.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { createPart, type Part } from "./part.ts";
 
 type Writable<Fields> = { -readonly [Field in keyof Fields]: Fields[Field] };

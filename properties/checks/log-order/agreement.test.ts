@@ -1,7 +1,7 @@
 import test from "ava";
 import type { Operation } from "../../../sim/client/history.ts";
 import { createStreams, type RandomStream } from "../../../sim/kernel/random/random.ts";
-import { satisfies, type Value } from "../../../sim/parts/items/condition.ts";
+import { satisfies, type Value } from "../../../sim/parts/requests/condition.ts";
 import { checkLogOrder } from "../histories/log-order-is-linearizable.ts";
 import { isLinearizable } from "../linearizability/brute-force.ts";
 import { checkLinearizable } from "../linearizability/check.ts";

@@ -1,7 +1,7 @@
 /** Replays the operations on one item in log order and verifies their results. */
 
 import type { Operation } from "../../../sim/client/history.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
 import { illegal } from "../linearizability/model.ts";
 import { keyValue } from "../linearizability/models/key-value.ts";
 import { isConditionMet } from "../rules/condition.ts";

@@ -7,7 +7,7 @@
 
 import { getStart } from "../../../sim/client/event-order.ts";
 import type { Operation } from "../../../sim/client/history.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
 import { illegal } from "../linearizability/model.ts";
 import { keyValue } from "../linearizability/models/key-value.ts";
 import { getCompletionTime, type ItemOrder, type LogOrderViolation } from "./item-order.ts";

@@ -1,6 +1,6 @@
 import type { Operation } from "../../../sim/client/history.ts";
-import type { RequestId } from "../../../sim/client/operation.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { linearizable } from "../histories/linearizable.ts";
 import type { Call } from "./calls.ts";
 import { modelCheckKey, reader, writer } from "./two-clients.ts";

@@ -1,4 +1,4 @@
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
 
 /** One operation of the model checker's two clients. */
 export interface Call {

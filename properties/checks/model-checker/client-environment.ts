@@ -4,8 +4,8 @@
  * invariants that are checked after each step.
  */
 
-import type { Request } from "../../../sim/client/operation.ts";
 import type { Environment } from "../../../sim/kernel/search/environment.ts";
+import type { Request } from "../../../sim/parts/requests/operation.ts";
 import { findLinearizabilityViolation } from "./call-linearizability.ts";
 import { type Call, createCalls, serializeCalls } from "./calls.ts";
 import { createInterner } from "./interner.ts";

@@ -4,10 +4,10 @@
  * operations constrain the legal orders more.
  */
 
-import type { Get, Put, RequestId, Response } from "../../../sim/client/operation.ts";
 import type { Address, AnyMessage, Effect } from "../../../sim/kernel/role.ts";
 import type { ExternalRequest } from "../../../sim/kernel/search/environment.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
+import type { Get, Put, RequestId, Response } from "../../../sim/parts/requests/operation.ts";
 import type { Call } from "./calls.ts";
 
 export const writer = "writer" as Address;

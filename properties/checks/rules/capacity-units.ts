@@ -3,7 +3,7 @@
  * of the systems' own accounting, so that bugs there are detected.
  */
 
-import type { Consistency } from "../../../sim/client/operation.ts";
+import type { Consistency } from "../../../sim/parts/requests/operation.ts";
 
 /** One unit per 4 KB, or half as much for an eventually consistent read. */
 export const readUnits = (bytes: number, consistency: Consistency): number =>

@@ -1,4 +1,4 @@
-import type { Condition, Value } from "../../../sim/parts/items/condition.ts";
+import type { Condition, Value } from "../../../sim/parts/requests/condition.ts";
 
 /**
  * Whether the condition holds for this item, where undefined means no item. A numeric comparison

@@ -1,7 +1,7 @@
-import { type ItemKey, itemName } from "../../../sim/client/item-key.ts";
-import type { Attributes, Page, PageRequest } from "../../../sim/client/operation.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
 import type { SecondaryIndex } from "../../../sim/parts/items/secondary-index.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
+import { type ItemKey, itemName } from "../../../sim/parts/requests/item-key.ts";
+import type { Attributes, Page, PageRequest } from "../../../sim/parts/requests/operation.ts";
 import { matchesSortCondition } from "../histories/sort-order.ts";
 
 export interface VisibleItem {

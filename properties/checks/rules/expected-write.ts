@@ -1,7 +1,7 @@
 /** The specified effect of a write on one item, stated independently of any protocol. */
 
-import type { Attributes, TransactAction, Write } from "../../../sim/client/operation.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
+import type { Attributes, TransactAction, Write } from "../../../sim/parts/requests/operation.ts";
 
 export interface ItemContent {
   /** Undefined if the item does not exist. */

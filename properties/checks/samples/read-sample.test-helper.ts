@@ -12,10 +12,10 @@
  */
 
 import type { History, Operation, Outcome } from "../../../sim/client/history.ts";
-import type { RequestId } from "../../../sim/client/operation.ts";
 import { assert } from "../../../sim/kernel/assert.ts";
 import { at, ms } from "../../../sim/kernel/time.ts";
-import type { Condition, Value } from "../../../sim/parts/items/condition.ts";
+import type { Condition, Value } from "../../../sim/parts/requests/condition.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 
 export interface Sample {
   readonly shows: string;

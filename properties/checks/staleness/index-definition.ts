@@ -1,6 +1,6 @@
 import type { IndexDefinition, Operation } from "../../../sim/client/history.ts";
-import type { PageItem } from "../../../sim/client/operation.ts";
 import type { Workload } from "../../../sim/client/workload/workload.ts";
+import type { PageItem } from "../../../sim/parts/requests/operation.ts";
 
 /** The partition key and sort key under which an index lists an item. */
 export type IndexEntry = Pick<PageItem, "key" | "sort">;

@@ -10,7 +10,7 @@ import {
 import { type History, isWrite, type Operation } from "../../../sim/client/history.ts";
 import { countBefore, countUpTo } from "../../../sim/parts/collections/count-before.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
 import { getRegionlessItemName } from "../histories/global-item-name.ts";
 import { getEffectDeadline, mayProduce } from "../histories/possible-writes.ts";
 import { splitTransactions } from "../histories/single-item-operations.ts";

@@ -5,9 +5,9 @@
 
 import { getStart } from "../../../sim/client/event-order.ts";
 import { type History, isPaged, type Operation } from "../../../sim/client/history.ts";
-import { type ItemKey, itemName, toItemKey } from "../../../sim/client/item-key.ts";
-import type { PageItem, SortKey } from "../../../sim/client/operation.ts";
 import { appendTo, groupBy } from "../../../sim/parts/collections/group-by.ts";
+import { type ItemKey, itemName, toItemKey } from "../../../sim/parts/requests/item-key.ts";
+import type { PageItem, SortKey } from "../../../sim/parts/requests/operation.ts";
 import type { QueryFacts } from "../../facts/case-facts.ts";
 import type { StaleRequest } from "../../facts/incident.ts";
 import type { MissingItems } from "../../metrics/session-metrics.ts";

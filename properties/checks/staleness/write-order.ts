@@ -7,7 +7,7 @@
 import { getEnd, getStart, precedes } from "../../../sim/client/event-order.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { appendTo } from "../../../sim/parts/collections/group-by.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
 import { type ItemState, type ItemStates, mayHold } from "./item-states.ts";
 
 /** The read did not return some acknowledged write, so one of `successors` must have replaced it. */

@@ -1,9 +1,9 @@
-import { type ItemKey, itemName } from "../../../sim/client/item-key.ts";
 import type { Address, AnyRole } from "../../../sim/kernel/role.ts";
 import { subscribe } from "../../../sim/kernel/subscription.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
-import { clientDriver } from "../../../sim/systems/cassandra/client-driver.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
+import { type ItemKey, itemName } from "../../../sim/parts/requests/item-key.ts";
+import { clientDriver } from "../../../sim/systems/cassandra/driver/client-driver.ts";
 import { readLevels } from "../../../sim/systems/cassandra/levels.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";

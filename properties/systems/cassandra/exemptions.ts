@@ -9,8 +9,8 @@
  */
 
 import { isWrite } from "../../../sim/client/history.ts";
-import type { RequestId } from "../../../sim/client/operation.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
 import { allowForDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";

@@ -1,7 +1,7 @@
 /** Cassandra's guarantees for a whole run. The invariants check each request at its own consistency level. */
 
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
-import { clientDriver } from "../../../sim/systems/cassandra/client-driver.ts";
+import { clientDriver } from "../../../sim/systems/cassandra/driver/client-driver.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import { allowForDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";
 import { exemptEachItem, toItemLoss } from "../../checks/exemptions/item-exemptions.ts";

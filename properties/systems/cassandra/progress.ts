@@ -1,5 +1,5 @@
 import { client } from "../../../sim/client/client.ts";
-import { clientDriver } from "../../../sim/systems/cassandra/client-driver.ts";
+import { clientDriver } from "../../../sim/systems/cassandra/driver/client-driver.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import { getDataCenter, getReplicas } from "../../../sim/systems/cassandra/placement.ts";
 import { defineProgressGuarantee } from "../../checks/histories/progress-during-faults.ts";

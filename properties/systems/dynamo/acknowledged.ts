@@ -4,7 +4,7 @@
  * sends a "done" response that names it.
  */
 
-import type { Done } from "../../../sim/client/operation.ts";
+import type { Done } from "../../../sim/parts/requests/operation.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import {
   formatVersionId,

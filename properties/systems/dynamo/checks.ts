@@ -1,7 +1,7 @@
-import { type ItemKey, itemName } from "../../../sim/client/item-key.ts";
 import type { Address, AnyRole } from "../../../sim/kernel/role.ts";
 import { subscribe } from "../../../sim/kernel/subscription.ts";
 import { getCachedRingPosition } from "../../../sim/parts/replication/hash-ring.ts";
+import { type ItemKey, itemName } from "../../../sim/parts/requests/item-key.ts";
 import { loadBalancer } from "../../../sim/systems/dynamo/load-balancer.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import { getHomeReplicas, preferenceList } from "../../../sim/systems/dynamo/preference-list.ts";

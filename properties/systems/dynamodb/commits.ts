@@ -1,10 +1,10 @@
 /** Reports the position of each committed client write in its partition's log. */
 
-import { itemName, toItemKey } from "../../../sim/client/item-key.ts";
 import type { Step } from "../../../sim/kernel/observer.ts";
 import type { Effect } from "../../../sim/kernel/role.ts";
 import { subscribe } from "../../../sim/kernel/subscription.ts";
 import { parseItemKey } from "../../../sim/parts/items/primary-key.ts";
+import { itemName, toItemKey } from "../../../sim/parts/requests/item-key.ts";
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
 import type {
   PreparedPart,

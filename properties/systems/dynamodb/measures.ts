@@ -4,7 +4,7 @@
  */
 
 import type { Operation } from "../../../sim/client/history.ts";
-import type { RequestId } from "../../../sim/client/operation.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import type { DynamoDbRejectionReason } from "../../../sim/systems/dynamodb/errors.ts";
 import { computeCapacityMetrics } from "../../metrics/capacity-metrics.ts";
 import { listWorkloadOperations } from "../../metrics/workload-operations.ts";

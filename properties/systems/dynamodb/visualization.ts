@@ -1,6 +1,5 @@
 /** How reports draw DynamoDB: replica statuses, message groups and highlighted failover events. */
 
-import { type ItemKey, itemName } from "../../../sim/client/item-key.ts";
 import type { RoleView } from "../../../sim/kernel/observer.ts";
 import type { Address, AnyMessage, AnyRole } from "../../../sim/kernel/role.ts";
 import { subscribe } from "../../../sim/kernel/subscription.ts";
@@ -11,6 +10,7 @@ import { readKeySalt } from "../../../sim/parts/items/key-hash.ts";
 import { itemKey } from "../../../sim/parts/items/primary-key.ts";
 import { formatBallot, getBallotRound } from "../../../sim/parts/replication/ballot.ts";
 import { recordAt } from "../../../sim/parts/replication/replicated-log.ts";
+import { type ItemKey, itemName } from "../../../sim/parts/requests/item-key.ts";
 import type {
   IndexWrite,
   InternalRequest,

@@ -1,5 +1,5 @@
-import { itemName } from "../../../sim/client/item-key.ts";
 import type { AnyRole } from "../../../sim/kernel/role.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
 import type { ServerState } from "../../../sim/systems/metadata-2015/state.ts";
 import { storageServer } from "../../../sim/systems/metadata-2015/storage-server.ts";
 import { computeCapacityMetrics } from "../../metrics/capacity-metrics.ts";

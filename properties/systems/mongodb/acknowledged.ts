@@ -3,7 +3,7 @@
  * that a replica set member handles.
  */
 
-import type { RequestId } from "../../../sim/client/operation.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import type { ReadConcern, WriteConcern } from "../../../sim/systems/mongodb/concerns.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
 import type { MongoRequest } from "../../../sim/systems/mongodb/messages.ts";

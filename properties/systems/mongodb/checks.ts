@@ -1,6 +1,6 @@
-import { itemName } from "../../../sim/client/item-key.ts";
 import { itemKey } from "../../../sim/parts/items/primary-key.ts";
-import { clientDriver } from "../../../sim/systems/mongodb/client-driver.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
+import { clientDriver } from "../../../sim/systems/mongodb/driver/client-driver.ts";
 import {
   type ClusterMap,
   mapDocumentName,

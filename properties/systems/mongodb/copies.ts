@@ -1,10 +1,10 @@
 /** Compares the documents that the members of MongoDB replica sets hold. */
 
-import type { ItemKey } from "../../../sim/client/item-key.ts";
 import type { RoleView } from "../../../sim/kernel/observer.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { getCachedKeyHash } from "../../../sim/parts/items/key-hash.ts";
 import { recordAt } from "../../../sim/parts/replication/replicated-log.ts";
+import type { ItemKey } from "../../../sim/parts/requests/item-key.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
 import { router } from "../../../sim/systems/mongodb/sharding/router.ts";
 import type { MemberState } from "../../../sim/systems/mongodb/state.ts";

@@ -3,7 +3,8 @@
  * an oplog time, and `tree.read(key, at)` returns the document as of that time.
  */
 
-import { itemName } from "../../../sim/client/item-key.ts";
+import { itemKey } from "../../../sim/parts/items/primary-key.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
 import type {
   Done,
   Get,
@@ -12,8 +13,7 @@ import type {
   RequestId,
   TransactWrite,
   Write,
-} from "../../../sim/client/operation.ts";
-import { itemKey } from "../../../sim/parts/items/primary-key.ts";
+} from "../../../sim/parts/requests/operation.ts";
 import type { MongoRequest } from "../../../sim/systems/mongodb/messages.ts";
 import {
   type ClusterMap,

@@ -4,7 +4,7 @@ import { isWrite, type Operation } from "../../../sim/client/history.ts";
 import { stopsMachine } from "../../../sim/faults/schedule.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
-import { clientDriver } from "../../../sim/systems/mongodb/client-driver.ts";
+import { clientDriver } from "../../../sim/systems/mongodb/driver/client-driver.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
 import { toCheckId } from "../../checks/check-aliases.ts";
 import { boundSlowFlushes, explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";

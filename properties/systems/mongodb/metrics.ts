@@ -1,8 +1,8 @@
 /** MongoDB-specific metrics: elections, rollbacks and sharded queries. */
 
 import type { History } from "../../../sim/client/history.ts";
-import type { PageItem } from "../../../sim/client/operation.ts";
 import { subscribe } from "../../../sim/kernel/subscription.ts";
+import type { PageItem } from "../../../sim/parts/requests/operation.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
 import { withReleasedNames } from "../../metrics/metric-aliases.ts";
 import { createRollbackLedger, hasSkipped } from "../../metrics/rollback-ledger.ts";

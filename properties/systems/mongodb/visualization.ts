@@ -1,9 +1,9 @@
 /** Describes MongoDB for timelines and animations: its members, their data, oplogs and messages. */
 
-import { type ItemKey, itemName } from "../../../sim/client/item-key.ts";
 import type { Address, AnyMessage, AnyRole } from "../../../sim/kernel/role.ts";
 import { subscribe } from "../../../sim/kernel/subscription.ts";
 import { recordAt } from "../../../sim/parts/replication/replicated-log.ts";
+import { type ItemKey, itemName } from "../../../sim/parts/requests/item-key.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
 import type { Vote } from "../../../sim/systems/mongodb/messages.ts";
 import { getOpTimeLsn } from "../../../sim/systems/mongodb/optime.ts";

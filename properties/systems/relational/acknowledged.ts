@@ -1,6 +1,6 @@
 /** Detects, from the primary's steps, the commits that were acknowledged to clients. */
 
-import type { RequestId } from "../../../sim/client/operation.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import type { DiskRecord, RelationalMessage } from "../../../sim/systems/relational/messages.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import type { CommitLevel } from "../../../sim/systems/relational/settings.ts";

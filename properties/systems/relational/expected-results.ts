@@ -1,8 +1,13 @@
 /** The expected results of statements that cover several rows. */
 
-import { itemName } from "../../../sim/client/item-key.ts";
-import type { Done, PageRequest, TransactWrite, Write } from "../../../sim/client/operation.ts";
 import { itemKey } from "../../../sim/parts/items/primary-key.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
+import type {
+  Done,
+  PageRequest,
+  TransactWrite,
+  Write,
+} from "../../../sim/parts/requests/operation.ts";
 import type { WalRecord } from "../../../sim/systems/relational/log.ts";
 import type { SqlRequest } from "../../../sim/systems/relational/messages.ts";
 import type { Job, ServerState } from "../../../sim/systems/relational/state.ts";

@@ -1,8 +1,8 @@
 import type { Operation } from "../../../sim/client/history.ts";
-import { itemName } from "../../../sim/client/item-key.ts";
 import { listenPerInstance } from "../../../sim/kernel/subscription.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import { recordAt, recordsBetween } from "../../../sim/parts/replication/replicated-log.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
 import type { WalRecord } from "../../../sim/systems/relational/log.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import type { ServerState } from "../../../sim/systems/relational/state.ts";

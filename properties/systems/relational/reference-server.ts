@@ -5,9 +5,9 @@
  * Every check returns a description of the problem, or undefined if there is none.
  */
 
-import { itemName } from "../../../sim/client/item-key.ts";
-import type { Done, Rejected, Response, Write } from "../../../sim/client/operation.ts";
 import { recordAt } from "../../../sim/parts/replication/replicated-log.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
+import type { Done, Rejected, Response, Write } from "../../../sim/parts/requests/operation.ts";
 import type { WalRecord } from "../../../sim/systems/relational/log.ts";
 import type { SqlRequest } from "../../../sim/systems/relational/messages.ts";
 import type { ServerState } from "../../../sim/systems/relational/state.ts";

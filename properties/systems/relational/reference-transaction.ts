@@ -3,8 +3,8 @@
  * the MySQL manual ("Transaction Isolation Levels"). Transactions at different levels can run concurrently.
  */
 
-import { itemName } from "../../../sim/client/item-key.ts";
-import type { Done, Get, Write } from "../../../sim/client/operation.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
+import type { Done, Get, Write } from "../../../sim/parts/requests/operation.ts";
 import { isConditionMet } from "../../checks/rules/condition.ts";
 import {
   applyWrite,

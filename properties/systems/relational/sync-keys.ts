@@ -1,9 +1,9 @@
 /** Tracks the values of Patroni's /sync key that the lock service has on disk. */
 
 import type { Address } from "../../../sim/kernel/role.ts";
+import type { SyncKey } from "../../../sim/systems/relational/patroni/sync-key.ts";
 import type { Config } from "../../../sim/systems/relational/settings.ts";
 import type { ServerSetup } from "../../../sim/systems/relational/state.ts";
-import type { SyncKey } from "../../../sim/systems/relational/sync-key.ts";
 import { listDurableRecords } from "../../checks/durable-records.ts";
 import type { ServerStep } from "./acknowledged.ts";
 

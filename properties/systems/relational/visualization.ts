@@ -1,7 +1,7 @@
 /** How reports draw the relational database: each server's status and timeline. */
 
-import { type ItemKey, itemName } from "../../../sim/client/item-key.ts";
 import type { Address, AnyMessage, AnyRole } from "../../../sim/kernel/role.ts";
+import { type ItemKey, itemName } from "../../../sim/parts/requests/item-key.ts";
 import { getTimelineAt } from "../../../sim/systems/relational/log.ts";
 import type { Vote } from "../../../sim/systems/relational/messages.ts";
 import { server } from "../../../sim/systems/relational/server.ts";

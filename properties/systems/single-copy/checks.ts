@@ -3,9 +3,9 @@
  * a disk write, and from its disk after a restart.
  */
 
-import { itemName } from "../../../sim/client/item-key.ts";
-import type { Write } from "../../../sim/client/operation.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
+import type { Write } from "../../../sim/parts/requests/operation.ts";
 import { store } from "../../../sim/systems/single-copy/system.ts";
 import { clientEnvironment } from "../../checks/model-checker/client-environment.ts";
 import { isConditionMet } from "../../checks/rules/condition.ts";

@@ -2,7 +2,7 @@
 
 import type { VersionExample, VersionWrite } from "../../../properties/examples/example-data.ts";
 import { countOf, lengthText } from "../../../properties/outcome/number-text.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
 
 export const writeNames = ["A", "B"] as const;
 

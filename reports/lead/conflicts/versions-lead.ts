@@ -7,7 +7,7 @@ import type {
   VersionWrite,
 } from "../../../properties/examples/example-data.ts";
 import { countOf, countText, instantText } from "../../../properties/outcome/number-text.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
 import { type Markup, type MarkupPart, markup } from "../../escape.ts";
 import { hasOtherViolation, type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
 import { describeError } from "./transaction-text.ts";

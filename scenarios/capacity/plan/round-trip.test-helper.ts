@@ -4,9 +4,9 @@ import {
   defaultPrices,
   priceUsage,
 } from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
-import type { Done, RequestId } from "../../../sim/client/operation.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
+import type { Done, RequestId } from "../../../sim/parts/requests/operation.ts";
 import type { IndexWrite } from "../../../sim/systems/dynamodb/messages/internal-requests.ts";
 import type { DescribedIndex } from "../../engine/described-table.ts";
 import { readMetrics } from "../../inputs/metrics/metrics-file.ts";

@@ -1,7 +1,7 @@
 /** Classifies every request field. Adding or renaming a field causes a compile error here. */
 
 import test from "ava";
-import type { Request } from "../../../sim/client/operation.ts";
+import type { Request } from "../../../sim/parts/requests/operation.ts";
 import { dynamodbDriver } from "../../../sim/systems/dynamodb/driver.ts";
 
 type FieldOf<Kind> = Kind extends unknown ? keyof Kind : never;

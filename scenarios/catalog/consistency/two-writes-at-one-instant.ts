@@ -4,7 +4,7 @@ import type { ScriptedRequest } from "../../../sim/client/request-log/written-lo
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
-import type { Condition } from "../../../sim/parts/items/condition.ts";
+import type { Condition } from "../../../sim/parts/requests/condition.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
 import { breaks, holds, reached, scenario } from "../../engine/scenario.ts";
 import { cassandra } from "../../systems/cassandra.ts";

@@ -1,10 +1,10 @@
 import test from "ava";
-import type { Request, Response } from "../../../sim/client/operation.ts";
 import type { Address, Role } from "../../../sim/kernel/role.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { place } from "../../../sim/kernel/topology.ts";
 import { emptyStore } from "../../../sim/parts/items/item-store.ts";
 import { executeMeteredRequest } from "../../../sim/parts/items/metered-request.ts";
+import type { Request, Response } from "../../../sim/parts/requests/operation.ts";
 import anyWeather from "../../catalog/generated/random-faults.generated.ts";
 import { singleCopy } from "../../systems/single-copy.ts";
 import { CheckFailure } from "../testing/check-failure.ts";

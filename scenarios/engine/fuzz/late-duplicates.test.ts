@@ -1,9 +1,9 @@
 import test from "ava";
-import type { Request, Response } from "../../../sim/client/operation.ts";
 import type { Address, Role } from "../../../sim/kernel/role.ts";
 import { place } from "../../../sim/kernel/topology.ts";
 import { emptyStore, type ItemStore } from "../../../sim/parts/items/item-store.ts";
 import { executeMeteredRequest } from "../../../sim/parts/items/metered-request.ts";
+import type { Request, Response } from "../../../sim/parts/requests/operation.ts";
 import { CheckFailure } from "../testing/check-failure.ts";
 import { protocol } from "../testing/protocol.ts";
 import { fuzz } from "./fuzz.ts";

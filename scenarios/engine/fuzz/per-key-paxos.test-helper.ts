@@ -1,10 +1,10 @@
 /** A leaderless store with one Paxos register per key (Rystsov, "CASPaxos", 2018), and its bugs. */
 
-import type { Request, Response } from "../../../sim/client/operation.ts";
 import type { Address, Effects, Role } from "../../../sim/kernel/role.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { place } from "../../../sim/kernel/topology.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
+import type { Request, Response } from "../../../sim/parts/requests/operation.ts";
 import { protocol } from "../testing/protocol.ts";
 
 export type PaxosBug =

@@ -1,12 +1,12 @@
 import test from "ava";
 import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
-import type { Request, Response } from "../../../sim/client/operation.ts";
 import { countArrivals } from "../../../sim/client/workload/arrivals.ts";
 import type { Address, Role } from "../../../sim/kernel/role.ts";
 import { ms, seconds, us } from "../../../sim/kernel/time.ts";
 import { place } from "../../../sim/kernel/topology.ts";
 import { emptyStore, type ItemStore } from "../../../sim/parts/items/item-store.ts";
 import { executeMeteredRequest } from "../../../sim/parts/items/metered-request.ts";
+import type { Request, Response } from "../../../sim/parts/requests/operation.ts";
 import { runScenario } from "../run.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
 import { holds } from "../scenario.ts";

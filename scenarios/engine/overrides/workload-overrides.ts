@@ -3,7 +3,6 @@
  * to any scenario.
  */
 
-import type { Consistency } from "../../../sim/client/operation.ts";
 import { divideArrivals } from "../../../sim/client/workload/arrivals.ts";
 import { type KeyChoice, latest, sharded } from "../../../sim/client/workload/keys.ts";
 import { createMix, type Mix, type MixKind } from "../../../sim/client/workload/mix.ts";
@@ -20,6 +19,7 @@ import {
 } from "../../../sim/client/workload/workload.ts";
 import type { Zone } from "../../../sim/kernel/system.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
+import type { Consistency } from "../../../sim/parts/requests/operation.ts";
 import type { Case, Scenario, Tenant } from "../scenario.ts";
 import {
   type AttributeOverrides,

@@ -4,18 +4,18 @@
  */
 
 import type { Driver } from "../../../sim/client/driver.ts";
+import type { Address, Effects, Role } from "../../../sim/kernel/role.ts";
+import { ms } from "../../../sim/kernel/time.ts";
+import { place } from "../../../sim/kernel/topology.ts";
+import { applyRequest, emptyStore, type ItemStore } from "../../../sim/parts/items/item-store.ts";
+import { satisfies } from "../../../sim/parts/requests/condition.ts";
 import type {
   Put,
   Request,
   RequestId,
   Response,
   SessionRequest,
-} from "../../../sim/client/operation.ts";
-import type { Address, Effects, Role } from "../../../sim/kernel/role.ts";
-import { ms } from "../../../sim/kernel/time.ts";
-import { place } from "../../../sim/kernel/topology.ts";
-import { satisfies } from "../../../sim/parts/items/condition.ts";
-import { applyRequest, emptyStore, type ItemStore } from "../../../sim/parts/items/item-store.ts";
+} from "../../../sim/parts/requests/operation.ts";
 import { protocol } from "../testing/protocol.ts";
 
 type Asked = Request | SessionRequest;

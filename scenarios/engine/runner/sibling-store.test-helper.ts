@@ -3,12 +3,12 @@
  * replaces only the versions that its context names.
  */
 
-import { describeOperation } from "../../../sim/client/describe.ts";
-import type { Request, Response } from "../../../sim/client/operation.ts";
 import type { Address, Role } from "../../../sim/kernel/role.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { place } from "../../../sim/kernel/topology.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
+import { describeOperation } from "../../../sim/parts/requests/describe.ts";
+import type { Request, Response } from "../../../sim/parts/requests/operation.ts";
 
 interface State {
   /** Maps each key to its values by version number. */

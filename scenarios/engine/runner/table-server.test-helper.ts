@@ -5,14 +5,14 @@
 
 import { computeCapacityMetrics } from "../../../properties/metrics/capacity-metrics.ts";
 import { type SystemUnderTest, underTest } from "../../../properties/system-checks.ts";
-import { describeOperation } from "../../../sim/client/describe.ts";
-import type { Request, Response } from "../../../sim/client/operation.ts";
 import type { Address, Role } from "../../../sim/kernel/role.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { place } from "../../../sim/kernel/topology.ts";
 import { readUnits } from "../../../sim/parts/items/capacity-units.ts";
 import { emptyStore, type ItemStore, readStorePage } from "../../../sim/parts/items/item-store.ts";
 import { executeMeteredRequest } from "../../../sim/parts/items/metered-request.ts";
+import { describeOperation } from "../../../sim/parts/requests/describe.ts";
+import type { Request, Response } from "../../../sim/parts/requests/operation.ts";
 
 interface State extends ItemStore {
   /** The second in which requests are currently being counted. */

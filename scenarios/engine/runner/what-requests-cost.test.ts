@@ -7,11 +7,11 @@
 import test from "ava";
 import { measureConsumption } from "../../../properties/metrics/cost-measures.ts";
 import type { Call, WriteCall } from "../../../sim/client/call.ts";
-import type { Attributes, TransactAction } from "../../../sim/client/operation.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { oneWayPartition } from "../../../sim/faults/one-way-cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { createMultiRegionTopology } from "../../../sim/parts/replication/region.ts";
+import type { Attributes, TransactAction } from "../../../sim/parts/requests/operation.ts";
 import type { IndexSpec, TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 import { runScenario } from "../run.ts";

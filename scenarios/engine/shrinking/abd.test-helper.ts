@@ -14,7 +14,7 @@ import {
   seconds,
   uniformKeys,
 } from "../../../api/index.ts";
-import type { Value } from "../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../sim/parts/requests/condition.ts";
 
 interface Version {
   readonly counter: number;

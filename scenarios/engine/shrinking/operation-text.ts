@@ -3,8 +3,8 @@
 import { formatCondition } from "../../../properties/outcome/operation-text.ts";
 import type { AnyCall } from "../../../sim/client/call.ts";
 import { listCallItems } from "../../../sim/client/call-items.ts";
-import { describeSortKeyCondition } from "../../../sim/client/describe.ts";
-import { itemName } from "../../../sim/client/item-key.ts";
+import { describeSortKeyCondition } from "../../../sim/parts/requests/describe.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
 import { clientName, type ScriptOperation } from "./script.ts";
 
 /** Example: "12.345 ms client-a-1 put key-4". */

@@ -3,7 +3,7 @@
 import { formatOutcome, formatRequest } from "../../../properties/outcome/operation-text.ts";
 import type { AnyCall } from "../../../sim/client/call.ts";
 import type { Operation } from "../../../sim/client/history.ts";
-import { itemName } from "../../../sim/client/item-key.ts";
+import { itemName } from "../../../sim/parts/requests/item-key.ts";
 import { formatCall } from "./operation-text.ts";
 import type { Script } from "./script.ts";
 

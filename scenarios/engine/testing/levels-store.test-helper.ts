@@ -4,14 +4,14 @@
  * MongoDB.
  */
 
-import { describeOperation } from "../../../sim/client/describe.ts";
 import type { Driver } from "../../../sim/client/driver.ts";
-import type { Get, Put, Request, Response } from "../../../sim/client/operation.ts";
 import type { Address, Role } from "../../../sim/kernel/role.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { place } from "../../../sim/kernel/topology.ts";
 import { applyRequest, emptyStore, type ItemStore } from "../../../sim/parts/items/item-store.ts";
+import { describeOperation } from "../../../sim/parts/requests/describe.ts";
+import type { Get, Put, Request, Response } from "../../../sim/parts/requests/operation.ts";
 
 export const levelsDriver: Driver = {
   reads: {

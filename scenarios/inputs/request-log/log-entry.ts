@@ -1,6 +1,6 @@
-import type { Consistency } from "../../../sim/client/operation.ts";
 import type { Column, RecordedOperation } from "../../../sim/client/request-log/recorded-log.ts";
 import { itemSizeLimit } from "../../../sim/parts/items/item-size.ts";
+import type { Consistency } from "../../../sim/parts/requests/operation.ts";
 import { parseWholeNumber } from "./parse-number.ts";
 import type { TimeReader } from "./time-reader.ts";
 import type { TimeUnit } from "./timestamp.ts";

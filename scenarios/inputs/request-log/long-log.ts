@@ -1,7 +1,7 @@
-import type { Consistency } from "../../../sim/client/operation.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import { StoredNumbers } from "../../../sim/kernel/stored-numbers.ts";
 import { storedList } from "../../../sim/parts/collections/stored-list.ts";
+import type { Consistency } from "../../../sim/parts/requests/operation.ts";
 import type { LogEntry } from "./log-entry.ts";
 import { operationNames } from "./log-entry.ts";
 

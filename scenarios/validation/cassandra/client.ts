@@ -3,9 +3,9 @@
  * choose.
  */
 
-import type { Request, RequestId, Response } from "../../../sim/client/operation.ts";
 import type { Address, Role } from "../../../sim/kernel/role.ts";
 import { between, type Duration, type LocalTime } from "../../../sim/kernel/time.ts";
+import type { Request, RequestId, Response } from "../../../sim/parts/requests/operation.ts";
 import type {
   CassandraEffects,
   CassandraMessage,

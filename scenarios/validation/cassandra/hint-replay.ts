@@ -1,7 +1,7 @@
-import type { RequestId } from "../../../sim/client/operation.ts";
 import { crash, crashFault } from "../../../sim/faults/crash.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { count, type Values } from "../../../sim/parts/settings/setting.ts";
 import { exactEstimate } from "../estimates.ts";
 import type { Model, SampleOptions } from "../model.ts";

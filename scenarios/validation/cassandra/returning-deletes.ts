@@ -1,6 +1,6 @@
-import type { Request, RequestId } from "../../../sim/client/operation.ts";
 import { crash, crashFault } from "../../../sim/faults/crash.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
+import type { Request, RequestId } from "../../../sim/parts/requests/operation.ts";
 import { duration, type Values } from "../../../sim/parts/settings/setting.ts";
 import { estimateProportion } from "../estimates.ts";
 import type { Model, SampleOptions } from "../model.ts";

@@ -1,5 +1,5 @@
-import type { Request, RequestId } from "../../../sim/client/operation.ts";
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
+import type { Request, RequestId } from "../../../sim/parts/requests/operation.ts";
 import { choice, type Values } from "../../../sim/parts/settings/setting.ts";
 import { type WriteLevel, writeLevels } from "../../../sim/systems/cassandra/levels.ts";
 import { estimateMean } from "../estimates.ts";

@@ -1,10 +1,10 @@
-import type { RequestId } from "../../../sim/client/operation.ts";
 import type { Fault } from "../../../sim/kernel/fault.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { constant } from "../../../sim/kernel/random/distribution.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, ms, us } from "../../../sim/kernel/time.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
 import { cassandra } from "../../../sim/systems/cassandra/system.ts";

@@ -3,9 +3,9 @@
  * sends directly to storage machines instead of through a load balancer.
  */
 
-import type { Request, RequestId } from "../../../sim/client/operation.ts";
 import type { Address, Role } from "../../../sim/kernel/role.ts";
 import { between, type Duration, type LocalTime, ms } from "../../../sim/kernel/time.ts";
+import type { Request, RequestId } from "../../../sim/parts/requests/operation.ts";
 import type { DynamoEffects, DynamoMessage } from "../../../sim/systems/dynamo/messages.ts";
 
 export interface Round {

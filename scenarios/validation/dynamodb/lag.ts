@@ -1,6 +1,6 @@
-import type { Request, RequestId } from "../../../sim/client/operation.ts";
 import { type Duration, ms, us } from "../../../sim/kernel/time.ts";
 import { parseItemKey } from "../../../sim/parts/items/primary-key.ts";
+import type { Request, RequestId } from "../../../sim/parts/requests/operation.ts";
 import { choice, duration, share, type Values } from "../../../sim/parts/settings/setting.ts";
 import { indexSettings } from "../../../sim/systems/dynamodb/index-propagation/settings.ts";
 import type { StreamApplied } from "../../../sim/systems/dynamodb/streams/facts.ts";

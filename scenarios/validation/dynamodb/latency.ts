@@ -1,5 +1,5 @@
-import type { Batch, Get, Request, RequestId } from "../../../sim/client/operation.ts";
 import { type Duration, ms, toMs, us } from "../../../sim/kernel/time.ts";
+import type { Batch, Get, Request, RequestId } from "../../../sim/parts/requests/operation.ts";
 import { choice, count, duration, type Values } from "../../../sim/parts/settings/setting.ts";
 import { average, estimateMean, estimateQuantile } from "../estimates.ts";
 import type { Model, SampleOptions } from "../model.ts";

@@ -1,12 +1,18 @@
 /** Runs one client against the same DynamoDB Region that scenarios use, without faults. */
 
-import type { Batch, Put, Request, RequestId, Response } from "../../../sim/client/operation.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import type { Address, Effects, Role } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import type { Stored } from "../../../sim/kernel/system.ts";
 import { at, between, type Duration, type LocalTime, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/replication/region.ts";
+import type {
+  Batch,
+  Put,
+  Request,
+  RequestId,
+  Response,
+} from "../../../sim/parts/requests/operation.ts";
 import { type FleetOptions, fleet } from "../../../sim/systems/dynamodb/fleet.ts";
 import { computeMessageBytes } from "../../../sim/systems/dynamodb/request-path/requests.ts";
 import { placeOnOwnMachine } from "../model.ts";

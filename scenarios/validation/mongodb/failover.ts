@@ -1,4 +1,3 @@
-import type { RequestId } from "../../../sim/client/operation.ts";
 import { crash, crashFault } from "../../../sim/faults/crash.ts";
 import { kill, killFault } from "../../../sim/faults/kill.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
@@ -7,6 +6,7 @@ import { createStreams } from "../../../sim/kernel/random/random.ts";
 import type { Address } from "../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, ms, type SimTime, seconds } from "../../../sim/kernel/time.ts";
+import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
 import type { RoutedMongoRequest } from "../../../sim/systems/mongodb/messages.ts";
 import { settings } from "../../../sim/systems/mongodb/settings.ts";

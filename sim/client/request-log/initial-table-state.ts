@@ -1,6 +1,6 @@
 import type { Stored } from "../../kernel/system.ts";
 import { readUnits, writeUnits } from "../../parts/items/capacity-units.ts";
-import { sortKeyBytes, toItemKey } from "../item-key.ts";
+import { sortKeyBytes, toItemKey } from "../../parts/requests/item-key.ts";
 import { attributeBytes, drawInitialAttributes } from "../workload/attributes.ts";
 import { listKnownKeys } from "../workload/keys.ts";
 import { isGeneratedSortKey } from "../workload/sort-keys.ts";

@@ -1,6 +1,6 @@
 import type { Scratch } from "../../kernel/scratch.ts";
+import type { Consistency } from "../../parts/requests/operation.ts";
 import type { AnyCall } from "../call.ts";
-import type { Consistency } from "../operation.ts";
 
 /** A request log in columnar form. Entry i is at index i of each array. */
 export interface RecordedLog {

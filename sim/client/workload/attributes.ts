@@ -2,9 +2,9 @@
 
 import { type LocalTime, toSeconds } from "../../kernel/time.ts";
 import { keyHash } from "../../parts/items/key-hash.ts";
+import { type ItemKey, itemName, sortKeyBytes } from "../../parts/requests/item-key.ts";
+import type { Attributes, SortKey } from "../../parts/requests/operation.ts";
 import type { Call } from "../call.ts";
-import { type ItemKey, itemName, sortKeyBytes } from "../item-key.ts";
-import type { Attributes, SortKey } from "../operation.ts";
 import { chooseKeyName, drawBelow, drawChance, type KeyChoice } from "./keys.ts";
 
 /**

@@ -5,9 +5,9 @@
  */
 
 import type { LocalTime } from "../../kernel/time.ts";
+import { type ItemKey, toItemKey } from "../../parts/requests/item-key.ts";
+import type { SortKey } from "../../parts/requests/operation.ts";
 import type { IdSource } from "../call.ts";
-import { type ItemKey, toItemKey } from "../item-key.ts";
-import type { SortKey } from "../operation.ts";
 import { pickCreatedItem, rememberCreatedItem } from "./created-items.ts";
 import { chooseKeyName, firstKeyState, type KeyChoice, type KeyState } from "./keys.ts";
 import type { MixKind } from "./mix.ts";

@@ -4,7 +4,7 @@
  * the remembered items.
  */
 
-import type { ItemKey } from "../item-key.ts";
+import type { ItemKey } from "../../parts/requests/item-key.ts";
 
 export interface CreatedItem extends ItemKey {
   /** True if the item holds a number. Updates go only to such items, and puts go to the others. */

@@ -1,8 +1,13 @@
 import { assertNever } from "../../kernel/assert.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import { type ItemKey, itemName, sortKeyBytes, toItemKey } from "../../parts/requests/item-key.ts";
+import type {
+  Attributes,
+  Consistency,
+  ResultSelection,
+  SortKey,
+} from "../../parts/requests/operation.ts";
 import type { AnyCall, BatchCall, Call, GetCall, InteractiveCall, WriteCall } from "../call.ts";
-import { type ItemKey, itemName, sortKeyBytes, toItemKey } from "../item-key.ts";
-import type { Attributes, Consistency, ResultSelection, SortKey } from "../operation.ts";
 import { drawValue, withAttributes } from "./attributes.ts";
 import { chooseItem, type ItemChoice } from "./choose-item.ts";
 import { drawChance, type KeyState } from "./keys.ts";

@@ -3,7 +3,7 @@
 import { assertNever } from "../../kernel/assert.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import type { TableKeyNames } from "../../parts/items/primary-key.ts";
-import type { Consistency, SortKey, SortKeyCondition } from "../operation.ts";
+import type { Consistency, SortKey, SortKeyCondition } from "../../parts/requests/operation.ts";
 import { ulidTime } from "./sort-keys.ts";
 
 /** Pagination and filtering options of a query or scan. */

@@ -2,7 +2,7 @@
 
 import { assertNever } from "../../kernel/assert.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { SortKey } from "../operation.ts";
+import type { SortKey } from "../../parts/requests/operation.ts";
 
 export type SortChoice =
   /** ULIDs, which sort by their creation time on the client's clock. */

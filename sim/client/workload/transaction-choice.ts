@@ -1,5 +1,5 @@
 import type { Duration } from "../../kernel/time.ts";
-import type { Consistency } from "../operation.ts";
+import type { Consistency } from "../../parts/requests/operation.ts";
 import type { KeyChoice } from "./keys.ts";
 
 /** Describes the transactions of a workload. */

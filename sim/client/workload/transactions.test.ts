@@ -1,7 +1,7 @@
 import test from "ava";
 import { type LocalTime, seconds } from "../../kernel/time.ts";
+import type { RequestId } from "../../parts/requests/operation.ts";
 import type { Call, InteractiveCall } from "../call.ts";
-import type { RequestId } from "../operation.ts";
 import { buildRequest } from "../request-builder.ts";
 import { poisson } from "./arrivals.ts";
 import { createWorkloadKeyState } from "./choose-item.ts";

@@ -5,9 +5,9 @@
 
 import { assertNever } from "../../kernel/assert.ts";
 import { type LocalTime, seconds } from "../../kernel/time.ts";
+import { type ItemKey, itemName, toItemKey } from "../../parts/requests/item-key.ts";
+import type { TransactAction } from "../../parts/requests/operation.ts";
 import type { Call, InteractiveCall, InteractiveStep, TransactCall } from "../call.ts";
-import { type ItemKey, itemName, toItemKey } from "../item-key.ts";
-import type { TransactAction } from "../operation.ts";
 import { readAccount } from "../transfer-steps.ts";
 import { attributeBytes, drawAttributes, withIndexKeys } from "./attributes.ts";
 import { chooseItem } from "./choose-item.ts";

@@ -1,6 +1,6 @@
 /** Computes the value size that gives an item, including its keys and attributes, a target size. */
 
-import { sortKeyBytes } from "../item-key.ts";
+import { sortKeyBytes } from "../../parts/requests/item-key.ts";
 import type { AttributeChoice } from "./attributes.ts";
 import type { KeyChoice } from "./keys.ts";
 import type { SortChoice } from "./sort-keys.ts";

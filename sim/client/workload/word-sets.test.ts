@@ -1,5 +1,5 @@
 import test from "ava";
-import type { Done } from "../operation.ts";
+import type { Done } from "../../parts/requests/operation.ts";
 import { applySetChange, parseSetResponse } from "./word-sets.ts";
 
 const read = (...carts: readonly string[]) =>

@@ -4,8 +4,8 @@
  * union (DeCandia et al., SOSP 2007, §4.4).
  */
 
-import type { Value } from "../../parts/items/condition.ts";
-import type { Done } from "../operation.ts";
+import type { Value } from "../../parts/requests/condition.ts";
+import type { Done } from "../../parts/requests/operation.ts";
 
 export type SetChange =
   /** `word` defaults to the request's ID, so that every addition is unique. */

@@ -1,8 +1,8 @@
 /** A workload is plain data that describes what clients request and when. */
 
 import type { Distribution } from "../../kernel/random/distribution.ts";
+import type { Consistency } from "../../parts/requests/operation.ts";
 import { type OptionKeys, validateOptions } from "../../parts/settings/options.ts";
-import type { Consistency } from "../operation.ts";
 import type { RecordedLog } from "../request-log/recorded-log.ts";
 import type { ReservedIds } from "../scripted-ids.ts";
 import { type ClosedArrivals, type OpenArrivals, workers } from "./arrivals.ts";

@@ -5,7 +5,7 @@
  * the sources conflict or are silent, the comments state our assumption.
  */
 
-import type { Consistency } from "../../client/operation.ts";
+import type { Consistency } from "../requests/operation.ts";
 
 const kilobyte = 1024;
 

@@ -1,5 +1,5 @@
 import test from "ava";
-import { itemName } from "../../client/item-key.ts";
+import { itemName } from "../requests/item-key.ts";
 import { formatItemName } from "./item-name.ts";
 
 test("keys that differ only in escaping are different items, named as the checkers name them", (t) => {

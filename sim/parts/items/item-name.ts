@@ -1,4 +1,4 @@
-import type { ItemAddress } from "../../client/operation.ts";
+import type { ItemAddress } from "../requests/operation.ts";
 
 /**
  * Returns the name under which a server stores an item, such as "key-1" or "orders/customer-7/42".

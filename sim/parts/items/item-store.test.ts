@@ -1,5 +1,5 @@
 import test from "ava";
-import type { Request, RequestId } from "../../client/operation.ts";
+import type { Request, RequestId } from "../requests/operation.ts";
 import { applyRequest, emptyStore, readStorePage } from "./item-store.ts";
 import { executeMeteredRequest } from "./metered-request.ts";
 

@@ -3,9 +3,9 @@
  * part of a role's state.
  */
 
-import { type ItemKey, itemName, toItemKey } from "../../client/item-key.ts";
-import type { Get, Page, PageRequest, Write } from "../../client/operation.ts";
-import { satisfies, type Value } from "./condition.ts";
+import { satisfies, type Value } from "../requests/condition.ts";
+import { type ItemKey, itemName, toItemKey } from "../requests/item-key.ts";
+import type { Get, Page, PageRequest, Write } from "../requests/operation.ts";
 import { computeQueryBounds, itemKey } from "./primary-key.ts";
 import { toSortRange } from "./sort-range.ts";
 

@@ -1,4 +1,4 @@
-import type { Request, Response } from "../../client/operation.ts";
+import type { Request, Response } from "../requests/operation.ts";
 import { readUnits, writeUnits } from "./capacity-units.ts";
 import { applyRequest, type ItemStore } from "./item-store.ts";
 

@@ -1,4 +1,4 @@
-import type { Query } from "../../client/operation.ts";
+import type { Query } from "../requests/operation.ts";
 
 /** An index on one attribute, which a database updates with each write. */
 export interface SecondaryIndex {

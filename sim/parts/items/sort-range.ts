@@ -1,4 +1,4 @@
-import type { SortKeyCondition } from "../../client/operation.ts";
+import type { SortKeyCondition } from "../requests/operation.ts";
 import type { SortRange } from "./primary-key.ts";
 
 export function toSortRange(condition: SortKeyCondition): SortRange {

@@ -6,9 +6,9 @@
  * `call` is the coordinator's ID of a batch, and its `parts` are the IDs of its unfinished writes.
  */
 
-import type { Done, Failed, RequestId, TransactWrite } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { after, between, type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
+import type { Done, Failed, RequestId, TransactWrite } from "../../parts/requests/operation.ts";
 import type { WriteLevel } from "./levels.ts";
 import type { CassandraEffects } from "./messages.ts";
 import { canSatisfyLevel, getReplicas, getRequiredResponses } from "./placement.ts";

@@ -3,9 +3,9 @@
  * the test controls time.
  */
 
-import type { Request, RequestId } from "../../client/operation.ts";
 import type { Address, Event } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
+import type { Request, RequestId } from "../../parts/requests/operation.ts";
 import type { CassandraEffects, CassandraMessage, CassandraRecord } from "./messages.ts";
 import { node } from "./node.ts";
 import { emptyRow, itemValue } from "./rows.ts";

@@ -4,9 +4,9 @@
  * coordination. A retried increment cannot be distinguished from a new one.
  */
 
-import type { RequestId, Response, Update } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
+import type { RequestId, Response, Update } from "../../parts/requests/operation.ts";
 import type { WriteLevel } from "./levels.ts";
 import type { CassandraEffects } from "./messages.ts";
 import {

@@ -1,4 +1,4 @@
-import { describeOperation, describeRequest } from "../../client/describe.ts";
+import { describeOperation, describeRequest } from "../../parts/requests/describe.ts";
 import { counted } from "../../parts/text/counted.ts";
 import type { CassandraMessage, CassandraRecord } from "./messages.ts";
 import type { Row } from "./rows.ts";

@@ -4,7 +4,7 @@ import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { watchBatches } from "./batches.ts";
 import { takeAcknowledgeable } from "./commit-log.ts";
-import { notifyDrivers } from "./driver-events.ts";
+import { notifyDrivers } from "./driver/driver-events.ts";
 import { onStreamed } from "./membership.ts";
 import type { CassandraEffects, CassandraRecord, WriteAck } from "./messages.ts";
 import { createAcceptResponse, createPrepareResponse } from "./paxos/acceptor.ts";

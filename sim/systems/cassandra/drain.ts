@@ -5,7 +5,7 @@
  */
 
 import { type Duration, ms } from "../../kernel/time.ts";
-import { notifyDrivers } from "./driver-events.ts";
+import { notifyDrivers } from "./driver/driver-events.ts";
 import { announceShutdown } from "./gossip.ts";
 import type { CassandraEffects } from "./messages.ts";
 import type { NodeSetup, NodeState } from "./state.ts";

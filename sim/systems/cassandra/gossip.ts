@@ -11,7 +11,7 @@ const heartbeatBytes = 20;
 
 import type { Address } from "../../kernel/role.ts";
 import { between, type LocalTime, seconds } from "../../kernel/time.ts";
-import { notifyDrivers } from "./driver-events.ts";
+import { notifyDrivers } from "./driver/driver-events.ts";
 import type { CassandraEffects, Gossip, Heartbeat } from "./messages.ts";
 import { getRingStatus } from "./ring-status.ts";
 import { hasCassandraBug, isDown, type NodeState, type Peer } from "./state.ts";

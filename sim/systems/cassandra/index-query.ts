@@ -7,10 +7,10 @@
  * "repair", stale replicas are updated.
  */
 
-import type { PageItem, Query } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
 import { getCachedRingPosition } from "../../parts/replication/hash-ring.ts";
+import type { PageItem, Query } from "../../parts/requests/operation.ts";
 import { findMatchingRows, readRowsForComparison } from "./indexed-rows.ts";
 import type { CassandraEffects, IndexMatches } from "./messages.ts";
 import {

@@ -1,10 +1,10 @@
 /** Cassandra's internode messages and disk records. `call` matches a response to its request. */
 
-import type { Request, Response } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { NodeHash } from "../../parts/replication/merkle-tree.ts";
-import type { DriverMessage } from "./driver-messages.ts";
+import type { Request, Response } from "../../parts/requests/operation.ts";
+import type { DriverMessage } from "./driver/driver-messages.ts";
 import type { Acceptor, Ballot, Proposal, ReportedPaxosState } from "./paxos/proposal.ts";
 import type { KeyedRow, Row } from "./rows.ts";
 import type { BatchLogged, Count, Expiring, ForgetBatch, LogBatch } from "./write-messages.ts";

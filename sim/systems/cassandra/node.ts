@@ -3,10 +3,10 @@
  * this role. The tables below map messages and timers to handlers. Start reading at `requests.ts`.
  */
 
-import type { Done, Failed } from "../../client/operation.ts";
 import { type Address, type Role, shutdownSignal } from "../../kernel/role.ts";
 import { type Duration, type LocalTime, seconds } from "../../kernel/time.ts";
 import { createDuplicateFilter, isDuplicate } from "../../parts/collections/duplicate-filter.ts";
+import type { Done, Failed } from "../../parts/requests/operation.ts";
 import { chargeRequests } from "../../parts/settings/machine-settings.ts";
 import {
   onBatchLogged,
@@ -22,8 +22,8 @@ import { onCount, onCounted, onCountTimeOut } from "./counters.ts";
 import { describe } from "./describe.ts";
 import { onPersisted, onWriteAck } from "./disk-responses.ts";
 import { beginDrain, computeShutdownTime, finishDrain } from "./drain.ts";
-import { onNodeDisconnect, onPing } from "./driver-events.ts";
-import type { DriverMessage } from "./driver-messages.ts";
+import { onNodeDisconnect, onPing } from "./driver/driver-events.ts";
+import type { DriverMessage } from "./driver/driver-messages.ts";
 import { gossip, noteAlive, onGossip } from "./gossip.ts";
 import { deliverHints, onHint, onHinted } from "./hints.ts";
 import { onMatching, onSearchRepaired, onSearchTimeOut } from "./index-query.ts";

@@ -1,9 +1,9 @@
 /** Handles a client request. Any node can act as coordinator. */
 
-import type { Get, Request, Write } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { resolveIndexName } from "../../parts/items/secondary-index.ts";
+import type { Get, Request, Write } from "../../parts/requests/operation.ts";
 import { coordinateBatch, isBatch } from "./batches.ts";
 import { coordinateCount } from "./counters.ts";
 import type { CassandraRejectionReason } from "./errors.ts";

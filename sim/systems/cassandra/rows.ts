@@ -6,7 +6,7 @@
 
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { Value } from "../../parts/items/condition.ts";
+import type { Value } from "../../parts/requests/condition.ts";
 
 export interface Cell {
   /** The column name. The column "" holds the item's value. */

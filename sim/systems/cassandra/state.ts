@@ -3,13 +3,13 @@
  * coordinates, and its call ID matches the replicas' responses to it.
  */
 
-import type { Delete, Get, Put, Query, RequestId } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { MembershipChange, Stored } from "../../kernel/system.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import type { DuplicateFilter } from "../../parts/collections/duplicate-filter.ts";
 import type { SecondaryIndex } from "../../parts/items/secondary-index.ts";
 import type { NodeHash } from "../../parts/replication/merkle-tree.ts";
+import type { Delete, Get, Put, Query, RequestId } from "../../parts/requests/operation.ts";
 import type { Bug } from "./bugs.ts";
 import type { ReadLevel, RequiredResponses, SerialLevel, WriteLevel } from "./levels.ts";
 import type { CassandraRecord, RingStatus } from "./messages.ts";

@@ -12,7 +12,7 @@ import { settingTexts } from "../../parts/settings/setting-texts.ts";
 import { counted } from "../../parts/text/counted.ts";
 import { formatDuration } from "../../parts/text/duration-text.ts";
 import { bugs } from "./bugs.ts";
-import { clientDriver } from "./client-driver.ts";
+import { clientDriver } from "./driver/client-driver.ts";
 import { createInitialDisks } from "./initial-items.ts";
 import { findRingChange } from "./membership.ts";
 import { node } from "./node.ts";

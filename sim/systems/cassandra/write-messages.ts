@@ -1,7 +1,7 @@
 /** Internode messages for counters and logged batches. */
 
-import type { RequestId } from "../../client/operation.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import type { RequestId } from "../../parts/requests/operation.ts";
 import type { WriteLevel } from "./levels.ts";
 import type { KeyedRow } from "./rows.ts";
 

@@ -4,9 +4,9 @@
  * to the write. A pending replica is a node that will own the key once a ring change completes.
  */
 
-import type { Delete, Put, RequestId } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime, toSeconds } from "../../kernel/time.ts";
+import type { Delete, Put, RequestId } from "../../parts/requests/operation.ts";
 import { storeHint } from "./hints.ts";
 import { countResponse, hasAllResponses, requireExtraResponse, type WriteLevel } from "./levels.ts";
 import type { CassandraEffects, Write, WriteAck } from "./messages.ts";

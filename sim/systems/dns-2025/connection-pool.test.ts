@@ -1,7 +1,7 @@
 import test from "ava";
-import type { RequestId } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
 import { type LocalTime, seconds } from "../../kernel/time.ts";
+import type { RequestId } from "../../parts/requests/operation.ts";
 import { connectionPool, type PoolState } from "./connection-pool.ts";
 import type { DnsMessage } from "./messages.ts";
 import { configure } from "./settings.ts";

@@ -4,9 +4,9 @@
  * endpoint has no addresses, the pool therefore loses its connections one by one.
  */
 
-import type { Request } from "../../client/operation.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
+import type { Request } from "../../parts/requests/operation.ts";
 import { describe } from "./describe.ts";
 import type { DnsEffects, DnsMessage, LookUpResponse } from "./messages.ts";
 import type { Config } from "./settings.ts";

@@ -1,4 +1,8 @@
-import { describeOperation, describeRequest, describeResponse } from "../../client/describe.ts";
+import {
+  describeOperation,
+  describeRequest,
+  describeResponse,
+} from "../../parts/requests/describe.ts";
 import { counted } from "../../parts/text/counted.ts";
 import type { DnsInternalMessage, DnsLogRecord, DnsMessage } from "./messages.ts";
 

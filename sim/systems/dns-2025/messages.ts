@@ -5,8 +5,8 @@
  * which the response echoes.
  */
 
-import type { Request, Response } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
+import type { Request, Response } from "../../parts/requests/operation.ts";
 
 /**
  * The result of changing one record:

@@ -4,9 +4,9 @@
  * contacted nodes, and a substitute `standsFor` the node that it replaces.
  */
 
-import type { Request } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { between, type LocalTime } from "../../kernel/time.ts";
+import type { Request } from "../../parts/requests/operation.ts";
 import { markPeerFailed } from "./detection.ts";
 import type { DynamoEffects, Read, Store } from "./messages.ts";
 import { preferenceList } from "./preference-list.ts";

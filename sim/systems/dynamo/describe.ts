@@ -1,4 +1,4 @@
-import { describeOperation, describeRequest } from "../../client/describe.ts";
+import { describeOperation, describeRequest } from "../../parts/requests/describe.ts";
 import { counted } from "../../parts/text/counted.ts";
 import type { DynamoMessage, DynamoRecord, Item } from "./messages.ts";
 import { formatVersionId, type Versions } from "./versions.ts";

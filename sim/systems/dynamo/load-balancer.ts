@@ -4,7 +4,6 @@
  * removes the node and fails the requests that the node may not have completed.
  */
 
-import type { RequestId } from "../../client/operation.ts";
 import type { Address, Effects, Role } from "../../kernel/role.ts";
 import { ms } from "../../kernel/time.ts";
 import {
@@ -12,6 +11,7 @@ import {
   type DuplicateFilter,
   isDuplicate,
 } from "../../parts/collections/duplicate-filter.ts";
+import type { RequestId } from "../../parts/requests/operation.ts";
 import { describe } from "./describe.ts";
 import type { DynamoMessage } from "./messages.ts";
 import { createTooFewReplicasError } from "./responses.ts";

@@ -3,9 +3,9 @@
  * test fires timers.
  */
 
-import type { Put, RequestId } from "../../client/operation.ts";
 import type { Address, Event } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import type { Put, RequestId } from "../../parts/requests/operation.ts";
 import type { DynamoEffects, DynamoMessage, DynamoRecord } from "./messages.ts";
 import { node } from "./node.ts";
 import { preferenceList } from "./preference-list.ts";

@@ -1,8 +1,8 @@
 /** Dynamo's internode messages and disk records. */
 
-import type { Request, RequestId, Response } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
 import type { NodeHash } from "../../parts/replication/merkle-tree.ts";
+import type { Request, RequestId, Response } from "../../parts/requests/operation.ts";
 import type { Versions } from "./versions.ts";
 
 /** A client request that is being forwarded to its coordinator. */

@@ -6,11 +6,11 @@
  * other node, and its `tell` is the message to send once the record is durable.
  */
 
-import type { RequestId } from "../../client/operation.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import { createDuplicateFilter, isDuplicate } from "../../parts/collections/duplicate-filter.ts";
 import { internNodeName } from "../../parts/replication/vector-clock.ts";
+import type { RequestId } from "../../parts/requests/operation.ts";
 import { chargeRequests } from "../../parts/settings/machine-settings.ts";
 import { onCompare, onLeaves, onRepair, startAntiEntropy } from "./anti-entropy.ts";
 import { replaceDisconnectedPeer } from "./coordination.ts";

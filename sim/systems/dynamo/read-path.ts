@@ -4,10 +4,10 @@
  * `found`.
  */
 
-import type { Get } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { Value } from "../../parts/items/condition.ts";
+import type { Value } from "../../parts/requests/condition.ts";
+import type { Get } from "../../parts/requests/operation.ts";
 import type { CallParameters } from "./coordination.ts";
 import {
   beginCall,

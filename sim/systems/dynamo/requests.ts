@@ -3,9 +3,9 @@
  * coordinate it.
  */
 
-import type { Request, RequestId, Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import type { Request, RequestId, Response } from "../../parts/requests/operation.ts";
 import { markPeerFailed } from "./detection.ts";
 import type { DynamoEffects, Forward } from "./messages.ts";
 import { getCurrentTargets } from "./preference-list.ts";

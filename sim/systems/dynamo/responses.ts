@@ -3,9 +3,9 @@
  * that connection is reset, the client does not notice, so the node sends its responses again.
  */
 
-import type { Request, Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import type { Request, Response } from "../../parts/requests/operation.ts";
 import type { DynamoEffects } from "./messages.ts";
 import type { NodeState, SentResponse } from "./state.ts";
 

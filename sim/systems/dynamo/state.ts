@@ -1,10 +1,10 @@
 /** The state of a Dynamo node. All nodes are peers. */
 
-import type { Request, RequestId, Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { DuplicateFilter } from "../../parts/collections/duplicate-filter.ts";
 import type { MerkleTree } from "../../parts/replication/merkle-tree.ts";
+import type { Request, RequestId, Response } from "../../parts/requests/operation.ts";
 import type { Bug } from "./bugs.ts";
 import type { Config } from "./settings.ts";
 import type { Version, Versions } from "./versions.ts";

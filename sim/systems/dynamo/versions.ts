@@ -5,7 +5,6 @@
 import { fnv1a, fnvMix } from "../../kernel/fnv.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { Value } from "../../parts/items/condition.ts";
 import {
   type ClockEntry,
   descends,
@@ -14,6 +13,7 @@ import {
   mergeClocks,
   type VectorClock,
 } from "../../parts/replication/vector-clock.ts";
+import type { Value } from "../../parts/requests/condition.ts";
 import type { Config } from "./settings.ts";
 
 /**

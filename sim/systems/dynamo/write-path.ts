@@ -3,7 +3,6 @@
  * responds after W acknowledgments. A `call` is the number of one coordinated request.
  */
 
-import type { Delete, Put } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import {
@@ -11,6 +10,7 @@ import {
   updateClockEntry,
   type VectorClock,
 } from "../../parts/replication/vector-clock.ts";
+import type { Delete, Put } from "../../parts/requests/operation.ts";
 import type { CallParameters } from "./coordination.ts";
 import {
   beginCall,

@@ -2,7 +2,7 @@
  * The consumed capacity reported in a response: on the table, on its indexes and in other Regions.
  */
 
-import type { Done } from "../../client/operation.ts";
+import type { Done } from "../../parts/requests/operation.ts";
 
 export type Charge = Pick<
   Done,

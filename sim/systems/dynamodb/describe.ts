@@ -1,8 +1,8 @@
 /** Formats a message or disk record for traces, as in "append records 7..9 of 3.b". */
 
-import { describeOperation, describeRequest } from "../../client/describe.ts";
 import { isLeaderNoOp } from "../../parts/consensus/entry.ts";
 import { formatBallot } from "../../parts/replication/ballot.ts";
+import { describeOperation, describeRequest } from "../../parts/requests/describe.ts";
 import { counted } from "../../parts/text/counted.ts";
 import { describeAdmission } from "./admission/describe-admission.ts";
 import type { PeakRecord } from "./admission/messages.ts";

@@ -1,8 +1,8 @@
 /** IDs for DynamoDB's internal requests, in a range separate from client request IDs. */
 
-import type { RequestId } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { keyHash } from "../../parts/items/key-hash.ts";
+import type { RequestId } from "../../parts/requests/operation.ts";
 
 /**
  * Greater than every client request ID, which is derived from the time in microseconds and the

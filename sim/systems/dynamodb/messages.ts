@@ -4,9 +4,9 @@
  */
 
 import type { HealthMessage } from "../../client/driver.ts";
-import type { Batch, Request, Response } from "../../client/operation.ts";
 import type { Effects } from "../../kernel/role.ts";
 import type { GroupMessage } from "../../parts/consensus/messages.ts";
+import type { Batch, Request, Response } from "../../parts/requests/operation.ts";
 import type { AdmissionMessage } from "./admission/messages.ts";
 import type { ScalingMessage } from "./auto-scaling/messages.ts";
 import type {

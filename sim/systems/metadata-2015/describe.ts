@@ -1,4 +1,8 @@
-import { describeOperation, describeRequest, describeResponse } from "../../client/describe.ts";
+import {
+  describeOperation,
+  describeRequest,
+  describeResponse,
+} from "../../parts/requests/describe.ts";
 import type { FleetMessage } from "./messages.ts";
 
 /** Formats messages for traces, for example "ask 7" or "push 3 to version 2". */

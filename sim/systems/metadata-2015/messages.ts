@@ -1,7 +1,7 @@
 /** Messages between storage servers, the metadata service and routers. */
 
-import type { Request, Response } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
+import type { Request, Response } from "../../parts/requests/operation.ts";
 
 /**
  * Server to service: requests the server's list of partitions. `number` is the server's request

@@ -1,9 +1,9 @@
 import test from "ava";
-import type { Request, RequestId } from "../../client/operation.ts";
 import { cut } from "../../faults/cut.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { ms, seconds } from "../../kernel/time.ts";
+import type { Request, RequestId } from "../../parts/requests/operation.ts";
 import { countMark, runFleet, statesOf } from "./fleet.test-helper.ts";
 import { configure } from "./settings.ts";
 import { createServerState, type ServerState } from "./state.ts";

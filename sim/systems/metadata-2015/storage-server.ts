@@ -3,10 +3,10 @@
  * its partitions' items while that is valid. Start reading here.
  */
 
-import type { Request, Response } from "../../client/operation.ts";
 import type { Role } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { executeMeteredRequest } from "../../parts/items/metered-request.ts";
+import type { Request, Response } from "../../parts/requests/operation.ts";
 import { describe } from "./describe.ts";
 import {
   beginMembership,

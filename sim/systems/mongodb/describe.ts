@@ -1,4 +1,4 @@
-import { describeOperation } from "../../client/describe.ts";
+import { describeOperation } from "../../parts/requests/describe.ts";
 import { counted } from "../../parts/text/counted.ts";
 import type { Entry } from "./entry.ts";
 import type { MongoMessage, MongoRecord } from "./messages.ts";

@@ -1,8 +1,13 @@
 /** Computes the effect of a write on a document, or the reason it is rejected. */
 
-import type { RejectReason, RequestId, TransactAction, Write } from "../../client/operation.ts";
-import { satisfies, type Value } from "../../parts/items/condition.ts";
 import { formatItemName, pickKeyFields } from "../../parts/items/item-name.ts";
+import { satisfies, type Value } from "../../parts/requests/condition.ts";
+import type {
+  RejectReason,
+  RequestId,
+  TransactAction,
+  Write,
+} from "../../parts/requests/operation.ts";
 import type { Change, Content } from "./documents.ts";
 
 export type WriteAction = Write | Exclude<TransactAction, { readonly kind: "condition-check" }>;

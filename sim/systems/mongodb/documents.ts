@@ -3,8 +3,8 @@
  * majority-committed version and all later ones. A rollback removes the newest versions.
  */
 
-import type { Attributes, Get, RequestId } from "../../client/operation.ts";
-import type { Value } from "../../parts/items/condition.ts";
+import type { Value } from "../../parts/requests/condition.ts";
+import type { Attributes, Get, RequestId } from "../../parts/requests/operation.ts";
 import type { OpTime } from "./optime.ts";
 
 /** A document's identifier: its collection, its key, and an optional sort key. */

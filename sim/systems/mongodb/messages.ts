@@ -1,8 +1,8 @@
 /** Messages between replica set members and drivers, and the records that members write to disk. */
 
-import type { Request, Response, SessionRequest } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import type { Request, Response, SessionRequest } from "../../parts/requests/operation.ts";
 import type { Version } from "./documents.ts";
 import type { Entry, TermStart } from "./entry.ts";
 import type { OpTime } from "./optime.ts";

@@ -4,11 +4,11 @@
  * and in `counting` for w:N or the journal.
  */
 
-import type { Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration } from "../../kernel/time.ts";
 import { majority, positionReachedBy } from "../../parts/replication/quorum.ts";
 import { type Lsn, recordAt } from "../../parts/replication/replicated-log.ts";
+import type { Response } from "../../parts/requests/operation.ts";
 import { getImplicitWriteConcern, getRequiredCopies, type WriteConcern } from "./concerns.ts";
 import type { Change } from "./documents.ts";
 import { flushJournal, getReportedPosition, scheduleJournalFlush } from "./journal.ts";

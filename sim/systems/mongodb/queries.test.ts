@@ -1,5 +1,5 @@
 import test from "ava";
-import type { Response } from "../../client/operation.ts";
+import type { Response } from "../../parts/requests/operation.ts";
 import { getResponseValue, replicaSet } from "./replica-set.test-helper.ts";
 
 type Members = ReturnType<typeof replicaSet>;

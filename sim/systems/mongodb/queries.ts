@@ -3,9 +3,9 @@
  * member and updated with the documents, so it never lags. Index lookups take no simulated time.
  */
 
-import type { Page, PageItem, PageRequest } from "../../client/operation.ts";
 import { computeQueryBounds, itemKey } from "../../parts/items/primary-key.ts";
 import { toSortRange } from "../../parts/items/sort-range.ts";
+import type { Page, PageItem, PageRequest } from "../../parts/requests/operation.ts";
 import type { DocumentKey } from "./documents.ts";
 import { type Documents, getNewestVersion, getVersionAt, type Version } from "./documents.ts";
 import type { OpTime } from "./optime.ts";

@@ -4,11 +4,11 @@
  * before that optime is visible waits in `state.parked`.
  */
 
-import type { Get, PageRequest, Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { formatItemName } from "../../parts/items/item-name.ts";
 import { getCachedKeyHash } from "../../parts/items/key-hash.ts";
 import { resolveIndexName } from "../../parts/items/secondary-index.ts";
+import type { Get, PageRequest, Response } from "../../parts/requests/operation.ts";
 import type { ReadConcern } from "./concerns.ts";
 import { getNewestVersion, getVersionAt } from "./documents.ts";
 import type { MongoEffects, RoutedMongoRequest } from "./messages.ts";

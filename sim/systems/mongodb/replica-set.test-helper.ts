@@ -3,10 +3,10 @@
  * timers take their minimum by default.
  */
 
-import type { RequestId, Response } from "../../client/operation.ts";
 import type { Address, DisconnectReason, Event } from "../../kernel/role.ts";
 import { type LocalTime, ms, seconds } from "../../kernel/time.ts";
 import type { Lsn } from "../../parts/replication/replicated-log.ts";
+import type { RequestId, Response } from "../../parts/requests/operation.ts";
 import { member } from "./member.ts";
 import type {
   MongoEffects,

@@ -1,9 +1,9 @@
 /** Handles client requests, and acknowledges writes according to their write concern. */
 
-import type { TransactWrite, Write } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { admitOnce } from "../../parts/collections/replay-window.ts";
 import { formatItemName } from "../../parts/items/item-name.ts";
+import type { TransactWrite, Write } from "../../parts/requests/operation.ts";
 import type { WriteConcern } from "./concerns.ts";
 import { computeChange, findWriteRejection } from "./document-changes.ts";
 import { getNewestVersion, getVersionAt } from "./documents.ts";

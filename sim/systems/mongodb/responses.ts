@@ -1,5 +1,5 @@
-import type { RejectReason, Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
+import type { RejectReason, Response } from "../../parts/requests/operation.ts";
 import type { MongoEffects, MongoRequest, Recipient, RoutedMongoRequest } from "./messages.ts";
 import { type OpTime, zeroOpTime } from "./optime.ts";
 import { isAwaited, type MemberState, type WaitingRequest } from "./state.ts";

@@ -16,7 +16,7 @@ import {
 } from "../../parts/settings/setting.ts";
 import type { Bug } from "./bugs.ts";
 import { type WriteConcern, writeConcerns } from "./concerns.ts";
-import { driverSettings } from "./driver-settings.ts";
+import { driverSettings } from "./driver/driver-settings.ts";
 import { parseNames, parsePriorities } from "./member-layout.ts";
 import { readConcernSettings } from "./read-concern-settings.ts";
 import { shardingSettings } from "./sharding/settings.ts";

@@ -7,14 +7,14 @@
  * at which it was written, and version 0 means that the document does not exist.
  */
 
+import { formatItemName } from "../../parts/items/item-name.ts";
+import type { Value } from "../../parts/requests/condition.ts";
 import type {
   PartDone,
   TransactAction,
   TransactGet,
   TransactWrite,
-} from "../../client/operation.ts";
-import type { Value } from "../../parts/items/condition.ts";
-import { formatItemName } from "../../parts/items/item-name.ts";
+} from "../../parts/requests/operation.ts";
 import { computeChange, findWriteRejection, type WriteAction } from "./document-changes.ts";
 import { type Change, getNewestVersion } from "./documents.ts";
 import type { MongoEffects, Recipient } from "./messages.ts";

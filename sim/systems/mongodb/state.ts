@@ -1,12 +1,12 @@
 /** The state of a replica set member. */
 
-import type { RequestId, Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import type { ReplayWindow } from "../../parts/collections/replay-window.ts";
-import type { Value } from "../../parts/items/condition.ts";
 import type { KeyRange } from "../../parts/items/key-range.ts";
 import type { ReplicatedLog } from "../../parts/replication/replicated-log.ts";
+import type { Value } from "../../parts/requests/condition.ts";
+import type { RequestId, Response } from "../../parts/requests/operation.ts";
 import type { Bug } from "./bugs.ts";
 import type { WriteConcern } from "./concerns.ts";
 import type { Change, Documents } from "./documents.ts";

@@ -3,21 +3,21 @@
  * or a sharded cluster with a router per zone.
  */
 
-import type { RequestId } from "../../client/operation.ts";
 import type { Distribution } from "../../kernel/random/distribution.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Deployment, Plan, Stored, System } from "../../kernel/system.ts";
 import { type Placement, place, withInstantBoot } from "../../kernel/topology.ts";
 import { getCachedKeyHash } from "../../parts/items/key-hash.ts";
 import type { SecondaryIndex } from "../../parts/items/secondary-index.ts";
+import type { RequestId } from "../../parts/requests/operation.ts";
 import { describeMachine } from "../../parts/settings/machine-settings.ts";
 import { resolveAliases } from "../../parts/settings/resolve-aliases.ts";
 import type { DisplayedSetting } from "../../parts/settings/setting.ts";
 import { settingTexts } from "../../parts/settings/setting-texts.ts";
 import { bugs } from "./bugs.ts";
-import { clientDriver } from "./client-driver.ts";
 import { computeChange } from "./document-changes.ts";
 import type { Change } from "./documents.ts";
+import { clientDriver } from "./driver/client-driver.ts";
 import { member } from "./member.ts";
 import { checkLayoutNames, createMembers, parseNames } from "./member-layout.ts";
 import type { MemberSetup } from "./member-setup.ts";

@@ -4,9 +4,15 @@
  * waiting.
  */
 
-import type { Get, RequestId, Response, SessionRequest, Write } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { formatItemName } from "../../parts/items/item-name.ts";
+import type {
+  Get,
+  RequestId,
+  Response,
+  SessionRequest,
+  Write,
+} from "../../parts/requests/operation.ts";
 import { computeChange, findWriteRejection, type PriorContent } from "./document-changes.ts";
 import { getNewestVersion, getVersionAt } from "./documents.ts";
 import type { MongoEffects, Recipient, RoutedMongoRequest } from "./messages.ts";

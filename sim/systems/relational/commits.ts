@@ -4,10 +4,10 @@
  * far it must get first.
  */
 
-import type { Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Lsn } from "../../parts/replication/replicated-log.ts";
 import { recordAt } from "../../parts/replication/replicated-log.ts";
+import type { Response } from "../../parts/requests/operation.ts";
 import { recordCommitDecision, recordCommitVisible } from "./conflicts.ts";
 import { publishChanges, type Transaction } from "./database.ts";
 import { flushWal, scheduleWalFlush } from "./disk.ts";

@@ -1,9 +1,9 @@
 /** A server's database state: rows, locks and uncommitted transactions. */
 
-import type { PageItem, RequestId, Scan } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
-import type { Value } from "../../parts/items/condition.ts";
+import type { Value } from "../../parts/requests/condition.ts";
+import type { PageItem, RequestId, Scan } from "../../parts/requests/operation.ts";
 import { createIndexes, type Index, type IndexSpec, updateIndexEntries } from "./indexes.ts";
 import type { Isolation } from "./isolation.ts";
 import { createLockTable, type LockTable, unlock } from "./locks.ts";

@@ -1,8 +1,8 @@
-import { describeOperation } from "../../client/describe.ts";
-import type { Request, Response } from "../../client/operation.ts";
+import { describeOperation } from "../../parts/requests/describe.ts";
+import type { Request, Response } from "../../parts/requests/operation.ts";
 import type { WalPosition, WalRecord } from "./log.ts";
 import type { DiskRecord, RelationalMessage, SqlRequest } from "./messages.ts";
-import type { SyncKey } from "./sync-key.ts";
+import type { SyncKey } from "./patroni/sync-key.ts";
 
 /** Formats messages and disk records for traces, for example "stream 1/12 key-1=42". */
 export function describe(message: RelationalMessage | DiskRecord): string {

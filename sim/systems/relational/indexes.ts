@@ -4,10 +4,10 @@
  * row.
  */
 
-import type { PageItem, Query, Response } from "../../client/operation.ts";
 import { inKeyOrder } from "../../parts/items/key-range.ts";
 import { sumItemBytes } from "../../parts/items/payload-bytes.ts";
 import type { SecondaryIndex } from "../../parts/items/secondary-index.ts";
+import type { PageItem, Query, Response } from "../../parts/requests/operation.ts";
 import type { ServerEffects } from "./messages.ts";
 import type { Change, Row, Rows } from "./rows.ts";
 

@@ -5,9 +5,9 @@ import { after, type LocalTime } from "../../kernel/time.ts";
 import { emptyWindow } from "../../parts/collections/replay-window.ts";
 import { emptyLog, type Lsn } from "../../parts/replication/replicated-log.ts";
 import { createDatabase } from "./database.ts";
+import { hasSyncKey } from "./patroni/sync-key.ts";
+import { createInitialSyncKey } from "./patroni/synchronous-standbys.ts";
 import type { ServerSetup, ServerState } from "./state.ts";
-import { hasSyncKey } from "./sync-key.ts";
-import { createInitialSyncKey } from "./synchronous-standbys.ts";
 
 export function createServerState(self: Address, setup: ServerSetup, at: LocalTime): ServerState {
   const { servers, first, config, indexes } = setup;

@@ -1,7 +1,7 @@
 /** Scheduled statements that the database runs itself, like pg_cron and MySQL's event scheduler. */
 
-import type { RequestId, Response } from "../../client/operation.ts";
 import type { LocalTime } from "../../kernel/time.ts";
+import type { RequestId, Response } from "../../parts/requests/operation.ts";
 import type { ServerEffects } from "./messages.ts";
 import { onStatement } from "./sessions.ts";
 import { isServing, type Job, type ServerState } from "./state.ts";

@@ -5,7 +5,7 @@
  * in the snapshot, although another transaction deleted it and this one inserted its key again.
  */
 
-import type { Value } from "../../parts/items/condition.ts";
+import type { Value } from "../../parts/requests/condition.ts";
 import { isDoomed, trackSsiRead, wholeTableKey } from "./conflicts.ts";
 import type { Database, SearchProgress, Transaction } from "./database.ts";
 import { findGapAround, isHeldByOther, type LockMode, restoreLock } from "./locks.ts";

@@ -3,7 +3,6 @@
  * (LSN). As in PostgreSQL, each promotion of a standby to primary starts a new timeline.
  */
 
-import type { RequestId } from "../../client/operation.ts";
 import {
   append,
   type Lsn,
@@ -11,6 +10,7 @@ import {
   recordAt,
   truncateAfter,
 } from "../../parts/replication/replicated-log.ts";
+import type { RequestId } from "../../parts/requests/operation.ts";
 import type { Change } from "./rows.ts";
 import type { CommitLevel } from "./settings.ts";
 

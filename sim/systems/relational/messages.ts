@@ -1,11 +1,17 @@
 /** Messages between servers and proxies, and the records on a server's disk. */
 
-import type { Request, RequestId, Response, Scan, SessionRequest } from "../../client/operation.ts";
 import type { Address, Effects } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
-import type { Value } from "../../parts/items/condition.ts";
+import type { Value } from "../../parts/requests/condition.ts";
+import type {
+  Request,
+  RequestId,
+  Response,
+  Scan,
+  SessionRequest,
+} from "../../parts/requests/operation.ts";
 import type { TimelineStart, WalPosition, WalRecord } from "./log.ts";
-import type { SyncKey } from "./sync-key.ts";
+import type { SyncKey } from "./patroni/sync-key.ts";
 
 /** A SELECT without a condition, optionally within a transaction. */
 export type TransactionalScan = Scan & { readonly transaction?: RequestId };

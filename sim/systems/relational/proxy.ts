@@ -4,10 +4,10 @@
  * successful check marks it up (`rise 1`).
  */
 
-import type { RequestId, Response } from "../../client/operation.ts";
 import type { Address, Effects, Role } from "../../kernel/role.ts";
 import { type Duration, type LocalTime, minutes, ms, seconds } from "../../kernel/time.ts";
 import { sumTransactionBytes } from "../../parts/items/payload-bytes.ts";
+import type { RequestId, Response } from "../../parts/requests/operation.ts";
 import { describe } from "./describe.ts";
 import type { HealthCheckResponse, RelationalMessage, SqlRequest } from "./messages.ts";
 import type { Config } from "./settings.ts";

@@ -1,9 +1,9 @@
 /** Standalone reads, which see committed data and never block. */
 
-import type { Get, PageRequest, Response, TransactGet } from "../../client/operation.ts";
 import { formatItemName } from "../../parts/items/item-name.ts";
 import { readStorePage, type StoredItem } from "../../parts/items/item-store.ts";
 import { sumItemBytes } from "../../parts/items/payload-bytes.ts";
+import type { Get, PageRequest, Response, TransactGet } from "../../parts/requests/operation.ts";
 import { trackStandaloneRead } from "./conflicts.ts";
 import type { Database } from "./database.ts";
 import { queryIndex } from "./indexes.ts";

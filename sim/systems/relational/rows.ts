@@ -1,7 +1,7 @@
 /** Committed rows, each with the older versions that a snapshot may still need (MVCC). */
 
-import type { Attributes, Get } from "../../client/operation.ts";
-import type { Value } from "../../parts/items/condition.ts";
+import type { Value } from "../../parts/requests/condition.ts";
+import type { Attributes, Get } from "../../parts/requests/operation.ts";
 
 /** A row's identifier as clients specify it. */
 export type RowKey = Pick<Get, "key" | "sort" | "table">;

@@ -4,10 +4,10 @@
  * scan.
  */
 
-import type { Scan } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../kernel/time.ts";
 import { recordAt } from "../../parts/replication/replicated-log.ts";
+import type { Scan } from "../../parts/requests/operation.ts";
 import { findOldestSnapshot } from "./database.ts";
 import { decodeLsn } from "./log.ts";
 import type { ServerEffects } from "./messages.ts";

@@ -5,32 +5,16 @@
  * and disk records, and `state.ts` documents the state's fields.
  */
 
-import type { Response } from "../../client/operation.ts";
 import { type Address, type Role, shutdownSignal, stepDownSignal } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { admitOnce } from "../../parts/collections/replay-window.ts";
+import type { Response } from "../../parts/requests/operation.ts";
 import { chargeRequests } from "../../parts/settings/machine-settings.ts";
 import { describe } from "./describe.ts";
 import { flushWal, noteFlushed, rebuildRows, replayDiskRecord } from "./disk.ts";
-import {
-  onPeerTimeout,
-  onRequestVote,
-  onRivalDisconnect,
-  onVote,
-  onVotePersisted,
-} from "./election.ts";
-import {
-  adoptTimeline,
-  confirmRenewal,
-  demote,
-  onRenew,
-  onRenewed,
-  startServingIfReady,
-} from "./failover.ts";
 import { createServerState } from "./initial-state.ts";
 import { abortSessions, onCancel, onLockWaitTimer } from "./interrupted-waits.ts";
 import { isJobTimer, onJobResponse, onJobTimer, scheduleJobs } from "./jobs.ts";
-import { onReadLock, recordMissedLoop } from "./lock-reads.ts";
 import { getWalEnd } from "./log.ts";
 import type {
   DiskRecord,
@@ -39,6 +23,43 @@ import type {
   ServerEffects,
   ServerMessage,
 } from "./messages.ts";
+import {
+  onPeerTimeout,
+  onRequestVote,
+  onRivalDisconnect,
+  onVote,
+  onVotePersisted,
+} from "./patroni/election.ts";
+import {
+  adoptTimeline,
+  confirmRenewal,
+  demote,
+  onRenew,
+  onRenewed,
+  startServingIfReady,
+} from "./patroni/failover.ts";
+import { onReadLock, recordMissedLoop } from "./patroni/lock-reads.ts";
+import {
+  beginShutdown,
+  beginSwitchover,
+  computeShutdownTime,
+  onRelease,
+  recordCleanShutdown,
+  rejoinAsStandby,
+  releaseLock,
+} from "./patroni/shutdown.ts";
+import {
+  computeRespawnTime,
+  finishCrashRecovery,
+  finishStandbyStart,
+  onFailoverLoop,
+  onLockState,
+  onLockWatch,
+  onStartTimeout,
+  retryRenewal,
+  startSupervisor,
+} from "./patroni/supervisor.ts";
+import { advanceSelection, onMemberUpdate } from "./patroni/synchronous-standbys.ts";
 import { executeRead } from "./reads.ts";
 import { onReplayTimer, replayFlushedWal } from "./replay.ts";
 import {
@@ -54,15 +75,6 @@ import { beginScan, onScanTimer } from "./scans.ts";
 import { awaitStandbys, onSemiSyncTimer, updateSemiSync } from "./semi-sync.ts";
 import { acknowledgeConfirmedCommits, onIdleTimer, onStatement } from "./sessions.ts";
 import {
-  beginShutdown,
-  beginSwitchover,
-  computeShutdownTime,
-  onRelease,
-  recordCleanShutdown,
-  rejoinAsStandby,
-  releaseLock,
-} from "./shutdown.ts";
-import {
   hasFullLeaderRace,
   isFenced,
   isServing,
@@ -72,18 +84,6 @@ import {
   type ServerSetup,
   type ServerState,
 } from "./state.ts";
-import {
-  computeRespawnTime,
-  finishCrashRecovery,
-  finishStandbyStart,
-  onFailoverLoop,
-  onLockState,
-  onLockWatch,
-  onStartTimeout,
-  retryRenewal,
-  startSupervisor,
-} from "./supervisor.ts";
-import { advanceSelection, onMemberUpdate } from "./synchronous-standbys.ts";
 import { onVacuumTimer } from "./vacuum.ts";
 
 type Handler<Message> = (

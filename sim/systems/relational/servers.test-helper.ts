@@ -3,9 +3,9 @@
  * timers take their minimum.
  */
 
-import type { RequestId, Response } from "../../client/operation.ts";
 import type { Address, AnyRole, DisconnectReason, Event } from "../../kernel/role.ts";
 import { type LocalTime, ms, seconds } from "../../kernel/time.ts";
+import type { RequestId, Response } from "../../parts/requests/operation.ts";
 import type { DiskRecord, RelationalMessage, ServerEffects, SqlRequest } from "./messages.ts";
 import { proxy } from "./proxy.ts";
 import { server } from "./server.ts";

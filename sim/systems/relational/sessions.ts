@@ -4,10 +4,10 @@
  * request ID. `buggy` checks whether an injected bug is enabled.
  */
 
-import type { Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { LocalTime } from "../../kernel/time.ts";
 import { sumItemBytes } from "../../parts/items/payload-bytes.ts";
+import type { Response } from "../../parts/requests/operation.ts";
 import { createCommitResponder, getCommitLevel } from "./commit-responses.ts";
 import { commit, makeCommitVisible, takeConfirmed, takeNewlyVisible } from "./commits.ts";
 import {

@@ -7,9 +7,9 @@ import { listNativeNames } from "../../parts/settings/setting.ts";
 import { counted } from "../../parts/text/counted.ts";
 import { formatDuration } from "../../parts/text/duration-text.ts";
 import type { Engine } from "./isolation.ts";
-import { clockMargin } from "./leader-lock.ts";
+import { clockMargin } from "./patroni/leader-lock.ts";
+import { hasSyncKey } from "./patroni/sync-key.ts";
 import { type Config, settings } from "./settings.ts";
-import { hasSyncKey } from "./sync-key.ts";
 
 type SettingName = keyof typeof settings;
 

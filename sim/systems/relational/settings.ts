@@ -15,7 +15,7 @@ import {
 } from "../../parts/settings/setting.ts";
 import type { Bug } from "./bugs.ts";
 import { engines } from "./isolation.ts";
-import { lockSettings } from "./lock-settings.ts";
+import { lockSettings } from "./patroni/lock-settings.ts";
 
 /** What a commit waits for: the values of PostgreSQL's synchronous_commit. */
 export const commitLevels = ["off", "local", "remote_write", "on", "remote_apply"] as const;

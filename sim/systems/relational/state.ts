@@ -1,17 +1,17 @@
 /** The state of a database server. */
 
-import type { RequestId, Response } from "../../client/operation.ts";
 import type { Address } from "../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../kernel/time.ts";
 import type { ReplayWindow } from "../../parts/collections/replay-window.ts";
+import type { RequestId, Response } from "../../parts/requests/operation.ts";
 import type { Bug } from "./bugs.ts";
 import type { Database } from "./database.ts";
 import type { IndexSpec } from "./indexes.ts";
 import type { Wal } from "./log.ts";
 import type { PredicateUpdate } from "./messages.ts";
+import { isNewerKey, type SyncKey } from "./patroni/sync-key.ts";
 import type { Change } from "./rows.ts";
 import type { CommitLevel, Config } from "./settings.ts";
-import { isNewerKey, type SyncKey } from "./sync-key.ts";
 
 export interface ServerSpec {
   readonly address: Address;

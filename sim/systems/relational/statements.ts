@@ -8,10 +8,10 @@
  * shadowed row is a deleted row, still in the snapshot, whose key this transaction inserted again.
  */
 
-import type { PageItem, TransactWrite } from "../../client/operation.ts";
-import type { Value } from "../../parts/items/condition.ts";
 import { formatItemName } from "../../parts/items/item-name.ts";
 import { inKeyOrder } from "../../parts/items/key-range.ts";
+import type { Value } from "../../parts/requests/condition.ts";
+import type { PageItem, TransactWrite } from "../../parts/requests/operation.ts";
 import { trackSsiRead, wholeTableKey } from "./conflicts.ts";
 import type { Database, Transaction } from "./database.ts";
 import { getProgress, searchAndLock } from "./locking-search.ts";

@@ -14,7 +14,7 @@ import { didYouMean } from "../../parts/text/nearest.ts";
 import { bugs } from "./bugs.ts";
 import type { IndexSpec } from "./indexes.ts";
 import { resolveIsolation } from "./isolation.ts";
-import { adjustTimeouts, describeAdjustment } from "./patroni-timeouts.ts";
+import { adjustTimeouts, describeAdjustment } from "./patroni/patroni-timeouts.ts";
 import { proxy } from "./proxy.ts";
 import type { Change } from "./rows.ts";
 import { server } from "./server.ts";

@@ -1,8 +1,8 @@
 /** Statements that write one row and can create it: INSERT, and upserts with a condition. */
 
-import type { Attributes, Page } from "../../client/operation.ts";
-import { type Condition, satisfies, type Value } from "../../parts/items/condition.ts";
 import { formatItemName, pickKeyFields } from "../../parts/items/item-name.ts";
+import { type Condition, satisfies, type Value } from "../../parts/requests/condition.ts";
+import type { Attributes, Page } from "../../parts/requests/operation.ts";
 import { isDoomed, trackSsiInsert, trackSsiRead, trackSsiWrite } from "./conflicts.ts";
 import type { Database, Transaction } from "./database.ts";
 import {

@@ -3,8 +3,6 @@
  * machine is up and unavailable while it is down, which is the problem that replication solves.
  */
 
-import { describeOperation } from "../../client/describe.ts";
-import type { Request, Response, Write } from "../../client/operation.ts";
 import { lognormal } from "../../kernel/random/distribution.ts";
 import type { Address, Role } from "../../kernel/role.ts";
 import type { System } from "../../kernel/system.ts";
@@ -17,6 +15,8 @@ import {
   readStorePage,
 } from "../../parts/items/item-store.ts";
 import { sumItemBytes } from "../../parts/items/payload-bytes.ts";
+import { describeOperation } from "../../parts/requests/describe.ts";
+import type { Request, Response, Write } from "../../parts/requests/operation.ts";
 import { settingTexts } from "../../parts/settings/setting-texts.ts";
 import { type Bug, bugs } from "./bugs.ts";
 

@@ -1,5 +1,5 @@
 import type { Operation } from "../../../../sim/client/history.ts";
-import type { Value } from "../../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../../sim/parts/requests/condition.ts";
 import { isConditionMet } from "../../rules/condition.ts";
 import { type Footprint, illegal, type Model } from "../model.ts";
 

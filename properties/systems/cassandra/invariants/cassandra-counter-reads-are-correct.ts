@@ -1,5 +1,5 @@
-import type { RequestId } from "../../../../sim/client/operation.ts";
 import { RecentMap } from "../../../../sim/parts/collections/recent-map.ts";
+import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import type {
   CassandraMessage,

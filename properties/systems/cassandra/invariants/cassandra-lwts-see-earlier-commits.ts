@@ -1,6 +1,6 @@
-import type { RequestId } from "../../../../sim/client/operation.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { RecentMap } from "../../../../sim/parts/collections/recent-map.ts";
+import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import type {
   CassandraMessage,
   CassandraRecord,

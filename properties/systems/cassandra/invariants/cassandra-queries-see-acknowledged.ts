@@ -1,5 +1,5 @@
-import type { Page, Query } from "../../../../sim/client/operation.ts";
 import { getCachedRingPosition } from "../../../../sim/parts/replication/hash-ring.ts";
+import type { Page, Query } from "../../../../sim/parts/requests/operation.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
 import { findIndexKey } from "../../../checks/rules/expected-page.ts";

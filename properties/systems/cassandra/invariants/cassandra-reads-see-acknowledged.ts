@@ -1,4 +1,4 @@
-import type { Value } from "../../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../../sim/parts/requests/condition.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
 import { defineInvariant } from "../../../invariant.ts";

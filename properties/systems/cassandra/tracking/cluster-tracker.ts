@@ -4,8 +4,13 @@
  * request to its coordinator. A confirmation records that a client saw a write reach a quorum.
  */
 
-import type { Done, Request, RequestId, Response } from "../../../../sim/client/operation.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
+import type {
+  Done,
+  Request,
+  RequestId,
+  Response,
+} from "../../../../sim/parts/requests/operation.ts";
 import type { WriteLevel } from "../../../../sim/systems/cassandra/levels.ts";
 import type {
   CassandraMessage,

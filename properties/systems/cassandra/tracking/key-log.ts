@@ -1,8 +1,8 @@
 /** Records the mutations of each key, and the responses that confirmed them to clients. */
 
-import type { Attributes } from "../../../../sim/client/operation.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
-import type { Value } from "../../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../../sim/parts/requests/condition.ts";
+import type { Attributes } from "../../../../sim/parts/requests/operation.ts";
 import type { Cell } from "../../../../sim/systems/cassandra/rows.ts";
 import type { Quorum } from "../rules/quorums.ts";
 

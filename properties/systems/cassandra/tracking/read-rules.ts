@@ -1,7 +1,7 @@
 /** What one row in the response to a read or an index query must satisfy. */
 
 import type { Address } from "../../../../sim/kernel/role.ts";
-import type { Value } from "../../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../../sim/parts/requests/condition.ts";
 import type { WriteLevel } from "../../../../sim/systems/cassandra/levels.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
 import type { RoleView } from "../../../property.ts";

@@ -3,7 +3,7 @@
  * use.
  */
 
-import type { Request } from "../../../../sim/client/operation.ts";
+import type { Request } from "../../../../sim/parts/requests/operation.ts";
 import type { SerialLevel, WriteLevel } from "../../../../sim/systems/cassandra/levels.ts";
 import type { CassandraRecord } from "../../../../sim/systems/cassandra/messages.ts";
 import type { KeyedRow } from "../../../../sim/systems/cassandra/rows.ts";

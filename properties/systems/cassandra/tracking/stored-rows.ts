@@ -1,8 +1,8 @@
 /** Tracks the rows on the nodes' disks, including those that exist before the run. */
 
-import type { RequestId } from "../../../../sim/client/operation.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { appendTo } from "../../../../sim/parts/collections/group-by.ts";
+import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { initialTimestamp } from "../../../../sim/systems/cassandra/initial-items.ts";
 import type {
   CassandraMessage,

@@ -5,9 +5,9 @@
  * calls in progress.
  */
 
-import type { Done, Get, RequestId } from "../../../../sim/client/operation.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
+import type { Done, Get, RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { getCallTimerName } from "../../../../sim/systems/dynamo/coordination.ts";
 import type { DynamoMessage, DynamoRecord } from "../../../../sim/systems/dynamo/messages.ts";

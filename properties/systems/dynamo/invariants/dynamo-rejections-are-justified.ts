@@ -1,6 +1,6 @@
-import type { Request, RequestId } from "../../../../sim/client/operation.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { RecentMap } from "../../../../sim/parts/collections/recent-map.ts";
+import type { Request, RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { node } from "../../../../sim/systems/dynamo/node.ts";
 import { preferenceList } from "../../../../sim/systems/dynamo/preference-list.ts";
 import type { NodeState } from "../../../../sim/systems/dynamo/state.ts";

@@ -1,5 +1,5 @@
-import type { Delete, Put } from "../../../../sim/client/operation.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
+import type { Delete, Put } from "../../../../sim/parts/requests/operation.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { node } from "../../../../sim/systems/dynamo/node.ts";
 import {

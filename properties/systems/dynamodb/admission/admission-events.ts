@@ -4,9 +4,9 @@
  * used.
  */
 
-import type { Throttle } from "../../../../sim/client/operation.ts";
 import type { Effect } from "../../../../sim/kernel/role.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
+import type { Throttle } from "../../../../sim/parts/requests/operation.ts";
 import type { Demand } from "../../../../sim/systems/dynamodb/admission/demand.ts";
 import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
 import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts";

@@ -3,9 +3,13 @@
  * functions.
  */
 
-import type { PlainRequest, RequestId, Response } from "../../../../sim/client/operation.ts";
 import type { Address, AnyRole, Effect, Event } from "../../../../sim/kernel/role.ts";
 import type { LocalTime, SimTime } from "../../../../sim/kernel/time.ts";
+import type {
+  PlainRequest,
+  RequestId,
+  Response,
+} from "../../../../sim/parts/requests/operation.ts";
 import {
   computeActualUnits,
   computeDemand,

@@ -3,7 +3,7 @@
  * admitted or throttled, or has completed. The router's own token accounting is not used.
  */
 
-import type { RequestId, Response } from "../../../../sim/client/operation.ts";
+import type { RequestId, Response } from "../../../../sim/parts/requests/operation.ts";
 import type { Direction } from "../../../../sim/systems/dynamodb/admission/demand.ts";
 import type { AnyRequest } from "../../../../sim/systems/dynamodb/messages/internal-requests.ts";
 import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts";

@@ -4,10 +4,10 @@
  * run.
  */
 
-import type { Done, RequestId } from "../../../../sim/client/operation.ts";
 import { isThrottled } from "../../../../sim/client/request-classes.ts";
 import type { World } from "../../../../sim/kernel/observer.ts";
 import type { AnyMessage } from "../../../../sim/kernel/role.ts";
+import type { Done, RequestId } from "../../../../sim/parts/requests/operation.ts";
 import type { RatesChanged } from "../../../../sim/systems/dynamodb/admission/messages.ts";
 import type { IndexWrite } from "../../../../sim/systems/dynamodb/messages/internal-requests.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";

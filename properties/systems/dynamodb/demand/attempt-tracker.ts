@@ -1,9 +1,9 @@
 /** Follows each attempt through its request router, to learn its partition, cost and outcome. */
 
 import type { Invoked } from "../../../../sim/client/facts.ts";
-import type { Response, Throttle } from "../../../../sim/client/operation.ts";
 import type { RoleStep } from "../../../../sim/kernel/observer.ts";
 import type { AnyMessage } from "../../../../sim/kernel/role.ts";
+import type { Response, Throttle } from "../../../../sim/parts/requests/operation.ts";
 import type { Direction } from "../../../../sim/systems/dynamodb/admission/demand.ts";
 import type { AnyRequest } from "../../../../sim/systems/dynamodb/messages/internal-requests.ts";
 import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts";

@@ -1,8 +1,8 @@
 /** Derives which limits throttled a run, and the demand on them. */
 
 import type { Operation } from "../../../../sim/client/history.ts";
-import type { Throttle } from "../../../../sim/client/operation.ts";
 import { mayWrite } from "../../../../sim/client/request-classes.ts";
+import type { Throttle } from "../../../../sim/parts/requests/operation.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import { indexTable, isIndexTable } from "../../../../sim/systems/dynamodb/tables.ts";
 import type { LimitKind, NoSplitReason, ThrottlingFacts } from "../../../facts/table-facts.ts";

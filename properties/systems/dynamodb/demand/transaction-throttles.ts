@@ -1,10 +1,10 @@
 /** Finds the limits that canceled transactions, because their cancellation reasons name none. */
 
 import type { Operation } from "../../../../sim/client/history.ts";
-import type { RequestId, Throttle } from "../../../../sim/client/operation.ts";
 import { isThrottled } from "../../../../sim/client/request-classes.ts";
 import type { RoleStep } from "../../../../sim/kernel/observer.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
+import type { RequestId, Throttle } from "../../../../sim/parts/requests/operation.ts";
 import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts";
 import { isRequest, isResponse } from "../../../../sim/systems/dynamodb/request-path/requests.ts";
 import { transactionCoordinator } from "../../../../sim/systems/dynamodb/transactions/coordinator.ts";

@@ -1,5 +1,5 @@
-import type { Done, TransactGet } from "../../../../sim/client/operation.ts";
 import { itemKey } from "../../../../sim/parts/items/primary-key.ts";
+import type { Done, TransactGet } from "../../../../sim/parts/requests/operation.ts";
 import { transactionCoordinator } from "../../../../sim/systems/dynamodb/transactions/coordinator.ts";
 import { defineInvariant } from "../../../invariant.ts";
 

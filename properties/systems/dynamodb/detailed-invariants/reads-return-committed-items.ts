@@ -1,8 +1,8 @@
-import type { Done, PageItem } from "../../../../sim/client/operation.ts";
 import type { Effect } from "../../../../sim/kernel/role.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { listSortedEntries, lookUp } from "../../../../sim/parts/collections/ordered-map.ts";
 import { parseEntryKey, parseItemKey } from "../../../../sim/parts/items/primary-key.ts";
+import type { Done, PageItem } from "../../../../sim/parts/requests/operation.ts";
 import type {
   AnyRequest,
   PagePart,

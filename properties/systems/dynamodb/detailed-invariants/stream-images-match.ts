@@ -1,5 +1,5 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
-import type { Value } from "../../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../../sim/parts/requests/condition.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { defineInvariant } from "../../../invariant.ts";
 import { withStream } from "../groups/replica-filters.ts";

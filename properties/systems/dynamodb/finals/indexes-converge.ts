@@ -1,6 +1,6 @@
 import { listEntries } from "../../../../sim/parts/collections/ordered-map.ts";
-import type { Value } from "../../../../sim/parts/items/condition.ts";
 import { parseEntryKey } from "../../../../sim/parts/items/primary-key.ts";
+import type { Value } from "../../../../sim/parts/requests/condition.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import type { Item } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import {

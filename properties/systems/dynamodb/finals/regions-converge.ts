@@ -1,6 +1,6 @@
-import { itemName, toItemKey } from "../../../../sim/client/item-key.ts";
 import { listSortedEntries } from "../../../../sim/parts/collections/ordered-map.ts";
 import { parseItemKey } from "../../../../sim/parts/items/primary-key.ts";
+import { itemName, toItemKey } from "../../../../sim/parts/requests/item-key.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { parseGlobalTableName } from "../../../../sim/systems/dynamodb/global-tables/regions.ts";
 import type { Version } from "../../../../sim/systems/dynamodb/global-tables/versions.ts";

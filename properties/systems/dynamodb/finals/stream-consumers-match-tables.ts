@@ -1,5 +1,5 @@
 import { listSortedEntries } from "../../../../sim/parts/collections/ordered-map.ts";
-import type { Value } from "../../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../../sim/parts/requests/condition.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { streamSince } from "../../../../sim/systems/dynamodb/derived.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";

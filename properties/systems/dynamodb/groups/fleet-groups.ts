@@ -3,10 +3,10 @@
  * derived from the state of its replicas and storage nodes.
  */
 
-import type { ItemKey } from "../../../../sim/client/item-key.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import type { KeyRange } from "../../../../sim/parts/items/key-range.ts";
 import { itemKey } from "../../../../sim/parts/items/primary-key.ts";
+import type { ItemKey } from "../../../../sim/parts/requests/item-key.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import {
   isLeading,

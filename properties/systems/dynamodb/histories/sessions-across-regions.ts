@@ -6,9 +6,9 @@
 
 import { getEnd, getStart } from "../../../../sim/client/event-order.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
-import { itemName } from "../../../../sim/client/item-key.ts";
 import { toSeconds } from "../../../../sim/kernel/time.ts";
-import type { Value } from "../../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../../sim/parts/requests/condition.ts";
+import { itemName } from "../../../../sim/parts/requests/item-key.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { parseGlobalTableName } from "../../../../sim/systems/dynamodb/global-tables/regions.ts";
 import { toCheckId } from "../../../checks/check-aliases.ts";

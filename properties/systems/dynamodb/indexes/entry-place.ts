@@ -1,6 +1,6 @@
 /** The entry that an index should have for an item. */
 
-import type { Value } from "../../../../sim/parts/items/condition.ts";
+import type { Value } from "../../../../sim/parts/requests/condition.ts";
 
 export interface ExpectedEntry {
   /**

@@ -1,11 +1,11 @@
 import test from "ava";
-import type { RequestId } from "../../../../sim/client/operation.ts";
 import type { World } from "../../../../sim/kernel/observer.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import type { LocalTime, SimTime } from "../../../../sim/kernel/time.ts";
 import { entryKey, itemKey } from "../../../../sim/parts/items/primary-key.ts";
 import { createBallot } from "../../../../sim/parts/replication/ballot.ts";
 import { append, type Lsn } from "../../../../sim/parts/replication/replicated-log.ts";
+import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { configure } from "../../../../sim/systems/dynamodb/config.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { createReplicaState } from "../../../../sim/systems/dynamodb/replication-group/initial-state.ts";

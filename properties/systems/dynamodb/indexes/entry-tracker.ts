@@ -8,8 +8,8 @@
 
 import type { SimTime } from "../../../../sim/kernel/time.ts";
 import { listEntries } from "../../../../sim/parts/collections/ordered-map.ts";
-import type { Value } from "../../../../sim/parts/items/condition.ts";
 import { parseEntryKey } from "../../../../sim/parts/items/primary-key.ts";
+import type { Value } from "../../../../sim/parts/requests/condition.ts";
 import { preloadLsn } from "../../../../sim/systems/dynamodb/deployment/preloaded-items.ts";
 import type { Item, LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";

@@ -3,8 +3,8 @@
  * JSON alone.
  */
 
-import type { Value } from "../../../../sim/parts/items/condition.ts";
 import { parseItemKey } from "../../../../sim/parts/items/primary-key.ts";
+import type { Value } from "../../../../sim/parts/requests/condition.ts";
 import { encodeKeyAttributes } from "../../../../sim/systems/dynamodb/documents/key-text.ts";
 import {
   type DocumentKeys,

@@ -2,10 +2,10 @@
  * Computes the index entry expected for an item, independently of the code that maintains indexes.
  */
 
-import type { Attributes, SortKey } from "../../../../sim/client/operation.ts";
-import type { Value } from "../../../../sim/parts/items/condition.ts";
 import { isKeyInSample } from "../../../../sim/parts/items/key-hash.ts";
 import { parseItemKey } from "../../../../sim/parts/items/primary-key.ts";
+import type { Value } from "../../../../sim/parts/requests/condition.ts";
+import type { Attributes, SortKey } from "../../../../sim/parts/requests/operation.ts";
 import type { Item } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import type { IndexSpec } from "../../../../sim/systems/dynamodb/tables.ts";
 import { type ExpectedEntry, formatEntryLocation, formatEntryValue } from "./entry-place.ts";

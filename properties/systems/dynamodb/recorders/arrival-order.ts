@@ -3,10 +3,10 @@
  * leader.
  */
 
-import type { RequestId } from "../../../../sim/client/operation.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { RecentMap } from "../../../../sim/parts/collections/recent-map.ts";
 import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
+import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { type LogCursors, readNewlyCommitted } from "./committed-records.ts";

@@ -1,9 +1,9 @@
 import test from "ava";
-import type { RequestId } from "../../../../sim/client/operation.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import type { LocalTime, SimTime } from "../../../../sim/kernel/time.ts";
 import type { Ballot } from "../../../../sim/parts/replication/ballot.ts";
 import { append, type Lsn } from "../../../../sim/parts/replication/replicated-log.ts";
+import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { configure } from "../../../../sim/systems/dynamodb/config.ts";
 import { createReplicaState } from "../../../../sim/systems/dynamodb/replication-group/initial-state.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";

@@ -1,8 +1,8 @@
 /** With a write quorum of one, a new leader can lack records that its predecessor committed. */
 
-import type { RequestId } from "../../../../sim/client/operation.ts";
 import type { Step } from "../../../../sim/kernel/observer.ts";
 import { listenPerInstance } from "../../../../sim/kernel/subscription.ts";
+import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { Recorder } from "../../../system-checks.ts";

@@ -1,9 +1,9 @@
 /** Records what the history does not show about throttling: the limits, GSI updates and splits. */
 
 import type { Completed } from "../../../../sim/client/facts.ts";
-import type { Throttle } from "../../../../sim/client/operation.ts";
 import type { World } from "../../../../sim/kernel/observer.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
+import type { Throttle } from "../../../../sim/parts/requests/operation.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { requestRouter } from "../../../../sim/systems/dynamodb/request-path/request-router.ts";
 import type { RouterState } from "../../../../sim/systems/dynamodb/request-path/state.ts";

@@ -3,9 +3,9 @@
  * formats). It is independent of the implementation that replicas use.
  */
 
-import type { Value } from "../../../../sim/parts/items/condition.ts";
 import { parseDecimal } from "../../../../sim/parts/items/decimal.ts";
 import { utf8Length } from "../../../../sim/parts/items/utf8.ts";
+import type { Value } from "../../../../sim/parts/requests/condition.ts";
 
 type Members = Readonly<Record<string, unknown>>;
 

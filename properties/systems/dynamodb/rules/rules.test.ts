@@ -5,13 +5,13 @@
 
 import test from "ava";
 import fc from "fast-check";
-import type { RequestId } from "../../../../sim/client/operation.ts";
 import { readUnits, writeUnits } from "../../../../sim/parts/items/capacity-units.ts";
-import { type Condition, satisfies } from "../../../../sim/parts/items/condition.ts";
 import { contains } from "../../../../sim/parts/items/key-range.ts";
 import { itemKey } from "../../../../sim/parts/items/primary-key.ts";
 import { majority } from "../../../../sim/parts/replication/quorum.ts";
 import type { Lsn } from "../../../../sim/parts/replication/replicated-log.ts";
+import { type Condition, satisfies } from "../../../../sim/parts/requests/condition.ts";
+import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { tableRate } from "../../../../sim/systems/dynamodb/admission/allocation.ts";
 import { configure } from "../../../../sim/systems/dynamodb/config.ts";
 import { isNewer } from "../../../../sim/systems/dynamodb/global-tables/versions.ts";

@@ -1,8 +1,8 @@
 import test from "ava";
 import type { Invoked } from "../../../../sim/client/facts.ts";
-import type { RequestId } from "../../../../sim/client/operation.ts";
 import type { SimTime } from "../../../../sim/kernel/time.ts";
 import { itemKey } from "../../../../sim/parts/items/primary-key.ts";
+import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { watchRegionReads } from "./region-reads.ts";
 
 const regions = ["us", "eu"];

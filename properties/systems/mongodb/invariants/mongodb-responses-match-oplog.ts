@@ -1,6 +1,6 @@
-import type { RequestId } from "../../../../sim/client/operation.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
+import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
 import { defineInvariant } from "../../../invariant.ts";
 import { responseKinds } from "../acknowledged.ts";

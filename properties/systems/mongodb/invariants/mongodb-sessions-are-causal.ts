@@ -1,7 +1,7 @@
-import type { RequestId } from "../../../../sim/client/operation.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
-import { clientDriver } from "../../../../sim/systems/mongodb/client-driver.ts";
+import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
+import { clientDriver } from "../../../../sim/systems/mongodb/driver/client-driver.ts";
 import { defineInvariant } from "../../../invariant.ts";
 import { formatOpTime } from "../entry-times.ts";
 

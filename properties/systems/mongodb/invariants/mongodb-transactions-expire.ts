@@ -1,4 +1,4 @@
-import type { RequestId } from "../../../../sim/client/operation.ts";
+import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
 import { defineInvariant } from "../../../invariant.ts";
 

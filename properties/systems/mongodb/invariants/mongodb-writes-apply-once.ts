@@ -1,5 +1,5 @@
-import type { RequestId } from "../../../../sim/client/operation.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
+import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
 import { defineInvariant } from "../../../invariant.ts";
 import { formatOpTime } from "../entry-times.ts";

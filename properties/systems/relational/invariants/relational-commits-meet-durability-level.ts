@@ -1,9 +1,9 @@
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
+import type { SyncKey } from "../../../../sim/systems/relational/patroni/sync-key.ts";
 import { server } from "../../../../sim/systems/relational/server.ts";
 import type { CommitLevel, Config } from "../../../../sim/systems/relational/settings.ts";
 import type { ServerState } from "../../../../sim/systems/relational/state.ts";
-import type { SyncKey } from "../../../../sim/systems/relational/sync-key.ts";
 import { toCheckId } from "../../../checks/check-aliases.ts";
 import { listDurableRecords } from "../../../checks/durable-records.ts";
 import { defineInvariant } from "../../../invariant.ts";

@@ -7,8 +7,8 @@ import type {
   StatusInterval,
 } from "../../../../properties/result.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
-import { type ItemKey, itemName } from "../../../../sim/client/item-key.ts";
 import type { TraceRecord } from "../../../../sim/kernel/trace/trace.ts";
+import { type ItemKey, itemName } from "../../../../sim/parts/requests/item-key.ts";
 import type { TimelineEntry } from "../../timeline.ts";
 import type { TracedRun } from "../record/path-tracer.ts";
 

@@ -4,7 +4,6 @@
 
 import type { Property } from "../../../../properties/property.ts";
 import { getSystemChecks, getSystemDriver } from "../../../../properties/system-checks.ts";
-import { itemName } from "../../../../sim/client/item-key.ts";
 import { listPreloadedItems } from "../../../../sim/client/request-log/initial-table-state.ts";
 import type { SdkOptions } from "../../../../sim/client/sdk.ts";
 import type { ClientSettings } from "../../../../sim/client/settings.ts";
@@ -19,6 +18,7 @@ import type { Fault } from "../../../../sim/kernel/fault.ts";
 import type { SimulationOptions } from "../../../../sim/kernel/simulation-options.ts";
 import type { Deployment, System } from "../../../../sim/kernel/system.ts";
 import type { NetworkSpec, Placement } from "../../../../sim/kernel/topology.ts";
+import { itemName } from "../../../../sim/parts/requests/item-key.ts";
 import { suggestNearest } from "../../../../sim/parts/text/nearest.ts";
 import { drawPlacement } from "../../placement.ts";
 import {

@@ -7,7 +7,6 @@ import type {
   RegionRouting,
 } from "../../../../sim/client/client-state.ts";
 import type { Driver } from "../../../../sim/client/driver.ts";
-import { itemName } from "../../../../sim/client/item-key.ts";
 import type { RetryPolicy } from "../../../../sim/client/retry-policy.ts";
 import { applyClientChanges, type SdkOptions } from "../../../../sim/client/sdk.ts";
 import type { ClientSettings } from "../../../../sim/client/settings.ts";
@@ -21,6 +20,7 @@ import type { Address } from "../../../../sim/kernel/role.ts";
 import type { Deployment, Zone } from "../../../../sim/kernel/system.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
 import { type MachineSpec, type Placement, place } from "../../../../sim/kernel/topology.ts";
+import { itemName } from "../../../../sim/parts/requests/item-key.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import type { Tenant, Topology } from "../../scenario.ts";
 import { listFinalReadKeys, maxFinalReads } from "./final-read-keys.ts";

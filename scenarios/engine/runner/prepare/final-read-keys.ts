@@ -5,7 +5,6 @@
 
 import type { AnyCall } from "../../../../sim/client/call.ts";
 import { listCallItems } from "../../../../sim/client/call-items.ts";
-import { type ItemKey, itemName, toItemKey } from "../../../../sim/client/item-key.ts";
 import { isGeneratedSortKey } from "../../../../sim/client/workload/sort-keys.ts";
 import {
   getTransferOptions,
@@ -13,6 +12,7 @@ import {
   listHottestKeys,
 } from "../../../../sim/client/workload/transactions.ts";
 import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
+import { type ItemKey, itemName, toItemKey } from "../../../../sim/parts/requests/item-key.ts";
 
 export const maxFinalReads = 400;
 

@@ -5,7 +5,6 @@
  */
 
 import { applyDisplayNames } from "../../../../properties/outcome/display-names.ts";
-import { describeAny } from "../../../../sim/client/describe.ts";
 import type { Workload } from "../../../../sim/client/workload/workload.ts";
 import { describeFault } from "../../../../sim/faults/schedule.ts";
 import type { Observer, Step } from "../../../../sim/kernel/observer.ts";
@@ -18,6 +17,7 @@ import type {
 } from "../../../../sim/kernel/role.ts";
 import { createSimulation } from "../../../../sim/kernel/simulation.ts";
 import { at, type Duration } from "../../../../sim/kernel/time.ts";
+import { describeAny } from "../../../../sim/parts/requests/describe.ts";
 import { checkRunSize, estimateRunSize } from "../../run-size.ts";
 import type { Scenario } from "../../scenario.ts";
 import { listDisplayNames } from "../evaluate/place-names.ts";

@@ -1,11 +1,11 @@
 import test from "ava";
-import type { Request, Response } from "../../../../sim/client/operation.ts";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../../sim/client/workload/workload.ts";
 import type { Address, Role } from "../../../../sim/kernel/role.ts";
 import { ms } from "../../../../sim/kernel/time.ts";
 import { place } from "../../../../sim/kernel/topology.ts";
+import type { Request, Response } from "../../../../sim/parts/requests/operation.ts";
 import leaderCrash from "../../../catalog/generated/leader-crash.generated.ts";
 import { runScenario } from "../../run.ts";
 import { protocol } from "../../testing/protocol.ts";

@@ -7,14 +7,14 @@ import { recordHistory } from "../../../../properties/recorders/history-recorder
 import { monitorInvariants } from "../../../../properties/recorders/invariant-monitor.ts";
 import { getSystemChecks, getSystemDriver } from "../../../../properties/system-checks.ts";
 import type { Completed, Invoked } from "../../../../sim/client/facts.ts";
-import { toItemKey } from "../../../../sim/client/item-key.ts";
-import type { RequestId } from "../../../../sim/client/operation.ts";
 import { getFaultEnd } from "../../../../sim/faults/schedule.ts";
 import type { Observer, World } from "../../../../sim/kernel/observer.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import type { Scratch } from "../../../../sim/kernel/scratch.ts";
 import type { Stored } from "../../../../sim/kernel/system.ts";
 import { at, us } from "../../../../sim/kernel/time.ts";
+import { toItemKey } from "../../../../sim/parts/requests/item-key.ts";
+import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import type { Case } from "../../scenario.ts";
 import { recordFaultBands } from "../evaluate/fault-bands.ts";
 import { createSeparationTest } from "../evaluate/network-sides.ts";

@@ -11,12 +11,12 @@ import type {
   WriteCall,
   WriteRequirement,
 } from "../../../../sim/client/call.ts";
-import { type ItemKey, itemName, toItemKey } from "../../../../sim/client/item-key.ts";
-import type { Attributes, SortKeyCondition } from "../../../../sim/client/operation.ts";
 import { writtenLog } from "../../../../sim/client/request-log/written-log.ts";
 import { recorded, type Workload } from "../../../../sim/client/workload/workload.ts";
 import type { RandomStream } from "../../../../sim/kernel/random/random.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
+import { type ItemKey, itemName, toItemKey } from "../../../../sim/parts/requests/item-key.ts";
+import type { Attributes, SortKeyCondition } from "../../../../sim/parts/requests/operation.ts";
 import { isGlobal, type TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
 
 export interface RequestOptions {

@@ -3,9 +3,14 @@
  * `again`), and `drain`.
  */
 
-import type { Get, PlainRequest, RequestId, Write } from "../../../../sim/client/operation.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
-import type { Condition, Value } from "../../../../sim/parts/items/condition.ts";
+import type { Condition, Value } from "../../../../sim/parts/requests/condition.ts";
+import type {
+  Get,
+  PlainRequest,
+  RequestId,
+  Write,
+} from "../../../../sim/parts/requests/operation.ts";
 import type { Forward } from "../../../../sim/systems/dynamodb/messages/routing.ts";
 import { findRunningActor } from "../../../engine/step-scripts/command-arguments.ts";
 import { dispatchEvent, type Stage } from "../../../engine/step-scripts/manual-kernel.ts";

@@ -1,8 +1,8 @@
 /** The initial state of a request that a coordinator runs through Paxos. */
 
-import type { Delete, Get, Put } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
+import type { Delete, Get, Put } from "../../../parts/requests/operation.ts";
 import type { SerialLevel, WriteLevel } from "../levels.ts";
 import type { PaxosCall } from "../state.ts";
 import { noBallot } from "./ballots.ts";

@@ -4,8 +4,8 @@
 
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import { satisfies } from "../../../parts/items/condition.ts";
 import { majority } from "../../../parts/replication/quorum.ts";
+import { satisfies } from "../../../parts/requests/condition.ts";
 import {
   getDataCenter,
   getReplicas,

@@ -4,8 +4,8 @@
  * operations).
  */
 
-import type { RejectReason, Response } from "../../../client/operation.ts";
 import { readUnits, writeUnits } from "../../../parts/items/capacity-units.ts";
+import type { RejectReason, Response } from "../../../parts/requests/operation.ts";
 import type { NotLeader, OutOfRange } from "../messages/group.ts";
 import type { AnyRequest } from "../messages/internal-requests.ts";
 import type { WrongPartition } from "../messages/routing.ts";

@@ -3,8 +3,8 @@
  * update them. Admission decisions are in `router-admission.ts`.
  */
 
-import type { RequestId } from "../../../client/operation.ts";
 import { after, between, type LocalTime, toSeconds } from "../../../kernel/time.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import {
   type Demand,
   type Direction,

@@ -16,9 +16,9 @@
  * limits still apply.
  */
 
-import type { RequestId } from "../../../client/operation.ts";
 import type { Address, Effects } from "../../../kernel/role.ts";
 import { between, type LocalTime } from "../../../kernel/time.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { ConsumedCapacityReport, ConsumedCapacityRequest } from "../auto-scaling/messages.ts";
 import type { Throttle } from "../errors.ts";
 import { hasRegionalReads } from "../global-tables/strong-tables.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
-import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import { configure } from "../config.ts";
 import type { Demand } from "./demand.ts";
 import { onAskTokens } from "./global-admission-control.ts";

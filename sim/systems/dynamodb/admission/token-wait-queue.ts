@@ -5,9 +5,9 @@
  * Beyond it, a request can wait for the next grant from the admission server.
  */
 
-import type { RequestId } from "../../../client/operation.ts";
 import type { Effects } from "../../../kernel/role.ts";
 import { between, type LocalTime } from "../../../kernel/time.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { Throttle } from "../errors.ts";
 import { type Demand, estimateUnits, getDemandDirection } from "./demand.ts";
 import type { LocalTokens, RouterTable, WaitingRequest } from "./local-tokens.ts";

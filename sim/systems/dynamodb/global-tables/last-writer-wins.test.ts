@@ -1,7 +1,7 @@
 import test from "ava";
-import type { RequestId } from "../../../client/operation.ts";
-import type { Value } from "../../../parts/items/condition.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { Value } from "../../../parts/requests/condition.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { Replicate } from "../messages/internal-requests.ts";
 import type { CurrentItem } from "../replication-group/outcome.ts";
 import { resolveReplicatedWrite } from "./last-writer-wins.ts";

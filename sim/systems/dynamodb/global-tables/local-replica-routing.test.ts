@@ -1,7 +1,7 @@
 import test from "ava";
-import type { Get, RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { type LocalTime, ms, seconds } from "../../../kernel/time.ts";
+import type { Get, RequestId } from "../../../parts/requests/operation.ts";
 import { configure } from "../config.ts";
 import { emptyPartitionMap } from "../request-path/partition-map.ts";
 import { requestRouter } from "../request-path/request-router.ts";

@@ -1,8 +1,8 @@
 import test from "ava";
-import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { Ballot } from "../../../parts/replication/ballot.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { LogRecord } from "../messages/records.ts";
 import { createLeaderHarness, responses } from "../replication-group/leader-harness.test-helper.ts";
 import { crossRegionTimeouts } from "./strong-tables.ts";

@@ -17,7 +17,6 @@
  * fetch completes. An LSN is a log position, and a ballot numbers a leader's tenure.
  */
 
-import type { Get } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { after, type LocalTime } from "../../../kernel/time.ts";
 import { lookUp } from "../../../parts/collections/ordered-map.ts";
@@ -25,6 +24,7 @@ import { contains } from "../../../parts/items/key-range.ts";
 import { noBallot } from "../../../parts/replication/ballot.ts";
 import { majority } from "../../../parts/replication/quorum.ts";
 import { type Lsn, recordAt } from "../../../parts/replication/replicated-log.ts";
+import type { Get } from "../../../parts/requests/operation.ts";
 import type { AskLogPosition, LogPosition } from "../messages/group.ts";
 import type { AnyRequest } from "../messages/internal-requests.ts";
 import type { LogRecord } from "../messages/records.ts";

@@ -1,8 +1,8 @@
 /** Configuration and state of a global table replicator. */
 
-import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { SlotPool } from "../../../parts/collections/slot-pool.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { StreamRecord } from "../streams/messages.ts";
 
 /** The source Region, and the destination Region and table. */

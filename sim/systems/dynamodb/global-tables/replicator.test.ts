@@ -1,8 +1,8 @@
 import test from "ava";
-import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import { configure } from "../config.ts";
 import { createRoleHarness, marks, sent } from "../request-path/role-harness.test-helper.ts";
 import { streamConsumer } from "../streams/consumer/consumer.ts";

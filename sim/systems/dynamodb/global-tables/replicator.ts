@@ -11,9 +11,9 @@
  * `rejections`. `slotByRequest` maps the ID of each request in flight to its slot.
  */
 
-import type { RequestId, Response } from "../../../client/operation.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import { acquireSlot, createSlotPool, releaseSlot } from "../../../parts/collections/slot-pool.ts";
+import type { RequestId, Response } from "../../../parts/requests/operation.ts";
 import { createInternalRequestId } from "../internal-request-ids.ts";
 import type { Replicate } from "../messages/internal-requests.ts";
 import { computeBackoff } from "../random-delays.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
-import type { RequestId } from "../../../client/operation.ts";
 import { seconds } from "../../../kernel/time.ts";
 import { lookUp } from "../../../parts/collections/ordered-map.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { Replicate } from "../messages/internal-requests.ts";
 import { createLeaderHarness } from "../replication-group/leader-harness.test-helper.ts";
 import type { TableSpec } from "../tables.ts";

@@ -4,8 +4,8 @@
  * on GSI back pressure). The error names the index.
  */
 
-import type { Throttle } from "../../../client/operation.ts";
 import { seconds } from "../../../kernel/time.ts";
+import type { Throttle } from "../../../parts/requests/operation.ts";
 import { tableRate } from "../admission/allocation.ts";
 import { throttle } from "../admission/throttles.ts";
 import type { Config } from "../config.ts";

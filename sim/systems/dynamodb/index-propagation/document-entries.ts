@@ -3,7 +3,7 @@
  * text, so adding an index to a table does not change the stored data.
  */
 
-import type { Value } from "../../../parts/items/condition.ts";
+import type { Value } from "../../../parts/requests/condition.ts";
 import type { AttributeValue, Document } from "../documents/document.ts";
 import { findIndexKeyViolation } from "../documents/index-key-rules.ts";
 import { documentSize } from "../documents/item-size.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
-import type { Attributes } from "../../../client/operation.ts";
 import { itemKey, parseEntryKey } from "../../../parts/items/primary-key.ts";
+import type { Attributes } from "../../../parts/requests/operation.ts";
 import type { IndexSpec } from "../tables.ts";
 import {
   buildIndexEntryKey,

@@ -3,10 +3,10 @@
  * index, and none if it lacks the index key attributes (developer guide, sparse indexes).
  */
 
-import type { Attributes } from "../../../client/operation.ts";
 import { indexWriteUnits } from "../../../parts/items/capacity-units.ts";
 import { isKeyInSample } from "../../../parts/items/key-hash.ts";
 import { entryKey, hashDigits, parseItemKey } from "../../../parts/items/primary-key.ts";
+import type { Attributes } from "../../../parts/requests/operation.ts";
 import { areEqualItemTexts } from "../documents/value-comparison.ts";
 import { haveSameAttributes, type Item } from "../messages/records.ts";
 import { type IndexSpec, isGlobal } from "../tables.ts";

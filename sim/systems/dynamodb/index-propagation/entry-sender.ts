@@ -6,9 +6,9 @@
  * rejections. `propagating.slotByRequest` maps the ID of each request in flight to its slot.
  */
 
-import type { Response } from "../../../client/operation.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import { acquireSlot, releaseSlot } from "../../../parts/collections/slot-pool.ts";
+import type { Response } from "../../../parts/requests/operation.ts";
 import { createInternalRequestId } from "../internal-request-ids.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { computeBackoff, pickFraction } from "../random-delays.ts";

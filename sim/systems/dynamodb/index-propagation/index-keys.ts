@@ -3,8 +3,8 @@
  * multi-attribute keys).
  */
 
-import type { Attributes, SortKey } from "../../../client/operation.ts";
 import { parseItemKey } from "../../../parts/items/primary-key.ts";
+import type { Attributes, SortKey } from "../../../parts/requests/operation.ts";
 import type { IndexSpec } from "../tables.ts";
 
 type KeyAttributeNames = IndexSpec["key"];

@@ -1,9 +1,9 @@
 /** The state that a leader keeps for each GSI to which it propagates changes. */
 
-import type { Attributes, RequestId, Throttle } from "../../../client/operation.ts";
 import type { SlotPool } from "../../../parts/collections/slot-pool.ts";
-import type { Value } from "../../../parts/items/condition.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { Value } from "../../../parts/requests/condition.ts";
+import type { Attributes, RequestId, Throttle } from "../../../parts/requests/operation.ts";
 import type { IndexSpec } from "../tables.ts";
 
 /** An entry that is being sent to its index partition. */

@@ -20,9 +20,9 @@
  * entries, and `items` maps an item to the positions of its changes that wait for an earlier one.
  */
 
-import type { Response } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { type Lsn, recordAt } from "../../../parts/replication/replicated-log.ts";
+import type { Response } from "../../../parts/requests/operation.ts";
 import { changesItem, type LogRecord } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { recordConsumerProgress } from "../replication-group/consumer-progress.ts";

@@ -1,5 +1,5 @@
-import type { SortKey } from "../../../client/operation.ts";
-import type { Value } from "../../../parts/items/condition.ts";
+import type { Value } from "../../../parts/requests/condition.ts";
+import type { SortKey } from "../../../parts/requests/operation.ts";
 
 /** The keys and projected value of an index entry, without its B-tree key. */
 export interface ProjectedEntry {

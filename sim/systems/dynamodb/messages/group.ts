@@ -3,11 +3,11 @@
  * (`sim/parts/consensus/messages.ts`).
  */
 
-import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { Ballot } from "../../../parts/replication/ballot.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { GroupState, Item, LogRecord } from "./records.ts";
 
 /** Control plane to leader: split the partition at this key. */

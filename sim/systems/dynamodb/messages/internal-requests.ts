@@ -4,6 +4,9 @@
  * response.
  */
 
+import type { LocalTime } from "../../../kernel/time.ts";
+import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { Value } from "../../../parts/requests/condition.ts";
 import type {
   Attributes,
   Change,
@@ -13,10 +16,7 @@ import type {
   TransactAction,
   TransactGet,
   TransactWrite,
-} from "../../../client/operation.ts";
-import type { LocalTime } from "../../../kernel/time.ts";
-import type { Value } from "../../../parts/items/condition.ts";
-import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+} from "../../../parts/requests/operation.ts";
 import type { DocumentChange } from "../documents/change.ts";
 import type { Version } from "../global-tables/versions.ts";
 import type { ItemExtras } from "./records.ts";

@@ -1,11 +1,11 @@
 /** Records that replicas and storage nodes write to disk. */
 
-import type { Attributes, RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
-import type { Value } from "../../../parts/items/condition.ts";
 import type { KeyRange } from "../../../parts/items/key-range.ts";
 import type { Ballot } from "../../../parts/replication/ballot.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { Value } from "../../../parts/requests/condition.ts";
+import type { Attributes, RequestId } from "../../../parts/requests/operation.ts";
 import type { Version } from "../global-tables/versions.ts";
 import type { TableSpec } from "../tables.ts";
 import type { PreparedPart, Timestamp } from "./transactions.ts";

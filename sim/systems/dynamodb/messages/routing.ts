@@ -1,10 +1,10 @@
 /** Messages that carry requests and routes between routers, metadata servers and storage nodes. */
 
-import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { KeyRange } from "../../../parts/items/key-range.ts";
 import type { Ballot } from "../../../parts/replication/ballot.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { AnyRequest } from "./internal-requests.ts";
 
 /**

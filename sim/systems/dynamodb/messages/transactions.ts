@@ -4,8 +4,8 @@
  * exchanged by storage nodes, recovery managers and coordinators.
  */
 
-import type { Attributes, RequestId } from "../../../client/operation.ts";
-import type { Condition, Value } from "../../../parts/items/condition.ts";
+import type { Condition, Value } from "../../../parts/requests/condition.ts";
+import type { Attributes, RequestId } from "../../../parts/requests/operation.ts";
 import type { DocumentChange } from "../documents/change.ts";
 
 /**

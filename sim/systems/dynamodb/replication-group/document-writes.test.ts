@@ -1,6 +1,6 @@
 import test from "ava";
-import type { RequestId } from "../../../client/operation.ts";
 import { itemKey } from "../../../parts/items/primary-key.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { DocumentChange } from "../documents/change.ts";
 import type { Document } from "../documents/document.ts";
 import { createLeaderHarness, responses } from "./leader-harness.test-helper.ts";

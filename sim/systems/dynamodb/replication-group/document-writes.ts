@@ -3,8 +3,8 @@
  * no other write can come between a condition or an update's arithmetic and the resulting write.
  */
 
-import type { Value } from "../../../parts/items/condition.ts";
 import { itemSizeLimit } from "../../../parts/items/item-size.ts";
+import type { Value } from "../../../parts/requests/condition.ts";
 import { changeDocument, type DocumentChange } from "../documents/change.ts";
 import type { Document } from "../documents/document.ts";
 import { areEqualItemTexts } from "../documents/value-comparison.ts";

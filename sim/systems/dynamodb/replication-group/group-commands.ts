@@ -3,10 +3,10 @@
  * the log like writes.
  */
 
-import type { RequestId } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { proposeGroupChange } from "../../../parts/consensus/propose.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import { type GroupCommand, type LogRecord, orderKey } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import { nextLsn, type ReplicaState } from "./state.ts";

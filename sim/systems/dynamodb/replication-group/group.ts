@@ -3,7 +3,6 @@
  * delegation into the consensus protocol in `sim/parts/consensus`.
  */
 
-import type { RequestId } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type {
   Context,
@@ -12,6 +11,7 @@ import type {
   Store,
 } from "../../../parts/consensus/context.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import { stopPropagating } from "../index-propagation/entry-sender.ts";
 import type { LogRecord } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";

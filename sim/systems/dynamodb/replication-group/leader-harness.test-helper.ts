@@ -3,11 +3,11 @@
  * disk writes and page fetches complete.
  */
 
-import type { Response } from "../../../client/operation.ts";
 import { EffectBuffer } from "../../../kernel/effect-buffer.ts";
 import type { Address, Effect } from "../../../kernel/role.ts";
 import { type LocalTime, seconds } from "../../../kernel/time.ts";
 import type { Ballot } from "../../../parts/replication/ballot.ts";
+import type { Response } from "../../../parts/requests/operation.ts";
 import { type Config, configure } from "../config.ts";
 import type { AnyRequest } from "../messages/internal-requests.ts";
 import type { DiskRecord } from "../messages/records.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
-import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { Forward } from "../messages/routing.ts";
 import { isCurrentRedirect } from "../request-path/replica-forwarder.ts";
 import type { RoutedRequest } from "../request-path/state.ts";

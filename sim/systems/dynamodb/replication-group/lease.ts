@@ -3,9 +3,9 @@
  * is implemented in `sim/parts/consensus`.
  */
 
-import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { KeyRange } from "../../../parts/items/key-range.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { ReplicaEffects } from "../messages.ts";
 import type { ReplicaState } from "./state.ts";
 

@@ -1,7 +1,7 @@
 /** Types for a write, the item that it finds, and its outcome. */
 
-import type { Write } from "../../../client/operation.ts";
-import type { Value } from "../../../parts/items/condition.ts";
+import type { Value } from "../../../parts/requests/condition.ts";
+import type { Write } from "../../../parts/requests/operation.ts";
 import type { DynamoDbRejectionReason } from "../errors.ts";
 import type { AnyRequest, ChangeDocument, InternalRequest } from "../messages/internal-requests.ts";
 import type { Item, ItemExtras } from "../messages/records.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
-import type { Put, Query, RequestId } from "../../../client/operation.ts";
 import { itemKey } from "../../../parts/items/primary-key.ts";
+import type { Put, Query, RequestId } from "../../../parts/requests/operation.ts";
 import type { PagePart } from "../messages/internal-requests.ts";
 import type { IndexSpec, TableSpec } from "../tables.ts";
 import { createLeaderHarness } from "./leader-harness.test-helper.ts";

@@ -4,15 +4,15 @@
  * the end of the page, and from one partition to the next.
  */
 
-import type { Done, PageItem, PageRequest } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { keepOrder, lookUp, visitBetween } from "../../../parts/collections/ordered-map.ts";
 import { readUnits } from "../../../parts/items/capacity-units.ts";
-import type { Value } from "../../../parts/items/condition.ts";
 import { readKeySalt } from "../../../parts/items/key-hash.ts";
 import { contains, type KeyRange } from "../../../parts/items/key-range.ts";
 import { parseEntryKey, parseItemKey } from "../../../parts/items/primary-key.ts";
+import type { Value } from "../../../parts/requests/condition.ts";
+import type { Done, PageItem, PageRequest } from "../../../parts/requests/operation.ts";
 import { getLsiEntries } from "../index-propagation/local-indexes.ts";
 import type { PagePart } from "../messages/internal-requests.ts";
 import type { Item } from "../messages/records.ts";

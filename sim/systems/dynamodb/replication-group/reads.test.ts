@@ -1,8 +1,8 @@
 import test from "ava";
-import type { Put, RequestId } from "../../../client/operation.ts";
 import { EffectBuffer } from "../../../kernel/effect-buffer.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { stepDown } from "../../../parts/consensus/step-down.ts";
+import type { Put, RequestId } from "../../../parts/requests/operation.ts";
 import type { PreparedPart, ReadPart, Timestamp, TransactionId } from "../messages/transactions.ts";
 import { createTimestamp } from "../transactions/timestamps.ts";
 import { createGroupContext } from "./group.ts";

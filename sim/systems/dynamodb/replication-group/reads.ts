@@ -9,12 +9,12 @@
  * A ticket identifies a disk fetch, and `state.uncommittedItems` holds the leader's uncommitted writes.
  */
 
-import type { Done, Get, Rejected } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { lookUp } from "../../../parts/collections/ordered-map.ts";
 import { readUnits } from "../../../parts/items/capacity-units.ts";
 import { contains } from "../../../parts/items/key-range.ts";
+import type { Done, Get, Rejected } from "../../../parts/requests/operation.ts";
 import type { Item } from "../messages/records.ts";
 import type { ReadPart, Timestamp } from "../messages/transactions.ts";
 import type { ReplicaEffects } from "../messages.ts";

@@ -1,11 +1,11 @@
 /** Types for the parts of a replica's state. All of them are plain data. */
 
-import type { Consistency, RequestId, Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { OrderedMap } from "../../../parts/collections/ordered-map.ts";
 import type { KeyRange } from "../../../parts/items/key-range.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { Consistency, RequestId, Response } from "../../../parts/requests/operation.ts";
 import type { PagePart } from "../messages/internal-requests.ts";
 import type { GroupState, Item } from "../messages/records.ts";
 import type { Timestamp } from "../messages/transactions.ts";

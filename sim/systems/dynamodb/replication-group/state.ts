@@ -1,6 +1,5 @@
 /** The state of a storage replica. It is plain data that the handlers in this folder modify. */
 
-import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { OrderedMap } from "../../../parts/collections/ordered-map.ts";
 import type { ReplayWindow } from "../../../parts/collections/replay-window.ts";
@@ -8,6 +7,7 @@ import type { MemberState } from "../../../parts/consensus/state.ts";
 import type { KeyRange } from "../../../parts/items/key-range.ts";
 import type { Ballot } from "../../../parts/replication/ballot.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { Bug } from "../bugs.ts";
 import type { PropagatorState } from "../index-propagation/index-queues.ts";
 import type { ChildGroup, CurrentTableSpec, Item, LogRecord } from "../messages/records.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
-import type { RequestId, Update } from "../../../client/operation.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { RequestId, Update } from "../../../parts/requests/operation.ts";
 import { evaluateWrite } from "./write-evaluation.ts";
 
 const update = (bytes: number): Update => ({

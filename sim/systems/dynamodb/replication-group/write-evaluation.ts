@@ -4,9 +4,9 @@
  * transaction that has prepared the item, and `further` lists any additional ones.
  */
 
-import type { Attributes, Update } from "../../../client/operation.ts";
-import { satisfies } from "../../../parts/items/condition.ts";
 import { parseItemKey } from "../../../parts/items/primary-key.ts";
+import { satisfies } from "../../../parts/requests/condition.ts";
+import type { Attributes, Update } from "../../../parts/requests/operation.ts";
 import { resolveReplicatedWrite } from "../global-tables/last-writer-wins.ts";
 import type { InternalRequest, Replicate } from "../messages/internal-requests.ts";
 import type { ItemExtras } from "../messages/records.ts";

@@ -1,8 +1,8 @@
 /** Builds the leader's responses to writes. */
 
-import type { Done, Rejected, Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { Done, Rejected, Response } from "../../../parts/requests/operation.ts";
 import { isTableOnlyCharge } from "../charge.ts";
 import type { LogRecord } from "../messages/records.ts";
 import type { ReplicaEffects } from "../messages.ts";

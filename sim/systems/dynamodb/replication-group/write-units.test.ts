@@ -1,6 +1,6 @@
 import test from "ava";
-import type { RequestId, Write } from "../../../client/operation.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { RequestId, Write } from "../../../parts/requests/operation.ts";
 import type { PreparedPart } from "../messages/transactions.ts";
 import type { IndexSpec, TableSpec } from "../tables.ts";
 import type { AnyWrite, CurrentItem } from "./outcome.ts";

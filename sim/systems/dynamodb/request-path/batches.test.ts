@@ -1,6 +1,6 @@
 import test from "ava";
-import type { Batch, Batched, RequestId, Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
+import type { Batch, Batched, RequestId, Response } from "../../../parts/requests/operation.ts";
 import { configure } from "../config.ts";
 import { requestRouter } from "./request-router.ts";
 import { createRoleHarness, get, halves, mapOf, put, sent } from "./role-harness.test-helper.ts";

@@ -7,8 +7,8 @@
  * that arrive last from the partitions. They consume partition capacity but are not billed.
  */
 
-import type { Batch, Rejected, RequestId, Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
+import type { Batch, Rejected, RequestId, Response } from "../../../parts/requests/operation.ts";
 import type { AnyRequest } from "../messages/internal-requests.ts";
 import type { RouterEffects, RouterState } from "./state.ts";
 

@@ -1,7 +1,7 @@
 import test from "ava";
-import type { RequestId, TransactWrite } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { ms } from "../../../kernel/time.ts";
+import type { RequestId, TransactWrite } from "../../../parts/requests/operation.ts";
 import { configure } from "../config.ts";
 import { mayResend } from "./disconnects.ts";
 import { loadBalancer } from "./load-balancer.ts";

@@ -4,8 +4,8 @@
  * cannot have changed anything.
  */
 
-import type { Batch, RequestId, Response } from "../../../client/operation.ts";
 import type { DisconnectReason } from "../../../kernel/role.ts";
+import type { Batch, RequestId, Response } from "../../../parts/requests/operation.ts";
 import type { AnyRequest, AnyTransaction } from "../messages/internal-requests.ts";
 import { isRead } from "./requests.ts";
 

@@ -1,7 +1,7 @@
 import test from "ava";
-import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { ms } from "../../../kernel/time.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import { configure } from "../config.ts";
 import { loadBalancer } from "./load-balancer.ts";
 import { createRoleHarness, get, marks, put, sent } from "./role-harness.test-helper.ts";

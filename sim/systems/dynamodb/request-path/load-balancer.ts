@@ -7,9 +7,9 @@
  * zones are used. After silence, the balancer relies on the client's timeout and retries.
  */
 
-import type { RequestId, Response } from "../../../client/operation.ts";
 import type { Address, Disconnect, Effects, Role } from "../../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../../kernel/time.ts";
+import type { RequestId, Response } from "../../../parts/requests/operation.ts";
 import type { Config } from "../config.ts";
 import { describe } from "../describe.ts";
 import type { DynamoMessage } from "../messages.ts";

@@ -1,8 +1,8 @@
 import test from "ava";
-import type { RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { ms } from "../../../kernel/time.ts";
 import { itemKey } from "../../../parts/items/primary-key.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { Bug } from "../bugs.ts";
 import { configure } from "../config.ts";
 import type { LookUp, Route } from "../messages/routing.ts";

@@ -1,8 +1,8 @@
 import test from "ava";
-import type { Done, PageItem, Query, RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { pointAt } from "../../../parts/items/key-range.ts";
 import { itemKey } from "../../../parts/items/primary-key.ts";
+import type { Done, PageItem, Query, RequestId } from "../../../parts/requests/operation.ts";
 import type { Bug } from "../bugs.ts";
 import { configure } from "../config.ts";
 import type { PagePart } from "../messages/internal-requests.ts";

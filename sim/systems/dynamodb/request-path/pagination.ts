@@ -9,11 +9,11 @@
  * LSI does not project.
  */
 
-import type { Done, Page, PageItem, PageRequest } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { queryUnits, readUnits } from "../../../parts/items/capacity-units.ts";
 import { contains, type KeyRange } from "../../../parts/items/key-range.ts";
 import { entryKey, itemKey } from "../../../parts/items/primary-key.ts";
+import type { Done, Page, PageItem, PageRequest } from "../../../parts/requests/operation.ts";
 import type { AnyRequest } from "../messages/internal-requests.ts";
 import type { Route } from "../messages/routing.ts";
 import { completeRequest } from "./request-completion.ts";

@@ -1,8 +1,8 @@
 /** Forwards a request to a replica through its storage node, or holds the request for a retry. */
 
-import type { PageRequest, RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
+import type { PageRequest, RequestId } from "../../../parts/requests/operation.ts";
 import { findLocalReadReplica, withOriginRegion } from "../global-tables/local-replica-routing.ts";
 import type { PagePart } from "../messages/internal-requests.ts";
 import type { Forward, Route } from "../messages/routing.ts";

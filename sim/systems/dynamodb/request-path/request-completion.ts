@@ -3,8 +3,8 @@
  * control.
  */
 
-import type { Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
+import type { Response } from "../../../parts/requests/operation.ts";
 import { computeActualUnits, computeDemand } from "../admission/demand.ts";
 import { settleAtRouter } from "../admission/router-admission.ts";
 import type { AnyRequest } from "../messages/internal-requests.ts";

@@ -7,9 +7,9 @@
  * and keys are forwarded unchanged.
  */
 
-import type { Batch, Response } from "../../../client/operation.ts";
 import type { Address, Role } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
+import type { Batch, Response } from "../../../parts/requests/operation.ts";
 import { onTokens, reportConsumed, routerAdmission } from "../admission/router-admission.ts";
 import { describe } from "../describe.ts";
 import { addBackfilledRange, isBackfilled } from "../index-propagation/activation.ts";

@@ -1,8 +1,8 @@
 import test from "ava";
 import fc from "fast-check";
-import type { Query, RequestId } from "../../../client/operation.ts";
 import { contains } from "../../../parts/items/key-range.ts";
 import { itemKey } from "../../../parts/items/primary-key.ts";
+import type { Query, RequestId } from "../../../parts/requests/operation.ts";
 import {
   getKeyJustAfter,
   getKeyJustBefore,

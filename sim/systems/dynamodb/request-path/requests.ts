@@ -1,5 +1,8 @@
 /** Classifies requests and computes the keys, ranges and sizes needed to route them. */
 
+import { type KeyRange, pointAt, wholeRange } from "../../../parts/items/key-range.ts";
+import { computeQueryBounds, itemKey } from "../../../parts/items/primary-key.ts";
+import { toSortRange } from "../../../parts/items/sort-range.ts";
 import type {
   Batch,
   Batched,
@@ -8,10 +11,7 @@ import type {
   Response,
   Scan,
   TransactAction,
-} from "../../../client/operation.ts";
-import { type KeyRange, pointAt, wholeRange } from "../../../parts/items/key-range.ts";
-import { computeQueryBounds, itemKey } from "../../../parts/items/primary-key.ts";
-import { toSortRange } from "../../../parts/items/sort-range.ts";
+} from "../../../parts/requests/operation.ts";
 import type { AnyRequest, AnyTransaction, InternalRequest } from "../messages/internal-requests.ts";
 import type {
   PartAction,

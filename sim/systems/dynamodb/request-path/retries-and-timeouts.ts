@@ -8,9 +8,9 @@
  * to do.
  */
 
-import type { Response } from "../../../client/operation.ts";
 import type { Disconnect } from "../../../kernel/role.ts";
 import { after, between, type LocalTime } from "../../../kernel/time.ts";
+import type { Response } from "../../../parts/requests/operation.ts";
 import { skipSilentLocalReplica } from "../global-tables/local-replica-routing.ts";
 import { getHostAddress } from "../tables.ts";
 import { createDisconnectError, mayResend } from "./disconnects.ts";

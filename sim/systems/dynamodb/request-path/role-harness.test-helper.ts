@@ -3,11 +3,18 @@
  * Also provides sample routes and requests.
  */
 
-import type { Done, Get, PageItem, Put, RequestId, Scan } from "../../../client/operation.ts";
 import { EffectBuffer } from "../../../kernel/effect-buffer.ts";
 import type { Address, DisconnectReason, Effect, Role } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { pointAt } from "../../../parts/items/key-range.ts";
+import type {
+  Done,
+  Get,
+  PageItem,
+  Put,
+  RequestId,
+  Scan,
+} from "../../../parts/requests/operation.ts";
 import type { Forward, Route } from "../messages/routing.ts";
 import type { DynamoMessage } from "../messages.ts";
 import { replicaOn } from "../tables.ts";

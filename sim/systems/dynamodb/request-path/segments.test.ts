@@ -1,6 +1,6 @@
 import test from "ava";
-import type { RequestId, Scan } from "../../../client/operation.ts";
 import { findCoverageError, wholeRange } from "../../../parts/items/key-range.ts";
+import type { RequestId, Scan } from "../../../parts/requests/operation.ts";
 import { resolveIndexRequest } from "./index-requests.ts";
 import { getFullRequestRange } from "./requests.ts";
 

@@ -1,9 +1,9 @@
 /** The state of a request router. All of it except `backfilled` is lost in a crash. */
 
-import type { PageItem, RequestId, Response } from "../../../client/operation.ts";
 import type { Address, Effects } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { KeyRange } from "../../../parts/items/key-range.ts";
+import type { PageItem, RequestId, Response } from "../../../parts/requests/operation.ts";
 import type { RouterAdmission } from "../admission/router-admission.ts";
 import type { Bug } from "../bugs.ts";
 import type { Config } from "../config.ts";

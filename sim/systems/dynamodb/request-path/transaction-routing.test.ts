@@ -1,7 +1,7 @@
 import test from "ava";
-import type { RequestId, TransactGet } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { ms, seconds } from "../../../kernel/time.ts";
+import type { RequestId, TransactGet } from "../../../parts/requests/operation.ts";
 import { configure } from "../config.ts";
 import { requestRouter } from "./request-router.ts";
 import { createRoleHarness, halves, mapOf, marks, sent } from "./role-harness.test-helper.ts";

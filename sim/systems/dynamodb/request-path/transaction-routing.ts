@@ -4,9 +4,9 @@
  * relies on the client's retry and idempotency token.
  */
 
-import type { RequestId, Response } from "../../../client/operation.ts";
 import type { Address, Disconnect } from "../../../kernel/role.ts";
 import { after, type Duration, type LocalTime } from "../../../kernel/time.ts";
+import type { RequestId, Response } from "../../../parts/requests/operation.ts";
 import type { AnyTransaction } from "../messages/internal-requests.ts";
 import { createDisconnectError, mayResend } from "./disconnects.ts";
 import { computeMessageBytes } from "./requests.ts";

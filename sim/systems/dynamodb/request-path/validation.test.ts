@@ -1,6 +1,6 @@
 import test from "ava";
-import type { RequestId, TransactAction, Update } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
+import type { RequestId, TransactAction, Update } from "../../../parts/requests/operation.ts";
 import { configure } from "../config.ts";
 import { encodeKeyAttribute } from "../documents/key-text.ts";
 import type { TableSpec } from "../tables.ts";

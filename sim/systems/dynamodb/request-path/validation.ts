@@ -5,15 +5,6 @@
  * replica.
  */
 
-import type {
-  Batch,
-  ChangeAction,
-  PlainRequest,
-  Put,
-  RequestId,
-  SortKey,
-  TransactAction,
-} from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import {
@@ -23,6 +14,15 @@ import {
   updateSize,
 } from "../../../parts/items/item-size.ts";
 import { utf8Length } from "../../../parts/items/utf8.ts";
+import type {
+  Batch,
+  ChangeAction,
+  PlainRequest,
+  Put,
+  RequestId,
+  SortKey,
+  TransactAction,
+} from "../../../parts/requests/operation.ts";
 import { listKeyAttributes } from "../index-propagation/index-keys.ts";
 import type { AnyRequest, AnyTransaction, ChangeDocument } from "../messages/internal-requests.ts";
 import { soleTable, type TableSpec } from "../tables.ts";

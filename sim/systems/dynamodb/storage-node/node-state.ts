@@ -1,10 +1,10 @@
 /** The state of a storage node, as plain data. */
 
-import type { RequestId } from "../../../client/operation.ts";
 import type { Address, Effects } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { emptyWindow, type ReplayWindow } from "../../../parts/collections/replay-window.ts";
 import type { Ballot } from "../../../parts/replication/ballot.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { RatesChanged } from "../admission/messages.ts";
 import { type NodeAdmission, nodeAdmission } from "../admission/node-admission.ts";
 import type { PartitionDemand } from "../admission/partition-admission.ts";

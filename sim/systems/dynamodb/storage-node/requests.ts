@@ -1,9 +1,9 @@
 /** Forwards requests to local replicas and relays their responses to the routers. */
 
-import type { RequestId, Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { admitOnce } from "../../../parts/collections/replay-window.ts";
+import type { RequestId, Response } from "../../../parts/requests/operation.ts";
 import { computeActualUnits, computeDemand, isPaid } from "../admission/demand.ts";
 import { admit, observe, type PartitionDemand, settle } from "../admission/partition-admission.ts";
 import type { NotLeader, OutOfRange } from "../messages/group.ts";

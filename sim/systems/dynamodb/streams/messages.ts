@@ -1,9 +1,9 @@
 /** Messages between partition leaders, stream servers and stream consumers. */
 
-import type { Attributes } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import type { Value } from "../../../parts/items/condition.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { Value } from "../../../parts/requests/condition.ts";
+import type { Attributes } from "../../../parts/requests/operation.ts";
 import type { Version } from "../global-tables/versions.ts";
 
 export interface StreamImage {

@@ -1,7 +1,7 @@
 import test from "ava";
-import type { RequestId } from "../../../client/operation.ts";
 import type { Ballot } from "../../../parts/replication/ballot.ts";
 import type { Lsn } from "../../../parts/replication/replicated-log.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
 import type { Item, LogRecord } from "../messages/records.ts";
 import { toStreamRecord } from "./stream-record.ts";
 

@@ -8,9 +8,9 @@
  * other zones (`far`).
  */
 
-import type { Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { after, type LocalTime } from "../../../kernel/time.ts";
+import type { Response } from "../../../parts/requests/operation.ts";
 import { createInternalRequestId } from "../internal-request-ids.ts";
 import type { AnyRequest } from "../messages/internal-requests.ts";
 import { computeMessageBytes, isTransactionPart } from "../request-path/requests.ts";

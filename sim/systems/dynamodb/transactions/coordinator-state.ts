@@ -1,9 +1,9 @@
 /** The state of a transaction coordinator. It is only in memory; durable state is in the ledger. */
 
-import type { PartDone, Rejected, RequestId } from "../../../client/operation.ts";
 import type { Address, Effects } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import type { SlotPool } from "../../../parts/collections/slot-pool.ts";
+import type { PartDone, Rejected, RequestId } from "../../../parts/requests/operation.ts";
 import type { Bug } from "../bugs.ts";
 import type { Charge } from "../charge.ts";
 import type { Config } from "../config.ts";

@@ -1,13 +1,13 @@
 import test from "ava";
+import type { Address, Effect } from "../../../kernel/role.ts";
+import { type LocalTime, ms, seconds } from "../../../kernel/time.ts";
 import type {
   RequestId,
   Response,
   TransactAction,
   TransactGet,
   TransactWrite,
-} from "../../../client/operation.ts";
-import type { Address, Effect } from "../../../kernel/role.ts";
-import { type LocalTime, ms, seconds } from "../../../kernel/time.ts";
+} from "../../../parts/requests/operation.ts";
 import { type Config, configure } from "../config.ts";
 import type { AnyRequest } from "../messages/internal-requests.ts";
 import type { TransactionId } from "../messages/transactions.ts";

@@ -8,10 +8,10 @@
  * paper says only that it waits for all responses.
  */
 
-import type { Response } from "../../../client/operation.ts";
 import type { Address, Role } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
 import { acquireSlot, createSlotPool, releaseSlot } from "../../../parts/collections/slot-pool.ts";
+import type { Response } from "../../../parts/requests/operation.ts";
 import { describe } from "../describe.ts";
 import type { TransactDocuments } from "../messages/internal-requests.ts";
 import type { Timestamp } from "../messages/transactions.ts";

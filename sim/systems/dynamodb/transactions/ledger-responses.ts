@@ -5,9 +5,9 @@
  * `transaction.repeats` holds the requests with the same token that wait until it is known.
  */
 
-import type { Response } from "../../../client/operation.ts";
 import { after, between, type LocalTime } from "../../../kernel/time.ts";
-import type { Value } from "../../../parts/items/condition.ts";
+import type { Value } from "../../../parts/requests/condition.ts";
+import type { Response } from "../../../parts/requests/operation.ts";
 import type { TransactionId } from "../messages/transactions.ts";
 import {
   computeReplayCharge,

@@ -5,10 +5,15 @@
  * without one, pauses of 150 ms left transactions partially applied on 19 of 20 seeds.
  */
 
-import type { PartDone, PlainRequest, Rejected, RequestId } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
-import type { Value } from "../../../parts/items/condition.ts";
 import { itemSizeLimit } from "../../../parts/items/item-size.ts";
+import type { Value } from "../../../parts/requests/condition.ts";
+import type {
+  PartDone,
+  PlainRequest,
+  Rejected,
+  RequestId,
+} from "../../../parts/requests/operation.ts";
 import type { CancellationReason } from "../errors.ts";
 import { formatRegionalTableName, parseGlobalTableName } from "../global-tables/regions.ts";
 import type { PartAction, Timestamp, TransactionId } from "../messages/transactions.ts";

@@ -6,9 +6,9 @@
  * protocol.
  */
 
-import type { Response } from "../../../client/operation.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { getItemCollectionKey } from "../../../parts/items/primary-key.ts";
+import type { Response } from "../../../parts/requests/operation.ts";
 import type { TransactDocuments } from "../messages/internal-requests.ts";
 import { sendCoordinatorRequest } from "./coordinator-requests.ts";
 import type {

@@ -1,6 +1,6 @@
 /** Converts responses into per-item transaction results and cancellation reasons. */
 
-import type { Failed, Rejected, Response } from "../../../client/operation.ts";
+import type { Failed, Rejected, Response } from "../../../parts/requests/operation.ts";
 import { omitUndefined } from "../../../parts/settings/omit-undefined.ts";
 import { sumCharges } from "../charge.ts";
 import type { CancellationReason } from "../errors.ts";

@@ -7,10 +7,10 @@
  * (`replication-group/transactions/read-timestamps.ts`).
  */
 
-import type { Response, TransactGet } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { after, type LocalTime } from "../../../kernel/time.ts";
 import { itemKey } from "../../../parts/items/primary-key.ts";
+import type { Response, TransactGet } from "../../../parts/requests/operation.ts";
 import type { Charge } from "../charge.ts";
 import { readsLeaveTimestamps } from "../replication-group/transactions/read-timestamps.ts";
 import { rejectTransaction } from "./client-responses.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
-import type { PageItem, RequestId } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { type LocalTime, ms, seconds } from "../../../kernel/time.ts";
+import type { PageItem, RequestId } from "../../../parts/requests/operation.ts";
 import { configure } from "../config.ts";
 import type { Timestamp, TransactionId } from "../messages/transactions.ts";
 import { createRoleHarness, sent } from "../request-path/role-harness.test-helper.ts";

@@ -7,11 +7,11 @@
  * unvisited for long.
  */
 
-import type { Page, RequestId, Response } from "../../../client/operation.ts";
 import type { Address, Effects, Role } from "../../../kernel/role.ts";
 import { after, type LocalTime } from "../../../kernel/time.ts";
-import type { Value } from "../../../parts/items/condition.ts";
 import { itemKey } from "../../../parts/items/primary-key.ts";
+import type { Value } from "../../../parts/requests/condition.ts";
+import type { Page, RequestId, Response } from "../../../parts/requests/operation.ts";
 import type { Config } from "../config.ts";
 import { describe } from "../describe.ts";
 import { createInternalRequestId } from "../internal-request-ids.ts";

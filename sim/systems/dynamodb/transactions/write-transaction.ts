@@ -6,10 +6,10 @@
  * A part is the transaction's action on one item.
  */
 
-import type { ChangeAction, Response, TransactAction } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { itemKey } from "../../../parts/items/primary-key.ts";
+import type { ChangeAction, Response, TransactAction } from "../../../parts/requests/operation.ts";
 import type { DocumentChange } from "../documents/change.ts";
 import type { DynamoDbRejectionReason } from "../errors.ts";
 import type { TransactDocuments } from "../messages/internal-requests.ts";

@@ -4,18 +4,22 @@
  * retryable writes).
  */
 
-import type { FailReason, Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import type { Duration, LocalTime } from "../../../kernel/time.ts";
+import type { FailReason, Response } from "../../../parts/requests/operation.ts";
 import {
   type ConnectionPool,
   checkInConnection,
   createConnectionPool,
   type PoolOwner,
-} from "../connection-pool.ts";
+} from "../driver/connection-pool.ts";
+import {
+  finishRequest,
+  type QueuedRequest,
+  type RequestQueueState,
+} from "../driver/request-queue.ts";
+import { isPlainRead } from "../driver/server-selection.ts";
 import type { MongoRequest } from "../messages.ts";
-import { finishRequest, type QueuedRequest, type RequestQueueState } from "../request-queue.ts";
-import { isPlainRead } from "../server-selection.ts";
 import type { Config } from "../settings.ts";
 
 /** A member that has not responded yet, and the sequence number of the message sent to it. */

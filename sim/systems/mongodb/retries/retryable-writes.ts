@@ -4,8 +4,8 @@
  * replicated and rolled back together with the write.
  */
 
-import type { Write } from "../../../client/operation.ts";
-import type { Value } from "../../../parts/items/condition.ts";
+import type { Value } from "../../../parts/requests/condition.ts";
+import type { Write } from "../../../parts/requests/operation.ts";
 import { type Change, type Documents, getNewestVersion } from "../documents.ts";
 import type { MemberSetup } from "../member-setup.ts";
 import type { MongoRequest, TransactionNumber } from "../messages.ts";

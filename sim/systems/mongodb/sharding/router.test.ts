@@ -1,8 +1,14 @@
 import test from "ava";
-import type { Page, PageItem, Request, RequestId, Response } from "../../../client/operation.ts";
 import type { Address, Event } from "../../../kernel/role.ts";
 import type { LocalTime } from "../../../kernel/time.ts";
 import { keyHash } from "../../../parts/items/key-hash.ts";
+import type {
+  Page,
+  PageItem,
+  Request,
+  RequestId,
+  Response,
+} from "../../../parts/requests/operation.ts";
 import type { MongoMessage, RoutedMongoRequest } from "../messages.ts";
 import type { OpTime } from "../optime.ts";
 import { configure } from "../settings.ts";

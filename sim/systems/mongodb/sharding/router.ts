@@ -9,9 +9,35 @@ import type { Address, Effects, Role } from "../../../kernel/role.ts";
 import { type LocalTime, ms } from "../../../kernel/time.ts";
 import { sumTransactionBytes } from "../../../parts/items/payload-bytes.ts";
 import { itemKey } from "../../../parts/items/primary-key.ts";
-import { checkOutConnections, sendHandshakes } from "../connection-pool.ts";
 import { describe } from "../describe.ts";
-import { monitorInterval } from "../driver-settings.ts";
+import { checkOutConnections, sendHandshakes } from "../driver/connection-pool.ts";
+import { monitorInterval } from "../driver/driver-settings.ts";
+import {
+  acceptRequest,
+  checkAndRecordDuplicate,
+  enqueueRequest,
+  finishRequest,
+  type QueuedRequest,
+  rejectTimedOutRequests,
+  retryQueuedRequests,
+} from "../driver/request-queue.ts";
+import {
+  createMonitorState,
+  type MonitoringSender,
+  type MonitorState,
+  onHelloReply,
+  onMonitorTimer,
+  onNetworkError,
+  runMonitors,
+  startMonitors,
+} from "../driver/server-monitoring.ts";
+import {
+  getReadPreference,
+  isPlainRead,
+  noteNoPrimary,
+  selectMember,
+  type TopologyView,
+} from "../driver/server-selection.ts";
 import type { ShardSpec } from "../member-setup.ts";
 import type {
   MongoMessage,
@@ -23,15 +49,6 @@ import type {
 } from "../messages.ts";
 import { getReadConcern } from "../reads.ts";
 import {
-  acceptRequest,
-  checkAndRecordDuplicate,
-  enqueueRequest,
-  finishRequest,
-  type QueuedRequest,
-  rejectTimedOutRequests,
-  retryQueuedRequests,
-} from "../request-queue.ts";
-import {
   acceptResponse,
   endAttempt,
   onSocketTimer,
@@ -40,23 +57,6 @@ import {
   trackAttempt,
 } from "../retries/in-flight.ts";
 import { createSessionPool } from "../retries/retryable-writes.ts";
-import {
-  createMonitorState,
-  type MonitoringSender,
-  type MonitorState,
-  onHelloReply,
-  onMonitorTimer,
-  onNetworkError,
-  runMonitors,
-  startMonitors,
-} from "../server-monitoring.ts";
-import {
-  getReadPreference,
-  isPlainRead,
-  noteNoPrimary,
-  selectMember,
-  type TopologyView,
-} from "../server-selection.ts";
 import type { Config } from "../settings.ts";
 import { type ClusterMap, getShardVersion } from "./cluster-map.ts";
 import { mergePages, type ScatterGather, withoutPositions } from "./shard-responses.ts";

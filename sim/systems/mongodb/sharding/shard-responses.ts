@@ -1,8 +1,8 @@
 /** Converts the responses of shards into the response that a router sends to its client. */
 
-import type { Page, PageRequest, Response } from "../../../client/operation.ts";
+import type { Page, PageRequest, Response } from "../../../parts/requests/operation.ts";
+import type { QueuedRequest } from "../driver/request-queue.ts";
 import { buildPage, type DocumentMatch } from "../queries.ts";
-import type { QueuedRequest } from "../request-queue.ts";
 
 export interface ScatterGather {
   readonly queued: QueuedRequest;

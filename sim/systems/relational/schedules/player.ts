@@ -4,9 +4,9 @@
  * back, and the other transactions continue.
  */
 
-import type { RequestId, Response } from "../../../client/operation.ts";
 import { type Duration, minutes } from "../../../kernel/time.ts";
 import { inKeyOrder } from "../../../parts/items/key-range.ts";
+import type { RequestId, Response } from "../../../parts/requests/operation.ts";
 import { type Engine, resolveIsolation } from "../isolation.ts";
 import { findBlockingTransactions } from "../locks.ts";
 import type { SqlRequest } from "../messages.ts";

@@ -1,8 +1,8 @@
 /** Runs one server without the kernel: no standbys, no network delay and an instant disk. */
 
-import type { RequestId, Response } from "../../../client/operation.ts";
 import type { Address } from "../../../kernel/role.ts";
 import { type Duration, type LocalTime, ms } from "../../../kernel/time.ts";
+import type { RequestId, Response } from "../../../parts/requests/operation.ts";
 import type { Database } from "../database.ts";
 import type { DiskRecord, ServerEffects, SqlRequest } from "../messages.ts";
 import { server } from "../server.ts";

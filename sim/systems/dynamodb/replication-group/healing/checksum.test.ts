@@ -1,8 +1,8 @@
 import test from "ava";
-import type { RequestId } from "../../../../client/operation.ts";
 import { fromEntries } from "../../../../parts/collections/ordered-map.ts";
 import type { Ballot } from "../../../../parts/replication/ballot.ts";
 import type { Lsn } from "../../../../parts/replication/replicated-log.ts";
+import type { RequestId } from "../../../../parts/requests/operation.ts";
 import type { Item, LogRecord } from "../../messages/records.ts";
 import { checksumItems, checksumLogRecords } from "./checksum.ts";
 

@@ -1,8 +1,8 @@
 /** Checksums for comparing replicas and archives (ATC '22, §5.2, §5.3). */
 
 import type { OrderedMap } from "../../../../parts/collections/ordered-map.ts";
-import type { Value } from "../../../../parts/items/condition.ts";
 import type { Lsn } from "../../../../parts/replication/replicated-log.ts";
+import type { Value } from "../../../../parts/requests/condition.ts";
 import type { Item, LogRecord } from "../../messages/records.ts";
 import type { ReplicaEffects } from "../../messages.ts";
 import { buggy, isLeading, type ReplicaState } from "../state.ts";

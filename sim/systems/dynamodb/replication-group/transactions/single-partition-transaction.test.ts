@@ -1,7 +1,7 @@
 import test from "ava";
-import type { RequestId } from "../../../../client/operation.ts";
 import { itemKey } from "../../../../parts/items/primary-key.ts";
 import { recordAt } from "../../../../parts/replication/replicated-log.ts";
+import type { RequestId } from "../../../../parts/requests/operation.ts";
 import type { PartAction, SinglePartitionWrite, Timestamp } from "../../messages/transactions.ts";
 import { createLeaderHarness, responses } from "../leader-harness.test-helper.ts";
 import { listUnfinishedTransactionRecords } from "./single-partition-transaction.ts";

@@ -6,11 +6,11 @@
  * requests.
  */
 
-import type { Rejected, Response } from "../../../../client/operation.ts";
 import type { Address } from "../../../../kernel/role.ts";
 import type { LocalTime } from "../../../../kernel/time.ts";
 import { contains } from "../../../../parts/items/key-range.ts";
 import type { Lsn } from "../../../../parts/replication/replicated-log.ts";
+import type { Rejected, Response } from "../../../../parts/requests/operation.ts";
 import { omitUndefined } from "../../../../parts/settings/omit-undefined.ts";
 import { type Charge, sumCharges } from "../../charge.ts";
 import { assignGlobalVersion } from "../../global-tables/last-writer-wins.ts";

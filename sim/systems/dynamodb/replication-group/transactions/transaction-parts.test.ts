@@ -1,6 +1,6 @@
 import test from "ava";
-import type { RequestId } from "../../../../client/operation.ts";
 import type { Lsn } from "../../../../parts/replication/replicated-log.ts";
+import type { RequestId } from "../../../../parts/requests/operation.ts";
 import { configure } from "../../config.ts";
 import type {
   PartAction,

@@ -12,8 +12,8 @@
  */
 
 import { assertNever } from "../../../../kernel/assert.ts";
-import { satisfies } from "../../../../parts/items/condition.ts";
 import { itemSizeLimit } from "../../../../parts/items/item-size.ts";
+import { satisfies } from "../../../../parts/requests/condition.ts";
 import type {
   PreparedPart,
   Timestamp,

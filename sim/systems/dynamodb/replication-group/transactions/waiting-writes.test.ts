@@ -1,5 +1,5 @@
 import test from "ava";
-import type { RequestId, Update } from "../../../../client/operation.ts";
+import type { RequestId, Update } from "../../../../parts/requests/operation.ts";
 import type { PreparedPart, Timestamp, TransactionId } from "../../messages/transactions.ts";
 import { createLeaderHarness, responses } from "../leader-harness.test-helper.ts";
 import { rejectBlockedWrites } from "./waiting-writes.ts";

@@ -1,0 +1,31 @@
+/** Messages between drivers and nodes, other than requests. */
+
+import type { Address } from "../../../kernel/role.ts";
+
+/**
+ * A liveness probe between nodes, or a driver's handshake or heartbeat. A node that shuts down
+ * sends "closing" to the drivers.
+ */
+export interface Ping {
+  readonly kind: "ping" | "pong" | "closing";
+}
+
+/** A node's response to a driver's ping, and its notification of a ring change. */
+export interface RingInfo {
+  readonly kind: "ring";
+  readonly ring: string;
+}
+
+/** The native protocol's UP event. There is no DOWN event, because it would have no effect. */
+export interface NodeUp {
+  readonly kind: "node-up";
+  readonly node: Address;
+}
+
+/** Responses to this client were lost, which breaks its driver's connection to the sender. */
+export interface ResponsesLost {
+  readonly kind: "responses-lost";
+  readonly client: Address;
+}
+
+export type DriverMessage = Ping | RingInfo | NodeUp | ResponsesLost;

@@ -1,0 +1,94 @@
+/** Tracks each client's requests in flight. A request that times out stays in flight as an orphan. */
+
+import type { OutcomeReport } from "../../../client/driver.ts";
+import type { Address } from "../../../kernel/role.ts";
+import type { LocalTime } from "../../../kernel/time.ts";
+import type { RequestId } from "../../../parts/requests/operation.ts";
+import type { DriverEffects, DriverState, NodeLoad, Session } from "./driver-state.ts";
+
+/** Bounds the memory of failures that are never retried. */
+const maxFailures = 4_096;
+
+const createLoad = (): NodeLoad => ({
+  inFlight: 0,
+  orphans: 0,
+  lastResponseAt: Number.NEGATIVE_INFINITY,
+  previousResponseAt: Number.NEGATIVE_INFINITY,
+});
+
+export function getSession({ sessions, setup }: DriverState, client: Address): Session {
+  let session = sessions.get(client);
+  if (session === undefined) {
+    const loads = new Map(setup.nodes.map((node) => [node, createLoad()]));
+    session = { clock: undefined, inFlight: new Map(), loads, failedOn: new Map() };
+    sessions.set(client, session);
+  }
+  return session;
+}
+
+export function noteSent({ inFlight, loads }: Session, request: RequestId, node: Address): void {
+  inFlight.set(request, { node, isOrphan: false });
+  loads.get(node)!.inFlight += 1;
+}
+
+export function applyReport(
+  { pools }: DriverState,
+  session: Session,
+  { outcomes, sentAt }: OutcomeReport,
+  now: LocalTime,
+): void {
+  for (const { request, kind, at } of outcomes) {
+    const sent = session.inFlight.get(request);
+    if (sent === undefined) continue;
+    const load = session.loads.get(sent.node)!;
+    if (kind === "time-out") {
+      sent.isOrphan = true;
+      load.orphans += 1;
+      continue;
+    }
+    session.inFlight.delete(request);
+    load.inFlight -= 1;
+    const receivedAt = now - Math.max(0, sentAt - at);
+    const pool = pools.get(sent.node)!;
+    pool.lastReadAt = Math.max(pool.lastReadAt, receivedAt);
+    if (sent.isOrphan) {
+      load.orphans -= 1;
+      continue;
+    }
+    load.previousResponseAt = load.lastResponseAt;
+    load.lastResponseAt = receivedAt;
+    if (kind !== "done") noteFailure(session, request, sent.node);
+  }
+}
+
+function noteFailure({ failedOn }: Session, request: RequestId, node: Address): void {
+  if (failedOn.size >= maxFailures) failedOn.clear();
+  failedOn.set(request, node);
+}
+
+/** Removes a session's requests to a node, and returns those that have not timed out. */
+export function takeRequests(session: Session, node: Address): readonly RequestId[] {
+  const requests: RequestId[] = [];
+  for (const [request, sent] of session.inFlight) {
+    if (sent.node !== node) continue;
+    session.inFlight.delete(request);
+    if (!sent.isOrphan) requests.push(request);
+  }
+  session.loads.set(node, createLoad());
+  return requests;
+}
+
+/** Fails a client's requests to a node. The client ignores those that have ended since its report. */
+export function abortRequests(
+  { sessions }: DriverState,
+  client: Address,
+  node: Address,
+  effects: DriverEffects,
+): void {
+  const session = sessions.get(client);
+  if (session === undefined) return;
+  for (const request of takeRequests(session, node)) {
+    noteFailure(session, request, node);
+    effects.send(client, { kind: "failed", request, reason: "connection-reset" });
+  }
+}

@@ -1,0 +1,42 @@
+/** Chooses a request's coordinator, like the Java driver 4's DefaultLoadBalancingPolicy. */
+
+import type { Address } from "../../../kernel/role.ts";
+import { type LocalTime, ms } from "../../../kernel/time.ts";
+import { getReplicas } from "../placement.ts";
+import type { DriverEffects, DriverState, NodeLoad, Session } from "./driver-state.ts";
+
+/** A replica is unhealthy with this many requests in flight and under two responses in the window. */
+const busyThreshold = 10;
+const responseWindow = ms(200);
+
+export interface Route {
+  /** Undefined if the statement has no routing key. */
+  readonly key: string | undefined;
+  /** The node on which the previous attempt failed. */
+  readonly skipped: Address | undefined;
+}
+
+/** Returns the first node of the query plan, or undefined if the plan is empty. */
+export function chooseCoordinator(
+  state: DriverState,
+  { loads }: Session,
+  { key, skipped }: Route,
+  at: LocalTime,
+  effects: Pick<DriverEffects, "pick">,
+): Address | undefined {
+  const live = skipped === undefined ? state.live : state.live.filter((node) => node !== skipped);
+  const replicas =
+    key === undefined ? [] : getReplicas(state, key).filter((node) => live.includes(node));
+  if (replicas.length === 0) return live[++state.roundRobin % live.length];
+  if (replicas.length <= 2) return replicas[effects.pick(replicas.length)];
+  const healthy = replicas.filter((node) => !isUnhealthy(loads.get(node)!, at));
+  // Unhealthy replicas move to the end of the plan only if they are a minority.
+  const candidates = 2 * healthy.length > replicas.length ? healthy : replicas;
+  // The driver shuffles the replicas and compares only the first two.
+  const [first] = candidates.splice(effects.pick(candidates.length), 1) as [Address];
+  const second = candidates[effects.pick(candidates.length)]!;
+  return loads.get(first)!.inFlight > loads.get(second)!.inFlight ? second : first;
+}
+
+const isUnhealthy = ({ inFlight, previousResponseAt }: NodeLoad, at: LocalTime): boolean =>
+  inFlight >= busyThreshold && previousResponseAt < at - responseWindow;

@@ -99,7 +99,7 @@ module.exports = {
     },
     {
       name: "the-runner-names-no-system",
-      comment: "Ask the contract: properties/system-checks.ts.",
+      comment: "Ask the contract: properties/contracts/system-checks.ts.",
       severity: "error",
       from: {
         path: "^scenarios/engine/",
@@ -144,7 +144,7 @@ module.exports = {
         "^sim/parts/(items/condition|settings/(options|setting)|text/flag-name)\\.ts$",
         "^sim/faults/fault-formatting\\.ts$",
       ],
-      "A report knows no system. It draws what properties/result.ts holds: add there what it lacks, and let systems tell it by properties/system-checks.ts.",
+      "A report knows no system. It draws what properties/results/run-result.ts holds: add there what it lacks, and let systems tell it by properties/contracts/system-checks.ts.",
     ),
     only(
       "aws-api-knows-no-command-line",

@@ -94,7 +94,7 @@ export {
   type InvariantDefinition,
   type StepChecker,
   type WatchedStep,
-} from "../properties/invariant.ts";
+} from "../properties/contracts/invariant.ts";
 export {
   defineFinalCheck,
   defineHistoryCheck,
@@ -106,7 +106,7 @@ export {
   type Invariant,
   type MetricCheck,
   type Property,
-} from "../properties/property.ts";
+} from "../properties/contracts/property.ts";
 export { replicasConverge } from "../properties/systems/dynamodb/finals/replicas-converge.ts";
 export {
   type MetricBounds,
@@ -116,21 +116,19 @@ export {
 // Running and testing
 
 export type { FaultMatrix, MatrixCell } from "../properties/fault-matrix/matrix-types.ts";
-export type { MetricName } from "../properties/metrics/metric-records.ts";
-export type { Metrics } from "../properties/metrics/metric-values.ts";
 export type { SearchEvidence } from "../properties/outcome/evidence.ts";
 export {
   type CaseOutcome,
   describeOutcome,
   type Outcome,
 } from "../properties/outcome/outcome.ts";
+export type { MetricName, Metrics } from "../properties/results/metric-records/metric-records.ts";
 export type {
   CaseResult,
   PropertyResult,
   RunResult,
   SimulationResult,
-} from "../properties/result.ts";
-export type { StudyResult } from "../properties/study/base-units.ts";
+} from "../properties/results/run-result.ts";
 export type {
   MeanEstimate,
   MetricDistribution,
@@ -139,7 +137,8 @@ export type {
   StudyPoint,
   Variant,
   Variation,
-} from "../properties/study/study-types.ts";
+} from "../properties/results/study-result.ts";
+export type { StudyResult } from "../properties/study/base-units.ts";
 export { type FuzzOptions, fuzz } from "../scenarios/engine/fuzz/fuzz.ts";
 export type { FuzzGenerator, FuzzRun } from "../scenarios/engine/fuzz/fuzz-scenario.ts";
 export { type RunOptions, type RunOutput, runScenario } from "../scenarios/engine/run.ts";
@@ -243,15 +242,15 @@ export type {
 export { type ProgramRole, type ProgramState, program } from "../aws/async-code/program.ts";
 export type { LogAccessors } from "../properties/checks/replicated-log/log-accessors.ts";
 export { logInvariants } from "../properties/checks/replicated-log/log-invariants.ts";
-export type { Guarantee, RunConditions } from "../properties/guarantee.ts";
+export type { Guarantee, RunConditions } from "../properties/contracts/guarantee.ts";
 export type {
   CommitReader,
   CommittedWrite,
   Recorder,
   SystemChecks,
   SystemUnderTest,
-} from "../properties/system-checks.ts";
-export type { Timing } from "../properties/timing.ts";
+} from "../properties/contracts/system-checks.ts";
+export type { Timing } from "../properties/contracts/timing.ts";
 export {
   type ConformanceOptions,
   type ConformanceResult,

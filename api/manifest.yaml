@@ -29,7 +29,7 @@ properties/bill-text:
 properties/billed-units:
   properties/metrics/cost-measures.ts: billedUnits, type BilledUnits
 properties/bills:
-  properties/capacity/bills.ts: type Bills, type CaseBill, type RegionalPrices
+  properties/results/bills.ts: type Bills, type CaseBill, type RegionalPrices
   properties/systems/dynamodb/billing/monthly-bill.ts: computeBills as billsOf
 properties/capacity-figures:
   api/compat/measures.ts: capacityFigures
@@ -76,7 +76,7 @@ properties/cassandra/written:
 properties/comparison-result:
   properties/results/comparison-result.ts: type ComparedCheck as Check, type ComparedOperation, type ComparedRequests, type ComparedSystem, type Comparison, type ComparisonOverSeeds, type OutcomeSeries as CourseRow, type OutcomeWindow as CourseWindow, type Interval, type LinearizabilityResult as Judged, type SystemOverSeeds, type TradeOff, type TradeOffs
 properties/consumer-progress:
-  properties/result.ts: type ConsumerProgress, type ConsumerPosition as ReadSoFar
+  properties/results/recorded-timelines.ts: type ConsumerProgress, type ConsumerPosition as ReadSoFar
 properties/count-before:
   sim/parts/collections/count-before.ts: countBefore
 properties/coverage/coverage-recorder:
@@ -101,10 +101,10 @@ properties/dns-2025/finals/dns-regional-endpoint-resolves:
   properties/systems/dns-2025/finals/dns-regional-endpoint-resolves.ts: dnsRegionalEndpointResolves
 properties/dns-2025/finals/dns-timeline:
   properties/systems/dns-2025/finals/dns-timeline.ts: findOutageCause as causeOf, type DnsTimeline, buildDnsTimeline as dnsTimelineOf, isFinding, isRaceUntested as nothingHappened, describeOutagePhases as phasesOf, findRejectionPeriod as refusals, formatLogTime as when
-  properties/property.ts: createUnknownFinding as unknown
+  properties/contracts/property.ts: createUnknownFinding as unknown
 properties/dns-2025/former:
   properties/systems/dns-2025/finals/dns-timeline.ts: findOutageCause as causeOf, type DnsTimeline as Course, buildDnsTimeline as dnsCourseOf, type DnsTimeline, buildDnsTimeline as dnsTimelineOf, isFinding, isRaceUntested as nothingHappened, describeOutagePhases as phasesOf, findRejectionPeriod as refusals, formatLogTime as when
-  properties/property.ts: createUnknownFinding as unknown
+  properties/contracts/property.ts: createUnknownFinding as unknown
 properties/dns-2025/invariants/active-plan-exists:
   properties/systems/dns-2025/invariants/active-plan-exists.ts: activePlanExists
 properties/dns-2025/measures:
@@ -373,7 +373,7 @@ properties/figures/above:
   properties/checks/figures/above.ts: above
 properties/figures/figures:
   properties/checks/figures/figures.ts: alike, timesThatOf, within
-  properties/outcome/number-text.ts: measureText as said
+  properties/metrics/measure-text.ts: measureText as said
 properties/figures/splits-help:
   properties/checks/figures/splits-raise-throughput.ts: splitsRaiseThroughput as splitsHelp
 properties/film:
@@ -392,7 +392,7 @@ properties/finals/dns-clients-return:
   properties/systems/dns-2025/finals/dns-clients-recover.ts: dnsClientsRecover as dnsClientsReturn
 properties/finals/dns-course:
   properties/systems/dns-2025/finals/dns-timeline.ts: findOutageCause as causeOf, type DnsTimeline as Course, buildDnsTimeline as dnsCourseOf, type DnsTimeline, buildDnsTimeline as dnsTimelineOf, isFinding, isRaceUntested as nothingHappened, describeOutagePhases as phasesOf, findRejectionPeriod as refusals, formatLogTime as when
-  properties/property.ts: createUnknownFinding as unknown
+  properties/contracts/property.ts: createUnknownFinding as unknown
 properties/finals/dns-records-never-go-back:
   properties/systems/dns-2025/finals/dns-plans-apply-in-order.ts: dnsPlansApplyInOrder as dnsRecordsNeverGoBack
 properties/finals/dns-regional-endpoint-resolves:
@@ -405,7 +405,7 @@ properties/finals/indexes-converge:
   properties/systems/dynamodb/finals/indexes-converge.ts: indexesConverge
 properties/finals/metadata-figures:
   properties/systems/metadata-2015/finals/fleet-metrics.ts: computeTimelyShare as answeredInTime, countOutOfService as awayAt, listDepartures as departures, type Fleet, getMetadataFleet as fleetOf, isFinding, computeOfferedLoad as offeredLoad, formatWholePercent as percent, type SecondRange as Seconds, type ServerView, type ServiceView, toSecondRange as wholeSeconds
-  properties/property.ts: createUnknownFinding as unknown
+  properties/contracts/property.ts: createUnknownFinding as unknown
 properties/finals/metadata-fleet-recovers:
   properties/systems/metadata-2015/finals/metadata-fleet-recovers.ts: metadataFleetRecovers
 properties/finals/metadata-leases-within-grants:
@@ -433,13 +433,14 @@ properties/finals/routes-converge:
 properties/former:
   properties/generators/draw-fault.ts: faultDurations as lasting
   properties/generators/fault-parameters.ts: addedDelay, diskFactor, maxAffectedShare as largestShare, maxPriorityDelay as longestHold, maxFaultFreeTail as longestTail, lyingDiskOdds as oneLiarIn, meanFaultGap as pace, quiet, type RandomFaultKind, randomFaultKinds, recovery, toleratedClocks as tameClocks, type RandomFaultKind as WeatherKind, randomFaultKinds as weatherKinds, wildClocks
-  properties/result.ts: type CaseRecording, type CaseResult, type FaultBand, type Headings, type IndexTimeline as IndexCourse, type IndexTimeline, type PropertyResult, type RunChange, type RunRecording, type RunResult, type SettingUsed, type StalenessCurve, type TurningPoint, type BucketLevels, type TokenTimeline, type ConsumerProgress, type ConsumerPosition as ReadSoFar
+  properties/results/run-result.ts: type CaseRecording, type CaseResult, type FaultBand, type Headings, type PropertyResult, type RunChange, type RunRecording, type RunResult, type SettingUsed, type StalenessCurve, type TurningPoint
+  properties/results/recorded-timelines.ts: type IndexTimeline as IndexCourse, type IndexTimeline, type BucketLevels, type TokenTimeline, type ConsumerProgress, type ConsumerPosition as ReadSoFar
   properties/results/animation.ts: type ReplicaValueChange as CopyRead, type PartitionInterval as CutSeen, type Animation as Film, type AnimationRole as FilmRole, type AnimationStep as FilmStep, type LeaseChange as LeaseHeld
   properties/recorders/window-recorder.ts: type DiagramOptions as Drawing, type Interval, recordWindow, type Interval as Stretch, type WindowRecorder
   properties/results/diagram-data.ts: type DrawnMark, type DrawnMessage, type StatusStyle as Look, type MessageGroup, type StatusInterval as Posture, type StatusInterval, type Window
   properties/recorders/invariant-monitor.ts: type InvariantMonitor as Guard, monitorInvariants as guard
   properties/results/minimal-run.ts: type MinimalRun as LeastRun, type NearestPass, type DivergentEvent as Parting
-  properties/property.ts: type Measure
+  properties/results/measure.ts: type Measure
   properties/checks/linearizability/pruning-index.ts: PruningIndex as Outlook, type SearchMode as Temper
   api/compat/recorders.ts: type PostureRecorder, recordPostures
   properties/coverage/coverage-recorder.ts: type GroupStatuses as GroupCourses, recordGroupStatuses as recordGroupCourses
@@ -482,22 +483,22 @@ properties/groups/tells-of-promise:
   properties/systems/dynamodb/groups/promise-messages.ts: sendsPromise as tellsOfPromise
 properties/histories/acknowledged-writes-survive:
   properties/checks/histories/acknowledged-writes-survive.ts: acknowledgedWritesSurvive
-  properties/checks/histories/durability.ts: summarizeLostWrites as lostInParts, findLostWrites as lostWrites
-  properties/checks/histories/final-values.ts: findFinalReads as finalReads
+  properties/history-analysis/durability.ts: summarizeLostWrites as lostInParts, findLostWrites as lostWrites
+  properties/history-analysis/final-values.ts: findFinalReads as finalReads
 properties/histories/all-served:
   properties/checks/histories/all-served.ts: allServed
 properties/histories/answered-within:
   properties/checks/histories/answered-within.ts: answeredWithin
 properties/histories/any-regions:
-  properties/checks/histories/global-item-name.ts: getRegionlessItemName as anyRegions
+  properties/history-analysis/global-item-name.ts: getRegionlessItemName as anyRegions
 properties/histories/by-item:
-  properties/checks/histories/by-item.ts: splitHistoryByItem as partsByItem
+  properties/history-analysis/by-item.ts: splitHistoryByItem as partsByItem
 properties/histories/causal-past:
-  properties/checks/histories/causal-past.ts: createCausalPast as causalPast, type CausalPast, canTrackCausality as isCausalityKnown
+  properties/history-analysis/causal-past.ts: createCausalPast as causalPast, type CausalPast, canTrackCausality as isCausalityKnown
 properties/histories/expected-units:
-  properties/checks/histories/expected-units.ts: iterateExpectedUnits as eachExpected, computeExpectedUnits as expectedUnits
+  properties/history-analysis/expected-units.ts: iterateExpectedUnits as eachExpected, computeExpectedUnits as expectedUnits
 properties/histories/known-versions:
-  properties/checks/histories/known-versions.ts: type ObservedVersion as Known, findVersionBefore as knownBefore, recordObservedVersion as note
+  properties/history-analysis/known-versions.ts: type ObservedVersion as Known, findVersionBefore as knownBefore, recordObservedVersion as note
 properties/histories/linearizable:
   properties/checks/histories/linearizable.ts: describeOperation as inWords, linearizable, splitIntoKeyHistories as partsOf
 properties/histories/linearizable-in-the-log:
@@ -507,19 +508,20 @@ properties/histories/money-moves-once:
 properties/histories/never-back-in-time:
   properties/checks/histories/never-back-in-time.ts: causalReads, neverBackInTime, writesKeepSessionOrder as writesInOrder
 properties/histories/no-lost-updates:
-  properties/checks/histories/no-lost-updates.ts: countLostIncrements as lostIncrements, noLostUpdates
+  properties/checks/histories/no-lost-updates.ts: noLostUpdates
+  properties/history-analysis/lost-updates.ts: countLostIncrements as lostIncrements
 properties/histories/no-stale-reads:
   properties/checks/histories/no-stale-reads.ts: noStaleReads
 properties/histories/outage-at-most:
   properties/checks/histories/outage-at-most.ts: outageAtMost
 properties/histories/overwritten-updates:
-  properties/checks/histories/durability.ts: countOverwrittenUpdates as overwrittenUpdates
+  properties/history-analysis/durability.ts: countOverwrittenUpdates as overwrittenUpdates
 properties/histories/parts-as-operations:
-  properties/checks/histories/expected-units.ts: toItemOperations as partsAsOperations, listTransactionWrites as writesOf
+  properties/history-analysis/expected-units.ts: toItemOperations as partsAsOperations, listTransactionWrites as writesOf
 properties/histories/positions:
-  properties/checks/histories/positions.ts: hasPosition as saysPosition, findItemsWithoutPositions as withoutPositions
+  properties/history-analysis/positions.ts: hasPosition as saysPosition, findItemsWithoutPositions as withoutPositions
 properties/histories/possible-writes:
-  properties/checks/histories/possible-writes.ts: isPossibleValue as isPossible, getOperationItem as itemOf, mayProduce as mayLeave, getCollectionName as partitionName, type PossibleStates as Possible, findPossibleWrites as possibleWrites, groupWritesByItem as writesByItem
+  properties/history-analysis/possible-writes.ts: isPossibleValue as isPossible, getOperationItem as itemOf, mayProduce as mayLeave, getCollectionName as partitionName, type PossibleStates as Possible, findPossibleWrites as possibleWrites, groupWritesByItem as writesByItem
 properties/histories/queries-agree:
   properties/checks/histories/queries-are-correct.ts: queriesAreCorrect as queriesAgree
 properties/histories/query-fault:
@@ -533,15 +535,15 @@ properties/histories/second-opinion:
 properties/histories/served-from:
   properties/checks/histories/served-from.ts: servedFrom
 properties/histories/session-reads:
-  properties/checks/histories/session-reads.ts: type SessionViolation as BackInTime, countSessionReads, type SessionGuarantee as Guarantee, type SessionCounts, checkSessionGuarantees as sessionReads, type SessionReads
+  properties/history-analysis/session-reads.ts: type SessionViolation as BackInTime, countSessionReads, type SessionGuarantee as Guarantee, type SessionCounts, checkSessionGuarantees as sessionReads, type SessionReads
 properties/histories/sessions-across-regions:
   properties/systems/dynamodb/histories/sessions-across-regions.ts: type Customers, keepTheirReads, keepTheirWrites
 properties/histories/shown-items:
-  properties/checks/histories/read-results.ts: listReturnedItems as itemsShown, type ReadType, getReadType as readTypeOf, readTypes
+  properties/history-analysis/read-results.ts: listReturnedItems as itemsShown, type ReadType, getReadType as readTypeOf, readTypes
 properties/histories/singly:
-  properties/checks/histories/single-item-operations.ts: mergeTokenAttempts as requestsOf, splitTransactions as singly
+  properties/history-analysis/single-item-operations.ts: mergeTokenAttempts as requestsOf, splitTransactions as singly
 properties/histories/sort-order:
-  properties/checks/histories/sort-order.ts: compareSortKeys as compareSorts, matchesSortCondition as isWanted
+  properties/history-analysis/sort-order.ts: compareSortKeys as compareSorts, matchesSortCondition as isWanted
 properties/histories/sums-are-constant:
   properties/checks/histories/total-balance-is-constant.ts: findOpeningBalance as openingOf, totalBalanceIsConstant as sumsAreConstant
 properties/histories/transactions-serializable:
@@ -719,7 +721,7 @@ properties/metadata-2015/checks:
   properties/systems/metadata-2015/checks.ts: metadata2015Checks
 properties/metadata-2015/finals/metadata-figures:
   properties/systems/metadata-2015/finals/fleet-metrics.ts: computeTimelyShare as answeredInTime, countOutOfService as awayAt, listDepartures as departures, type Fleet, getMetadataFleet as fleetOf, isFinding, computeOfferedLoad as offeredLoad, formatWholePercent as percent, type SecondRange as Seconds, type ServerView, type ServiceView, toSecondRange as wholeSeconds
-  properties/property.ts: createUnknownFinding as unknown
+  properties/contracts/property.ts: createUnknownFinding as unknown
 properties/metadata-2015/finals/metadata-fleet-recovers:
   properties/systems/metadata-2015/finals/metadata-fleet-recovers.ts: metadataFleetRecovers
 properties/metadata-2015/finals/metadata-leases-within-grants:
@@ -772,19 +774,22 @@ properties/mongodb/rules/enough-members:
   properties/systems/mongodb/rules/write-concern.ts: satisfiesWriteConcern as areEnough, type WriteHolders as MembersSeen, getDefaultWriteConcern as usualConcern
 properties/monthly-bill:
   properties/systems/dynamodb/billing/monthly-bill.ts: monthlyBill
-  properties/capacity/bills.ts: type CostByMode as BothWays, type CommitmentCost as Committed, type MonthlyBill, type MonthlyLine
+  properties/results/bills.ts: type CostByMode as BothWays, type CommitmentCost as Committed, type MonthlyBill, type MonthlyLine
 properties/nines:
   api/compat/nines.ts: computeNines as nines
 properties/now-on-disk:
   properties/checks/durable-records.ts: listDurableRecords as nowOnDisk
 properties/number-text:
-  properties/outcome/number-text.ts: bytesText, countOf, countText, dollarText, instantText, lengthText, linkText, measureText, nameText, plainText, shareText, valueText
+  sim/parts/text/number-text.ts: bytesText, countOf, countText, dollarText, instantText, lengthText, linkText, nameText, plainText, shareText
+  properties/metrics/measure-text.ts: measureText, valueText
 properties/pace:
   api/compat/measures.ts: pace
 properties/path-measures:
   api/compat/measures.ts: requestPath
 properties/property:
-  properties/property.ts: type MetricProperty as Figure, type FinalProperty, type Finding, type HistoryProperty, type Invariant, type Measure, type Measures, type Property, type CoverageProperty as Sometimes, type Verdict, type Watcher
+  properties/contracts/property.ts: type MetricProperty as Figure, type FinalProperty, type Finding, type HistoryProperty, type Invariant, type Property, type CoverageProperty as Sometimes, type Watcher
+  properties/results/measure.ts: type Measure, type Measures
+  properties/results/verdict.ts: type Verdict
   sim/kernel/observer.ts: type RoleStep as Move, type RoleView, type Step, type World
 properties/provisioned-bill:
   api/compat/measures.ts: provisionedBill
@@ -896,27 +901,27 @@ properties/requests-served:
   api/compat/request-tallies.ts: computeServedMetrics as requestsServed
 properties/result: properties/former
 properties/rules/capacity-units:
-  properties/checks/rules/capacity-units.ts: readUnits, writeUnits
+  properties/history-analysis/rules/capacity-units.ts: readUnits, writeUnits
 properties/rules/condition:
-  properties/checks/rules/condition.ts: isConditionMet as isMet
+  properties/history-analysis/rules/condition.ts: isConditionMet as isMet
 properties/rules/majority:
-  properties/checks/rules/majority.ts: isMajority
+  properties/history-analysis/rules/majority.ts: isMajority
 properties/session-measures:
   api/compat/measures.ts: sessions
 properties/single-copy/checks:
   properties/systems/single-copy/checks.ts: singleCopyChecks
 properties/staleness/acknowledged:
-  properties/checks/staleness/acknowledged-writes.ts: type AcknowledgedWrite as Acknowledged, indexAcknowledgedWrites as acknowledgedWrites, type AcknowledgedWrites, findLastAcknowledgedBefore as lastBefore, type MissedWrites as Missed, findMissedWrites as missedBy, createVersionResolver as versionsShown
+  properties/history-analysis/staleness/acknowledged-writes.ts: type AcknowledgedWrite as Acknowledged, indexAcknowledgedWrites as acknowledgedWrites, type AcknowledgedWrites, findLastAcknowledgedBefore as lastBefore, type MissedWrites as Missed, findMissedWrites as missedBy, createVersionResolver as versionsShown
 properties/staleness/by-value:
-  properties/checks/staleness/freshness-by-value.ts: classifyFreshness as freshnessOf
+  properties/history-analysis/staleness/freshness-by-value.ts: classifyFreshness as freshnessOf
 properties/staleness/curves:
-  properties/checks/staleness/curves.ts: computeStalenessCurves as stalenessCurves
+  properties/metrics/staleness/curves.ts: computeStalenessCurves as stalenessCurves
 properties/staleness/region-reads:
   properties/systems/dynamodb/staleness/region-reads.ts: type RegionReads, watchRegionReads
 properties/staleness/staleness-measures:
   api/compat/measures.ts: staleness
 properties/staleness/tally:
-  properties/checks/staleness/tally.ts: type StalenessTally as Tally, createStalenessTally as tallyOf
+  properties/metrics/staleness/tally.ts: type StalenessTally as Tally, createStalenessTally as tallyOf
 properties/stored/awdit-text:
   properties/checks/history-files/awdit-text.ts: awditLine, readAwditText
 properties/stored/call-in-words:
@@ -984,9 +989,9 @@ properties/stored/transactions-of:
 properties/stored/unheard-of:
   properties/checks/history-files/implied-writes.ts: addImpliedWrites as withUnheardOf
 properties/system-checks:
-  properties/system-checks.ts: getSystemChecks as checksOf, type CommitReader, type CommittedWrite, type ConsumedUnits as Consumed, type VisualRecorder as DrawnRecorder, getSystemDriver as driverOf, type Epoch, type GroupMember, type Headline, type Highlight, type Meter, type MeteredRun, type Recorder, type RoleStatus, type ObservedRun as RunSeen, type SmallGroup, type SystemChecks, type SystemUnderTest, underTest
+  properties/contracts/system-checks.ts: getSystemChecks as checksOf, type CommitReader, type CommittedWrite, type ConsumedUnits as Consumed, type VisualRecorder as DrawnRecorder, getSystemDriver as driverOf, type Epoch, type GroupMember, type Headline, type Highlight, type Meter, type MeteredRun, type Recorder, type RoleStatus, type ObservedRun as RunSeen, type SmallGroup, type SystemChecks, type SystemUnderTest, underTest
 properties/token-levels:
-  properties/result.ts: type BucketLevels, type TokenTimeline
+  properties/results/recorded-timelines.ts: type BucketLevels, type TokenTimeline
 properties/transaction-measures:
   api/compat/measures.ts: transactionFigures
 properties/transactions/anomalies:
@@ -1078,7 +1083,7 @@ properties/transactions/words:
 properties/turning-points:
   properties/results/turning-points.ts: findTurningPoints as turningPoints
 properties/usage:
-  properties/capacity/bills.ts: type BilledCapacity as BoughtCapacity, type UsageCategory as Purpose, type Usage, type UsedUnits
+  properties/results/bills.ts: type BilledCapacity as BoughtCapacity, type UsageCategory as Purpose, type Usage, type UsedUnits
 scenarios/a-batch-that-is-done-in-part:
   scenarios/catalog/generated/batch-write-unprocessed-items.generated.ts: default
 scenarios/a-burst-on-saved-capacity:
@@ -1714,10 +1719,10 @@ scenarios/testing/api:
   scenarios/engine/testing/check-failure.ts: BrokenPromise
   sim/client/call.ts: type Call
   sim/parts/items/item-store.ts: applyRequest as carryOut, emptyStore, type ItemStore
-  properties/result.ts: type CaseResult, type PropertyResult, type RunResult
+  properties/results/run-result.ts: type CaseResult, type PropertyResult, type RunResult
   properties/generators/setting-changes.ts: type SettingChangeOptions as ChangeOptions, settingChanges
   sim/client/workload/workload.ts: closedLoop, openLoop, type Workload
-  properties/system-checks.ts: type CommitReader, type CommittedWrite, type Recorder, type SystemChecks, type SystemUnderTest, underTest
+  properties/contracts/system-checks.ts: type CommitReader, type CommittedWrite, type Recorder, type SystemChecks, type SystemUnderTest, underTest
   scenarios/engine/testing/conformance.ts: checkConformance as conformanceOf, type ConformanceOptions, type ConformanceResult
   sim/parts/settings/setting.ts: count, duration, onOff, share
   sim/kernel/system.ts: type Deployment, type Plan, type PostureNow, type System, type Zone
@@ -1730,7 +1735,7 @@ scenarios/testing/api:
   scenarios/engine/testing/every-seed-holds.ts: everySeedHolds, type SeedOptions
   properties/generators/fault-schedules.ts: faultSchedules
   sim/faults/schedule.ts: type FaultSpec
-  properties/property.ts: type FinalProperty, type HistoryProperty, type Invariant, type Property
+  properties/contracts/property.ts: type FinalProperty, type HistoryProperty, type Invariant, type Property
   scenarios/engine/testing/generated-scenarios.ts: generatedScenarios, type WorkloadContext as LoadPlace, type ScenarioOptions
   scenarios/engine/testing/random-faults.ts: type RandomFaultOptions as HardshipOptions, randomFaults as hardships, type RandomFaultOptions, randomFaults
   properties/checks/histories/linearizable.ts: linearizable

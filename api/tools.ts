@@ -32,7 +32,6 @@ export type { RecordedLog } from "../sim/client/request-log/recorded-log.ts";
 
 // Supporting types of `quorate/tools`
 
-export type { RegionalPrices } from "../properties/capacity/bills.ts";
 export type { TestedOpposite } from "../properties/capacity/capacity-answer.ts";
 export type {
   Assumption,
@@ -49,6 +48,7 @@ export type {
 } from "../properties/capacity/capacity-plan.ts";
 export type { ExportEvent, ExportedOperation } from "../properties/export/export-format.ts";
 export type { Interval } from "../properties/export/shiviz.ts";
+export type { RegionalPrices } from "../properties/results/bills.ts";
 export type { TrialOutcome } from "../scenarios/capacity/advice.ts";
 export type { AdviceOpposite } from "../scenarios/capacity/advice-opposites.ts";
 export type { PlanDemand } from "../scenarios/capacity/plan/options.ts";

@@ -3,10 +3,10 @@
  * needs.
  */
 
-import type { World } from "../properties/property.ts";
+import type { World } from "../properties/contracts/property.ts";
+import { getSystemChecks } from "../properties/contracts/system-checks.ts";
 import { recordHistory } from "../properties/recorders/history-recorder.ts";
 import { monitorInvariants } from "../properties/recorders/invariant-monitor.ts";
-import { getSystemChecks } from "../properties/system-checks.ts";
 import healthyDay from "../scenarios/catalog/generated/healthy-day.generated.ts";
 import { selectInvariants } from "../scenarios/engine/runner/evaluate/select-checks.ts";
 import { prepare } from "../scenarios/engine/runner/prepare/prepare.ts";

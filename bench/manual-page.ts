@@ -1,6 +1,6 @@
 /** Puts the results of one run of the benchmarks into the manual's page on performance. */
 
-import { plainText } from "../properties/outcome/number-text.ts";
+import { plainText } from "../sim/parts/text/number-text.ts";
 import type { Benchmark, BenchmarkResult } from "./benchmark.ts";
 import type { MachineInfo } from "./show.ts";
 

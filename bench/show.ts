@@ -2,7 +2,7 @@
 
 import { availableParallelism, cpus, loadavg } from "node:os";
 import { type Paint, renderFields, table } from "../cli/terminal/terminal.ts";
-import { plainText } from "../properties/outcome/number-text.ts";
+import { plainText } from "../sim/parts/text/number-text.ts";
 import { type BenchmarkResult, type Goal, isReached, referenceHolds } from "./benchmark.ts";
 
 export interface MachineInfo {

@@ -1,7 +1,6 @@
 /** Generates docs/generated/checks.md from the checks that the modules of properties/ export. */
 
 import { readdirSync, readFileSync } from "node:fs";
-import { checkAliases, getCheckName } from "../properties/checks/check-aliases.ts";
 import { above } from "../properties/checks/figures/above.ts";
 import { alike, timesThatOf, within } from "../properties/checks/figures/figures.ts";
 import { atMost } from "../properties/checks/finals/at-most.ts";
@@ -11,7 +10,8 @@ import { outageAtMost } from "../properties/checks/histories/outage-at-most.ts";
 import { servedFrom } from "../properties/checks/histories/served-from.ts";
 import { writesResume } from "../properties/checks/histories/writes-resume.ts";
 import { logInvariants } from "../properties/checks/replicated-log/log-invariants.ts";
-import type { Property } from "../properties/property.ts";
+import type { Property } from "../properties/contracts/property.ts";
+import { checkAliases, getCheckName } from "../properties/results/check-aliases.ts";
 import { splitsAndRepairsFinish } from "../properties/systems/dynamodb/background-work.ts";
 import {
   keepTheirReads,

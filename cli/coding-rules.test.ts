@@ -5,9 +5,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import test from "ava";
-import { getCheckName } from "../properties/checks/check-aliases.ts";
 import { messagesConserved } from "../properties/checks/invariants/messages-conserved.ts";
-import type { SystemChecks } from "../properties/system-checks.ts";
+import type { SystemChecks } from "../properties/contracts/system-checks.ts";
+import { getCheckName } from "../properties/results/check-aliases.ts";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
 

@@ -1,5 +1,5 @@
-import { shareText } from "../properties/outcome/number-text.ts";
 import { computeWilsonInterval } from "../reports/wilson.ts";
+import { shareText } from "../sim/parts/text/number-text.ts";
 
 export interface FailureRateInterval {
   readonly low: number;

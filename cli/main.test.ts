@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test from "ava";
-import type { RunResult } from "../properties/result.ts";
+import type { RunResult } from "../properties/results/run-result.ts";
 import { cliArguments } from "../scripts/node-arguments.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { main } from "./program.ts";

@@ -2,16 +2,16 @@
 
 import { readFileSync } from "node:fs";
 import test from "ava";
+import { within } from "../properties/checks/figures/figures.ts";
+import { queriesAreCorrect } from "../properties/checks/histories/queries-are-correct.ts";
+import { getSystemChecks, underTest } from "../properties/contracts/system-checks.ts";
 import {
   checkAliases,
   findBreakReason,
   getCheckName,
   toCheckId,
-} from "../properties/checks/check-aliases.ts";
-import { within } from "../properties/checks/figures/figures.ts";
-import { queriesAreCorrect } from "../properties/checks/histories/queries-are-correct.ts";
-import type { RunResult } from "../properties/result.ts";
-import { getSystemChecks, underTest } from "../properties/system-checks.ts";
+} from "../properties/results/check-aliases.ts";
+import type { RunResult } from "../properties/results/run-result.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import { holds, type Scenario } from "../scenarios/engine/scenario.ts";
 import { runFile } from "../scenarios/inputs/scenario-file/run-file.test-helper.ts";

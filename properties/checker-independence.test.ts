@@ -11,11 +11,11 @@ import { type DeclarationId, findCallPath, parseSource } from "./call-graph.test
 
 /** The protocol's decision functions, each with the checker's independent equivalent. */
 const decisionFunctions: Readonly<Record<DeclarationId, string>> = {
-  "sim/parts/replication/quorum.ts majority": "checks/rules/majority.ts",
-  "sim/parts/replication/quorum.ts positionReachedBy": "checks/rules/majority.ts",
-  "sim/parts/requests/condition.ts satisfies": "checks/rules/condition.ts",
-  "sim/parts/items/capacity-units.ts readUnits": "checks/rules/capacity-units.ts",
-  "sim/parts/items/capacity-units.ts writeUnits": "checks/rules/capacity-units.ts",
+  "sim/parts/replication/quorum.ts majority": "history-analysis/rules/majority.ts",
+  "sim/parts/replication/quorum.ts positionReachedBy": "history-analysis/rules/majority.ts",
+  "sim/parts/requests/condition.ts satisfies": "history-analysis/rules/condition.ts",
+  "sim/parts/items/capacity-units.ts readUnits": "history-analysis/rules/capacity-units.ts",
+  "sim/parts/items/capacity-units.ts writeUnits": "history-analysis/rules/capacity-units.ts",
   "sim/parts/items/capacity-units.ts indexWriteUnits": "systems/dynamodb/rules/write-charge.ts",
   "sim/parts/items/key-range.ts contains": "systems/dynamodb/rules/key-range.ts",
   "sim/systems/cassandra/levels.ts computeRequiredResponses": "systems/cassandra/rules/quorums.ts",

@@ -1,7 +1,7 @@
 /** Data about one case that several report panels need, computed once. */
 
 import { getCaseFacts } from "../properties/facts/stored-facts.ts";
-import type { CaseRecording } from "../properties/result.ts";
+import type { CaseRecording } from "../properties/results/run-result.ts";
 import type { Operation } from "../sim/client/history.ts";
 import { findMax } from "./collections.ts";
 import { buildRequestRows } from "./inspector/request-rows.ts";

@@ -2,7 +2,7 @@
 
 import test from "ava";
 import { describeCaseOutcome, describeOutcome } from "../properties/outcome/outcome.ts";
-import type { CaseResult } from "../properties/result.ts";
+import type { CaseResult } from "../properties/results/run-result.ts";
 import cassandraPartition from "../scenarios/catalog/consistency/cassandra-network-partition.ts";
 import shoppingCart from "../scenarios/catalog/consistency/dynamo-shopping-cart.ts";
 import conditionalWrites from "../scenarios/catalog/generated/conditional-writes.generated.ts";

@@ -3,14 +3,14 @@
 import { getCaseFacts } from "../properties/facts/stored-facts.ts";
 import { describeIncident } from "../properties/outcome/incidents.ts";
 import { getLossTone } from "../properties/outcome/loss.ts";
-import { countOf, lengthText } from "../properties/outcome/number-text.ts";
 import {
   createOverviewScorecard,
   listScoredCases,
   summarizeRuns,
 } from "../properties/outcome/run-scorecard.ts";
 import { isProblem } from "../properties/outcome/scorecard.ts";
-import type { CaseResult, RunResult } from "../properties/result.ts";
+import type { CaseResult, RunResult } from "../properties/results/run-result.ts";
+import { countOf, lengthText } from "../sim/parts/text/number-text.ts";
 import { type Markup, markup } from "./escape.ts";
 import { describeFaultBand } from "./fault-descriptions.ts";
 import { renderPlainPage } from "./html-page.ts";

@@ -2,7 +2,7 @@
 
 import test, { type ExecutionContext } from "ava";
 import type { Browser, Page } from "playwright-core";
-import type { RunRecording } from "../properties/result.ts";
+import type { RunRecording } from "../properties/results/run-result.ts";
 import leaderCrash from "../scenarios/catalog/generated/leader-crash.generated.ts";
 import minorityCut from "../scenarios/catalog/generated/network-partition.generated.ts";
 import { compare } from "../scenarios/comparison/compare.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
 import { explainVerdict } from "../properties/outcome/expectations.ts";
 import { describeOutcome } from "../properties/outcome/outcome.ts";
-import type { CaseRecording, RunRecording } from "../properties/result.ts";
+import type { CaseRecording, RunRecording } from "../properties/results/run-result.ts";
 import { escapeMarkup } from "./escape.ts";
 import { renderReport } from "./page.ts";
 import { sampleDrift, sampleNothing, sampleOutage } from "./sample/recording.ts";

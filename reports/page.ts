@@ -2,15 +2,15 @@
  * Renders a run as a single HTML file that opens from disk. The same seed produces the same bytes.
  */
 
-import { applyDisplayNames } from "../properties/outcome/display-names.ts";
 import { describeOutcome } from "../properties/outcome/outcome.ts";
-import type { CaseRecording, RunRecording } from "../properties/result.ts";
+import { applyDisplayNames } from "../properties/results/display-names.ts";
 import {
   findLeadLabel,
   getCaseLabel,
   type Lead,
   selectLeadCases,
 } from "../properties/results/lead.ts";
+import type { CaseRecording, RunRecording } from "../properties/results/run-result.ts";
 import { validateOptions } from "../sim/parts/settings/options.ts";
 import { type CaseView, createCaseView } from "./case-view.ts";
 import { type Markup, markup } from "./escape.ts";

@@ -1,5 +1,5 @@
 import { messagesConserved } from "../../properties/checks/invariants/messages-conserved.ts";
-import type { Invariant, Watcher, World } from "../../properties/property.ts";
+import type { Invariant, Watcher, World } from "../../properties/contracts/property.ts";
 import { cassandraChecks } from "../../properties/systems/cassandra/checks.ts";
 import { activePlanExists } from "../../properties/systems/dns-2025/invariants/active-plan-exists.ts";
 import { dynamoChecks } from "../../properties/systems/dynamo/checks.ts";

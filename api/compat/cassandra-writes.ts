@@ -1,6 +1,6 @@
 /** Reports the write that a step acknowledged, for custom invariants. */
 
-import type { Step, World } from "../../properties/property.ts";
+import type { Step, World } from "../../properties/contracts/property.ts";
 import { getTracker } from "../../properties/systems/cassandra/tracking/cluster-tracker.ts";
 import type { LocalTime } from "../../sim/kernel/time.ts";
 import type { WriteLevel } from "../../sim/systems/cassandra/levels.ts";

@@ -1,17 +1,20 @@
 /** Released functions of comparisons that Quorate itself no longer calls. */
 
 import { allRequestsLinearizable } from "../../properties/checks/histories/all-requests-linearizable.ts";
-import { checkReads, listStaleReads } from "../../properties/checks/staleness/stale-reads.ts";
+import {
+  checkReads,
+  listStaleReads,
+} from "../../properties/history-analysis/staleness/stale-reads.ts";
 import type { LogicalRequest } from "../../properties/metrics/availability.ts";
 import type {
   ClientPartitions,
   NetworkPartition,
 } from "../../properties/metrics/client-partitions.ts";
-import type { CaseResult } from "../../properties/result.ts";
 import type {
   Comparison,
   ComparisonOverSeeds,
 } from "../../properties/results/comparison-result.ts";
+import type { CaseResult } from "../../properties/results/run-result.ts";
 import { applyLevel, type ConsistencyLevel } from "../../scenarios/comparison/consistency-level.ts";
 import { explainLinearizability } from "../../scenarios/comparison/counterexample.ts";
 import { createComparisonStudy } from "../../scenarios/comparison/seed-statistics.ts";

@@ -1,6 +1,6 @@
 /** Released functions of the engine that it no longer uses. */
 
-import type { Measures } from "../../properties/property.ts";
+import type { Measures } from "../../properties/results/measure.ts";
 import { isValidForPrefix } from "../../scenarios/engine/overrides/shorten-scenario.ts";
 import { measureCase } from "../../scenarios/engine/runner/evaluate/run-metrics.ts";
 import type { Expectation } from "../../scenarios/engine/scenario.ts";

@@ -1,4 +1,3 @@
-import { computeStalenessMetrics } from "../../properties/checks/staleness/staleness-metrics.ts";
 import {
   computePagingMetrics,
   computeTenantMetrics,
@@ -11,11 +10,12 @@ import {
 } from "../../properties/metrics/cost-measures.ts";
 import { computeLatencyMetrics } from "../../properties/metrics/latencies.ts";
 import { computeRunMetrics, type Observed } from "../../properties/metrics/measures.ts";
-import { withReleasedKeys, withReleasedNames } from "../../properties/metrics/metric-aliases.ts";
 import { computeRequestMetrics } from "../../properties/metrics/request-metrics.ts";
 import { computeRateMetrics } from "../../properties/metrics/request-rates.ts";
 import { computeSessionMetrics } from "../../properties/metrics/session-metrics.ts";
-import type { Measure, Measures } from "../../properties/property.ts";
+import { computeStalenessMetrics } from "../../properties/metrics/staleness/staleness-metrics.ts";
+import type { Measure, Measures } from "../../properties/results/measure.ts";
+import { withReleasedKeys, withReleasedNames } from "../../properties/results/metric-aliases.ts";
 import { computeDnsMetrics } from "../../properties/systems/dns-2025/checks.ts";
 import {
   computeBatchMetrics,

@@ -1,6 +1,6 @@
 /** The nines of one outage per month, as release 0.1.0 exported them. Runs now count every outage. */
 
-import type { Measures } from "../../properties/property.ts";
+import type { Measures } from "../../properties/results/measure.ts";
 import { ln } from "../../sim/kernel/random/exact-math.ts";
 
 const msPerMonth = 30 * 24 * 60 * 60 * 1_000;

@@ -1,9 +1,9 @@
 /** Released functions that compute in one call what the runner tallies one attempt at a time. */
 
 import { FaultLatencyTally, type Span } from "../../properties/metrics/latency-around-faults.ts";
-import { withReleasedNames } from "../../properties/metrics/metric-aliases.ts";
 import { ServedTally } from "../../properties/metrics/requests-served.ts";
-import type { Measure } from "../../properties/property.ts";
+import type { Measure } from "../../properties/results/measure.ts";
+import { withReleasedNames } from "../../properties/results/metric-aliases.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { forEachCallerLatency } from "../../sim/client/request-latency.ts";
 

@@ -1,7 +1,7 @@
 /** A released recorder of traffic and divergence, which every run now measures itself. */
 
-import type { Recorder, SystemUnderTest } from "../../properties/system-checks.ts";
-import { underTest } from "../../properties/system-checks.ts";
+import type { Recorder, SystemUnderTest } from "../../properties/contracts/system-checks.ts";
+import { underTest } from "../../properties/contracts/system-checks.ts";
 import { measureFinalCopies } from "../../scenarios/engine/runner/evaluate/run-metrics.ts";
 import type { History } from "../../sim/client/history.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";

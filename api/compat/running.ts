@@ -1,6 +1,7 @@
 /** Adapters for released functions of the runner. */
 
-import type { PropertyResult, Window } from "../../properties/result.ts";
+import type { Window } from "../../properties/results/diagram-data.ts";
+import type { PropertyResult } from "../../properties/results/run-result.ts";
 import type { Assembled } from "../../scenarios/engine/runner/prepare/assemble.ts";
 import {
   buildClientGroups,

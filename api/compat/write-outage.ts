@@ -1,6 +1,6 @@
 /** The outage of a comparison, as release 0.1.0 exported it. Runs now measure it themselves. */
 
-import type { Measures } from "../../properties/property.ts";
+import type { Measures } from "../../properties/results/measure.ts";
 import { hasWritten } from "../../scenarios/comparison/requests.ts";
 import type { Script, ScriptOperation } from "../../scenarios/engine/shrinking/script.ts";
 import type { Operation } from "../../sim/client/history.ts";

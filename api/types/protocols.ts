@@ -1,47 +1,38 @@
 // Types for protocols and checks
 
+export type { OutageScope } from "../../properties/checks/histories/outage-at-most.ts";
 export type {
   AnimationChecks,
   LogView,
   PropagatedUpdate,
-} from "../../properties/animation-checks.ts";
-export type { OutageScope } from "../../properties/checks/histories/outage-at-most.ts";
-export type { ReadChecks } from "../../properties/checks/read-checks.ts";
-export type {
-  IndexDefinition,
-  IndexEntry,
-} from "../../properties/checks/staleness/index-definition.ts";
+} from "../../properties/contracts/animation-checks.ts";
 export type {
   FaultTargetChecks,
   MachineGroup,
   PartitionQuery,
   PartitionTracker,
   ReplicaMachines,
-} from "../../properties/fault-target-checks.ts";
+} from "../../properties/contracts/fault-target-checks.ts";
 export type {
   Connectivity,
   CoreProgress,
   InvariantExemption,
+  PermanentFaults,
   SettingValues,
-  SkipCause,
-  SkippedCheck,
-} from "../../properties/guarantee.ts";
+} from "../../properties/contracts/guarantee.ts";
 export type {
-  CheckAspect,
-  CheckDescription,
+  IndexDefinition,
+  IndexEntry,
+} from "../../properties/contracts/index-definition.ts";
+export type {
   CoverageProperty,
   CoverageProperty as Sometimes,
   Finding,
-  FoundAnomaly,
-  Measure,
-  Measures,
   MetricProperty,
   MetricProperty as Figure,
-  Verdict,
   Watcher,
-} from "../../properties/property.ts";
-export type { PermanentFaults } from "../../properties/recorders/forced-healing.ts";
-export type { LogChange, LogPositions } from "../../properties/results/animation.ts";
+} from "../../properties/contracts/property.ts";
+export type { ReadChecks } from "../../properties/contracts/read-checks.ts";
 export type {
   ConsumedUnits,
   Epoch,
@@ -54,7 +45,17 @@ export type {
   RoleStatus,
   SmallGroup,
   VisualRecorder,
-} from "../../properties/system-checks.ts";
+} from "../../properties/contracts/system-checks.ts";
+export type { LogChange, LogPositions } from "../../properties/results/animation.ts";
+export type { Measure, Measures } from "../../properties/results/measure.ts";
+export type {
+  CheckAspect,
+  CheckDescription,
+  FoundAnomaly,
+  SkipCause,
+  SkippedCheck,
+  Verdict,
+} from "../../properties/results/verdict.ts";
 export type { ConsistencyGuarantee, ReadLevels } from "../../sim/client/driver.ts";
 export type {
   DriverDefaults,

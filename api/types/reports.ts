@@ -1,11 +1,39 @@
 // Types for recordings and reports
 
 export type {
+  VersionDetails,
+  VersionRecorder,
+} from "../../properties/contracts/version-recorder.ts";
+export type {
+  Animation,
+  Animation as Film,
+  AnimationRole,
+  AnimationRole as FilmRole,
+  AnimationStep,
+  AnimationStep as FilmStep,
+  LeaseChange,
+  PartitionInterval,
+  ReplicaValueChange,
+} from "../../properties/results/animation.ts";
+export type {
   DemandSeries,
   DemandTimeline,
   ResourceDemand,
   ThrottlingCause,
-} from "../../properties/capacity/capacity-demand.ts";
+} from "../../properties/results/capacity-demand.ts";
+export type {
+  ClientImpact,
+  NetworkSide,
+  SideInPartition,
+} from "../../properties/results/client-impact.ts";
+export type {
+  DrawnMark,
+  DrawnMessage,
+  MessageGroup,
+  StatusInterval,
+  StatusStyle,
+  Window as DiagramWindow,
+} from "../../properties/results/diagram-data.ts";
 export type {
   Columns,
   Dependency,
@@ -20,32 +48,7 @@ export type {
   VersionResult,
   VersionStamp,
   VersionWrite,
-} from "../../properties/examples/example-data.ts";
-export type { VersionDetails, VersionRecorder } from "../../properties/examples/key-history.ts";
-export type {
-  Animation,
-  Animation as Film,
-  AnimationRole,
-  AnimationRole as FilmRole,
-  AnimationStep,
-  AnimationStep as FilmStep,
-  LeaseChange,
-  PartitionInterval,
-  ReplicaValueChange,
-} from "../../properties/results/animation.ts";
-export type {
-  ClientImpact,
-  NetworkSide,
-  SideInPartition,
-} from "../../properties/results/client-impact.ts";
-export type {
-  DrawnMark,
-  DrawnMessage,
-  MessageGroup,
-  StatusInterval,
-  StatusStyle,
-  Window as DiagramWindow,
-} from "../../properties/results/diagram-data.ts";
+} from "../../properties/results/example-data.ts";
 export type { LagDistribution, LagTimeline } from "../../properties/results/lag-distribution.ts";
 export type { Lead, LeadPicture } from "../../properties/results/lead.ts";
 export type {

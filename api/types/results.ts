@@ -1,6 +1,16 @@
 // Types for results
 
 export type {
+  CellImpact,
+  CellRun,
+  FailureRates,
+  MatrixFaultKind,
+  PlannedCell,
+  YearlyDowntime,
+  ZoneImpact,
+} from "../../properties/fault-matrix/matrix-types.ts";
+export type { ScorecardCell } from "../../properties/outcome/scorecard.ts";
+export type {
   BilledCapacity,
   Bills,
   CaseBill,
@@ -13,8 +23,8 @@ export type {
   Usage,
   UsageCategory,
   UsedUnits,
-} from "../../properties/capacity/bills.ts";
-export type { CapacityAnswer } from "../../properties/capacity/capacity-answer.ts";
+} from "../../properties/results/bills.ts";
+export type { CapacityAnswer } from "../../properties/results/capacity-result.ts";
 export type {
   CaseFacts,
   FailureCount,
@@ -27,78 +37,7 @@ export type {
   StalenessFacts,
   SystemFacts,
   WriteFacts,
-} from "../../properties/facts/case-facts.ts";
-export type {
-  CauseTest,
-  FailoverPhases,
-  Harm,
-  Incident,
-  IncidentCause,
-  IncidentEvidence,
-  IncidentKind,
-  IncidentRequests,
-  IncidentScope,
-  LossKind,
-  OutageFacts,
-  RelatedWrites,
-  ReplacedWrite,
-  StaleRequest,
-} from "../../properties/facts/incident.ts";
-export type {
-  LagFacts,
-  LimitKind,
-  NoSplitReason,
-  RepairFacts,
-  ResourceName,
-  ServedCount,
-  SideFacts,
-  SplitFacts,
-  ThrottlingFacts,
-} from "../../properties/facts/table-facts.ts";
-export type { ZoneFacts } from "../../properties/facts/zone-facts.ts";
-export type {
-  CellImpact,
-  CellRun,
-  FailureRates,
-  MatrixFaultKind,
-  PlannedCell,
-  YearlyDowntime,
-  ZoneImpact,
-} from "../../properties/fault-matrix/matrix-types.ts";
-export type { LatencyMetricName } from "../../properties/metrics/latency-records.ts";
-export type {
-  MetricRecord,
-  MetricUnit,
-} from "../../properties/metrics/metric-record.ts";
-export type {
-  ByMetric,
-  MetricTable,
-  TimeMetricName,
-} from "../../properties/metrics/metric-records.ts";
-export type { MetricScope, TableFeature } from "../../properties/metrics/metric-scope.ts";
-export type { SeedEvidence } from "../../properties/outcome/evidence.ts";
-export type { MeasuredCase } from "../../properties/outcome/findings.ts";
-export type {
-  Availability,
-  OutcomeEntry,
-  OutcomeTone,
-  Topic as OutcomeTopic,
-} from "../../properties/outcome/outcome-types.ts";
-export type { ScorecardCell } from "../../properties/outcome/scorecard.ts";
-export type {
-  CaseRecording,
-  FaultBand,
-  Headings,
-  IndexTimeline,
-  RunCapacity,
-  RunChange,
-  RunEvidence,
-  RunRecording,
-  RunSubject,
-  SettingUsed,
-  StalenessCurve,
-  TurningPoint,
-} from "../../properties/result.ts";
+} from "../../properties/results/case-facts.ts";
 export type {
   CheckOutcome,
   CheckResult,
@@ -114,10 +53,74 @@ export type {
   OutcomeWindow,
 } from "../../properties/results/comparison-result.ts";
 export type {
+  CauseTest,
+  FailoverPhases,
+  Harm,
+  Incident,
+  IncidentCause,
+  IncidentEvidence,
+  IncidentKind,
+  IncidentRequests,
+  IncidentScope,
+  LossKind,
+  OutageFacts,
+  RelatedWrites,
+  ReplacedWrite,
+  StaleRequest,
+} from "../../properties/results/incident.ts";
+export type { LatencyMetricName } from "../../properties/results/metric-records/latency-records.ts";
+export type {
+  MetricRecord,
+  MetricUnit,
+} from "../../properties/results/metric-records/metric-record.ts";
+export type {
+  ByMetric,
+  MetricTable,
+  TimeMetricName,
+} from "../../properties/results/metric-records/metric-records.ts";
+export type {
+  MetricScope,
+  TableFeature,
+} from "../../properties/results/metric-records/metric-scope.ts";
+export type {
+  Availability,
+  OutcomeEntry,
+  OutcomeTone,
+  Topic as OutcomeTopic,
+} from "../../properties/results/outcome-result.ts";
+export type { IndexTimeline } from "../../properties/results/recorded-timelines.ts";
+export type {
+  CaseRecording,
+  FaultBand,
+  Headings,
+  MeasuredCase,
+  RunCapacity,
+  RunChange,
+  RunEvidence,
+  RunRecording,
+  RunSubject,
+  SettingUsed,
+  StalenessCurve,
+  TurningPoint,
+} from "../../properties/results/run-result.ts";
+export type {
   CaseSample,
   FindingCount,
   SampleFinding,
   SampleMeasure,
+  SeedEvidence,
   Statistic,
-} from "../../properties/study/study-types.ts";
+} from "../../properties/results/study-result.ts";
+export type {
+  LagFacts,
+  LimitKind,
+  NoSplitReason,
+  RepairFacts,
+  ResourceName,
+  ServedCount,
+  SideFacts,
+  SplitFacts,
+  ThrottlingFacts,
+} from "../../properties/results/table-facts.ts";
+export type { ZoneFacts } from "../../properties/results/zone-facts.ts";
 export type { Chargeable } from "../../sim/parts/items/prices.ts";

@@ -4,7 +4,7 @@ import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import * as q from "../../api/index.ts";
-import { defineFinalCheck } from "../../properties/property.ts";
+import { defineFinalCheck } from "../../properties/contracts/property.ts";
 import { findLibraries } from "../../scripts/requirements.js";
 import { createScenario } from "./programs.test-helper.ts";
 

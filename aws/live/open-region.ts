@@ -4,8 +4,8 @@
  * allowed to continue before the next `advance`.
  */
 
+import { getSystemChecks } from "../../properties/contracts/system-checks.ts";
 import { recordHistory } from "../../properties/recorders/history-recorder.ts";
-import { getSystemChecks } from "../../properties/system-checks.ts";
 import { type FleetOptions, fleet } from "../../scenarios/systems/dynamodb.ts";
 import type { History } from "../../sim/client/history.ts";
 import { createFault, type FaultSpec } from "../../sim/faults/schedule.ts";

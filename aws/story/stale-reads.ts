@@ -3,7 +3,7 @@
  * Region. It reports only what is certain: an item is skipped while its value is in doubt.
  */
 
-import { matchesSortCondition } from "../../properties/checks/histories/sort-order.ts";
+import { matchesSortCondition } from "../../properties/history-analysis/sort-order.ts";
 import type { Page, PartDone, Response, SortKey } from "../../sim/parts/requests/operation.ts";
 import { projectIndexEntry } from "../../sim/systems/dynamodb/index-propagation/entries.ts";
 import type { IndexSpec } from "../../sim/systems/dynamodb/tables.ts";

@@ -1,6 +1,6 @@
-import { toCheckId } from "../../properties/checks/check-aliases.ts";
-import { toReleasedMetric } from "../../properties/metrics/metric-aliases.ts";
+import { toCheckId } from "../../properties/results/check-aliases.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
+import { toReleasedMetric } from "../../properties/results/metric-aliases.ts";
 import { explainNotComparable } from "../../scenarios/comparison/comparable.ts";
 import { formatCaseName } from "../../scenarios/engine/runner/prepare/prepare.ts";
 import { type Case, resolveScenario, type Scenario } from "../../scenarios/engine/scenario.ts";

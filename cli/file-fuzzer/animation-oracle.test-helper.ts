@@ -1,7 +1,8 @@
 /** Compares each animation with its incident and with the history. */
 
-import type { Incident } from "../../properties/facts/incident.ts";
-import type { Animation, AnimationStep, CaseRecording } from "../../properties/result.ts";
+import type { Animation, AnimationStep } from "../../properties/results/animation.ts";
+import type { Incident } from "../../properties/results/incident.ts";
+import type { CaseRecording } from "../../properties/results/run-result.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { formatFile } from "./file-data.test-helper.ts";

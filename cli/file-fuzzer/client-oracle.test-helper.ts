@@ -3,7 +3,7 @@
  * oracles do not expect. No guarantee may break, and each variant has a rule of its own.
  */
 
-import type { CaseResult, RunResult } from "../../properties/result.ts";
+import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
 import { type FileData, hasOnlySystems, listRegions } from "./file-data.test-helper.ts";
 import type { FileRun } from "./file-run.test-helper.ts";
 import { historyOracles } from "./history-oracles.test-helper.ts";

@@ -2,9 +2,9 @@
 
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { CaseFacts } from "../../properties/facts/case-facts.ts";
-import type { CaseOutcome, Outcome } from "../../properties/outcome/outcome-types.ts";
-import type { CaseResult, RunResult } from "../../properties/result.ts";
+import type { CaseFacts } from "../../properties/results/case-facts.ts";
+import type { CaseOutcome, Outcome } from "../../properties/results/outcome-result.ts";
+import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
 import type { CommandOutput, TestCli } from "../commands.test-helper.ts";
 import { type FileData, formatFile } from "./file-data.test-helper.ts";
 import { type Attempt, parseHistory } from "./recount.test-helper.ts";

@@ -1,11 +1,11 @@
 /** Recounts each incident from the history, and compares the list with the other facts and the headline. */
 
-import type { Incident } from "../../properties/facts/incident.ts";
 import {
   describeIncident,
   findHeadlineIncident,
   rankIncidents,
 } from "../../properties/outcome/incidents.ts";
+import type { Incident } from "../../properties/results/incident.ts";
 import type { CaseRun, FileRun } from "./file-run.test-helper.ts";
 import {
   type Attempt,

@@ -3,7 +3,7 @@ import { parse } from "yaml";
 import { relateToFaults } from "../../properties/facts/incident-periods.ts";
 import { summarizeMatrix } from "../../properties/fault-matrix/matrix.ts";
 import { describeCap, standardColumns } from "../../properties/outcome/case-cells.ts";
-import type { CaseResult } from "../../properties/result.ts";
+import type { CaseResult } from "../../properties/results/run-result.ts";
 import { planMatrix } from "../../scenarios/fault-matrix/matrix-plan.ts";
 import { runCell } from "../../scenarios/fault-matrix/run-matrix.ts";
 import { InputError } from "../../scenarios/inputs/parsing.ts";

@@ -1,6 +1,6 @@
 /** Oracles that rerun a file in ways that must not hide or change its outages. */
 
-import type { CaseResult, RunResult } from "../../properties/result.ts";
+import type { CaseResult, RunResult } from "../../properties/results/run-result.ts";
 import type { FileRun } from "./file-run.test-helper.ts";
 
 const listOutages = ({ measures, facts }: CaseResult) =>

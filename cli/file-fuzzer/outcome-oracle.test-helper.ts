@@ -1,7 +1,7 @@
 /** Expects the opposite of each harm that a run's outcome reports. No such expectation may hold. */
 
-import type { LossKind } from "../../properties/facts/incident.ts";
-import type { RunResult } from "../../properties/result.ts";
+import type { LossKind } from "../../properties/results/incident.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
 import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { type FileData, formatFile } from "./file-data.test-helper.ts";
 import type { CaseRun, FileRun } from "./file-run.test-helper.ts";

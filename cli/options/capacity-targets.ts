@@ -1,7 +1,7 @@
 /** `--max-throttled` and `--max-cost`, which turn a capacity answer into an exit code for CI. */
 
 import { Option } from "commander";
-import type { CapacityTargets } from "../../properties/capacity/capacity-answer.ts";
+import type { CapacityTargets } from "../../properties/results/capacity-result.ts";
 import { parseAmount, parseShare } from "../../scenarios/inputs/workload/quantities.ts";
 import { UsageError } from "../usage-error.ts";
 

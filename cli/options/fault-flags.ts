@@ -1,6 +1,5 @@
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
-import { lengthText } from "../../properties/outcome/number-text.ts";
 import { FaultLimitError } from "../../scenarios/engine/runner/prepare/fault-limit.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { isObject } from "../../scenarios/inputs/parsing.ts";
@@ -11,6 +10,7 @@ import { readSchedule, readTimeline } from "../../sim/faults/read-schedule.ts";
 import { isTimelineEntry } from "../../sim/faults/timeline-entry.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { findNearestName } from "../../sim/parts/text/nearest.ts";
+import { lengthText } from "../../sim/parts/text/number-text.ts";
 import type { Io } from "../io.ts";
 import { parseJson } from "../reading/file-schemas.ts";
 import { readText, TextLimitError } from "../reading/text-file.ts";

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import type { RunResult } from "../../properties/result.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
 import { createTestCli } from "../commands.test-helper.ts";
 import { memoryIo } from "../memory-io.test-helper.ts";
 import { applyVariant, loadVariant, readVariation } from "./vary.ts";

@@ -3,7 +3,7 @@
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { type Command, Option } from "commander";
-import type { Variant, Variation } from "../../properties/study/study-types.ts";
+import type { Variant, Variation } from "../../properties/results/study-result.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { validatePoint } from "../../scenarios/engine/study/validate-point.ts";
 import {

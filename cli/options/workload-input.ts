@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
-import { bytesText, countText } from "../../properties/outcome/number-text.ts";
 import { averageItemBytes, type DescribedTable } from "../../scenarios/engine/described-table.ts";
 import { detectFileKind, type FileKind } from "../../scenarios/inputs/file-kind.ts";
 import { metricsAsLog } from "../../scenarios/inputs/metrics/metrics-as-log.ts";
@@ -20,6 +19,7 @@ import type { ColumnMapping, RecordedLog } from "../../sim/client/request-log/re
 import { presets } from "../../sim/client/workload/presets.ts";
 import { recorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
+import { bytesText, countText } from "../../sim/parts/text/number-text.ts";
 import type { Io } from "../io.ts";
 import { locateSecrets, readSecrets, type SecretPositions } from "../reading/secret-positions.ts";
 import { readInDetectedMode } from "../reading/text-file.ts";

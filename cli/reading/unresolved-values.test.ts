@@ -3,7 +3,7 @@ import { join } from "node:path";
 import test from "ava";
 import { parseTable } from "../../aws/table-definition.ts";
 import { formatPlanAnswer } from "../../properties/capacity/capacity-answer.ts";
-import { type CapacityTargets, getAnswerWord } from "../../properties/capacity/capacity-verdict.ts";
+import { type CapacityTargets, getAnswerWord } from "../../properties/results/capacity-result.ts";
 import { planCapacity } from "../../scenarios/capacity/plan/plan.ts";
 import { createTestCli } from "../commands.test-helper.ts";
 

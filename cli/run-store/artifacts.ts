@@ -1,6 +1,6 @@
 import { encodeHistory } from "../../properties/export/history-lines.ts";
 import { describeOutcome } from "../../properties/outcome/outcome.ts";
-import type { RunRecording } from "../../properties/result.ts";
+import type { RunRecording } from "../../properties/results/run-result.ts";
 import { renderReport } from "../../reports/page.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 import { historyTable } from "./history-table.ts";

@@ -1,7 +1,7 @@
 import { getEventValue, historyEvents } from "../../properties/export/history-events.ts";
 import { encodeText, TextWriter } from "../../properties/export/text-writer.ts";
-import { countOf } from "../../properties/outcome/number-text.ts";
 import type { Operation } from "../../sim/client/history.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import { printable } from "../terminal/printable.ts";
 
 const valuePrefix = encodeText("  ");

@@ -1,4 +1,4 @@
-import type { Variation } from "../../properties/study/study-types.ts";
+import type { Variation } from "../../properties/results/study-result.ts";
 import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
 import type { SeedRange } from "../options/seed.ts";
 import { splitSystemSuffix } from "../options/system-flag.ts";

@@ -3,9 +3,9 @@
  * each case.
  */
 
-import { countOf } from "../../properties/outcome/number-text.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 import { decodeTrace, encodeTrace } from "../../sim/kernel/trace/trace-codec.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 
 interface TraceFileHeader {
   readonly tool: "quorate";

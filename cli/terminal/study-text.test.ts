@@ -1,14 +1,14 @@
 import test from "ava";
 import { parse } from "csv-parse/sync";
 import seedrandom from "seedrandom";
-import { StudyCollector } from "../../properties/study/collector.ts";
 import type {
   CaseSample,
   MeanEstimate,
   RunSample,
   Study,
   Variation,
-} from "../../properties/study/study-types.ts";
+} from "../../properties/results/study-result.ts";
+import { StudyCollector } from "../../properties/study/collector.ts";
 import { formatRunsCsv } from "../../reports/study/runs-csv.ts";
 import { renderStudy, renderStudyOutcome } from "./study-text.ts";
 import { createPaint } from "./terminal.ts";

@@ -6,11 +6,10 @@ import {
   isHigherBetter,
 } from "../../properties/metrics/metric-labels.ts";
 import { capDefinition } from "../../properties/outcome/cap.ts";
-import { countOf } from "../../properties/outcome/number-text.ts";
 import { toneColors } from "../../properties/outcome/outcome.ts";
+import type { FormatReplay, Study, StudyPoint } from "../../properties/results/study-result.ts";
 import { sortByWorst, toneOrder } from "../../properties/study/study-outcome.ts";
 import { createStudyScorecard, formatRowName } from "../../properties/study/study-scorecard.ts";
-import type { FormatReplay, Study, StudyPoint } from "../../properties/study/study-types.ts";
 import {
   describeAnswer,
   describeAssumedDelay,
@@ -20,6 +19,7 @@ import {
   isOnlyLatency,
   omitRepeatedMetrics,
 } from "../../properties/study/study-wording.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import { printable } from "./printable.ts";
 import { renderScorecardText } from "./scorecard-text.ts";
 import { labelFirst, type Paint, renderFields, renderParagraph } from "./terminal.ts";

@@ -1,5 +1,5 @@
 import Table from "cli-table3";
-import type { Verdict } from "../../properties/property.ts";
+import type { Verdict } from "../../properties/results/verdict.ts";
 import type { Io, Screen } from "../io.ts";
 import { printable } from "./printable.ts";
 

@@ -1,5 +1,5 @@
-import { countOf, countText } from "../../properties/outcome/number-text.ts";
 import type { ColumnMapping } from "../../sim/client/request-log/recorded-log.ts";
+import { countOf, countText } from "../../sim/parts/text/number-text.ts";
 import { getLogParseStats, type WorkloadInput } from "../options/workload-input.ts";
 import { type Field, renderFields } from "./terminal.ts";
 

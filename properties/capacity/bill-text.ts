@@ -2,7 +2,13 @@
 
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { binaryGigabyte, commitments, freeCapacityUnits } from "../../sim/parts/items/prices.ts";
-import { bytesText, countOf, countText, dollarText, plainText } from "../outcome/number-text.ts";
+import {
+  bytesText,
+  countOf,
+  countText,
+  dollarText,
+  plainText,
+} from "../../sim/parts/text/number-text.ts";
 import type {
   Bills,
   CaseBill,
@@ -10,7 +16,7 @@ import type {
   CostByMode,
   MonthlyLine,
   UnitRates,
-} from "./bills.ts";
+} from "../results/bills.ts";
 
 export const billHeads = ["", "this run", "per month", "on demand", "provisioned"] as const;
 

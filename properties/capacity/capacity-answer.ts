@@ -1,26 +1,27 @@
 /** Answers "can my table serve my workload?" in one paragraph: yes or no, the limit, and the cost. */
 
 import { toFlagName } from "../../sim/parts/text/flag-name.ts";
+import {
+  bytesText,
+  countOf,
+  countText,
+  plainText,
+  shareText,
+} from "../../sim/parts/text/number-text.ts";
 import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
-import type { ThrottlingFacts } from "../facts/table-facts.ts";
-import { bytesText, countOf, countText, plainText, shareText } from "../outcome/number-text.ts";
 import { describeThrottling, formatUnits } from "../outcome/throttling-text.ts";
-import { describeShortfall, formatLongTime, formatStart } from "./capacity-limit-text.ts";
-import type { CapacityPlan, FullCollection, ReachedLimit } from "./capacity-plan.ts";
 import {
   type CapacityAnswer,
   type CapacityTargets,
-  describeUnmodeled,
   getAnswerWord,
-  getExplanation,
   isNo,
-  qualifyAnswer,
-} from "./capacity-verdict.ts";
+} from "../results/capacity-result.ts";
+import type { ThrottlingFacts } from "../results/table-facts.ts";
+import { describeShortfall, formatLongTime, formatStart } from "./capacity-limit-text.ts";
+import type { CapacityPlan, FullCollection, ReachedLimit } from "./capacity-plan.ts";
+import { describeUnmodeled, qualifyAnswer } from "./capacity-verdict.ts";
 import { describeCost, describeCostRange, exceedsMaxCost, isCostUnknown } from "./cost-answer.ts";
 import { describeRecordedEvents } from "./recorded-metrics-text.ts";
-
-export type { CapacityAnswer, CapacityTargets };
-export { describeShortfall, formatLongTime, getAnswerWord, getExplanation, isNo };
 
 /** The outcome of a plan in which one default is replaced by its plausible opposite. */
 export interface TestedOpposite {

@@ -1,6 +1,6 @@
 /** Words a capacity limit, and the time at which a plan reaches it. */
 
-import { countText, plainText } from "../outcome/number-text.ts";
+import { countText, plainText } from "../../sim/parts/text/number-text.ts";
 import type { ReachedLimit } from "./capacity-plan.ts";
 
 export function describeShortfall(reached: ReachedLimit): string {

@@ -1,6 +1,6 @@
 /** The result of `quorate plan`, as plain data. Times are in µs from the start of the workload. */
 
-import type { Bills, MonthlyBill, Usage } from "./bills.ts";
+import type { Bills, MonthlyBill, Usage } from "../results/bills.ts";
 
 export interface CapacityPlan {
   readonly table: string;

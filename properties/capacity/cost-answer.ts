@@ -1,7 +1,7 @@
 /** The sentences about cost in the answer of a plan, and the cost that `--max-cost` limits. */
 
 import { freeCapacityUnits } from "../../sim/parts/items/prices.ts";
-import { dollarText } from "../outcome/number-text.ts";
+import { dollarText } from "../../sim/parts/text/number-text.ts";
 import { describeUnpricedRegions } from "./bill-text.ts";
 import type { CapacityPlan } from "./capacity-plan.ts";
 

@@ -1,6 +1,6 @@
 /** Sentences about what CloudWatch metrics show, and do not show, about a planned table. */
 
-import { countOf } from "../outcome/number-text.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import type { CapacityPlan, RecordedThrottling, Unobserved } from "./capacity-plan.ts";
 
 const formatResource = (each: Pick<Unobserved, "resource" | "resourceKind">): string =>

@@ -4,7 +4,7 @@
  */
 
 import type { Address } from "../../sim/kernel/role.ts";
-import type { RoleStep } from "../property.ts";
+import type { RoleStep } from "../contracts/property.ts";
 
 export class DiskLosses {
   private readonly flushed = new Map<Address, number>();

@@ -5,7 +5,7 @@
 
 import type { Observer, RoleView, Step } from "../../sim/kernel/observer.ts";
 import type { AnyEvent, AnyRole } from "../../sim/kernel/role.ts";
-import type { GroupMember } from "../system-checks.ts";
+import type { GroupMember } from "../contracts/system-checks.ts";
 import { formatFeature, sortFeatures } from "./features.ts";
 import { recordMarks } from "./marks-under-faults.ts";
 

@@ -1,11 +1,11 @@
 import { isPaged, isWeak, type Operation } from "../../sim/client/history.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import type { RequestId } from "../../sim/parts/requests/operation.ts";
-import { splitHistoryByItem } from "../checks/histories/by-item.ts";
+import { splitHistoryByItem } from "../history-analysis/by-item.ts";
 import {
   mergeTokenAttempts,
   splitTransactions,
-} from "../checks/histories/single-item-operations.ts";
+} from "../history-analysis/single-item-operations.ts";
 import type { ExportedOperation, ExportFormat } from "./export-format.ts";
 import { historyEvents } from "./history-events.ts";
 

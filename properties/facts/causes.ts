@@ -1,7 +1,7 @@
 /** Finds the faults that cause an incident, by comparing runs in which some faults are disabled. */
 
-import type { CauseTest, Harm, Incident } from "./incident.ts";
-import { overlaps } from "./incident-periods.ts";
+import { overlaps } from "../history-analysis/periods.ts";
+import type { CauseTest, Harm, Incident } from "../results/incident.ts";
 
 const getIncidentSize = ({ kind, outage, scope, count }: Incident): number =>
   kind === "violation"

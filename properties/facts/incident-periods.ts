@@ -1,8 +1,7 @@
 /** Divides the requests that suffered the same harm into periods. */
 
-import type { CauseTest, Incident } from "./incident.ts";
-
-export type Period = Pick<Incident, "from" | "until">;
+import { overlaps, type Period, spanPeriods } from "../history-analysis/periods.ts";
+import type { CauseTest, Incident } from "../results/incident.ts";
 
 export interface AffectedRequest extends Period {
   readonly request: number;
@@ -20,14 +19,6 @@ export const maxPeriods = 8;
 
 /** A period ends at a pause of at least this time in µs, and this many median gaps. */
 const minPause = { time: 5_000_000, medianGaps: 20 };
-
-export const overlaps = (one: Period, other: Period): boolean =>
-  one.from < other.until && other.from < one.until;
-
-export const spanPeriods = (periods: readonly Period[]): Period => ({
-  from: periods.reduce((min, { from }) => Math.min(min, from), Number.POSITIVE_INFINITY),
-  until: periods.reduce((max, { until }) => Math.max(max, until), 0),
-});
 
 export function draftIncident(
   subject: IncidentSubject,

@@ -3,20 +3,20 @@
 import type { History, Operation } from "../../sim/client/history.ts";
 import { mayWrite } from "../../sim/client/request-classes.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import { assessDurability } from "../checks/histories/durability.ts";
-import { getNotableLag, listNotableLags } from "../outcome/lag-text.ts";
-import { isCountedAsLoss } from "../outcome/loss.ts";
-import { hasInjectedBug, listViolations } from "../outcome/violations.ts";
-import type { CaseResult } from "../result.ts";
-import type { LagTimeline } from "../results/lag-distribution.ts";
-import type { CaseFacts, Loss } from "./case-facts.ts";
+import { assessDurability } from "../history-analysis/durability.ts";
+import { overlaps, type Period, spanPeriods } from "../history-analysis/periods.ts";
+import type { ScopedOutage } from "../metrics/outages.ts";
+import type { CaseFacts, Loss } from "../results/case-facts.ts";
 import type {
   Incident,
   IncidentEvidence,
   LossKind,
   ReplacedWrite,
   StaleRequest,
-} from "./incident.ts";
+} from "../results/incident.ts";
+import type { LagTimeline } from "../results/lag-distribution.ts";
+import type { CaseResult } from "../results/run-result.ts";
+import type { LagFacts } from "../results/table-facts.ts";
 import {
   type AffectedRequest,
   draftIncident,
@@ -24,15 +24,13 @@ import {
   type IncidentDraft,
   type IncidentSubject,
   maxPeriods,
-  overlaps,
-  type Period,
   relateToFaults,
-  spanPeriods,
 } from "./incident-periods.ts";
-import type { ScopedOutage } from "./outages.ts";
+import { isCountedAsLoss } from "./losses.ts";
+import { getNotableLag, listNotableLags } from "./notable-lags.ts";
 import { listServiceIncidents } from "./service-incidents.ts";
 import { staleCauses } from "./staleness.ts";
-import type { LagFacts } from "./table-facts.ts";
+import { describeViolation, hasInjectedBug, listViolatedChecks } from "./violated-checks.ts";
 
 interface IncidentInputs extends IncidentEvidence {
   readonly history: History;
@@ -152,10 +150,13 @@ function draftViolations({ history, result }: IncidentInputs): readonly Incident
   const { faults, facts } = result;
   const { appliedTwice, losses } = facts.writes;
   // Several checks can prove the same violation. The first one is the most informative.
-  const proofs = groupBy(listViolations(result), ({ text, check }) => `${text} ${check.expected}`);
+  const proofs = groupBy(
+    listViolatedChecks(result),
+    (check) => `${describeViolation(check)} ${check.expected}`,
+  );
   const drafts = Array.from(proofs.values(), ([first]) => first!)
-    .filter(({ check }) => !isCountedAsLoss(check.name, losses))
-    .map(({ check: { name, operations, at, count = 0 } }) => {
+    .filter(({ name }) => !isCountedAsLoss(name, losses))
+    .map(({ name, operations, at, count = 0 }) => {
       const subject = { kind: "violation", scope: { check: name }, cause: {} } as const;
       // The request that ends last reveals the violation, so it is the first example.
       const affected = locateRequests(history, operations).sort((a, b) => b.until - a.until);

@@ -1,11 +1,12 @@
 /** Counts what became of a case's acknowledged writes, and explains it. */
 
-import type { OverwriteCounts } from "../checks/histories/overwrite-causes.ts";
-import { getMetrics } from "../metrics/metric-aliases.ts";
-import type { Measures } from "../property.ts";
-import type { CaseResult, PropertyResult } from "../result.ts";
-import type { Loss, WriteFacts } from "./case-facts.ts";
-import type { LossKind } from "./incident.ts";
+import type { OverwriteCounts } from "../history-analysis/overwrite-causes.ts";
+import type { Loss, WriteFacts } from "../results/case-facts.ts";
+import { toCheckId } from "../results/check-aliases.ts";
+import type { LossKind } from "../results/incident.ts";
+import type { Measures } from "../results/measure.ts";
+import { getMetrics } from "../results/metric-aliases.ts";
+import type { CaseResult, PropertyResult } from "../results/run-result.ts";
 
 export const survivalCheck = "acknowledged-writes-survive";
 
@@ -106,3 +107,14 @@ function explainLoss(kind: LossKind, result: MeasuredWrites): string | undefined
       );
   }
 }
+
+/**
+ * A put replaces the whole item in any case, so a conflict affects only some applications.
+ * A repair can restore a write that a replica still has.
+ */
+export const isSevereLoss = (kind: LossKind): boolean => kind !== "conflicts" && kind !== "unread";
+
+/** True if the check counts the same writes as the facts do. */
+export const isCountedAsLoss = (check: string, losses: WriteFacts["losses"]): boolean =>
+  losses.some(({ kind }) => isSevereLoss(kind)) &&
+  [survivalCheck, toCheckId("set-additions-survive"), "no-lost-updates"].includes(check);

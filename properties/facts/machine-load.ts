@@ -1,7 +1,7 @@
 /** Finds the busiest CPU or disk of a run. */
 
 import type { QueueLoad, World } from "../../sim/kernel/observer.ts";
-import type { CaseFacts } from "./case-facts.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
 
 /** From this load on, the mean wait in a queue is at least twice the service time. */
 const notableLoad = 0.8;

@@ -5,18 +5,17 @@ import { isOnMinoritySide, minOutage } from "../../sim/client/outage.ts";
 import { classifyFailure, isServed, mayWrite } from "../../sim/client/request-classes.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { appendTo } from "../../sim/parts/collections/group-by.ts";
-import type { CaseFacts } from "./case-facts.ts";
+import { overlaps, type Period } from "../history-analysis/periods.ts";
+import type { ScopedOutage } from "../metrics/outages.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
+import type { ThrottlingFacts } from "../results/table-facts.ts";
 import {
   type AffectedRequest,
   draftIncident,
   draftPeriods,
   type IncidentDraft,
   type IncidentSubject,
-  overlaps,
-  type Period,
 } from "./incident-periods.ts";
-import type { ScopedOutage } from "./outages.ts";
-import type { ThrottlingFacts } from "./table-facts.ts";
 
 export function listServiceIncidents(
   history: History,

@@ -16,14 +16,14 @@ import {
   selectDuringPartitions,
 } from "../../sim/client/request-latency.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { overlaps, type Period } from "../history-analysis/periods.ts";
+import { getShortestOutage, listOutages } from "../metrics/outage-list.ts";
+import { joinRelapses, toPartial } from "../metrics/outages.ts";
 import { quantile } from "../metrics/quantile.ts";
 import { listWorkloadOperations } from "../metrics/workload-operations.ts";
-import type { Measures } from "../property.ts";
 import type { NetworkSide } from "../results/client-impact.ts";
-import { overlaps, type Period } from "./incident-periods.ts";
-import { getShortestOutage, listOutages } from "./outage-list.ts";
-import { joinRelapses, toPartial } from "./outages.ts";
-import type { SideFacts } from "./table-facts.ts";
+import type { Measures } from "../results/measure.ts";
+import type { SideFacts } from "../results/table-facts.ts";
 
 type Side = Pick<NetworkSide, "zones" | "regions" | "clients" | "partitions">;
 

@@ -1,8 +1,8 @@
 /** Selects the one share of stale reads that describes a case. */
 
-import type { CheckedReads } from "../checks/staleness/stale-reads.ts";
-import type { Measures } from "../property.ts";
-import type { StalenessFacts } from "./case-facts.ts";
+import type { CheckedReads } from "../history-analysis/staleness/stale-reads.ts";
+import type { StalenessFacts } from "../results/case-facts.ts";
+import type { Measures } from "../results/measure.ts";
 
 export const staleCauses = {
   replica: "served by a replica that did not have the write yet",

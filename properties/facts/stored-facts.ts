@@ -5,13 +5,13 @@
 
 import { minOutage } from "../../sim/client/outage.ts";
 import { classifyFailure } from "../../sim/client/request-classes.ts";
-import { getMetrics, toReleasedMetric } from "../metrics/metric-aliases.ts";
-import type { Measures } from "../property.ts";
-import type { CaseResult } from "../result.ts";
-import type { CaseFacts, FailureCount, RequestFacts } from "./case-facts.ts";
-import type { LossKind, OutageFacts } from "./incident.ts";
+import { minSlowdown } from "../metrics/outage-list.ts";
+import type { CaseFacts, FailureCount, RequestFacts } from "../results/case-facts.ts";
+import type { LossKind, OutageFacts } from "../results/incident.ts";
+import type { Measures } from "../results/measure.ts";
+import { getMetrics, toReleasedMetric } from "../results/metric-aliases.ts";
+import type { CaseResult } from "../results/run-result.ts";
 import { summarizeWrites } from "./losses.ts";
-import { minSlowdown } from "./outage-list.ts";
 import { estimateStaleness } from "./staleness.ts";
 
 type StoredCase = Pick<CaseResult, "facts" | "measures" | "properties" | "evidence">;

@@ -5,12 +5,12 @@ import { Gaps, getLength, minOutage } from "../../sim/client/outage.ts";
 import { slowWait } from "../../sim/client/outage-attempts.ts";
 import { classifyFailure, isServed, mayWrite } from "../../sim/client/request-classes.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { overlaps, type Period } from "../history-analysis/periods.ts";
+import { minSlowdown } from "../metrics/outage-list.ts";
 import { quantile } from "../metrics/quantile.ts";
 import { listWorkloadOperations } from "../metrics/workload-operations.ts";
-import type { StaleRequest } from "./incident.ts";
-import { overlaps, type Period } from "./incident-periods.ts";
-import { minSlowdown } from "./outage-list.ts";
-import type { ZoneFacts } from "./zone-facts.ts";
+import type { StaleRequest } from "../results/incident.ts";
+import type { ZoneFacts } from "../results/zone-facts.ts";
 
 /** In µs. A lower latency is not worth reporting, whatever the usual one. */
 const notableLatency = 20_000;

@@ -1,15 +1,15 @@
 /** Arranges the facts of a cell's run by client zone. */
 
 import { getLength } from "../../sim/client/outage.ts";
-import type { CaseFacts } from "../facts/case-facts.ts";
-import type { OutageFacts } from "../facts/incident.ts";
-import type { Period } from "../facts/incident-periods.ts";
-import type { LagFacts } from "../facts/table-facts.ts";
-import type { ZoneFacts } from "../facts/zone-facts.ts";
-import { getMetrics } from "../metrics/metric-aliases.ts";
+import { getZoneName } from "../facts/place-names.ts";
+import type { Period } from "../history-analysis/periods.ts";
 import { getLossTone } from "../outcome/loss.ts";
-import { getZoneName } from "../outcome/zone-text.ts";
-import type { CaseResult } from "../result.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
+import type { OutageFacts } from "../results/incident.ts";
+import { getMetrics } from "../results/metric-aliases.ts";
+import type { CaseResult } from "../results/run-result.ts";
+import type { LagFacts } from "../results/table-facts.ts";
+import type { ZoneFacts } from "../results/zone-facts.ts";
 import type { CellImpact, PlannedCell, ZoneImpact } from "./matrix-types.ts";
 
 export const replicaSubject = "a replica";

@@ -1,12 +1,12 @@
 /** Selects the findings of a cell's run that the grid shows, and classifies the cell by the worst. */
 
 import { slowWait } from "../../sim/client/outage-attempts.ts";
-import type { CaseFacts } from "../facts/case-facts.ts";
+import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
+import { listNotableLags } from "../facts/notable-lags.ts";
+import { describeUnavailableZones, nameClients } from "../facts/place-names.ts";
 import { countFailures, describeOutages, describeReadOutage } from "../outcome/fact-text.ts";
 import { lowerFirst } from "../outcome/findings.ts";
-import { listNotableLags } from "../outcome/lag-text.ts";
-import { countOf, lengthText } from "../outcome/number-text.ts";
-import { describeUnavailableZones, nameClients } from "../outcome/zone-text.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
 import { nameLagSubject, replicaSubject } from "./cell-impact.ts";
 import type { CellImpact, CellRun, MatrixCell, ZoneImpact } from "./matrix-types.ts";
 

@@ -1,8 +1,8 @@
 /** The grid of a fault matrix, for the terminal and the page. */
 
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
 import { capDefinition } from "../outcome/cap.ts";
-import { countOf, lengthText } from "../outcome/number-text.ts";
 import type { Scorecard, ScorecardCell, ScorecardRow } from "../outcome/scorecard.ts";
 import { getCellTone, healthyRow } from "./matrix.ts";
 import { type FaultMatrix, type MatrixCell, machineFaultNouns } from "./matrix-types.ts";

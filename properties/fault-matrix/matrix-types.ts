@@ -1,9 +1,9 @@
 /** A fault matrix runs each generated fault (a row) on each deployment (a column). Times are in µs. */
 
-import type { CaseFacts } from "../facts/case-facts.ts";
-import type { OutcomeTone } from "../outcome/outcome-types.ts";
 import type { ScorecardCell } from "../outcome/scorecard.ts";
-import type { Verdict } from "../property.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
+import type { OutcomeTone } from "../results/outcome-result.ts";
+import type { Verdict } from "../results/verdict.ts";
 
 /** A gateway is the load balancer or proxy through which the clients of a zone connect. */
 export const matrixFaultKinds = [

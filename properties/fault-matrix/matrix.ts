@@ -1,10 +1,10 @@
 /** Combines the runs of a fault matrix into its cells, its outcome and its verdict. */
 
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import { capitalize } from "../outcome/findings.ts";
-import { countOf } from "../outcome/number-text.ts";
-import type { OutcomeTone } from "../outcome/outcome-types.ts";
 import { describeNoneSeen } from "../outcome/standing-text.ts";
+import type { OutcomeTone } from "../results/outcome-result.ts";
 import { findMax, summarizeImpact } from "./cell-summary.ts";
 import {
   type CellRun,

@@ -13,7 +13,7 @@ import { restart } from "../../sim/faults/restart.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
-import type { Timing } from "../timing.ts";
+import type { Timing } from "../contracts/timing.ts";
 import { drawInteger, oneIn, pick, shuffled } from "./draw.ts";
 import { drawFault } from "./draw-fault.ts";
 import type { RandomFaultKind } from "./fault-parameters.ts";

@@ -26,7 +26,7 @@ import { wipe } from "../../sim/faults/wipe.ts";
 import { zoneOutage } from "../../sim/faults/zone-outage.ts";
 import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
-import { defaultTiming, type Timing } from "../timing.ts";
+import { defaultTiming, type Timing } from "../contracts/timing.ts";
 import { drawDuration, drawFraction, drawInteger, drawSign, oneIn, pick } from "./draw.ts";
 import * as parameters from "./fault-parameters.ts";
 import {

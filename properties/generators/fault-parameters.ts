@@ -5,7 +5,7 @@
 
 import { type FaultKindName, faultKindNames } from "../../sim/faults/kinds.ts";
 import { ms, seconds } from "../../sim/kernel/time.ts";
-import { defaultTiming } from "../timing.ts";
+import { defaultTiming } from "../contracts/timing.ts";
 
 /**
  * The fault kinds that are drawn at random. Priorities control the order of events and are drawn

@@ -1,7 +1,7 @@
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms, seconds } from "../../sim/kernel/time.ts";
-import { defaultTiming, type Timing } from "../timing.ts";
+import { defaultTiming, type Timing } from "../contracts/timing.ts";
 import { drawDenseFaults, type FaultContext } from "./dense-faults.ts";
 import { drawDuration, drawShortDuration, oneIn, pick, shuffled } from "./draw.ts";
 import { drawFault, faultDurations, hasTargetFor } from "./draw-fault.ts";

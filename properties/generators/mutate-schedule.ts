@@ -3,7 +3,7 @@
 import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import type { RandomStream } from "../../sim/kernel/random/random.ts";
 import { type Duration, ms } from "../../sim/kernel/time.ts";
-import { defaultTiming, type Timing } from "../timing.ts";
+import { defaultTiming, type Timing } from "../contracts/timing.ts";
 import { drawShortDuration, oneIn, pick } from "./draw.ts";
 import { drawFault, faultDurations } from "./draw-fault.ts";
 import type { RandomFaultKind } from "./fault-parameters.ts";

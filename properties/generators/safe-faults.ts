@@ -1,5 +1,5 @@
 import { createFault, type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
-import { defaultTiming, type Timing } from "../timing.ts";
+import { defaultTiming, type Timing } from "../contracts/timing.ts";
 import {
   getDestroyedMachine,
   isClockFault,

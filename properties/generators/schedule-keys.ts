@@ -1,5 +1,5 @@
 import { acceptKeys, type OptionKeys } from "../../sim/parts/settings/options.ts";
-import { defaultTiming } from "../timing.ts";
+import { defaultTiming } from "../contracts/timing.ts";
 import type { ScheduleOptions } from "./fault-schedule.ts";
 
 /** The options of random faults that do not describe the run. */

@@ -3,7 +3,7 @@
 import { recordKind } from "../../sim/kernel/delivery.ts";
 import type { RoleStep } from "../../sim/kernel/observer.ts";
 import type { AnyMessage, AnyRole } from "../../sim/kernel/role.ts";
-import type { RoleStatus } from "../system-checks.ts";
+import type { RoleStatus } from "../contracts/system-checks.ts";
 
 type AnyMove = RoleStep<unknown, AnyMessage, unknown>;
 

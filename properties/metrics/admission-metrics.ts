@@ -13,7 +13,7 @@ import {
   isThrottled,
 } from "../../sim/client/request-classes.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import type { Measure } from "../result.ts";
+import type { Measure } from "../results/measure.ts";
 import { computeLatencyMetrics } from "./latencies.ts";
 import { computeRateMetrics } from "./request-rates.ts";
 

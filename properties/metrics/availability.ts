@@ -7,10 +7,10 @@ import {
   mayWrite,
 } from "../../sim/client/request-classes.ts";
 import { CountedValues } from "../../sim/parts/collections/counted-values.ts";
-import { getShortestOutage } from "../facts/outage-list.ts";
-import type { Measures } from "../property.ts";
+import type { Measures } from "../results/measure.ts";
 import { type ClientPartitions, findPartitionSide } from "./client-partitions.ts";
 import type { Span } from "./latency-around-faults.ts";
+import { getShortestOutage } from "./outage-list.ts";
 
 /** The first and last attempt of a request. */
 export interface LogicalRequest {

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import test from "ava";
 import { timesThatOf, within } from "../checks/figures/figures.ts";
-import { measureText } from "../outcome/number-text.ts";
 import { estimateDifference } from "../study/distribution.ts";
+import { measureText } from "./measure-text.ts";
 
 const between = (lower: number, upper: number | null) => ({
   value: lower,

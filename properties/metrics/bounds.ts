@@ -1,7 +1,9 @@
 /** The one rule for limits. A metric that a run could not fully observe lies between two bounds. */
 
-import type { Finding, Measure, Verdict } from "../property.ts";
-import { toStandardMetric } from "./metric-aliases.ts";
+import type { Finding } from "../contracts/property.ts";
+import type { Measure } from "../results/measure.ts";
+import { toStandardMetric } from "../results/metric-aliases.ts";
+import type { Verdict } from "../results/verdict.ts";
 
 export interface Bounds {
   readonly lower: number;

@@ -2,8 +2,8 @@
 
 import { consumesWriteUnits, type Operation } from "../../sim/client/history.ts";
 import { toSeconds } from "../../sim/kernel/time.ts";
-import type { Measures } from "../property.ts";
-import type { ObservedRun } from "../system-checks.ts";
+import type { ObservedRun } from "../contracts/system-checks.ts";
+import type { Measures } from "../results/measure.ts";
 import { computeThrottlingMetrics } from "./admission-metrics.ts";
 import { measureConsumption } from "./cost-measures.ts";
 import { listWorkloadOperations } from "./workload-operations.ts";

@@ -1,7 +1,7 @@
 /** The sides that clients were on in each network partition, and the writes that diverged there. */
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
-import { mergeRegionalReplicas } from "../checks/histories/history-rewrite.ts";
+import { mergeRegionalReplicas } from "../history-analysis/history-rewrite.ts";
 
 export interface ClientPartitions {
   readonly cuts: readonly NetworkPartition[];

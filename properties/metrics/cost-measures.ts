@@ -5,9 +5,9 @@
 
 import { consumesWriteUnits, type History, type Operation } from "../../sim/client/history.ts";
 import { computeBill } from "../../sim/parts/items/prices.ts";
-import { splitHistoryByItem } from "../checks/histories/by-item.ts";
-import { iterateExpectedUnits } from "../checks/histories/expected-units.ts";
-import type { Measure } from "../result.ts";
+import { splitHistoryByItem } from "../history-analysis/by-item.ts";
+import { iterateExpectedUnits } from "../history-analysis/expected-units.ts";
+import type { Measure } from "../results/measure.ts";
 
 /** Returns the predicted units and the on-demand cost, or no metrics if nothing was consumed. */
 export const measureConsumption = (history: History): Record<string, Measure> => ({

@@ -1,10 +1,10 @@
 /** A lag is the time in µs from a write's commit until it reaches a destination, such as a GSI. */
 
 import { CountedValues } from "../../sim/parts/collections/counted-values.ts";
-import type { LagFacts } from "../facts/table-facts.ts";
-import type { Measures } from "../property.ts";
-import type { PermanentFaults } from "../recorders/forced-healing.ts";
+import type { PermanentFaults } from "../contracts/guarantee.ts";
 import type { LagTimeline } from "../results/lag-distribution.ts";
+import type { Measures } from "../results/measure.ts";
+import type { LagFacts } from "../results/table-facts.ts";
 import { isPrecise, toTimeMetric } from "./bounds.ts";
 import { computeQuantileMetrics } from "./latencies.ts";
 

@@ -2,7 +2,7 @@ import type { Operation } from "../../sim/client/history.ts";
 import { isServed } from "../../sim/client/request-classes.ts";
 import { CallerLatencyTracker } from "../../sim/client/request-latency.ts";
 import { CountedValues } from "../../sim/parts/collections/counted-values.ts";
-import type { Measure } from "../result.ts";
+import type { Measure } from "../results/measure.ts";
 import { toTimeMetric } from "./bounds.ts";
 
 type Measures = Record<string, Measure>;

@@ -1,6 +1,6 @@
 import type { UnservedRequest } from "../../sim/client/request-latency.ts";
 import { CountedValues } from "../../sim/parts/collections/counted-values.ts";
-import type { Measure } from "../result.ts";
+import type { Measure } from "../results/measure.ts";
 import { computeQuantileMetrics } from "./latencies.ts";
 
 /** The interval in which a fault was active, in µs. */

@@ -6,17 +6,16 @@
 import type { History } from "../../sim/client/history.ts";
 import type { Traffic } from "../../sim/kernel/observer.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
-import { assessDurability } from "../checks/histories/durability.ts";
-import { computeStalenessMetrics } from "../checks/staleness/staleness-metrics.ts";
-import type { CaseFacts, RequestFacts } from "../facts/case-facts.ts";
-import { measureOutages, type OutageContext, type ScopedOutage } from "../facts/outages.ts";
-import type { Measures } from "../property.ts";
-import type { Measure } from "../result.ts";
+import { assessDurability } from "../history-analysis/durability.ts";
+import type { CaseFacts, RequestFacts } from "../results/case-facts.ts";
+import type { Measure, Measures } from "../results/measure.ts";
 import { computePagingMetrics, computeTenantMetrics } from "./admission-metrics.ts";
 import { leaveOpenIf } from "./bounds.ts";
 import type { Span } from "./latency-around-faults.ts";
 import { selectMetrics } from "./metric-labels.ts";
+import { measureOutages, type OutageContext, type ScopedOutage } from "./outages.ts";
 import { computeSessionMetrics } from "./session-metrics.ts";
+import { computeStalenessMetrics } from "./staleness/staleness-metrics.ts";
 import { listWorkloadOperations } from "./workload-operations.ts";
 import { tallyWorkload } from "./workload-tally.ts";
 

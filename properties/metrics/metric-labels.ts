@@ -1,19 +1,13 @@
 /** Labels, formats and selects metrics for readers. It needs only a result, which may be stored. */
 
-import {
-  lengthText,
-  measureText,
-  nameText,
-  plainText,
-  trimZeros,
-  valueText,
-} from "../outcome/number-text.ts";
-import type { Measure, Measures } from "../property.ts";
+import { lengthText, nameText, plainText, trimZeros } from "../../sim/parts/text/number-text.ts";
 import { findLeadLabel, type Lead } from "../results/lead.ts";
+import type { Measure, Measures } from "../results/measure.ts";
+import { getMetrics, toStandardMetric, withStandardNames } from "../results/metric-aliases.ts";
+import { count, harmful, type MetricRecord } from "../results/metric-records/metric-record.ts";
+import { metricRecords } from "../results/metric-records/metric-records.ts";
 import { isPrecise, selectExtreme } from "./bounds.ts";
-import { getMetrics, toStandardMetric, withStandardNames } from "./metric-aliases.ts";
-import { count, harmful, type MetricRecord } from "./metric-record.ts";
-import { metricRecords } from "./metric-records.ts";
+import { measureText, valueText } from "./measure-text.ts";
 
 /** Splits `eu.readLatencyP50` into the tenant and the metric. Of "a|b", the first name counts. */
 function splitMetricName(names: string): readonly [tenant: string | undefined, metric: string] {

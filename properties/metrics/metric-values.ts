@@ -1,17 +1,12 @@
 /** Metrics as plain numbers in base units, for the library and for bounds. */
 
-import type { Measure, Measures } from "../property.ts";
+import type { Measure, Measures } from "../results/measure.ts";
+import type { MetricRecord } from "../results/metric-records/metric-record.ts";
+import type { Metrics } from "../results/metric-records/metric-records.ts";
+import { metricRecords } from "../results/metric-records/metric-records.ts";
+import type { MetricScope } from "../results/metric-records/metric-scope.ts";
 import { getBounds, withBounds } from "./bounds.ts";
 import { selectMetrics } from "./metric-labels.ts";
-import type { MetricRecord } from "./metric-record.ts";
-import { type ByMetric, metricRecords } from "./metric-records.ts";
-import type { MetricScope } from "./metric-scope.ts";
-
-/**
- * Every duration is in microseconds, as `seconds()` and `ms()` return it. Every share is from 0 to
- * 1, and every price is in dollars. A metric that the system or the run lacks is absent.
- */
-export type Metrics = ByMetric<number>;
 
 const baseUnits = new Map<string, readonly [unit: string, factor: number]>([
   ["ms", ["µs", 1e3]],

@@ -2,7 +2,7 @@
 
 import type { Outages } from "../../sim/client/outage.ts";
 import { ln } from "../../sim/kernel/random/exact-math.ts";
-import type { Measure } from "../property.ts";
+import type { Measure } from "../results/measure.ts";
 import { withBounds } from "./bounds.ts";
 
 export function measureNines(sides: readonly Outages[], duration: number): Measure {

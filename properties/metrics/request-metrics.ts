@@ -1,9 +1,9 @@
 /** Metrics that show the effect of API choices, such as read consistency and conditional writes. */
 
 import type { History, Operation } from "../../sim/client/history.ts";
-import { countLostIncrements, countLostUpdates } from "../checks/histories/no-lost-updates.ts";
-import { countRepeatedIncrements } from "../checks/histories/repeated-increments.ts";
-import type { Measures } from "../property.ts";
+import { countLostIncrements, countLostUpdates } from "../history-analysis/lost-updates.ts";
+import { countRepeatedIncrements } from "../history-analysis/repeated-increments.ts";
+import type { Measures } from "../results/measure.ts";
 import { listWorkloadOperations } from "./workload-operations.ts";
 
 /**

@@ -2,7 +2,7 @@
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { getClientOutcome, isThrottled } from "../../sim/client/request-classes.ts";
-import type { Measure } from "../result.ts";
+import type { Measure } from "../results/measure.ts";
 import { quantile } from "./quantile.ts";
 
 /**

@@ -11,9 +11,9 @@ import {
   stillWaiting,
 } from "../../sim/client/request-classes.ts";
 import type { RequestId } from "../../sim/parts/requests/operation.ts";
-import type { FailureCount, RequestFacts } from "../facts/case-facts.ts";
-import type { Measure } from "../property.ts";
-import { toReleasedMetric, toStandardMetric } from "./metric-aliases.ts";
+import type { FailureCount, RequestFacts } from "../results/case-facts.ts";
+import type { Measure } from "../results/measure.ts";
+import { toReleasedMetric, toStandardMetric } from "../results/metric-aliases.ts";
 
 type Measures = Record<string, Measure>;
 

@@ -2,7 +2,7 @@
 
 import type { History } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/parts/requests/operation.ts";
-import { summarizeLostWrites } from "../checks/histories/durability.ts";
+import { summarizeLostWrites } from "../history-analysis/durability.ts";
 
 /** The first position that the primary of one term wrote. */
 export interface TermStart {

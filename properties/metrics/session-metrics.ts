@@ -1,21 +1,14 @@
 /** Metrics of session guarantee violations, by type of read. */
 
 import { isWrite, type Operation } from "../../sim/client/history.ts";
-import { getReadType, type ReadType, readTypes } from "../checks/histories/read-results.ts";
+import { getReadType, type ReadType, readTypes } from "../history-analysis/read-results.ts";
 import {
   countSessionReads,
   type SessionCounts,
   type SessionGuarantee,
-} from "../checks/histories/session-reads.ts";
-import type { Measure } from "../result.ts";
-
-/** The items that a read should have returned and did not. They have no version to compare. */
-export interface MissingItems {
-  readonly type: ReadType;
-  readonly count: number;
-  /** Those that the read's own client had written. */
-  readonly own: number;
-}
+} from "../history-analysis/session-reads.ts";
+import type { MissingItems } from "../history-analysis/staleness/stale-queries.ts";
+import type { Measure } from "../results/measure.ts";
 
 /**
  * Computes session guarantee metrics for workloads that read from replicas or indexes. The

@@ -2,7 +2,7 @@
 
 import { isPaged, isStrong, isWrite, type Operation } from "../../sim/client/history.ts";
 import { getClientOutcome, mayWrite } from "../../sim/client/request-classes.ts";
-import type { Measure } from "../result.ts";
+import type { Measure } from "../results/measure.ts";
 import { LatencyTally } from "./latencies.ts";
 import { FaultLatencyTally, type Span } from "./latency-around-faults.ts";
 import { RateTally } from "./request-rates.ts";

@@ -2,14 +2,15 @@
 
 import { getLength, minOutage } from "../../sim/client/outage.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import type { CaseFacts } from "../facts/case-facts.ts";
-import type { OutageFacts } from "../facts/incident.ts";
+import { lengthText, shareText } from "../../sim/parts/text/number-text.ts";
+import { describePlaces } from "../facts/place-names.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
-import type { SideFacts } from "../facts/table-facts.ts";
 import { areClose, type Bounds, formatBounds } from "../metrics/bounds.ts";
-import { describeOutages, describePlaces, getOutageBounds } from "./fact-text.ts";
-import type { MeasuredCase } from "./findings.ts";
-import { lengthText, shareText } from "./number-text.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
+import type { OutageFacts } from "../results/incident.ts";
+import type { MeasuredCase } from "../results/run-result.ts";
+import type { SideFacts } from "../results/table-facts.ts";
+import { describeOutages, getOutageBounds } from "./fact-text.ts";
 import type { ScorecardCell } from "./scorecard.ts";
 
 /** Unlike the metric `longestOutage`, it includes a minority side. */

@@ -1,6 +1,9 @@
 /** Whether the application's requests were served, and if not, why. */
 
-import type { CaseFacts, FailureCount } from "../facts/case-facts.ts";
+import { countOf, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
+import type { CaseFacts, FailureCount } from "../results/case-facts.ts";
+import type { Availability } from "../results/outcome-result.ts";
+import type { MeasuredCase } from "../results/run-result.ts";
 import {
   countFailures,
   describeDeniedRetries,
@@ -10,9 +13,7 @@ import {
   describeUnsent,
   groupFailures,
 } from "./fact-text.ts";
-import { degraded, type MeasuredCase, type Problem, readMetric } from "./findings.ts";
-import { countOf, lengthText, shareText } from "./number-text.ts";
-import type { Availability } from "./outcome-types.ts";
+import { degraded, type Problem, readMetric } from "./findings.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
 import type { Violation } from "./violations.ts";
 

@@ -1,6 +1,6 @@
 /** Names what one run gave up during a network partition, in the terms of the CAP theorem. */
 
-import type { CaseFacts } from "../facts/case-facts.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
 import type { ScorecardCell } from "./scorecard.ts";
 
 export const capDefinition =

@@ -1,7 +1,11 @@
 /** The standard columns of a scorecard, which describe any case of any scenario. */
 
+import { countOf, countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
+import { listNotableLags } from "../facts/notable-lags.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
-import { getMetrics } from "../metrics/metric-aliases.ts";
+import { getMetrics } from "../results/metric-aliases.ts";
+import type { OutcomeEntry } from "../results/outcome-result.ts";
+import type { MeasuredCase } from "../results/run-result.ts";
 import { describeOutageCell, describeServedBySide } from "./availability-cells.ts";
 import { classifyCap } from "./cap.ts";
 import { describeCaseOutcome } from "./case-outcome.ts";
@@ -13,10 +17,8 @@ import {
   describeUnsent,
   groupFailures,
 } from "./fact-text.ts";
-import { capitalize, formatProblem, lowerFirst, type MeasuredCase } from "./findings.ts";
-import { isAssumed, listNotableLags } from "./lag-text.ts";
-import { countOf, countText, lengthText, shareText } from "./number-text.ts";
-import type { OutcomeEntry } from "./outcome-types.ts";
+import { capitalize, formatProblem, lowerFirst } from "./findings.ts";
+import { isAssumed } from "./lag-text.ts";
 import type { ScorecardCell, ScorecardColumn } from "./scorecard.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
 

@@ -3,9 +3,12 @@
  * A problem's tone is its severity. The label is the headline, which states the most serious problem.
  */
 
-import type { CaseFacts } from "../facts/case-facts.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
 import { getCheckLabel, isAllowedFailure } from "../results/lead.ts";
+import type { CaseOutcome, OutcomeTone } from "../results/outcome-result.ts";
+import type { MeasuredCase } from "../results/run-result.ts";
 import {
   type AvailabilityFindings,
   describeAvailability,
@@ -24,7 +27,6 @@ import {
   capitalize,
   formatProblem,
   lowerFirst,
-  type MeasuredCase,
   type Problem,
   summarizeProblems,
 } from "./findings.ts";
@@ -32,8 +34,6 @@ import { selectIncidents } from "./incident-selection.ts";
 import { findAssumedLag, listLagProblems } from "./lag-text.ts";
 import { listLoadProblems } from "./load-text.ts";
 import { describeSurvival, listLosses, summarizeLosses } from "./loss.ts";
-import { countOf } from "./number-text.ts";
-import type { CaseOutcome, OutcomeTone } from "./outcome-types.ts";
 import { areRegionsWritable } from "./side-text.ts";
 import { describeStanding } from "./standing-text.ts";
 import { describeUntestedEvent } from "./topology-text.ts";

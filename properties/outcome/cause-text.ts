@@ -1,10 +1,10 @@
 /** Words how an incident relates to the faults. Only a rerun justifies more than "during". */
 
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
-import type { Harm, Incident } from "../facts/incident.ts";
-import type { FaultBand } from "../result.ts";
+import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
+import type { Harm, Incident } from "../results/incident.ts";
+import type { FaultBand } from "../results/run-result.ts";
 import { lossWordings } from "./fact-text.ts";
-import { countOf, lengthText } from "./number-text.ts";
 
 export const staleNouns = {
   get: "read",

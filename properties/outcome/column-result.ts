@@ -3,12 +3,11 @@
 import { minOutage } from "../../sim/client/outage.ts";
 import { summarizeWrites, survivalCheck } from "../facts/losses.ts";
 import { estimateStaleness } from "../facts/staleness.ts";
-import type { SideFacts } from "../facts/table-facts.ts";
 import { getBounds } from "../metrics/bounds.ts";
-import { withStandardNames } from "../metrics/metric-aliases.ts";
-import type { PropertyResult } from "../result.ts";
 import type { ComparedCheck, ComparedSystem } from "../results/comparison-result.ts";
-import type { MeasuredCase } from "./findings.ts";
+import { withStandardNames } from "../results/metric-aliases.ts";
+import type { MeasuredCase, PropertyResult } from "../results/run-result.ts";
+import type { SideFacts } from "../results/table-facts.ts";
 
 export const getColumnResult = (system: ComparedSystem): MeasuredCase =>
   system.result ?? restoreResult(system);

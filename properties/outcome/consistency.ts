@@ -1,9 +1,12 @@
 /** What the application's reads and transactions observed. */
 
-import type { CaseFacts } from "../facts/case-facts.ts";
+import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
 import { staleCauses } from "../facts/staleness.ts";
-import { getMetrics } from "../metrics/metric-aliases.ts";
-import type { StalenessCurve } from "../result.ts";
+import { hasInjectedBug } from "../facts/violated-checks.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
+import { getMetrics } from "../results/metric-aliases.ts";
+import type { OutcomeEntry } from "../results/outcome-result.ts";
+import type { MeasuredCase, StalenessCurve } from "../results/run-result.ts";
 import { describeRepeats, describeStaleness } from "./fact-text.ts";
 import {
   bad,
@@ -11,18 +14,14 @@ import {
   degraded,
   hasPassed,
   lowerFirst,
-  type MeasuredCase,
   type Problem,
   readMetric,
   summarizeProblems,
 } from "./findings.ts";
 import { findAssumedDelay } from "./lag-text.ts";
-import { countOf, lengthText } from "./number-text.ts";
-import type { OutcomeEntry } from "./outcome-types.ts";
 import { describeStaleQueries } from "./query-text.ts";
 import { describeNoGuarantee, describeStanding } from "./standing-text.ts";
 import type { Violation } from "./violations.ts";
-import { hasInjectedBug } from "./violations.ts";
 
 export interface ConsistencyFindings {
   /** Absent if nothing was checked. */

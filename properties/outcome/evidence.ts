@@ -1,18 +1,11 @@
 /** Sums the evidence for a verdict over cases and runs, and formats it as text. */
 
-import { getCheckName } from "../checks/check-aliases.ts";
-import type { CaseResult, RunEvidence } from "../result.ts";
+import { countOf, countText } from "../../sim/parts/text/number-text.ts";
+import { getCheckName } from "../results/check-aliases.ts";
+import type { CaseResult, RunEvidence } from "../results/run-result.ts";
+import type { SeedEvidence } from "../results/study-result.ts";
 import { describeCaseOutcome } from "./case-outcome.ts";
-import { countOf, countText } from "./number-text.ts";
 import { describeNoneSeen, qualifyCheck } from "./standing-text.ts";
-
-/** The evidence of all cases of one seed. */
-export interface SeedEvidence extends RunEvidence {
-  /** The checks that reached a verdict. */
-  readonly checks: readonly string[];
-  /** The results that are not guaranteed or that rest on an assumption. Absent if there are none. */
-  readonly caveats?: readonly { readonly name: string; readonly reason: string }[];
-}
 
 /** The evidence of many seeds. */
 export interface SearchEvidence extends Omit<RunEvidence, "skipped"> {

@@ -1,11 +1,11 @@
 /** Wording for how results compare with the scenario's expectations, which is not the outcome. */
 
-import type { Verdict } from "../property.ts";
-import type { CaseResult, PropertyResult, RunResult } from "../result.ts";
+import { hasInjectedBug, isPrediction } from "../facts/violated-checks.ts";
 import { expectsFailure, getCaseLabel, isAllowedFailure } from "../results/lead.ts";
+import type { CaseResult, PropertyResult, RunResult } from "../results/run-result.ts";
+import type { Verdict } from "../results/verdict.ts";
 import { examineCase } from "./case-outcome.ts";
 import { describeOutcome } from "./outcome.ts";
-import { hasInjectedBug, isPrediction } from "./violations.ts";
 
 /** Every scenario file has the check "serves-requests", so it is not its author's prediction. */
 const isMetricPrediction = ({ kind, name }: PropertyResult): boolean =>

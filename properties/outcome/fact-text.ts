@@ -4,6 +4,10 @@ import { getLength } from "../../sim/client/outage.ts";
 import type { FailureCause } from "../../sim/client/request-classes.ts";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { countOf, countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
+import { describePlaces } from "../facts/place-names.ts";
+import { overlaps } from "../history-analysis/periods.ts";
+import { areClose, type Bounds, formatBounds } from "../metrics/bounds.ts";
 import type {
   CaseFacts,
   FailureCount,
@@ -11,12 +15,9 @@ import type {
   RequestFacts,
   StalenessFacts,
   WriteFacts,
-} from "../facts/case-facts.ts";
-import type { LossKind, OutageFacts } from "../facts/incident.ts";
-import { overlaps } from "../facts/incident-periods.ts";
-import type { SideFacts } from "../facts/table-facts.ts";
-import { areClose, type Bounds, formatBounds } from "../metrics/bounds.ts";
-import { countOf, countText, lengthText, shareText } from "./number-text.ts";
+} from "../results/case-facts.ts";
+import type { LossKind, OutageFacts } from "../results/incident.ts";
+import type { SideFacts } from "../results/table-facts.ts";
 
 export const sumFailures = (failures: readonly FailureCount[]): number =>
   failures.reduce((sum, { count }) => sum + count, 0);
@@ -96,13 +97,6 @@ export function describeSeries({ from, until, series, intermittent }: OutageFact
   ].filter(Boolean);
   return notes.length === 0 ? "" : ` (${notes.join("; ")})`;
 }
-
-export const describePlaces = ({ kind, names }: SideFacts["places"]): string =>
-  `${kind === "region" ? "" : `zone${names.length > 1 ? "s" : ""} `}${joinWithAnd(names.map(formatZone))}`;
-
-/** The model writes the zones of "us-east-1" as "us_east_1-a". */
-const formatZone = (zone: string): string =>
-  zone.replace(/^\w+_\d(?=-)/, (region) => region.replaceAll("_", "-"));
 
 /** Returns undefined if there was no write outage. A side of a network partition has one length. */
 export function describeOutages(facts: CaseFacts): string | undefined {

@@ -3,10 +3,11 @@
  * report and the playground all show them.
  */
 
-import type { CaseFacts } from "../facts/case-facts.ts";
+import { countText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
-import type { LagFacts, RepairFacts } from "../facts/table-facts.ts";
-import type { CaseResult } from "../result.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
+import type { CaseResult } from "../results/run-result.ts";
+import type { LagFacts, RepairFacts } from "../results/table-facts.ts";
 import { classifyCap } from "./cap.ts";
 import {
   describeAssumedSettings,
@@ -15,7 +16,6 @@ import {
   isAssumed,
 } from "./lag-text.ts";
 import { describeBusiestResource, describeReplicaLag } from "./load-text.ts";
-import { countText, lengthText } from "./number-text.ts";
 import { describeQueryCounts, querySubjects } from "./query-text.ts";
 import { describeSide } from "./side-text.ts";
 import {

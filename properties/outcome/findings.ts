@@ -1,16 +1,9 @@
 /** The observations from which the entries and the label of an outcome are built. */
 
 import type { FailureCause } from "../../sim/client/request-classes.ts";
-import { getMetrics } from "../metrics/metric-aliases.ts";
-import type { CaseResult } from "../result.ts";
-import type { OutcomeEntry, OutcomeTone, Topic } from "./outcome-types.ts";
-
-/** The parts of a case's result that determine its outcome. */
-export type MeasuredCase = Pick<
-  CaseResult,
-  "verdict" | "properties" | "measures" | "evidence" | "staleness" | "facts"
-> &
-  Partial<Pick<CaseResult, "settings" | "faults">>;
+import { getMetrics } from "../results/metric-aliases.ts";
+import type { OutcomeEntry, OutcomeTone, Topic } from "../results/outcome-result.ts";
+import type { MeasuredCase } from "../results/run-result.ts";
 
 /** Something that went wrong. The text starts in lower case. */
 export interface Problem {

@@ -1,5 +1,5 @@
-import type { CaseFacts } from "../facts/case-facts.ts";
-import type { Incident, IncidentKind } from "../facts/incident.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
+import type { Incident, IncidentKind } from "../results/incident.ts";
 import type { Problem } from "./findings.ts";
 import { getLossTone } from "./loss.ts";
 import type { Violation } from "./violations.ts";

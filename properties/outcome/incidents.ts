@@ -1,15 +1,16 @@
 /** Ranks and words the incidents of a case. The order follows the findings of its outcome. */
 
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import type { Incident, IncidentKind } from "../facts/incident.ts";
-import type { CaseResult, RunResult } from "../result.ts";
+import { countOf, countText, lengthText } from "../../sim/parts/text/number-text.ts";
+import { describePlaces } from "../facts/place-names.ts";
+import type { Incident, IncidentKind } from "../results/incident.ts";
 import { type LeadPicture, selectLeadCases } from "../results/lead.ts";
+import type { CaseResult, RunResult } from "../results/run-result.ts";
 import { examineCase } from "./case-outcome.ts";
 import { describeCauseTest, describeFaults, staleNouns } from "./cause-text.ts";
 import {
   describeLoss,
   describePhases,
-  describePlaces,
   describeRepeats,
   describeSeries,
   formatOutageLength,
@@ -17,7 +18,6 @@ import {
 } from "./fact-text.ts";
 import { capitalize, type Problem } from "./findings.ts";
 import { selectIncidents } from "./incident-selection.ts";
-import { countOf, countText, lengthText } from "./number-text.ts";
 import { findHeadlineAnswer, listTableProblems } from "./outcome.ts";
 import { nameLimit, summarizeThrottling } from "./throttling-text.ts";
 import { listViolations } from "./violations.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { listNotableLags } from "./lag-text.ts";
+import { listNotableLags } from "../facts/notable-lags.ts";
 
 const writes = { acknowledged: 36, checked: 36, losses: [] };
 const percentiles = { p10: 4.6e6, p50: 8e6, p99: 12.7e6, max: 12.7e6 };

@@ -1,29 +1,10 @@
 /** The wording of the lag of GSIs, other Regions and streams. */
 
-import type { CaseFacts } from "../facts/case-facts.ts";
-import type { LagFacts } from "../facts/table-facts.ts";
+import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
+import { listIndexLimits, listNotableLags } from "../facts/notable-lags.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
+import type { LagFacts } from "../results/table-facts.ts";
 import { degraded, type Problem } from "./findings.ts";
-import { countOf, lengthText } from "./number-text.ts";
-
-/** In µs. A shorter lag is never a finding, and a longer one always is. */
-const [minNotableLag, alwaysNotableLag] = [1_000_000, 10_000_000];
-
-/** A batching window makes every lag long, which is no finding during an unrelated fault. */
-const minSlowdown = 5;
-
-/** Returns the lag from which a destination counts as behind. */
-export const getNotableLag = ({ p10, max }: LagFacts): number =>
-  max < minSlowdown * p10 ? minNotableLag : Math.max(minNotableLag, minSlowdown * p10);
-
-const listIndexLimits = ({ kind, name = "" }: LagFacts, { throttling = [] }: CaseFacts) =>
-  throttling.filter(
-    ({ resource, access, limit }) =>
-      kind === "index" &&
-      resource.kind === "gsi" &&
-      access === "write" &&
-      limit !== "backlog" &&
-      name === [resource.name, resource.region ?? []].flat().join(" in "),
-  );
 
 /** True if an assumed delay decides the lag, and no fault, throttling or backlog contributes. */
 export const isAssumed = (lag: LagFacts, facts: CaseFacts): boolean =>
@@ -65,19 +46,6 @@ function explainIndexLag(lag: LagFacts, facts: CaseFacts): string | undefined {
     ? "the GSI was throttled to the end; a longer overload throttles the table's writes too"
     : "the GSI was throttled";
 }
-
-/** Lists the lags that a fault, throttling or a backlog made long, the longest first. */
-export const listNotableLags = (facts: CaseFacts): readonly LagFacts[] =>
-  (facts.lags ?? [])
-    .filter((lag) => {
-      const { max, p10, fault, pending } = lag;
-      if (max < minNotableLag) return false;
-      if (pending !== undefined || listIndexLimits(lag, facts).length > 0) return true;
-      // A fault that covers most of the run raises even the p10.
-      const usual = fault === undefined ? p10 : Math.min(p10, minNotableLag);
-      return max >= minSlowdown * usual && (fault !== undefined || max >= alwaysNotableLag);
-    })
-    .sort((one, other) => other.max - one.max);
 
 /** Returns the longest notable lag of each kind. */
 export function listLagProblems(facts: CaseFacts): readonly Problem[] {

@@ -1,9 +1,9 @@
 /** The wording of saturated machines and of replicas that fall behind. */
 
-import type { CaseFacts } from "../facts/case-facts.ts";
+import { countText, lengthText } from "../../sim/parts/text/number-text.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
 import { degraded, type Problem } from "./findings.ts";
 import { describeLagSpread } from "./lag-text.ts";
-import { countText, lengthText } from "./number-text.ts";
 
 /** The last writes of a failed leader always wait, and the outage or failover already says so. */
 const findNotableLag = ({ replicaLag, leadership, outage }: CaseFacts) =>

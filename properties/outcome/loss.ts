@@ -1,34 +1,18 @@
 /** Whether acknowledged writes survived. */
 
-import { toCheckId } from "../checks/check-aliases.ts";
-import type { Loss, WriteFacts } from "../facts/case-facts.ts";
-import type { LossKind } from "../facts/incident.ts";
-import { survivalCheck } from "../facts/losses.ts";
+import { countOf, countText } from "../../sim/parts/text/number-text.ts";
+import { isCountedAsLoss, isSevereLoss } from "../facts/losses.ts";
+import type { Loss, WriteFacts } from "../results/case-facts.ts";
+import type { LossKind } from "../results/incident.ts";
+import type { OutcomeEntry } from "../results/outcome-result.ts";
+import type { MeasuredCase } from "../results/run-result.ts";
 import { describeLoss } from "./fact-text.ts";
-import {
-  bad,
-  degraded,
-  type MeasuredCase,
-  type Problem,
-  readMetric,
-  summarizeProblems,
-} from "./findings.ts";
-import { countOf, countText } from "./number-text.ts";
-import type { OutcomeEntry } from "./outcome-types.ts";
+import { bad, degraded, type Problem, readMetric, summarizeProblems } from "./findings.ts";
 import { describeNoGuarantee } from "./standing-text.ts";
 import type { Violation } from "./violations.ts";
 
-/**
- * A put replaces the whole item in any case, so a conflict affects only some applications.
- * A repair can restore a write that a replica still has.
- */
 export const getLossTone = (kind: LossKind): Problem["tone"] =>
-  kind === "conflicts" || kind === "unread" ? "degraded" : "bad";
-
-/** True if the check counts the same writes as the facts do. */
-export const isCountedAsLoss = (check: string, losses: WriteFacts["losses"]): boolean =>
-  losses.some(({ kind }) => getLossTone(kind) === "bad") &&
-  [survivalCheck, toCheckId("set-additions-survive"), "no-lost-updates"].includes(check);
+  isSevereLoss(kind) ? "bad" : "degraded";
 
 /** A loss that also occurs outside the faults must not read as if they caused all of it. */
 function explainLoss({ kind, cause }: Loss, { facts }: MeasuredCase): string | undefined {

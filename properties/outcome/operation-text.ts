@@ -2,7 +2,7 @@
 
 import { isStrong, type Operation } from "../../sim/client/history.ts";
 import type { SortKeyCondition } from "../../sim/parts/requests/operation.ts";
-import { countOf, instantText, lengthText } from "./number-text.ts";
+import { countOf, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
 
 export const formatCondition = ({ condition }: Pick<Operation, "condition">): string => {
   if (condition === undefined) return "";

@@ -1,6 +1,6 @@
 import test from "ava";
 import { getCaseFacts } from "../facts/stored-facts.ts";
-import type { CaseResult, PropertyResult, RunResult } from "../result.ts";
+import type { CaseResult, PropertyResult, RunResult } from "../results/run-result.ts";
 import { describeCheckStatus, describeVerdict, isControlRun } from "./expectations.ts";
 import {
   allowsCheckMark,

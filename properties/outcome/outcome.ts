@@ -5,16 +5,16 @@
  * the main case.
  */
 
-import { getAnswerWord, isNo } from "../capacity/capacity-verdict.ts";
-import type { Verdict } from "../property.ts";
-import type { RunCapacity, RunResult, RunSubject } from "../result.ts";
+import { getAnswerWord, isNo } from "../results/capacity-result.ts";
 import { getCaseLabel, selectLeadCases } from "../results/lead.ts";
+import type { Outcome, OutcomeTone } from "../results/outcome-result.ts";
+import type { RunCapacity, RunResult, RunSubject } from "../results/run-result.ts";
+import type { Verdict } from "../results/verdict.ts";
 import { type CaseFindings, examineCase } from "./case-outcome.ts";
 import { capitalize, formatProblem } from "./findings.ts";
-import type { Outcome, OutcomeTone } from "./outcome-types.ts";
 
+export type { CaseOutcome, Outcome, OutcomeEntry, OutcomeTone } from "../results/outcome-result.ts";
 export { allowsCheckMark, describeCaseOutcome, findEarlyStop } from "./case-outcome.ts";
-export type { CaseOutcome, Outcome, OutcomeEntry, OutcomeTone } from "./outcome-types.ts";
 
 type Headline = Pick<Outcome, "label" | "tone" | "cause" | "detail">;
 

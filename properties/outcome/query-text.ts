@@ -1,7 +1,7 @@
 /** The wording of stale queries, scans and read transactions. */
 
-import type { QueryFacts } from "../facts/case-facts.ts";
-import { countText, shareText } from "./number-text.ts";
+import { countText, shareText } from "../../sim/parts/text/number-text.ts";
+import type { QueryFacts } from "../results/case-facts.ts";
 
 export const querySubjects: Readonly<Record<QueryFacts["source"], string>> = {
   index: "index reads",

@@ -2,7 +2,7 @@
 
 import type { Operation } from "../../sim/client/history.ts";
 import { listWorkloadOperations } from "../metrics/workload-operations.ts";
-import type { CaseRecording } from "../result.ts";
+import type { CaseRecording } from "../results/run-result.ts";
 
 const maxWitnesses = 12;
 const minSlowLatency = 200_000;

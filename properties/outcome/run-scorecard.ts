@@ -1,9 +1,9 @@
 /** Builds the scorecard of the cases of one run, or of the runs of several scenarios. */
 
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
 import { getBounds } from "../metrics/bounds.ts";
-import { getMetrics, toStandardMetric } from "../metrics/metric-aliases.ts";
 import {
   findMetricRecord,
   formatMetric,
@@ -12,14 +12,14 @@ import {
   listKeyMetrics,
 } from "../metrics/metric-labels.ts";
 import { isOmittedAtZero } from "../metrics/metric-values.ts";
-import type { CaseResult, RunResult } from "../result.ts";
 import { getCaseLabel, getCheckLabel } from "../results/lead.ts";
+import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
+import type { CaseResult, MeasuredCase, RunResult } from "../results/run-result.ts";
 import { capDefinition, withCapLabel } from "./cap.ts";
 import { describeCap, sideColumn, standardColumns } from "./case-cells.ts";
 import { guaranteeNames } from "./consistency.ts";
 import { describeVerdict, isControlRun } from "./expectations.ts";
-import { capitalize, type MeasuredCase } from "./findings.ts";
-import { countOf } from "./number-text.ts";
+import { capitalize } from "./findings.ts";
 import {
   describeCaseOutcome,
   describeOutcome,

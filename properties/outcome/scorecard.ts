@@ -1,6 +1,6 @@
 /** The table that summarizes every result with several cases, in the terminal and on pages. */
 
-import type { OutcomeTone } from "./outcome-types.ts";
+import type { OutcomeTone } from "../results/outcome-result.ts";
 
 export interface Scorecard {
   /** The heading of the rows' names, such as "Case". */

@@ -1,11 +1,12 @@
 /** The wording of the sides of a network partition. */
 
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
-import type { CaseFacts } from "../facts/case-facts.ts";
-import type { SideFacts } from "../facts/table-facts.ts";
+import { countOf, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
+import { describePlaces } from "../facts/place-names.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
 import type { SideInPartition } from "../results/client-impact.ts";
-import { describePlaces, formatOutageLength } from "./fact-text.ts";
-import { countOf, lengthText, shareText } from "./number-text.ts";
+import type { SideFacts } from "../results/table-facts.ts";
+import { formatOutageLength } from "./fact-text.ts";
 
 export const positionNames: Readonly<Record<SideInPartition["position"], string>> = {
   majority: "majority side",

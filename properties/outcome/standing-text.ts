@@ -1,8 +1,8 @@
 /** The wording of results that the system does not guarantee, or that rest on an assumption. */
 
 import { toStandardSettings } from "../../sim/parts/settings/setting.ts";
-import { toStandardMetric } from "../metrics/metric-aliases.ts";
-import type { CaseResult, PropertyResult } from "../result.ts";
+import { toStandardMetric } from "../results/metric-aliases.ts";
+import type { CaseResult, PropertyResult } from "../results/run-result.ts";
 import { findAssumedLag } from "./lag-text.ts";
 
 export const describeNoGuarantee = (reason: string): string => `not guaranteed, because ${reason}`;

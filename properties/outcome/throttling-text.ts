@@ -1,12 +1,18 @@
 /** The wording of the limits that throttled a run, and of its partition splits. */
 
+import {
+  countOf,
+  countText,
+  lengthText,
+  plainText,
+  shareText,
+} from "../../sim/parts/text/number-text.ts";
 import type {
   NoSplitReason,
   ResourceName,
   SplitFacts,
   ThrottlingFacts,
-} from "../facts/table-facts.ts";
-import { countOf, countText, lengthText, plainText, shareText } from "./number-text.ts";
+} from "../results/table-facts.ts";
 
 function nameResource({ kind, name, region }: ResourceName): string {
   const subject = kind === "gsi" ? `GSI ${name}` : `table ${name}`;

@@ -2,8 +2,8 @@
 
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import type { CaseFacts, MembershipFacts } from "../facts/case-facts.ts";
-import { countOf, lengthText } from "./number-text.ts";
+import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
+import type { CaseFacts, MembershipFacts } from "../results/case-facts.ts";
 
 export function listTopologyRows({ voters = {}, membership = [], regionSwitches = [] }: CaseFacts) {
   const places = Object.entries(voters).map(([zone, count]) => `${count} in ${zone}`);

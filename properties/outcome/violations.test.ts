@@ -4,9 +4,9 @@ import { acknowledgedWritesSurvive } from "../checks/histories/acknowledged-writ
 import { linearizable } from "../checks/histories/linearizable.ts";
 import { noStaleReads } from "../checks/histories/no-stale-reads.ts";
 import { transactionsSerializable } from "../checks/histories/transactions-serializable.ts";
-import type { Finding } from "../property.ts";
-import type { PropertyResult, SettingUsed } from "../result.ts";
+import type { Finding } from "../contracts/property.ts";
 import { getCheckLabel } from "../results/lead.ts";
+import type { PropertyResult, SettingUsed } from "../results/run-result.ts";
 import { leaseExclusion } from "../systems/dynamodb/invariants/lease-exclusion.ts";
 import { mongodbMajorityWritesSurvive } from "../systems/mongodb/invariants/mongodb-majority-writes-survive.ts";
 import { listViolations } from "./violations.ts";

@@ -7,10 +7,10 @@ import type { MessageRecord, Observer, Step, World } from "../../sim/kernel/obse
 import type { System } from "../../sim/kernel/system.ts";
 import type { Placement } from "../../sim/kernel/topology.ts";
 import type { ItemKey } from "../../sim/parts/requests/item-key.ts";
-import type { PropagatedUpdate } from "../animation-checks.ts";
-import type { DrawnMessage, LeaseChange, ReplicaValueChange } from "../result.ts";
-import type { LogChange } from "../results/animation.ts";
-import { getSystemChecks, type SystemChecks } from "../system-checks.ts";
+import type { PropagatedUpdate } from "../contracts/animation-checks.ts";
+import { getSystemChecks, type SystemChecks } from "../contracts/system-checks.ts";
+import type { LeaseChange, LogChange, ReplicaValueChange } from "../results/animation.ts";
+import type { DrawnMessage } from "../results/diagram-data.ts";
 import { createMessageFormatter } from "./message-display.ts";
 
 export interface AnimationRecorder {

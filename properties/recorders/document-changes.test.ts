@@ -6,7 +6,7 @@ import type { SimTime } from "../../sim/kernel/time.ts";
 import type { Value } from "../../sim/parts/requests/condition.ts";
 import type { Change, RequestId } from "../../sim/parts/requests/operation.ts";
 import { linearizable } from "../checks/histories/linearizable.ts";
-import type { CommittedWrite } from "../system-checks.ts";
+import type { CommittedWrite } from "../contracts/system-checks.ts";
 import { documentSize } from "../systems/dynamodb/rules/document-size.ts";
 import { recordHistory } from "./history-recorder.ts";
 

@@ -7,12 +7,7 @@ import type { Operation } from "../../sim/client/history.ts";
 import { minOutage } from "../../sim/client/outage.ts";
 import { classifyFailure, classifyRequest } from "../../sim/client/request-classes.ts";
 import type { RequestId } from "../../sim/parts/requests/operation.ts";
-
-/** From the start of the last permanent fault until the run heals it, in µs. */
-export interface PermanentFaults {
-  readonly from: number;
-  readonly healedAt: number;
-}
+import type { PermanentFaults } from "../contracts/guarantee.ts";
 
 /** In µs. */
 const minHang = 5_000_000;

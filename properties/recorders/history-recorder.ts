@@ -21,7 +21,7 @@ import { parseItemKey } from "../../sim/parts/items/primary-key.ts";
 import type { Value } from "../../sim/parts/requests/condition.ts";
 import { toItemKey } from "../../sim/parts/requests/item-key.ts";
 import type { Done, PartDone, Rejected } from "../../sim/parts/requests/operation.ts";
-import type { CommitReader, CommittedWrite, ConsumedUnits } from "../system-checks.ts";
+import type { CommitReader, CommittedWrite, ConsumedUnits } from "../contracts/system-checks.ts";
 import {
   changesDocuments,
   hasUnknownEffect,

@@ -11,7 +11,7 @@ import {
   type StepListener,
 } from "../../sim/kernel/subscription.ts";
 import { readField } from "../../sim/parts/settings/released-fields.ts";
-import type { Finding, Invariant, Watcher } from "../property.ts";
+import type { Finding, Invariant, Watcher } from "../contracts/property.ts";
 
 export interface InvariantMonitor {
   readonly observer: Observer;

@@ -8,8 +8,8 @@ import type { AnyRole } from "../../sim/kernel/role.ts";
 import type { Deployment } from "../../sim/kernel/system.ts";
 import { describeAny } from "../../sim/parts/requests/describe.ts";
 import type { Batch, Change, Request, Response } from "../../sim/parts/requests/operation.ts";
-import type { DrawnMessage } from "../result.ts";
-import type { SystemChecks } from "../system-checks.ts";
+import type { SystemChecks } from "../contracts/system-checks.ts";
+import type { DrawnMessage } from "../results/diagram-data.ts";
 import { stripKeyHashes } from "./readable-keys.ts";
 
 export function createMessageFormatter(

@@ -5,8 +5,8 @@
 
 import type { MessageRecord, Step } from "../../sim/kernel/observer.ts";
 import type { AnyMessage } from "../../sim/kernel/role.ts";
-import type { DrawnMessage, Window } from "../result.ts";
-import type { GroupMember } from "../system-checks.ts";
+import type { GroupMember } from "../contracts/system-checks.ts";
+import type { DrawnMessage, Window } from "../results/diagram-data.ts";
 
 export interface MessagePartitionTracker {
   onStep(step: Step): void;

@@ -1,7 +1,7 @@
 import test from "ava";
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import type { System } from "../../sim/kernel/system.ts";
-import { underTest } from "../system-checks.ts";
+import { underTest } from "../contracts/system-checks.ts";
 import { createStatusReader } from "./role-status.ts";
 
 const role = { name: "copy" } as AnyRole;

@@ -2,8 +2,8 @@
 
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import type { Deployment, System } from "../../sim/kernel/system.ts";
-import type { StatusInterval } from "../result.ts";
-import { getSystemChecks, type RoleStatus } from "../system-checks.ts";
+import { getSystemChecks, type RoleStatus } from "../contracts/system-checks.ts";
+import type { StatusInterval } from "../results/diagram-data.ts";
 
 export type Status = Omit<StatusInterval, "role" | "from" | "until">;
 

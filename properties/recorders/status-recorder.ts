@@ -11,8 +11,8 @@ import {
 } from "../../sim/kernel/subscription.ts";
 import type { Deployment, System } from "../../sim/kernel/system.ts";
 import type { LocalTime } from "../../sim/kernel/time.ts";
-import type { StatusInterval } from "../result.ts";
-import { getSystemChecks } from "../system-checks.ts";
+import { getSystemChecks } from "../contracts/system-checks.ts";
+import type { StatusInterval } from "../results/diagram-data.ts";
 import { createStatusReader, type Status } from "./role-status.ts";
 
 export interface StatusRecorder {

@@ -3,7 +3,7 @@ import type { Scratch } from "../../sim/kernel/scratch.ts";
 import { StoredNumbers } from "../../sim/kernel/stored-numbers.ts";
 import { getBucketIndex } from "../../sim/parts/collections/hash-buckets.ts";
 import type { RowGroup, Rows } from "../../sim/parts/collections/stored-list.ts";
-import { getRegionlessItemName } from "../checks/histories/global-item-name.ts";
+import { getRegionlessItemName } from "../history-analysis/global-item-name.ts";
 import { column, columnCount, RowFormat } from "./operation-row.ts";
 
 /**

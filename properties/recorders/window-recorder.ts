@@ -3,8 +3,8 @@
 import type { MessageRecord, Observer } from "../../sim/kernel/observer.ts";
 import { listenPerInstance, type StepListener } from "../../sim/kernel/subscription.ts";
 import type { Deployment } from "../../sim/kernel/system.ts";
-import type { DrawnMark, DrawnMessage, Window } from "../result.ts";
-import type { SystemChecks } from "../system-checks.ts";
+import type { SystemChecks } from "../contracts/system-checks.ts";
+import type { DrawnMark, DrawnMessage, Window } from "../results/diagram-data.ts";
 import { createMessageFormatter } from "./message-display.ts";
 import { type MessagePartitionTracker, trackMessagePartitions } from "./message-partitions.ts";
 import { stripKeyHashes } from "./readable-keys.ts";

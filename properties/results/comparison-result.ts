@@ -1,12 +1,11 @@
 /** The results of several systems under the same requests and faults, as plain data for reports. */
 
-import type { CaseFacts, LeadershipFacts } from "../facts/case-facts.ts";
-import type { SideFacts } from "../facts/table-facts.ts";
-import type { SeedEvidence } from "../outcome/evidence.ts";
-import type { MeasuredCase } from "../outcome/findings.ts";
-import type { CheckAspect, Measures, Verdict } from "../property.ts";
-import type { FaultBand } from "../result.ts";
-import type { CaseSample } from "../study/study-types.ts";
+import type { CaseFacts, LeadershipFacts } from "./case-facts.ts";
+import type { Measures } from "./measure.ts";
+import type { FaultBand, MeasuredCase } from "./run-result.ts";
+import type { CaseSample, SeedEvidence } from "./study-result.ts";
+import type { SideFacts } from "./table-facts.ts";
+import type { CheckAspect, Verdict } from "./verdict.ts";
 
 export interface Comparison {
   readonly tool: string;

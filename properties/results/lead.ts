@@ -1,6 +1,6 @@
 /** The choice of the picture that opens a report, and of the cases that its headline is about. */
 
-import { getCheckName } from "../checks/check-aliases.ts";
+import { getCheckName } from "./check-aliases.ts";
 
 export const leadPictures = [
   "animation",

@@ -1,4 +1,4 @@
-import type { MessageGroup } from "../result.ts";
+import type { MessageGroup } from "./diagram-data.ts";
 
 /**
  * Returns a lookup from message kind to group, given each group's kinds as a space-separated

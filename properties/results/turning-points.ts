@@ -1,4 +1,4 @@
-import type { TurningPoint } from "../result.ts";
+import type { TurningPoint } from "./run-result.ts";
 
 /**
  * All members of a group emit a mark at nearly the same time, so marks closer than this (in µs)

@@ -1,15 +1,15 @@
 import { findMetricRecord } from "../metrics/metric-labels.ts";
-import type { ByMetric } from "../metrics/metric-records.ts";
 import { toBaseUnit } from "../metrics/metric-values.ts";
-import type { SimulationResult } from "../result.ts";
-import { sampleCases } from "./sample.ts";
+import type { ByMetric } from "../results/metric-records/metric-records.ts";
+import type { SimulationResult } from "../results/run-result.ts";
 import type {
   CaseSample,
   MetricDistribution,
   PointRuns,
   Study,
   StudyPoint,
-} from "./study-types.ts";
+} from "../results/study-result.ts";
+import { sampleCases } from "./sample.ts";
 
 /** A study whose values have the names and units of a case's `metrics`. */
 export interface StudyResult extends Omit<Study, "points" | "columns"> {

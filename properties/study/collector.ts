@@ -2,10 +2,7 @@
 
 import { findMetricRecord } from "../metrics/metric-labels.ts";
 import { classifyCap } from "../outcome/cap.ts";
-import type { OutcomeTone } from "../outcome/outcome-types.ts";
-import type { Verdict } from "../property.ts";
-import { estimateDifference, summarizeMetric } from "./distribution.ts";
-import { getSeverity, rankFindings, summarizeOutcome } from "./study-outcome.ts";
+import type { OutcomeTone } from "../results/outcome-result.ts";
 import type {
   CaseSample,
   FindingCount,
@@ -15,7 +12,10 @@ import type {
   Study,
   StudyPoint,
   Variation,
-} from "./study-types.ts";
+} from "../results/study-result.ts";
+import type { Verdict } from "../results/verdict.ts";
+import { estimateDifference, summarizeMetric } from "./distribution.ts";
+import { getSeverity, rankFindings, summarizeOutcome } from "./study-outcome.ts";
 
 type PointName = Omit<StudyPoint, "runs" | "metrics">;
 

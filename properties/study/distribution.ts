@@ -3,8 +3,13 @@
 import { areClose } from "../metrics/bounds.ts";
 import { isHigherBetter } from "../metrics/metric-labels.ts";
 import { quantile } from "../metrics/quantile.ts";
+import type {
+  MeanEstimate,
+  MetricDistribution,
+  PointRuns,
+  Statistic,
+} from "../results/study-result.ts";
 import { clampInterval, computeConfidenceInterval } from "./confidence-interval.ts";
-import type { MeanEstimate, MetricDistribution, PointRuns, Statistic } from "./study-types.ts";
 
 /** With fewer runs, the 95th percentile is the maximum. */
 const minRunsForTail = 20;

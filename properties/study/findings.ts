@@ -1,23 +1,25 @@
 /** Lists what went wrong in one case under names without numbers, so that seeds can be counted. */
 
-import type { CaseFacts } from "../facts/case-facts.ts";
-import type { LossKind } from "../facts/incident.ts";
+import { listNotableLags } from "../facts/notable-lags.ts";
 import { staleCauses } from "../facts/staleness.ts";
+import { describeViolation } from "../facts/violated-checks.ts";
 import { isPrecise, toTimeMetric } from "../metrics/bounds.ts";
-import { getMetrics, toStandardMetric } from "../metrics/metric-aliases.ts";
 import { isHigherBetter } from "../metrics/metric-labels.ts";
 import { describeSlowdown } from "../outcome/availability.ts";
 import { type CaseFindings, findEarlyStop } from "../outcome/case-outcome.ts";
 import { notLinearizable } from "../outcome/consistency.ts";
 import { getOutageBounds, groupFailures, lossWordings } from "../outcome/fact-text.ts";
-import { findAssumedDelay, findAssumedLag, listNotableLags } from "../outcome/lag-text.ts";
+import { findAssumedDelay, findAssumedLag } from "../outcome/lag-text.ts";
 import { getLossTone } from "../outcome/loss.ts";
-import type { Topic } from "../outcome/outcome-types.ts";
-import { describeViolation, type Violation } from "../outcome/violations.ts";
-import type { Measure, Measures } from "../property.ts";
-import type { CaseResult } from "../result.ts";
+import type { Violation } from "../outcome/violations.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
+import type { LossKind } from "../results/incident.ts";
 import { getCheckLabel } from "../results/lead.ts";
-import type { SampleFinding, SampleMeasure } from "./study-types.ts";
+import type { Measure, Measures } from "../results/measure.ts";
+import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
+import type { Topic } from "../results/outcome-result.ts";
+import type { CaseResult } from "../results/run-result.ts";
+import type { SampleFinding, SampleMeasure } from "../results/study-result.ts";
 
 /** The first metric that a run has shows the loss. */
 const lossMetrics: Readonly<Record<LossKind, readonly string[]>> = {

@@ -1,14 +1,14 @@
 /** Reduces the result of a run to what a study keeps. */
 
 import { getCaseFacts } from "../facts/stored-facts.ts";
-import { getMetrics, toStandardMetric } from "../metrics/metric-aliases.ts";
 import { listScenarioMetrics, selectMetrics } from "../metrics/metric-labels.ts";
 import { examineCase, findEarlyStop } from "../outcome/case-outcome.ts";
 import { isControlRun } from "../outcome/expectations.ts";
-import type { CaseResult, RunResult } from "../result.ts";
 import { getCaseLabel } from "../results/lead.ts";
+import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
+import type { CaseResult, RunResult } from "../results/run-result.ts";
+import type { CaseSample, SampleMeasure } from "../results/study-result.ts";
 import { listFindings, toSampleMeasure } from "./findings.ts";
-import type { CaseSample, SampleMeasure } from "./study-types.ts";
 
 export function sampleCases(result: RunResult): CaseSample[] {
   return result.cases.map((each, index) => {

@@ -1,9 +1,9 @@
 /** States how the varied values, or else the faults, changed the main metric of a study. */
 
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import { getMetricLabel } from "../metrics/metric-labels.ts";
 import { capitalize } from "../outcome/findings.ts";
-import { countOf } from "../outcome/number-text.ts";
-import type { MeanEstimate, StudyPoint } from "./study-types.ts";
+import type { MeanEstimate, StudyPoint } from "../results/study-result.ts";
 import { formatCaseName, formatStatistic } from "./study-wording.ts";
 
 /** True if the differences, paired by seed, confirm the direction of a change. */

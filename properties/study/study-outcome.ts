@@ -1,11 +1,12 @@
 /** Chooses the headline of a study, its worst run and the metrics that answer its question. */
 
+import { countOf, countText } from "../../sim/parts/text/number-text.ts";
+import { measureText } from "../metrics/measure-text.ts";
 import { isHigherBetter } from "../metrics/metric-labels.ts";
 import { capitalize } from "../outcome/findings.ts";
-import { countOf, countText, measureText } from "../outcome/number-text.ts";
+import type { FindingCount, SampleFinding, Study, StudyPoint } from "../results/study-result.ts";
 import { overloadName, topicNames } from "./findings.ts";
 import { describeEffect } from "./study-effect.ts";
-import type { FindingCount, SampleFinding, Study, StudyPoint } from "./study-types.ts";
 import { formatPointName, isOnlyLatency, isSameFinding } from "./study-wording.ts";
 
 export const toneOrder = ["bad", "unknown", "degraded", "good"];

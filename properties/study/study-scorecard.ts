@@ -1,13 +1,13 @@
 /** The main table of a study: a row for each case and value, with medians over the seeds. */
 
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import { getMetricLabel } from "../metrics/metric-labels.ts";
 import { capDefinition } from "../outcome/cap.ts";
 import { capitalize } from "../outcome/findings.ts";
-import { countOf } from "../outcome/number-text.ts";
 import type { Scorecard, ScorecardCell, ScorecardRow } from "../outcome/scorecard.ts";
+import type { Study, StudyPoint } from "../results/study-result.ts";
 import { confirmsChange } from "./study-effect.ts";
 import { summarizeOutcome } from "./study-outcome.ts";
-import type { Study, StudyPoint } from "./study-types.ts";
 import {
   countMet,
   formatChange,

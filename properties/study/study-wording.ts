@@ -1,11 +1,17 @@
 /** The wording of a study's figures, which the terminal and the page share. */
 
+import { countOf, countText, plainText, trimZeros } from "../../sim/parts/text/number-text.ts";
 import { findMetricRecord, formatMetric, getMetricLabel } from "../metrics/metric-labels.ts";
 import { describeAssumedSettings } from "../outcome/lag-text.ts";
-import { countOf, countText, plainText, trimZeros } from "../outcome/number-text.ts";
 import { toneSymbols } from "../outcome/outcome.ts";
+import type {
+  MeanEstimate,
+  SampleFinding,
+  Statistic,
+  Study,
+  StudyPoint,
+} from "../results/study-result.ts";
 import { overloadName } from "./findings.ts";
-import type { MeanEstimate, SampleFinding, Statistic, Study, StudyPoint } from "./study-types.ts";
 
 export const formatSeedRange = ({ first, last }: { first: number; last: number }): string =>
   first === last ? `seed ${first}` : `seeds ${first} to ${last}`;

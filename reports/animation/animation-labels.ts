@@ -7,8 +7,8 @@ import type {
   Animation,
   AnimationRole,
   AnimationStep,
-  StatusInterval,
-} from "../../properties/result.ts";
+} from "../../properties/results/animation.ts";
+import type { StatusInterval } from "../../properties/results/diagram-data.ts";
 import { labelFont, measureText } from "../drawing/text-fit.ts";
 
 export const isReplica = ({ part }: Pick<AnimationRole, "part">): boolean => part === "keeper";

@@ -5,7 +5,7 @@
  * which they take part, which leaves room for full labels.
  */
 
-import type { Animation, AnimationRole } from "../../properties/result.ts";
+import type { Animation, AnimationRole } from "../../properties/results/animation.ts";
 import { findMax } from "../collections.ts";
 import { labelFont, measureText } from "../drawing/text-fit.ts";
 import { isReplica, listRolePeriods } from "./animation-labels.ts";

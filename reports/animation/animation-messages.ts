@@ -1,6 +1,7 @@
 /** The paths and labels of messages in an animation. */
 
-import type { Animation, AnimationStep, DrawnMessage } from "../../properties/result.ts";
+import type { Animation, AnimationStep } from "../../properties/results/animation.ts";
+import type { DrawnMessage } from "../../properties/results/diagram-data.ts";
 import { type Box, createLabelSpace, intersects } from "../drawing/label-space.ts";
 import { measureText } from "../drawing/text-fit.ts";
 import { type Markup, markup } from "../escape.ts";

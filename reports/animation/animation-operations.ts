@@ -3,13 +3,13 @@
  * whether they are a millisecond or a minute apart.
  */
 
-import { countOf, lengthText } from "../../properties/outcome/number-text.ts";
 import {
   formatOperation,
   formatOutcome,
   formatRequest,
 } from "../../properties/outcome/operation-text.ts";
 import type { Operation } from "../../sim/client/history.ts";
+import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
 import { fitText } from "../drawing/text-fit.ts";
 import { type Markup, markup } from "../escape.ts";
 

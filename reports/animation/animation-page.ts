@@ -1,5 +1,5 @@
-import { applyDisplayNames } from "../../properties/outcome/display-names.ts";
-import type { RunRecording } from "../../properties/result.ts";
+import { applyDisplayNames } from "../../properties/results/display-names.ts";
+import type { RunRecording } from "../../properties/results/run-result.ts";
 import { markup, trusted } from "../escape.ts";
 import { renderPlainPage } from "../html-page.ts";
 import { renderPageHeader } from "../panels/page-header.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { Animation } from "../../properties/result.ts";
+import type { Animation } from "../../properties/results/animation.ts";
 import leaderCrash from "../../scenarios/catalog/generated/leader-crash.generated.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";

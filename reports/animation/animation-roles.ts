@@ -1,7 +1,7 @@
 /** Draws a role in an animation (a `Animation`), with its status, its copy of the item and its lease. */
 
-import { lengthText } from "../../properties/outcome/number-text.ts";
 import type { Animation, LogChange } from "../../properties/results/animation.ts";
+import { lengthText } from "../../sim/parts/text/number-text.ts";
 import { measureText } from "../drawing/text-fit.ts";
 import { type Markup, markup } from "../escape.ts";
 import type { RolePeriod } from "./animation-labels.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { Animation } from "../../properties/result.ts";
+import type { Animation } from "../../properties/results/animation.ts";
 import indexLag from "../../scenarios/catalog/generated/index-lag.generated.ts";
 import leaderCrash from "../../scenarios/catalog/generated/leader-crash.generated.ts";
 import leaderZoneOutage from "../../scenarios/catalog/generated/leader-zone-outage.generated.ts";

@@ -1,7 +1,8 @@
-import { instantText } from "../../properties/outcome/number-text.ts";
-import type { Animation, AnimationStep, CaseRecording } from "../../properties/result.ts";
+import type { Animation, AnimationStep } from "../../properties/results/animation.ts";
 import { getCaseLabel, type Lead } from "../../properties/results/lead.ts";
+import type { CaseRecording } from "../../properties/results/run-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
+import { instantText } from "../../sim/parts/text/number-text.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { playerScript } from "../page-scripts.generated.ts";
 import { stageWidth } from "./animation-layout.ts";

@@ -1,6 +1,7 @@
 /** Draws an animation (a `Animation`) as one animated SVG image, and each of its steps as a still image. */
-import { instantText } from "../../properties/outcome/number-text.ts";
-import type { Animation, AnimationStep } from "../../properties/result.ts";
+
+import type { Animation, AnimationStep } from "../../properties/results/animation.ts";
+import { instantText } from "../../sim/parts/text/number-text.ts";
 import { measureText } from "../drawing/text-fit.ts";
 import { type Markup, markup } from "../escape.ts";
 import { getRemainingLease, isReplica, listRolePeriods } from "./animation-labels.ts";

@@ -4,7 +4,7 @@
  * follow and a wait of several seconds is short.
  */
 
-import type { Animation, AnimationStep } from "../../properties/result.ts";
+import type { Animation, AnimationStep } from "../../properties/results/animation.ts";
 
 export interface AnimationTimes {
   /** The total playback time in seconds. */

@@ -1,6 +1,6 @@
 /** Zooming, panning and selection with a mouse, fingers, buttons or the keyboard. */
 
-import { linkText } from "../../properties/outcome/number-text.ts";
+import { linkText } from "../../sim/parts/text/number-text.ts";
 import type { Chart, Span } from "../viewer/chart.ts";
 import type { ChartLayout } from "../viewer/draw-chart.ts";
 import { formatValue, getValueAt } from "../viewer/series-row.ts";

@@ -1,11 +1,6 @@
 /** Filters the list of requests, and shows the selected one. */
 
-import {
-  countOf,
-  countText,
-  instantText,
-  lengthText,
-} from "../../properties/outcome/number-text.ts";
+import { countOf, countText, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { markup } from "../escape.ts";
 import { drawMessageRow } from "../inspector/message-row.ts";
 import { linkRequest } from "../inspector/path-text.ts";

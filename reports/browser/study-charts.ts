@@ -1,7 +1,7 @@
 /** Describes a study's charts for Observable Plot. The page and the manual's pictures draw them. */
 
 import * as Plot from "@observablehq/plot";
-import { measureText } from "../../properties/outcome/number-text.ts";
+import { measureText } from "../../properties/metrics/measure-text.ts";
 import type { ChartMetric, StudyData, VariedSetting } from "./study-protocol.ts";
 
 /** A run that the reader can select, in the units of the chart's scales. */

@@ -1,6 +1,6 @@
 /** Draws a study's charts, and shows the replay command of the selected run. */
 
-import { measureText } from "../../properties/outcome/number-text.ts";
+import { measureText } from "../../properties/metrics/measure-text.ts";
 import type { CsvCell } from "../csv.ts";
 import { createToolbar } from "./chart-export.ts";
 import { appendSvg, enableCopyButtons, getById, readJson } from "./dom.ts";

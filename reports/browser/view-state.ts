@@ -1,6 +1,6 @@
 /** What the reader is looking at. It is kept in the URL fragment, so that a link restores it. */
 
-import { linkText } from "../../properties/outcome/number-text.ts";
+import { linkText } from "../../sim/parts/text/number-text.ts";
 import { findEnclosing } from "./dom.ts";
 
 /** Times are in µs here, and in seconds in the URL. */

@@ -1,6 +1,6 @@
 /** Chooses the scale of each group of bars. */
 
-import type { Measure } from "../../properties/property.ts";
+import type { Measure } from "../../properties/results/measure.ts";
 import { ln } from "../../sim/kernel/random/exact-math.ts";
 
 export interface BarScale {

@@ -5,7 +5,8 @@ import {
   formatMetric,
   isHarmfulValue,
 } from "../../properties/metrics/metric-labels.ts";
-import type { Measure, Verdict } from "../../properties/property.ts";
+import type { Measure } from "../../properties/results/measure.ts";
+import type { Verdict } from "../../properties/results/verdict.ts";
 import { type Markup, markup } from "../escape.ts";
 import { type BarScale, createBarScales } from "./bar-scales.ts";
 

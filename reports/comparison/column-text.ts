@@ -1,7 +1,5 @@
 /** Describes the setup and events of each column of a comparison. A column is one database configuration. */
 
-import { countOf, instantText, shareText } from "../../properties/outcome/number-text.ts";
-import type { FaultBand } from "../../properties/result.ts";
 import type {
   CheckResult,
   ComparedCheck,
@@ -14,6 +12,8 @@ import type {
   SystemOverSeeds,
 } from "../../properties/results/comparison-result.ts";
 import { getCheckLabel } from "../../properties/results/lead.ts";
+import type { FaultBand } from "../../properties/results/run-result.ts";
+import { countOf, instantText, shareText } from "../../sim/parts/text/number-text.ts";
 
 /** Longer lists of takeovers and faults end with the number of the others. */
 const maxListed = 3;

@@ -1,7 +1,8 @@
-import { withStandardNames } from "../../properties/metrics/metric-aliases.ts";
-import { measureText, plainText } from "../../properties/outcome/number-text.ts";
-import type { Measure } from "../../properties/property.ts";
+import { measureText } from "../../properties/metrics/measure-text.ts";
 import type { ComparedSystem } from "../../properties/results/comparison-result.ts";
+import type { Measure } from "../../properties/results/measure.ts";
+import { withStandardNames } from "../../properties/results/metric-aliases.ts";
+import { plainText } from "../../sim/parts/text/number-text.ts";
 
 /** Formats a metric, omitting the unit if the metric's label already includes it. */
 export const formatComparisonMetric = (metric: Measure): string =>

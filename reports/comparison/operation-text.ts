@@ -1,5 +1,5 @@
-import { instantText } from "../../properties/outcome/number-text.ts";
 import type { ComparedOperation } from "../../properties/results/comparison-result.ts";
+import { instantText } from "../../sim/parts/text/number-text.ts";
 
 /** Describes an operation with its start and end, because their order is the evidence. */
 export function describeComparedOperation(operation: ComparedOperation): string {

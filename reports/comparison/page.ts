@@ -1,11 +1,11 @@
 /** Renders a page that compares several databases under the same requests and faults. */
 
-import { withStandardNames } from "../../properties/metrics/metric-aliases.ts";
 import { comparedMetrics, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
-import { countOf, lengthText } from "../../properties/outcome/number-text.ts";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
+import { withStandardNames } from "../../properties/results/metric-aliases.ts";
 import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
+import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { type PageOptions, renderChartPage } from "../html-page.ts";
 import { renderCaseSwitcher } from "../panels/case-switcher.ts";

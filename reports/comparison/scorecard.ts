@@ -5,8 +5,7 @@ import { withCapLabel } from "../../properties/outcome/cap.ts";
 import { describeCap, sideColumn, standardColumns } from "../../properties/outcome/case-cells.ts";
 import { describeCaseOutcome, findEarlyStop } from "../../properties/outcome/case-outcome.ts";
 import { getColumnResult } from "../../properties/outcome/column-result.ts";
-import { capitalize, type MeasuredCase } from "../../properties/outcome/findings.ts";
-import { countOf, countText, instantText } from "../../properties/outcome/number-text.ts";
+import { capitalize } from "../../properties/outcome/findings.ts";
 import { listDefinitions, selectColumns } from "../../properties/outcome/run-scorecard.ts";
 import {
   isProblem,
@@ -14,9 +13,10 @@ import {
   type ScorecardCell,
   type ScorecardColumn,
 } from "../../properties/outcome/scorecard.ts";
-import type { FaultBand } from "../../properties/result.ts";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
+import type { FaultBand, MeasuredCase } from "../../properties/results/run-result.ts";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
+import { countOf, countText, instantText } from "../../sim/parts/text/number-text.ts";
 import { groupBy } from "../collections.ts";
 import { describeFaultBand } from "../fault-descriptions.ts";
 import { describeMissingFeatures } from "./column-text.ts";

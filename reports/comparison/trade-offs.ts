@@ -6,8 +6,8 @@
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { isAvailableOnAllSides, isConsistent } from "../../properties/outcome/cap.ts";
 import { getColumnResult } from "../../properties/outcome/column-result.ts";
-import type { Measure, Measures } from "../../properties/property.ts";
 import type { TradeOff } from "../../properties/results/comparison-result.ts";
+import type { Measure, Measures } from "../../properties/results/measure.ts";
 
 /** A database that is 50% slower than a single server is assumed to wait for another zone. */
 const slowFactor = 1.5;

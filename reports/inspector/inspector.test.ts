@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import test from "ava";
 import { selectRequests } from "../../properties/outcome/request-selection.ts";
-import type { RunRecording } from "../../properties/result.ts";
+import type { RunRecording } from "../../properties/results/run-result.ts";
 import backPressure from "../../scenarios/catalog/generated/index-back-pressure.generated.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { traceScenario } from "../../scenarios/engine/runner/record/trace-printer.ts";

@@ -1,6 +1,6 @@
 /** Draws single messages between the lanes of their roles, on the time axis of a chart. */
 
-import { countOf, instantText, lengthText } from "../../properties/outcome/number-text.ts";
+import { countOf, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { fitText } from "../drawing/text-fit.ts";
 import { markup } from "../escape.ts";
 import type { Drawing, RowFrame } from "../viewer/chart.ts";

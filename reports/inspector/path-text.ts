@@ -3,8 +3,8 @@
  * was never sent, or that a message was the first to carry a write.
  */
 
-import { countOf, instantText, lengthText } from "../../properties/outcome/number-text.ts";
 import { isConnectionNotice } from "../../properties/results/request-paths.ts";
+import { countOf, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { type MarkupPart, markup } from "../escape.ts";
 import { operationId } from "../links.ts";
 import { requestFlags } from "../viewer/request-table.ts";

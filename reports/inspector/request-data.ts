@@ -1,9 +1,9 @@
 /** Builds the details of the requests that a page contains. */
 
-import type { Incident } from "../../properties/facts/incident.ts";
 import { describeIncident } from "../../properties/outcome/incidents.ts";
 import { formatLevel, formatRequest } from "../../properties/outcome/operation-text.ts";
-import type { CaseRecording } from "../../properties/result.ts";
+import type { Incident } from "../../properties/results/incident.ts";
+import type { CaseRecording } from "../../properties/results/run-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import type { CaseView } from "../case-view.ts";
 import { groupBy } from "../collections.ts";

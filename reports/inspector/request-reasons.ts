@@ -1,13 +1,13 @@
 /** Explains the result of a request from the history and the incidents. */
 
-import type { Incident } from "../../properties/facts/incident.ts";
-import type { LimitKind } from "../../properties/facts/table-facts.ts";
-import { countOf, countText, instantText } from "../../properties/outcome/number-text.ts";
 import { formatLevel } from "../../properties/outcome/operation-text.ts";
 import { formatDemand } from "../../properties/outcome/throttling-text.ts";
-import type { CaseResult } from "../../properties/result.ts";
+import type { Incident } from "../../properties/results/incident.ts";
+import type { CaseResult } from "../../properties/results/run-result.ts";
+import type { LimitKind } from "../../properties/results/table-facts.ts";
 import { isStrong, isWeak, type Operation } from "../../sim/client/history.ts";
 import { classifyFailure, mayWrite, stillWaiting } from "../../sim/client/request-classes.ts";
+import { countOf, countText, instantText } from "../../sim/parts/text/number-text.ts";
 
 const errorMeanings = new Map(
   Object.entries({

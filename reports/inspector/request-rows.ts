@@ -1,7 +1,7 @@
 /** Builds the request table of a case, and chooses the rows that fit into a page. */
 
 import { selectRequests } from "../../properties/outcome/request-selection.ts";
-import type { CaseRecording } from "../../properties/result.ts";
+import type { CaseRecording } from "../../properties/results/run-result.ts";
 import {
   classifyFailure,
   classifyRequest,

@@ -1,10 +1,14 @@
 /** The panel for single requests. `browser/inspector.ts` fills it. */
 
 import { describeIncident } from "../../properties/outcome/incidents.ts";
-import { countOf, countText, instantText } from "../../properties/outcome/number-text.ts";
 import { formatRequest } from "../../properties/outcome/operation-text.ts";
-import type { PropertyResult, RunRecording, RunResult } from "../../properties/result.ts";
 import { getCheckLabel } from "../../properties/results/lead.ts";
+import type {
+  PropertyResult,
+  RunRecording,
+  RunResult,
+} from "../../properties/results/run-result.ts";
+import { countOf, countText, instantText } from "../../sim/parts/text/number-text.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderDisclosure } from "../panels/collapsed-panel.ts";

@@ -1,11 +1,11 @@
 /** The list from which the reader chooses an incident. `browser/incidents.ts` makes it interactive. */
 
-import type { Incident } from "../../properties/facts/incident.ts";
 import { describeIncident, findHeadlineIncident } from "../../properties/outcome/incidents.ts";
-import { countOf, instantText } from "../../properties/outcome/number-text.ts";
 import { describeOutcome } from "../../properties/outcome/outcome.ts";
-import type { RunResult } from "../../properties/result.ts";
+import type { Incident } from "../../properties/results/incident.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
+import { countOf, instantText } from "../../sim/parts/text/number-text.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
 

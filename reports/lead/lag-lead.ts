@@ -1,9 +1,9 @@
 /** The "lag" picture: lag over time if it changed, and otherwise its distribution. */
 
+import { listNotableLags } from "../../properties/facts/notable-lags.ts";
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
-import { toStandardMetric } from "../../properties/metrics/metric-aliases.ts";
-import { listNotableLags } from "../../properties/outcome/lag-text.ts";
-import type { CaseRecording } from "../../properties/result.ts";
+import { toStandardMetric } from "../../properties/results/metric-aliases.ts";
+import type { CaseRecording } from "../../properties/results/run-result.ts";
 import type { CaseView } from "../case-view.ts";
 import { findMax } from "../collections.ts";
 import { markup } from "../escape.ts";

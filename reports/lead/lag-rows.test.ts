@@ -1,7 +1,7 @@
 import test from "ava";
-import type { Incident } from "../../properties/facts/incident.ts";
-import type { CaseRecording } from "../../properties/result.ts";
+import type { Incident } from "../../properties/results/incident.ts";
 import { summarizeLags } from "../../properties/results/lag-distribution.ts";
+import type { CaseRecording } from "../../properties/results/run-result.ts";
 import { CountedValues } from "../../sim/parts/collections/counted-values.ts";
 import { createCaseView } from "../case-view.ts";
 import { sampleOutage } from "../sample/recording.ts";

@@ -1,8 +1,9 @@
 /** The chart rows about lag: over time, and as distributions. */
 
-import { getMetrics } from "../../properties/metrics/metric-aliases.ts";
-import { countOf, lengthText, shareText } from "../../properties/outcome/number-text.ts";
-import type { CaseResult, LagDistribution, StalenessCurve } from "../../properties/result.ts";
+import type { LagDistribution } from "../../properties/results/lag-distribution.ts";
+import { getMetrics } from "../../properties/results/metric-aliases.ts";
+import type { CaseResult, StalenessCurve } from "../../properties/results/run-result.ts";
+import { countOf, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
 import type { CaseView } from "../case-view.ts";
 import { findMax } from "../collections.ts";
 import type { Chart, Marker, SeriesRow } from "../viewer/chart.ts";

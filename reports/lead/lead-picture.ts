@@ -1,9 +1,9 @@
 /** The types and layout that all lead pictures share. A lead picture is the one that opens a report. */
 
-import type { Incident } from "../../properties/facts/incident.ts";
 import { isControlRun } from "../../properties/outcome/expectations.ts";
-import type { RunResult } from "../../properties/result.ts";
+import type { Incident } from "../../properties/results/incident.ts";
 import { getCaseLabel, type LeadPicture } from "../../properties/results/lead.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
 import type { CaseView } from "../case-view.ts";
 import { chartWidth } from "../drawing/frame.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";

@@ -1,12 +1,13 @@
 /** Renders the list of incidents, with the picture and animation of the selected one. */
 
-import type { Incident } from "../../properties/facts/incident.ts";
 import { listFindingRows } from "../../properties/outcome/finding-rows.ts";
 import { findHeadlineIncident, rankIncidents } from "../../properties/outcome/incidents.ts";
 import { findEarlyStop, findHeadlineAnswer } from "../../properties/outcome/outcome.ts";
-import type { Animation, RunResult } from "../../properties/result.ts";
+import type { Animation } from "../../properties/results/animation.ts";
+import type { Incident } from "../../properties/results/incident.ts";
 import { getCaseLabel, selectLeadCases } from "../../properties/results/lead.ts";
 import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
 import { animationScript, renderAnimation } from "../animation/animation-section.ts";
 import type { CaseView } from "../case-view.ts";
 import type { Markup } from "../escape.ts";

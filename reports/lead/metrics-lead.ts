@@ -1,10 +1,10 @@
 /** The lead picture that compares a few metrics across all cases. */
 
-import { getMetrics, toStandardMetric } from "../../properties/metrics/metric-aliases.ts";
 import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { isControlRun } from "../../properties/outcome/expectations.ts";
-import type { CaseResult } from "../../properties/result.ts";
 import { getCaseLabel, getCheckLabel } from "../../properties/results/lead.ts";
+import { getMetrics, toStandardMetric } from "../../properties/results/metric-aliases.ts";
+import type { CaseResult } from "../../properties/results/run-result.ts";
 import { drawMetricsByCase, type MetricByCase } from "../charts/metrics-by-case.ts";
 import { markup } from "../escape.ts";
 import type { LeadInput, LeadRenderer } from "./lead-picture.ts";

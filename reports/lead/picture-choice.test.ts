@@ -1,5 +1,5 @@
 import test from "ava";
-import type { RunRecording } from "../../properties/result.ts";
+import type { RunRecording } from "../../properties/results/run-result.ts";
 import { scenarioFiles } from "../../scenarios/baselines/scenario-names.test-helper.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";

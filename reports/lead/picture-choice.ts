@@ -1,9 +1,9 @@
 /** Lists the pictures that can show an incident. The first one that has data is drawn. */
 
-import type { Incident, IncidentKind } from "../../properties/facts/incident.ts";
 import { findHeadlineAnswer } from "../../properties/outcome/outcome.ts";
-import type { CaseRecording, RunResult } from "../../properties/result.ts";
+import type { Incident, IncidentKind } from "../../properties/results/incident.ts";
 import type { LeadPicture } from "../../properties/results/lead.ts";
+import type { CaseRecording, RunResult } from "../../properties/results/run-result.ts";
 
 export type Picture = LeadPicture | "loss";
 

@@ -1,9 +1,8 @@
 /** The availability, partition and lag pictures must agree with the metrics of real runs. */
 
 import test from "ava";
-import { countText, lengthText, shareText } from "../../properties/outcome/number-text.ts";
-import type { RunRecording } from "../../properties/result.ts";
 import type { LeadPicture } from "../../properties/results/lead.ts";
+import type { RunRecording } from "../../properties/results/run-result.ts";
 import cassandraPartition from "../../scenarios/catalog/consistency/cassandra-network-partition.ts";
 import eventualReads from "../../scenarios/catalog/generated/eventual-reads.generated.ts";
 import githubOutage from "../../scenarios/catalog/generated/github-outage-of-2018.generated.ts";
@@ -13,6 +12,7 @@ import strongReads from "../../scenarios/catalog/generated/strong-reads-through-
 import globalTable from "../../scenarios/catalog/global-tables/global-table.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
+import { countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { createCaseView } from "../case-view.ts";
 import { findLabelProblems } from "../label-check.test-helper.ts";

@@ -2,7 +2,8 @@
 
 import test from "ava";
 import { readSample } from "../../properties/checks/samples/read-sample.test-helper.ts";
-import type { CaseRecording, NetworkSide } from "../../properties/result.ts";
+import type { NetworkSide } from "../../properties/results/client-impact.ts";
+import type { CaseRecording } from "../../properties/results/run-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { createCaseView } from "../case-view.ts";
 import { emptyCase } from "../sample/case.ts";

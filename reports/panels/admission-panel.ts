@@ -1,8 +1,9 @@
 import { listWorkloadOperations } from "../../properties/metrics/workload-operations.ts";
-import { countOf, countText, lengthText, shareText } from "../../properties/outcome/number-text.ts";
-import type { BucketLevels, TurningPoint } from "../../properties/result.ts";
+import type { BucketLevels } from "../../properties/results/recorded-timelines.ts";
+import type { TurningPoint } from "../../properties/results/run-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { isThrottled } from "../../sim/client/request-classes.ts";
+import { countOf, countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
 import type { CaseView } from "../case-view.ts";
 import { findMax, groupBy } from "../collections.ts";
 import type { Markup } from "../escape.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { RunResult } from "../../properties/result.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
 import { sampleDrift } from "../sample/recording.ts";
 import { renderAnnouncements } from "./announcements.ts";
 

@@ -1,5 +1,5 @@
-import type { RunResult } from "../../properties/result.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
 import { groupBy } from "../collections.ts";
 import { type Markup, markup } from "../escape.ts";
 import { capitalizeFirst } from "./verdict-badge.ts";

@@ -1,16 +1,16 @@
-import { getExplanation } from "../../properties/capacity/capacity-answer.ts";
+import { hasInjectedBug } from "../../properties/facts/violated-checks.ts";
 import { describeVerdict, explainVerdict } from "../../properties/outcome/expectations.ts";
 import { findHeadlineIncident } from "../../properties/outcome/incidents.ts";
-import { countText, instantText, lengthText } from "../../properties/outcome/number-text.ts";
 import {
   describeOutcome,
   findHeadlineAnswer,
   nameCapacityAnswer,
 } from "../../properties/outcome/outcome.ts";
-import { hasInjectedBug } from "../../properties/outcome/violations.ts";
-import type { RunResult } from "../../properties/result.ts";
+import { getExplanation } from "../../properties/results/capacity-result.ts";
 import { selectLeadCases } from "../../properties/results/lead.ts";
 import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
+import { countText, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { timeId } from "../links.ts";

@@ -4,7 +4,7 @@ import {
   describeBillCapacity,
   describeBillPrices,
 } from "../../properties/capacity/bill-text.ts";
-import type { Bills, CaseBill } from "../../properties/capacity/bills.ts";
+import type { Bills, CaseBill } from "../../properties/results/bills.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderDisclosure } from "./collapsed-panel.ts";
 import { type HtmlColumn, renderHtmlTable } from "./table.ts";

@@ -1,6 +1,6 @@
-import { countText, shareText } from "../../properties/outcome/number-text.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { isThrottled } from "../../sim/client/request-classes.ts";
+import { countText, shareText } from "../../sim/parts/text/number-text.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderHtmlTable } from "./table.ts";
 

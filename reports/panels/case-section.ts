@@ -1,9 +1,9 @@
-import { getMetrics } from "../../properties/metrics/metric-aliases.ts";
 import { describeRunEvidence } from "../../properties/outcome/evidence.ts";
-import { countOf } from "../../properties/outcome/number-text.ts";
 import { allowsCheckMark, describeCaseOutcome } from "../../properties/outcome/outcome.ts";
-import type { CaseResult, RunRecording, RunResult } from "../../properties/result.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
+import { getMetrics } from "../../properties/results/metric-aliases.ts";
+import type { CaseResult, RunRecording, RunResult } from "../../properties/results/run-result.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import type { CaseView } from "../case-view.ts";
 import { findMax } from "../collections.ts";
 import { type Markup, markup } from "../escape.ts";

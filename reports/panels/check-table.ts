@@ -1,9 +1,9 @@
-import { getCheckName } from "../../properties/checks/check-aliases.ts";
 import { type CheckStatus, describeCheckStatus } from "../../properties/outcome/expectations.ts";
-import { countText, instantText } from "../../properties/outcome/number-text.ts";
 import { describeStanding } from "../../properties/outcome/standing-text.ts";
-import type { PropertyResult } from "../../properties/result.ts";
+import { getCheckName } from "../../properties/results/check-aliases.ts";
 import { isAllowedFailure } from "../../properties/results/lead.ts";
+import type { PropertyResult } from "../../properties/results/run-result.ts";
+import { countText, instantText } from "../../sim/parts/text/number-text.ts";
 import { type Markup, markup } from "../escape.ts";
 import { linkRequest } from "../inspector/path-text.ts";
 import { timeId } from "../links.ts";

@@ -1,5 +1,5 @@
 import { createRunScorecard } from "../../properties/outcome/run-scorecard.ts";
-import type { RunResult } from "../../properties/result.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderAnnouncements } from "./announcements.ts";

@@ -1,12 +1,12 @@
-import { getCheckName } from "../../properties/checks/check-aliases.ts";
-import {
-  countOf,
-  countText,
-  instantText,
-  lengthText,
-} from "../../properties/outcome/number-text.ts";
-import type { CaseRecording, CaseResult, FaultBand, SettingUsed } from "../../properties/result.ts";
+import { getCheckName } from "../../properties/results/check-aliases.ts";
 import type { CaseInputs } from "../../properties/results/run-inputs.ts";
+import type {
+  CaseRecording,
+  CaseResult,
+  FaultBand,
+  SettingUsed,
+} from "../../properties/results/run-result.ts";
+import { countOf, countText, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { type Markup, markup } from "../escape.ts";
 import { describeFaultBand } from "../fault-descriptions.ts";
 import { renderCollapsedPanel } from "./collapsed-panel.ts";

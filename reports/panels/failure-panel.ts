@@ -1,6 +1,7 @@
-import { countOf, instantText } from "../../properties/outcome/number-text.ts";
-import type { MinimalRun, NearestPass, RunResult } from "../../properties/result.ts";
 import { getCaseLabel, getCheckLabel, quoteCheckLabel } from "../../properties/results/lead.ts";
+import type { MinimalRun, NearestPass } from "../../properties/results/minimal-run.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
+import { countOf, instantText } from "../../sim/parts/text/number-text.ts";
 import { drawOperationOrder } from "../animation/animation-operations.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderCollapsedPanel } from "./collapsed-panel.ts";

@@ -1,7 +1,7 @@
 import { formatMetric, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
-import { countOf, countText, lengthText, shareText } from "../../properties/outcome/number-text.ts";
-import type { Measure } from "../../properties/result.ts";
 import type { Lead } from "../../properties/results/lead.ts";
+import type { Measure } from "../../properties/results/measure.ts";
+import { countOf, countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
 import { type Markup, markup } from "../escape.ts";
 import type { Quantiles } from "../quantile.ts";
 import type { ClassSummary, ErrorCount, Summary } from "../summary.ts";

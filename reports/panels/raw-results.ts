@@ -1,6 +1,6 @@
 import type { Outcome } from "../../properties/outcome/outcome.ts";
-import type { RunResult } from "../../properties/result.ts";
 import type { Comparison } from "../../properties/results/comparison-result.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
 import { escapeScript, type Markup, markup, trusted } from "../escape.ts";
 import { renderDisclosure } from "./collapsed-panel.ts";
 

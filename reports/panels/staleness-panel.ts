@@ -1,6 +1,7 @@
-import { getMetrics } from "../../properties/metrics/metric-aliases.ts";
-import { countText, lengthText, shareText } from "../../properties/outcome/number-text.ts";
-import type { Measure, StalenessCurve } from "../../properties/result.ts";
+import type { Measure } from "../../properties/results/measure.ts";
+import { getMetrics } from "../../properties/results/metric-aliases.ts";
+import type { StalenessCurve } from "../../properties/results/run-result.ts";
+import { countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
 import type { CaseView } from "../case-view.ts";
 import { type Markup, markup } from "../escape.ts";
 import { buildDistributionChart, buildVisibilityRow, readTypeNames } from "../lead/lag-rows.ts";

@@ -1,5 +1,5 @@
 import { type OutcomeTone, toneColors, toneSymbols } from "../../properties/outcome/outcome.ts";
-import type { Verdict } from "../../properties/property.ts";
+import type { Verdict } from "../../properties/results/verdict.ts";
 import { type Markup, markup } from "../escape.ts";
 
 const glyphs: Readonly<Record<Verdict, string>> = { holds: "✔", unknown: "?", broken: "✖" };

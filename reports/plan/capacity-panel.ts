@@ -1,7 +1,7 @@
 /** Requested, consumed and provisioned capacity over time, under CloudWatch's metric names. */
 
 import type { CapacityPlan, PlannedResource } from "../../properties/capacity/capacity-plan.ts";
-import { countText, plainText } from "../../properties/outcome/number-text.ts";
+import { countText, plainText } from "../../sim/parts/text/number-text.ts";
 import { findMax, sum } from "../collections.ts";
 import { type Markup, markup } from "../escape.ts";
 import type { Chart, SeriesRow } from "../viewer/chart.ts";

@@ -1,25 +1,27 @@
 /** Renders the result of `quorate plan` as a single HTML file that opens from disk. */
 
-import type { Bills } from "../../properties/capacity/bills.ts";
 import {
-  type CapacityTargets,
-  formatLongTime,
   formatPlanAnswer,
-  getAnswerWord,
-  getExplanation,
-  isNo,
   isThrottled,
   type TestedOpposite,
 } from "../../properties/capacity/capacity-answer.ts";
+import { formatLongTime } from "../../properties/capacity/capacity-limit-text.ts";
 import type { CapacityPlan, StreamBacklog } from "../../properties/capacity/capacity-plan.ts";
+import type { Bills } from "../../properties/results/bills.ts";
+import {
+  type CapacityTargets,
+  getAnswerWord,
+  getExplanation,
+  isNo,
+} from "../../properties/results/capacity-result.ts";
+import { toShownFlag } from "../../sim/parts/text/flag-name.ts";
 import {
   countOf,
   countText,
   dollarText,
   plainText,
   shareText,
-} from "../../properties/outcome/number-text.ts";
-import { toShownFlag } from "../../sim/parts/text/flag-name.ts";
+} from "../../sim/parts/text/number-text.ts";
 import { findMax } from "../collections.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderChartPage } from "../html-page.ts";

@@ -3,8 +3,8 @@
  * are listed below it, so that it is also readable as a still image.
  */
 
-import { instantText } from "../../properties/outcome/number-text.ts";
-import type { Animation } from "../../properties/result.ts";
+import type { Animation } from "../../properties/results/animation.ts";
+import { instantText } from "../../sim/parts/text/number-text.ts";
 import type { AnimationSheet } from "../animation/animation-sheet.ts";
 import { drawAnimationStage, drawClock, listLegendLines } from "../animation/animation-stage.ts";
 import { animationPictureStyle } from "../animation/animation-style.ts";

@@ -1,7 +1,7 @@
 /** Renders one chart of a study's page as a standalone SVG file. */
 
 import { parseHTML } from "linkedom";
-import type { Study } from "../../properties/study/study-types.ts";
+import type { Study } from "../../properties/results/study-result.ts";
 import {
   drawStudyChart,
   listStudyCharts,

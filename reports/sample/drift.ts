@@ -1,6 +1,7 @@
 /** Sample cases in which a leader's clock drifts, within and beyond the bound of its lease. */
 
-import type { CaseRecording, DrawnMark, StatusInterval, Window } from "../../properties/result.ts";
+import type { DrawnMark, StatusInterval, Window } from "../../properties/results/diagram-data.ts";
+import type { CaseRecording } from "../../properties/results/run-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { count, createLinearizableCheck, createSampleCheck, emptyCase, micros } from "./case.ts";
 import { createHistoryWriter, type RequestId } from "./history-writer.ts";

@@ -1,4 +1,9 @@
-import type { DrawnMark, DrawnMessage, StatusInterval, Window } from "../../properties/result.ts";
+import type {
+  DrawnMark,
+  DrawnMessage,
+  StatusInterval,
+  Window,
+} from "../../properties/results/diagram-data.ts";
 import { outage } from "./outage-history.ts";
 import { createSampleRandom, type SampleRandom } from "./sample-random.ts";
 import { createMessage, createSampleStatus } from "./sample-statuses.ts";

@@ -3,7 +3,11 @@
  * simulation.
  */
 
-import type { CaseRecording, RunRecording, RunResult } from "../../properties/result.ts";
+import type {
+  CaseRecording,
+  RunRecording,
+  RunResult,
+} from "../../properties/results/run-result.ts";
 import { longestOutage } from "../../sim/client/outage.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { count, createLinearizableCheck, createSampleCheck, emptyCase, micros } from "./case.ts";

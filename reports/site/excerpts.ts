@@ -1,9 +1,9 @@
 /** Extracts what the site's own pages show of a run or a comparison. */
 
 import { describeOutcome } from "../../properties/outcome/outcome.ts";
-import type { RunRecording, RunResult } from "../../properties/result.ts";
 import type { Comparison } from "../../properties/results/comparison-result.ts";
 import { selectLeadCases } from "../../properties/results/lead.ts";
+import type { RunRecording, RunResult } from "../../properties/results/run-result.ts";
 import { renderAnimation } from "../animation/animation-section.ts";
 import { createCaseView } from "../case-view.ts";
 import { createScorecard } from "../comparison/scorecard.ts";

@@ -1,6 +1,6 @@
 /** The front page: what Quorate is, a failover, a comparison, three ways to start, and search. */
 
-import { countOf } from "../../properties/outcome/number-text.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import { animationScript } from "../animation/animation-section.ts";
 import { type Markup, markup } from "../escape.ts";
 import {

@@ -1,7 +1,7 @@
 /** The pages that list the scenarios, the claims and the injected bugs. */
 
 import { describeVerdict } from "../../properties/outcome/expectations.ts";
-import { countOf } from "../../properties/outcome/number-text.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import { groupBy } from "../collections.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";
 import { capitalizeFirst } from "../panels/verdict-badge.ts";

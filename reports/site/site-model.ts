@@ -1,7 +1,7 @@
 /** The data from which the site's pages are rendered, and the names of their files. */
 
 import type { OutcomeTone } from "../../properties/outcome/outcome.ts";
-import type { RunResult } from "../../properties/result.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
 import type { Markup } from "../escape.ts";
 
 /** The part of a scenario's run that other pages show. It passes between threads. */

@@ -1,7 +1,7 @@
 /** Renders an index page that links the stored runs in a folder. */
 
-import { countOf, countText } from "../../properties/outcome/number-text.ts";
-import type { Verdict } from "../../properties/property.ts";
+import type { Verdict } from "../../properties/results/verdict.ts";
+import { countOf, countText } from "../../sim/parts/text/number-text.ts";
 import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { renderPlainPage } from "../html-page.ts";
 import { listScript } from "../page-scripts.generated.ts";

@@ -1,7 +1,7 @@
 /** The contents of a folder of stored runs, as plain data. */
 
 import type { Outcome } from "../../properties/outcome/outcome.ts";
-import type { Verdict } from "../../properties/property.ts";
+import type { Verdict } from "../../properties/results/verdict.ts";
 
 export interface StoredEntry {
   readonly kind: "sweep" | "run" | "comparison";

@@ -1,6 +1,6 @@
 /** `runs.csv`: one row for each point, case and seed. A metric that a run lacks is empty. */
 
-import type { Study } from "../../properties/study/study-types.ts";
+import type { Study } from "../../properties/results/study-result.ts";
 import { formatCsvRow } from "../csv.ts";
 
 /** Yields lines that end in a newline. */

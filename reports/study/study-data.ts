@@ -1,18 +1,18 @@
 /** Selects the data that a study's page embeds. Its size is bounded for any number of runs. */
 
 import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
-import { countOf, countText } from "../../properties/outcome/number-text.ts";
 import type {
   FormatReplay,
   PointRuns,
   Study,
   StudyPoint,
-} from "../../properties/study/study-types.ts";
+} from "../../properties/results/study-result.ts";
 import {
   formatCaseName,
   formatStatistic,
   omitRepeatedMetrics,
 } from "../../properties/study/study-wording.ts";
+import { countOf, countText } from "../../sim/parts/text/number-text.ts";
 import type { ChartRun, Spread, StudyData } from "../browser/study-protocol.ts";
 
 const limits = { points: 400, runs: 2_000, values: 40_000 };

@@ -1,4 +1,4 @@
-import type { FormatReplay, Study } from "../../properties/study/study-types.ts";
+import type { FormatReplay, Study } from "../../properties/results/study-result.ts";
 import { type Markup, markup, trusted } from "../escape.ts";
 import { renderPlainPage } from "../html-page.ts";
 import { studyScript } from "../page-scripts.generated.ts";

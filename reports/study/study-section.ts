@@ -1,8 +1,8 @@
 /** A study's scorecard and controls. `reports/browser/study.ts` adds the charts. */
 
 import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
+import type { FormatReplay, Study } from "../../properties/results/study-result.ts";
 import { createStudyScorecard } from "../../properties/study/study-scorecard.ts";
-import type { FormatReplay, Study } from "../../properties/study/study-types.ts";
 import { omitRepeatedMetrics } from "../../properties/study/study-wording.ts";
 import { escapeScript, type Markup, markup, trusted } from "../escape.ts";
 import { renderScorecard } from "../panels/scorecard-table.ts";

@@ -1,5 +1,5 @@
 import { scaleLinear } from "d3-scale";
-import { countOf, countText } from "../../properties/outcome/number-text.ts";
+import { countOf, countText } from "../../sim/parts/text/number-text.ts";
 import { chartWidth } from "../drawing/frame.ts";
 import { type Markup, markup } from "../escape.ts";
 import { renderHtmlTable } from "../panels/table.ts";

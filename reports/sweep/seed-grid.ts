@@ -1,6 +1,6 @@
 /** Draws the results of a sweep as a grid of seeds. */
 
-import { countText } from "../../properties/outcome/number-text.ts";
+import { countText } from "../../sim/parts/text/number-text.ts";
 import { chartWidth } from "../drawing/frame.ts";
 import { renderLegend } from "../drawing/legend.ts";
 import { fitText } from "../drawing/text-fit.ts";

@@ -4,8 +4,8 @@
  */
 
 import { describeSearchEvidence } from "../../properties/outcome/evidence.ts";
-import { countOf, instantText } from "../../properties/outcome/number-text.ts";
 import { describeAssumedDelay, formatSeedRange } from "../../properties/study/study-wording.ts";
+import { countOf, instantText } from "../../sim/parts/text/number-text.ts";
 import { patternSheet } from "../drawing/patterns.ts";
 import { escapeScript, join, type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { renderPlainPage } from "../html-page.ts";

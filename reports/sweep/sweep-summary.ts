@@ -1,5 +1,5 @@
-import { countOf, countText } from "../../properties/outcome/number-text.ts";
 import { quoteCheckLabel } from "../../properties/results/lead.ts";
+import { countOf, countText } from "../../sim/parts/text/number-text.ts";
 import type { FailureKind, SeedResult, SweepView, SweptScenario } from "./sweep-view.ts";
 
 /** Summarizes in one sentence which checks failed, and on how many seeds. */

@@ -1,7 +1,7 @@
 /** The input of the sweep page. A sweep runs one or more scenarios on a range of seeds. */
 
 import type { SearchEvidence } from "../../properties/outcome/evidence.ts";
-import type { Verdict } from "../../properties/property.ts";
+import type { Verdict } from "../../properties/results/verdict.ts";
 import type { StudyView } from "../study/study-page.ts";
 
 export type SeedResult = Verdict | "crash";

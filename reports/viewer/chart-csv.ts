@@ -1,4 +1,4 @@
-import { linkText } from "../../properties/outcome/number-text.ts";
+import { linkText } from "../../sim/parts/text/number-text.ts";
 import type { CsvCell } from "../csv.ts";
 import type { Chart, Interval } from "./chart.ts";
 import { type ChartLayout, selectVisible, toInterval } from "./draw-chart.ts";

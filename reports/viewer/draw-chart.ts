@@ -1,7 +1,7 @@
 /** Draws a chart as SVG text. It needs no DOM, so Node and the browser draw the same picture. */
 
-import { lengthText, linkText } from "../../properties/outcome/number-text.ts";
 import { ln } from "../../sim/kernel/random/exact-math.ts";
+import { lengthText, linkText } from "../../sim/parts/text/number-text.ts";
 import { groupBy } from "../collections.ts";
 import { measureText } from "../drawing/text-fit.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";

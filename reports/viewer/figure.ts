@@ -1,6 +1,6 @@
 /** Embeds a chart's data in a page. `browser/viewer.ts` draws it and adds its buttons. */
 
-import type { FaultBand } from "../../properties/result.ts";
+import type { FaultBand } from "../../properties/results/run-result.ts";
 import type { CaseView } from "../case-view.ts";
 import { chartWidth } from "../drawing/frame.ts";
 import { type Markup, type MarkupPart, markup } from "../escape.ts";

@@ -1,5 +1,5 @@
 import { deflateRaw } from "pako";
-import { applyDisplayNames, type DisplayNames } from "../../properties/outcome/display-names.ts";
+import { applyDisplayNames, type DisplayNames } from "../../properties/results/display-names.ts";
 import { escapeScript, type Markup, markup, trusted } from "../escape.ts";
 
 const maxPlainLength = 4_000;

@@ -1,7 +1,7 @@
 /** Draws steps, stacked areas, lines and points on one value scale. */
 
-import { lengthText, plainText } from "../../properties/outcome/number-text.ts";
 import { ln } from "../../sim/kernel/random/exact-math.ts";
+import { lengthText, plainText } from "../../sim/parts/text/number-text.ts";
 import { findMax, sum } from "../collections.ts";
 import { fitText, measureText } from "../drawing/text-fit.ts";
 import { join, type Markup, markup } from "../escape.ts";

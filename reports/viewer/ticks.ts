@@ -1,4 +1,4 @@
-import { countText, lengthText } from "../../properties/outcome/number-text.ts";
+import { countText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { measureText } from "../drawing/text-fit.ts";
 import type { Span } from "./chart.ts";
 

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import test, { type ExecutionContext } from "ava";
 import { parse } from "csv-parse/sync";
 import type { Browser, Locator, Page } from "playwright-core";
-import type { RunRecording } from "../../properties/result.ts";
+import type { RunRecording } from "../../properties/results/run-result.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";

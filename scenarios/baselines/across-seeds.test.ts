@@ -5,7 +5,7 @@
  */
 
 import test, { type ExecutionContext } from "ava";
-import type { CaseResult } from "../../properties/result.ts";
+import type { CaseResult } from "../../properties/results/run-result.ts";
 import allAtOnce from "../catalog/general/all-at-once.ts";
 import choosingALevel from "../catalog/generated/choosing-a-consistency-level.generated.ts";
 import raisingThroughput from "../catalog/generated/raising-a-tables-throughput.generated.ts";

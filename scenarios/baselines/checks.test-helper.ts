@@ -1,6 +1,6 @@
 /** A golden file lists the checks of each case. A case may gain a check, but must not lose one. */
 
-import type { PropertyResult } from "../../properties/result.ts";
+import type { PropertyResult } from "../../properties/results/run-result.ts";
 
 const prefix = "    checks: ";
 const separator = "; ";

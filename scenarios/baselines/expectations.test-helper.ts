@@ -1,5 +1,5 @@
-import { toCheckId } from "../../properties/checks/check-aliases.ts";
-import type { Property } from "../../properties/property.ts";
+import type { Property } from "../../properties/contracts/property.ts";
+import { toCheckId } from "../../properties/results/check-aliases.ts";
 import type { Scenario } from "../engine/scenario.ts";
 
 /** One line per expectation, with its case and its limits. */

@@ -1,18 +1,18 @@
 /** The sentences that qualify capacity advice. */
 
+import { describePlacementRisk } from "../../properties/capacity/capacity-answer.ts";
 import {
-  describePlacementRisk,
   describeShortfall,
   formatLongTime,
-} from "../../properties/capacity/capacity-answer.ts";
+} from "../../properties/capacity/capacity-limit-text.ts";
 import type {
   Assumption,
   CapacityPlan,
   ReachedLimit,
 } from "../../properties/capacity/capacity-plan.ts";
 import { describeFreeTier, listCostWarnings } from "../../properties/capacity/cost-answer.ts";
-import { bytesText, countText, dollarText } from "../../properties/outcome/number-text.ts";
 import { toShownFlag } from "../../sim/parts/text/flag-name.ts";
+import { bytesText, countText, dollarText } from "../../sim/parts/text/number-text.ts";
 import { listDimensions } from "./dimensions.ts";
 import { listInputWarnings } from "./input-warnings.ts";
 import { needsCopies, needsTimeBuckets } from "./on-demand-search.ts";

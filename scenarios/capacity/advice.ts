@@ -1,13 +1,13 @@
 /** Turns the capacity search into advice: what to deploy, what is cheapest, and what was assumed. */
 
-import type { RegionalPrices } from "../../properties/capacity/bills.ts";
 import type {
   Assumption,
   FullCollection,
   ReachedLimit,
   WorstMoment,
 } from "../../properties/capacity/capacity-plan.ts";
-import { getMetrics } from "../../properties/metrics/metric-aliases.ts";
+import type { RegionalPrices } from "../../properties/results/bills.ts";
+import { getMetrics } from "../../properties/results/metric-aliases.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";

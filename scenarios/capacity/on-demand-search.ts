@@ -5,7 +5,7 @@
 
 import { formatLongTime } from "../../properties/capacity/capacity-limit-text.ts";
 import type { CapacityPlan, HotKey } from "../../properties/capacity/capacity-plan.ts";
-import { countText } from "../../properties/outcome/number-text.ts";
+import { countText } from "../../sim/parts/text/number-text.ts";
 import { chooseMaximum } from "./dimensions.ts";
 import { describeValues } from "./plan/index-entries.ts";
 import {

@@ -5,13 +5,12 @@
  */
 
 import {
-  type CapacityTargets,
-  formatLongTime,
   formatPlanAnswer,
-  isNo,
   type TestedOpposite,
 } from "../../properties/capacity/capacity-answer.ts";
+import { formatLongTime } from "../../properties/capacity/capacity-limit-text.ts";
 import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
+import { type CapacityTargets, isNo } from "../../properties/results/capacity-result.ts";
 import {
   defaultItemCount,
   maxPreloadedItems,

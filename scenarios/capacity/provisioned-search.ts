@@ -4,7 +4,7 @@
  */
 
 import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
-import { countText } from "../../properties/outcome/number-text.ts";
+import { countText } from "../../sim/parts/text/number-text.ts";
 import type { DescribedScaling } from "../engine/described-table.ts";
 import { findLowestFixed, tuneAutoScaling } from "./capacity-bisection.ts";
 import {

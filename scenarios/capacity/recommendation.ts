@@ -4,8 +4,8 @@
  */
 
 import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
-import { countText, plainText } from "../../properties/outcome/number-text.ts";
 import { resolveAliases } from "../../sim/parts/settings/resolve-aliases.ts";
+import { countText, plainText } from "../../sim/parts/text/number-text.ts";
 import { hasOwnLength } from "../engine/overrides/rate-schedule.ts";
 import { type Dimension, isFixed, isWellAbove, listDimensions, toFlags } from "./dimensions.ts";
 import { getPlacementRisk, raiseMaximum, searchOnDemand } from "./on-demand-search.ts";

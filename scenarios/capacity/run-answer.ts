@@ -6,10 +6,11 @@ import {
   type RunOutcome,
 } from "../../properties/capacity/capacity-answer.ts";
 import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
-import { isNo, missesTargets, qualifyAnswer } from "../../properties/capacity/capacity-verdict.ts";
+import { missesTargets, qualifyAnswer } from "../../properties/capacity/capacity-verdict.ts";
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { describeReasons, groupFailures, sumFailures } from "../../properties/outcome/fact-text.ts";
-import type { CaseResult, RunCapacity } from "../../properties/result.ts";
+import { isNo } from "../../properties/results/capacity-result.ts";
+import type { CaseResult, RunCapacity } from "../../properties/results/run-result.ts";
 import {
   type CapacityModel,
   type CapacityOptions,

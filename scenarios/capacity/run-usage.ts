@@ -4,13 +4,13 @@
  * charges that follow from the table's definition.
  */
 
-import type { Usage, UsedUnits } from "../../properties/capacity/bills.ts";
 import { billedUnits } from "../../properties/metrics/cost-measures.ts";
-import { bytesText } from "../../properties/outcome/number-text.ts";
+import type { Usage, UsedUnits } from "../../properties/results/bills.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { countArrivals } from "../../sim/client/workload/arrivals.ts";
 import type { MixKind } from "../../sim/client/workload/mix.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
+import { bytesText } from "../../sim/parts/text/number-text.ts";
 import type { DescribedTable } from "../engine/described-table.ts";
 import { listRegionNames } from "./plan/usage.ts";
 

@@ -1,7 +1,7 @@
 /** Chooses warm throughput, which adds partitions without adding to the monthly cost. */
 
 import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
-import { countText } from "../../properties/outcome/number-text.ts";
+import { countText } from "../../sim/parts/text/number-text.ts";
 import type { DescribedCapacity } from "../engine/described-table.ts";
 import { applyTableOverrides } from "../inputs/workload/table-overrides.ts";
 import { parseWorkloadFlags } from "../inputs/workload/workload-flag-parser.ts";

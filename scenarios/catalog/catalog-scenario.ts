@@ -1,6 +1,10 @@
 /** Defines a scenario of the catalog. Results and JSON keep the case names of earlier releases. */
 
-import { defineMetricCheck, type MetricProperty, runCheck } from "../../properties/property.ts";
+import {
+  defineMetricCheck,
+  type MetricProperty,
+  runCheck,
+} from "../../properties/contracts/property.ts";
 import { type AnswerPart, hasParts } from "../engine/runner/evaluate/answer.ts";
 import { type Case, type ScenarioInput, scenario } from "../engine/scenario.ts";
 import { table as aliasesByScenario } from "./generated/tables/case-aliases.generated.ts";

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
 import { loadAllScenarios } from "../../cli/catalog/catalog.ts";
 import { importChecks, renderChecksPage } from "../../cli/checks-page.test-helper.ts";
+import { getSystemChecks } from "../../properties/contracts/system-checks.ts";
 import { findMetricRecord } from "../../properties/metrics/metric-labels.ts";
-import { getSystemChecks } from "../../properties/system-checks.ts";
 
 const loadScenarios = () => loadAllScenarios({ scenarios: new URL("./", import.meta.url) });
 

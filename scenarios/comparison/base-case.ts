@@ -1,6 +1,6 @@
 /** Selects what a comparison uses from a scenario. The base case supplies the workload and faults. */
 
-import { getSettingValues, getSystemTiming } from "../../properties/system-checks.ts";
+import { getSettingValues, getSystemTiming } from "../../properties/contracts/system-checks.ts";
 import { type Workload, withDefaultTable } from "../../sim/client/workload/workload.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import type { Duration } from "../../sim/kernel/time.ts";

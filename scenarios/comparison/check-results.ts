@@ -2,8 +2,8 @@
 
 import { acknowledgedWritesSurvive } from "../../properties/checks/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../properties/checks/histories/linearizable.ts";
-import type { CaseResult, PropertyResult } from "../../properties/result.ts";
 import type { CheckOutcome, ComparedCheck } from "../../properties/results/comparison-result.ts";
+import type { CaseResult, PropertyResult } from "../../properties/results/run-result.ts";
 import {
   examineHistory,
   serializableAcrossRegions,

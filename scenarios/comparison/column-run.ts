@@ -1,5 +1,9 @@
 /** Runs one column of a comparison, which is one database at one consistency level. */
 
+import {
+  getSettingValues,
+  type SystemUnderTest,
+} from "../../properties/contracts/system-checks.ts";
 import { findFaultTargets } from "../../properties/generators/fault-targets.ts";
 import { seedEvidence } from "../../properties/outcome/evidence.ts";
 import {
@@ -7,15 +11,14 @@ import {
   findAssumedDelay,
   lagSubjects,
 } from "../../properties/outcome/lag-text.ts";
-import type { CaseResult } from "../../properties/result.ts";
 import type {
   ComparedSetup,
   ComparedSystem,
   ControlRun,
 } from "../../properties/results/comparison-result.ts";
+import type { CaseResult } from "../../properties/results/run-result.ts";
+import type { CaseSample } from "../../properties/results/study-result.ts";
 import { sampleCase } from "../../properties/study/sample.ts";
-import type { CaseSample } from "../../properties/study/study-types.ts";
-import { getSettingValues, type SystemUnderTest } from "../../properties/system-checks.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { hasName, toStandardSettings } from "../../sim/parts/settings/setting.ts";
 import type { Progress } from "../engine/run.ts";

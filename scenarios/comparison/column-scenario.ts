@@ -1,6 +1,6 @@
 /** Builds the scenario with one case that a column of a comparison runs. */
 
-import { getSystemDriver } from "../../properties/system-checks.ts";
+import { getSystemDriver } from "../../properties/contracts/system-checks.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { derivePeakSettings } from "../engine/runner/prepare/previous-peak.ts";
 import { hasRandomFaults } from "../engine/runner/prepare/random-faults.ts";

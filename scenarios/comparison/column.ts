@@ -7,7 +7,7 @@ import {
   getSettingValues,
   getSystemDriver,
   type SystemUnderTest,
-} from "../../properties/system-checks.ts";
+} from "../../properties/contracts/system-checks.ts";
 import { isRecorded, type Workload, withDefaultTable } from "../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { System } from "../../sim/kernel/system.ts";

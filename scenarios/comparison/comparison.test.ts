@@ -5,7 +5,7 @@ import {
   findStaleReads,
   findZonePartitions,
 } from "../../api/compat/comparison.ts";
-import { countRepeatedIncrements } from "../../properties/checks/histories/repeated-increments.ts";
+import { countRepeatedIncrements } from "../../properties/history-analysis/repeated-increments.ts";
 import {
   countDivergentKeys,
   findPartitionSide,

@@ -6,7 +6,7 @@ import {
   getSystemDriver,
   type SystemUnderTest,
   underTest,
-} from "../../properties/system-checks.ts";
+} from "../../properties/contracts/system-checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { isSound } from "../engine/overrides/under-random-faults.ts";

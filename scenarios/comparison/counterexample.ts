@@ -1,11 +1,11 @@
 /** Completes the checker's conflicting operations, so that a reader can verify the violation. */
 
+import type { Finding } from "../../properties/contracts/property.ts";
 import {
   findCounterBounds,
   groupByCounter,
-} from "../../properties/checks/histories/repeated-increments.ts";
-import { splitTransactions } from "../../properties/checks/histories/single-item-operations.ts";
-import type { Finding } from "../../properties/property.ts";
+} from "../../properties/history-analysis/repeated-increments.ts";
+import { splitTransactions } from "../../properties/history-analysis/single-item-operations.ts";
 import type {
   ComparedOperation,
   LinearizabilityResult,

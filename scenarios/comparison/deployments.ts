@@ -3,7 +3,7 @@
  * the comparison. `listed` is its entry in the list of built-in systems.
  */
 
-import type { SystemUnderTest } from "../../properties/system-checks.ts";
+import type { SystemUnderTest } from "../../properties/contracts/system-checks.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import type { DeployedTable } from "../engine/described-table.ts";

@@ -1,12 +1,12 @@
 /** Reports whether a column met the expectations of its scenario file. */
 
-import type { Verdict } from "../../properties/property.ts";
-import type { CaseResult } from "../../properties/result.ts";
 import type {
   ComparedExpectation,
   ComparedSystem,
 } from "../../properties/results/comparison-result.ts";
 import { getCheckLabel } from "../../properties/results/lead.ts";
+import type { CaseResult } from "../../properties/results/run-result.ts";
+import type { Verdict } from "../../properties/results/verdict.ts";
 import { expectationVerdict, worstVerdict } from "../engine/runner/evaluate/case-verdict.ts";
 import { checkFaultEffects, isFaultGuard } from "../engine/runner/evaluate/fault-effects.ts";
 import type { Case } from "../engine/scenario.ts";

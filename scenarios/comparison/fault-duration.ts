@@ -3,15 +3,15 @@
  * systems that react slowly: they never change leaders, so they never lose a write.
  */
 
+import { getSystemTiming } from "../../properties/contracts/system-checks.ts";
 import { findFaultTargets } from "../../properties/generators/fault-targets.ts";
-import { lengthText } from "../../properties/outcome/number-text.ts";
 import type { Leadership } from "../../properties/results/comparison-result.ts";
-import { getSystemTiming } from "../../properties/system-checks.ts";
 import { isRecorded } from "../../sim/client/workload/workload.ts";
 import { endOfWorkload } from "../../sim/faults/fault-interval.ts";
 import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
+import { lengthText } from "../../sim/parts/text/number-text.ts";
 import { withFixedLeaders } from "../engine/placement.ts";
 import { type Assembled, listDerivedFaults } from "../engine/runner/prepare/assemble.ts";
 import { prepare } from "../engine/runner/prepare/prepare.ts";

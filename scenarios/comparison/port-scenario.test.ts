@@ -1,5 +1,5 @@
 import test from "ava";
-import { getSettingValues } from "../../properties/system-checks.ts";
+import { getSettingValues } from "../../properties/contracts/system-checks.ts";
 import leaderCrash from "../catalog/generated/leader-crash.generated.ts";
 import mongodbArbiter from "../catalog/generated/mongodb-arbiter.generated.ts";
 import writeSkew from "../catalog/generated/write-skew.generated.ts";

@@ -1,6 +1,5 @@
 /** Collects a comparison over many seeds as a study whose cases are systems. */
 
-import { withReleasedNames, withStandardNames } from "../../properties/metrics/metric-aliases.ts";
 import type {
   CheckResult,
   ComparedSystem,
@@ -8,11 +7,12 @@ import type {
   ComparisonOverSeeds,
   SystemOverSeeds,
 } from "../../properties/results/comparison-result.ts";
+import { withReleasedNames, withStandardNames } from "../../properties/results/metric-aliases.ts";
+import type { CaseSample, Study } from "../../properties/results/study-result.ts";
 import { StudyCollector } from "../../properties/study/collector.ts";
 import { computeConfidenceInterval } from "../../properties/study/confidence-interval.ts";
 import { estimateDifference, listDifferences } from "../../properties/study/distribution.ts";
 import { toSampleMeasure } from "../../properties/study/findings.ts";
-import type { CaseSample, Study } from "../../properties/study/study-types.ts";
 import { worstVerdict } from "../engine/runner/evaluate/case-verdict.ts";
 import { isFaultGuard } from "../engine/runner/evaluate/fault-effects.ts";
 import { SearchTotals, type SeedOutcome } from "../engine/search-verdict.ts";

@@ -1,6 +1,6 @@
 /** Distributes `--set` values among the contenders of a comparison, which are its databases. */
 
-import { getSettingValues } from "../../properties/system-checks.ts";
+import { getSettingValues } from "../../properties/contracts/system-checks.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { listAllSettings } from "../engine/runner/prepare/client-settings.ts";
 import { listedSystems, singlePartitionName, systemNames } from "../systems/databases.ts";

@@ -1,6 +1,6 @@
 /** What a comparison must know about each database in order to set it up fairly. */
 
-import type { SettingValues } from "../../properties/guarantee.ts";
+import type { SettingValues } from "../../properties/contracts/guarantee.ts";
 import type { Zone } from "../../sim/kernel/system.ts";
 
 export interface ComparisonProfile {

@@ -1,25 +1,29 @@
 /** Summarizes one system's run for a comparison. */
 
 import { isAnsweredRead } from "../../properties/checks/histories/all-requests-linearizable.ts";
-import { mergeRegionalReplicas } from "../../properties/checks/histories/history-rewrite.ts";
+import { createUnknownFinding } from "../../properties/contracts/property.ts";
 import { survivalCheck } from "../../properties/facts/losses.ts";
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
+import { mergeRegionalReplicas } from "../../properties/history-analysis/history-rewrite.ts";
 import { iterateRequests, type LogicalRequest } from "../../properties/metrics/availability.ts";
 import { isPrecise } from "../../properties/metrics/bounds.ts";
 import type { ClientPartitions } from "../../properties/metrics/client-partitions.ts";
-import { consistency } from "../../properties/metrics/consistency-records.ts";
-import { getMetrics, withReleasedNames } from "../../properties/metrics/metric-aliases.ts";
 import {
   comparedMetrics,
   findMetricRecord,
   selectMetrics,
 } from "../../properties/metrics/metric-labels.ts";
 import { minSample } from "../../properties/outcome/case-outcome.ts";
-import type { MeasuredCase } from "../../properties/outcome/findings.ts";
-import { createUnknownFinding, type Measures } from "../../properties/property.ts";
-import type { CaseResult, PropertyResult } from "../../properties/result.ts";
 import type { ComparedSystem } from "../../properties/results/comparison-result.ts";
 import { getCheckLabel } from "../../properties/results/lead.ts";
+import type { Measures } from "../../properties/results/measure.ts";
+import { getMetrics, withReleasedNames } from "../../properties/results/metric-aliases.ts";
+import { consistency } from "../../properties/results/metric-records/consistency-records.ts";
+import type {
+  CaseResult,
+  MeasuredCase,
+  PropertyResult,
+} from "../../properties/results/run-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { mayWrite } from "../../sim/client/request-classes.ts";
 import type { CaseDetails } from "../engine/runner/run-case.ts";

@@ -1,9 +1,9 @@
 /** The load that a case puts on its table, and the model that says whether the table can sustain it. */
 
-import type { RegionalPrices } from "../../properties/capacity/bills.ts";
-import type { CapacityTargets } from "../../properties/capacity/capacity-answer.ts";
-import type { CaseFacts } from "../../properties/facts/case-facts.ts";
-import type { CaseResult, RunCapacity } from "../../properties/result.ts";
+import type { RegionalPrices } from "../../properties/results/bills.ts";
+import type { CapacityTargets } from "../../properties/results/capacity-result.ts";
+import type { CaseFacts } from "../../properties/results/case-facts.ts";
+import type { CaseResult, RunCapacity } from "../../properties/results/run-result.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { DeployedTable } from "./described-table.ts";
 import type { Topology } from "./topology.ts";

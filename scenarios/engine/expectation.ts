@@ -1,4 +1,4 @@
-import type { Property } from "../../properties/property.ts";
+import type { Property } from "../../properties/contracts/property.ts";
 
 /**
  * The expected result of one check in one case. "holds" means that the check passes, and "broken"

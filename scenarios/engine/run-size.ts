@@ -1,6 +1,5 @@
 /** Estimates the size of a run before it starts. It ignores retries and faults. */
 
-import { countText, lengthText } from "../../properties/outcome/number-text.ts";
 import {
   type ClosedArrivals,
   countArrivals,
@@ -9,6 +8,7 @@ import {
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { findSettingValue } from "../../sim/parts/settings/setting.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
+import { countText, lengthText } from "../../sim/parts/text/number-text.ts";
 import type { Assembled } from "./runner/prepare/assemble.ts";
 import type { ClientGroup } from "./runner/prepare/client-placement.ts";
 

@@ -3,11 +3,11 @@
  * verdict. It is pure: it uses no files or clock, and the same arguments give the same result.
  */
 
-import { rankAnswer } from "../../properties/capacity/capacity-verdict.ts";
 import { sortFeatures } from "../../properties/coverage/features.ts";
-import type { StaleRequest } from "../../properties/facts/incident.ts";
-import type { Measures } from "../../properties/property.ts";
-import type { CaseResult, RunRecording } from "../../properties/result.ts";
+import { rankAnswer } from "../../properties/results/capacity-result.ts";
+import type { StaleRequest } from "../../properties/results/incident.ts";
+import type { Measures } from "../../properties/results/measure.ts";
+import type { CaseResult, RunRecording } from "../../properties/results/run-result.ts";
 import type { History } from "../../sim/client/history.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";

@@ -2,8 +2,8 @@
 
 import type { ScheduleOptions } from "../../properties/generators/fault-schedule.ts";
 import type { MessageFaultForm } from "../../properties/generators/message-faults.ts";
-import type { SkippedCheck } from "../../properties/guarantee.ts";
 import type { Lead } from "../../properties/results/lead.ts";
+import type { SkippedCheck } from "../../properties/results/verdict.ts";
 import type { AliasedClientSettings } from "../../sim/client/settings.ts";
 import type { RateStep } from "../../sim/client/workload/arrivals.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";

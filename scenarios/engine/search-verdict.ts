@@ -5,12 +5,12 @@ import {
   explainEmptySearch,
   hasOnlyFailedWrites,
   type SearchEvidence,
-  type SeedEvidence,
   seedEvidence,
 } from "../../properties/outcome/evidence.ts";
-import { countOf, countText } from "../../properties/outcome/number-text.ts";
-import type { Verdict } from "../../properties/property.ts";
-import type { PropertyResult, RunResult } from "../../properties/result.ts";
+import type { PropertyResult, RunResult } from "../../properties/results/run-result.ts";
+import type { SeedEvidence } from "../../properties/results/study-result.ts";
+import type { Verdict } from "../../properties/results/verdict.ts";
+import { countOf, countText } from "../../sim/parts/text/number-text.ts";
 import { worstVerdict } from "./runner/evaluate/case-verdict.ts";
 import { staysWithinEventBudget } from "./runner/evaluate/early-stop.ts";
 import { isFaultGuard } from "./runner/evaluate/fault-effects.ts";

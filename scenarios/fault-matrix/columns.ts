@@ -1,6 +1,6 @@
 /** Splits a scenario file into descriptions that each have one system and no timeline. */
 
-import type { Variant } from "../../properties/study/study-types.ts";
+import type { Variant } from "../../properties/results/study-result.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import { isBrokenOnPurpose } from "../engine/overrides/under-random-faults.ts";

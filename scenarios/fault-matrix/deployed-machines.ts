@@ -1,7 +1,7 @@
 /** Finds out what each machine of a healthy deployment does. */
 
-import { toDisplayName } from "../../properties/outcome/display-names.ts";
-import { getSystemChecks } from "../../properties/system-checks.ts";
+import { getSystemChecks } from "../../properties/contracts/system-checks.ts";
+import { toDisplayName } from "../../properties/results/display-names.ts";
 import { createSimulation } from "../../sim/kernel/simulation.ts";
 import { at, type Duration } from "../../sim/kernel/time.ts";
 import type { Assembled } from "../engine/runner/prepare/assemble.ts";

@@ -2,14 +2,14 @@
 
 import { stringify } from "yaml";
 import { recoversBeforeRepair } from "../../properties/checks/histories/recovers-before-repair.ts";
+import { getSystemTiming } from "../../properties/contracts/system-checks.ts";
 import { survivalCheck } from "../../properties/facts/losses.ts";
 import { healthyRow } from "../../properties/fault-matrix/matrix.ts";
 import type { MatrixPlan, PlannedCell } from "../../properties/fault-matrix/matrix-types.ts";
-import { toDisplayName } from "../../properties/outcome/display-names.ts";
-import { countOf, countText } from "../../properties/outcome/number-text.ts";
-import type { Variant, Variation } from "../../properties/study/study-types.ts";
-import { getSystemTiming } from "../../properties/system-checks.ts";
+import { toDisplayName } from "../../properties/results/display-names.ts";
+import type { Variant, Variation } from "../../properties/results/study-result.ts";
 import { seconds } from "../../sim/kernel/time.ts";
+import { countOf, countText } from "../../sim/parts/text/number-text.ts";
 import { prepare } from "../engine/runner/prepare/prepare.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import { formatValues, listVariants } from "../engine/study/variants.ts";

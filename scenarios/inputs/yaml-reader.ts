@@ -1,7 +1,7 @@
 /** Parses the YAML of any input file, in bounded time and memory. */
 
 import type { Document, DocumentOptions, ParseOptions, SchemaOptions, YAMLError } from "yaml";
-import { countText } from "../../properties/outcome/number-text.ts";
+import { countText } from "../../sim/parts/text/number-text.ts";
 
 /** Callers pass the library, so that a command without a YAML file need not load it. */
 export type Yaml = typeof import("yaml");

@@ -1,5 +1,5 @@
+import { getSystemTiming } from "../../properties/contracts/system-checks.ts";
 import { drawInteger, oneIn, pick } from "../../properties/generators/draw.ts";
-import { getSystemTiming } from "../../properties/system-checks.ts";
 import { uniformKeys } from "../../sim/client/workload/keys.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { createStreams, type RandomStream } from "../../sim/kernel/random/random.ts";

@@ -4,7 +4,7 @@ import {
   getSystemDriver,
   type SystemUnderTest,
   underTest,
-} from "../../properties/system-checks.ts";
+} from "../../properties/contracts/system-checks.ts";
 import { cassandraChecks } from "../../properties/systems/cassandra/checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";

@@ -1,6 +1,6 @@
 /** The registry of systems that can be compared. Each system is loaded on demand. */
 
-import type { SystemUnderTest } from "../../properties/system-checks.ts";
+import type { SystemUnderTest } from "../../properties/contracts/system-checks.ts";
 import type { Topology } from "../engine/topology.ts";
 
 export interface QueriedIndex {

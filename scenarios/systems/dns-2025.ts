@@ -1,6 +1,6 @@
 /** The DNS automation behind DynamoDB's outage of October 2025, with its checks. */
 
-import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
+import { type SystemUnderTest, underTest } from "../../properties/contracts/system-checks.ts";
 import { dns2025Checks } from "../../properties/systems/dns-2025/checks.ts";
 import { type Driver, plainDriver } from "../../sim/client/driver.ts";
 import { plainRetries } from "../../sim/client/retry-policy.ts";

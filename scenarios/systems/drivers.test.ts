@@ -1,5 +1,5 @@
 import test from "ava";
-import { underTest } from "../../properties/system-checks.ts";
+import { underTest } from "../../properties/contracts/system-checks.ts";
 import { uniformKeys } from "../../sim/client/workload/keys.ts";
 import { scriptedWorkload } from "../../sim/client/workload/scripted-workload.ts";
 import { crash } from "../../sim/faults/crash.ts";

@@ -1,6 +1,6 @@
 /** Dynamo as published in 2007, with its checks and client driver. */
 
-import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
+import { type SystemUnderTest, underTest } from "../../properties/contracts/system-checks.ts";
 import { dynamoChecks } from "../../properties/systems/dynamo/checks.ts";
 import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
 import { acceptAliases } from "../../sim/parts/settings/resolve-aliases.ts";

@@ -1,6 +1,6 @@
 /** DynamoDB with its checks: one partition (`dynamodb`), or tables on a fleet of storage nodes (`fleet`). */
 
-import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
+import { type SystemUnderTest, underTest } from "../../properties/contracts/system-checks.ts";
 import { dynamodbChecks } from "../../properties/systems/dynamodb/checks.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
 import { dynamodbDriver } from "../../sim/systems/dynamodb/driver.ts";

@@ -1,5 +1,5 @@
-import { defineHistoryCheck } from "../../properties/property.ts";
-import type { CaseResult } from "../../properties/result.ts";
+import { defineHistoryCheck } from "../../properties/contracts/property.ts";
+import type { CaseResult } from "../../properties/results/run-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { runExplicit } from "../engine/fuzz/explicit-run.test-helper.ts";
 import { holds } from "../engine/scenario.ts";

@@ -1,6 +1,6 @@
 /** The metadata service behind DynamoDB's outage of September 2015, with its checks. */
 
-import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
+import { type SystemUnderTest, underTest } from "../../properties/contracts/system-checks.ts";
 import { metadata2015Checks } from "../../properties/systems/metadata-2015/checks.ts";
 import { type Driver, plainDriver } from "../../sim/client/driver.ts";
 import { plainRetries } from "../../sim/client/retry-policy.ts";

@@ -1,6 +1,6 @@
 /** MongoDB 8.0 with its checks and client driver. */
 
-import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
+import { type SystemUnderTest, underTest } from "../../properties/contracts/system-checks.ts";
 import { mongodbChecks } from "../../properties/systems/mongodb/checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";

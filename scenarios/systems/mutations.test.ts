@@ -1,7 +1,7 @@
 /** Each test patches one bug into a role, and expects an invariant to report it. */
 
 import test from "ava";
-import type { Step, World } from "../../properties/property.ts";
+import type { Step, World } from "../../properties/contracts/property.ts";
 import { relationalOldPrimariesAreFenced } from "../../properties/systems/relational/invariants/relational-old-primaries-are-fenced.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { node as cassandraNode } from "../../sim/systems/cassandra/node.ts";

@@ -1,6 +1,6 @@
 /** A relational database modeled on PostgreSQL and MySQL, with its checks and client driver. */
 
-import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
+import { type SystemUnderTest, underTest } from "../../properties/contracts/system-checks.ts";
 import { relationalChecks } from "../../properties/systems/relational/checks.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import { acceptKeys, type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";

@@ -1,6 +1,9 @@
 import test from "ava";
 import { configureCassandra, dynamodbSettings } from "../../api/compat/settings.ts";
-import { getSettingValues, type SystemUnderTest } from "../../properties/system-checks.ts";
+import {
+  getSettingValues,
+  type SystemUnderTest,
+} from "../../properties/contracts/system-checks.ts";
 import { getClientSettingDefinitions } from "../../sim/client/sdk.ts";
 import { ms, seconds } from "../../sim/kernel/time.ts";
 import { registerSettings } from "../../sim/parts/consensus/register.test-helper.ts";

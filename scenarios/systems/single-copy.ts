@@ -3,7 +3,7 @@
  * conformance suite.
  */
 
-import { type SystemUnderTest, underTest } from "../../properties/system-checks.ts";
+import { type SystemUnderTest, underTest } from "../../properties/contracts/system-checks.ts";
 import { singleCopyChecks } from "../../properties/systems/single-copy/checks.ts";
 import { singleCopy as createSystem } from "../../sim/systems/single-copy/system.ts";
 

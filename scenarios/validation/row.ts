@@ -3,7 +3,7 @@
  * plain data, so they can be read from files.
  */
 
-import type { Verdict } from "../../properties/property.ts";
+import type { Verdict } from "../../properties/results/verdict.ts";
 import type { Estimate } from "./estimates.ts";
 
 export interface Measurement {

@@ -5,12 +5,11 @@
 
 import {
   describeFullCollection,
-  describeShortfall,
   formatOpposite,
   isDeciding,
 } from "../../../properties/capacity/capacity-answer.ts";
+import { describeShortfall } from "../../../properties/capacity/capacity-limit-text.ts";
 import { describeCostRange } from "../../../properties/capacity/cost-answer.ts";
-import { dollarText, shareText } from "../../../properties/outcome/number-text.ts";
 import type {
   CapacityAdvice,
   TestedFix,
@@ -18,6 +17,7 @@ import type {
 } from "../../../scenarios/capacity/advice.ts";
 import type { AdviceOpposite } from "../../../scenarios/capacity/advice-opposites.ts";
 import { isCurrent } from "../../../scenarios/capacity/trials.ts";
+import { dollarText, shareText } from "../../../sim/parts/text/number-text.ts";
 
 export function formatAdviceAnswer(advice: CapacityAdvice): string {
   const { asItIs: current, cures: recommendations, opposites, maxThrottled } = advice;

@@ -1,11 +1,12 @@
 /** The terminal output of capacity advice. */
 
-import { formatLongTime, isDeciding } from "../../../properties/capacity/capacity-answer.ts";
-import { countText, dollarText, shareText } from "../../../properties/outcome/number-text.ts";
+import { isDeciding } from "../../../properties/capacity/capacity-answer.ts";
+import { formatLongTime } from "../../../properties/capacity/capacity-limit-text.ts";
 import type { TrialOutcome } from "../../../scenarios/capacity/advice.ts";
 import { formatAssumption } from "../../../scenarios/capacity/advice-notes.ts";
 import { listTableWarnings } from "../../../scenarios/capacity/input-warnings.ts";
 import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
+import { countText, dollarText, shareText } from "../../../sim/parts/text/number-text.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   type Field,

@@ -4,7 +4,6 @@
  */
 
 import { describeUnmodeled } from "../../../properties/capacity/capacity-verdict.ts";
-import { shareText } from "../../../properties/outcome/number-text.ts";
 import {
   type AdviceOptions,
   adviseOnCapacity,
@@ -14,6 +13,7 @@ import {
 import { tryPlan } from "../../../scenarios/capacity/case-plan.ts";
 import { type Planner, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+import { shareText } from "../../../sim/parts/text/number-text.ts";
 import { type CasePlan, planCases } from "../../options/workload/file-plan.ts";
 import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
 import {

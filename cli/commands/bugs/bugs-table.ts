@@ -1,6 +1,6 @@
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
-import { countText, lengthText } from "../../../properties/outcome/number-text.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { SearchCost } from "../../../scenarios/engine/bug-search/bug-report.ts";
+import { countText, lengthText } from "../../../sim/parts/text/number-text.ts";
 import { type Cell, type Paint, table } from "../../terminal/terminal.ts";
 import type { NamedReport } from "./bugs-verdict.ts";
 

@@ -1,7 +1,7 @@
 /** Derives a verdict on the checks themselves from a search for injected bugs. */
 
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
-import type { Verdict } from "../../../properties/property.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
 import type { BugReport } from "../../../scenarios/engine/bug-search/bug-report.ts";
 
 /** A bug that the checks must always catch if they work at all. */

@@ -1,5 +1,5 @@
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
-import type { Verdict } from "../../../properties/property.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
 import { buildReproduction } from "../../../scenarios/engine/bug-search/injected-bug.ts";
 import { toPublicBugReport } from "../../../scenarios/engine/bug-search/released-report.ts";
 import { runReproduction } from "../../../scenarios/engine/bug-search/run-reproduction.ts";

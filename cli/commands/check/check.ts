@@ -11,7 +11,7 @@ import {
   type ReportedIsolationLevel,
   reportedIsolationLevels,
 } from "../../../properties/checks/history-files/transaction-verdict.ts";
-import type { Verdict } from "../../../properties/property.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
 import { worstVerdict } from "../../../scenarios/engine/runner/evaluate/case-verdict.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import {

@@ -1,5 +1,4 @@
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
-import { countOf, lengthText } from "../../../properties/outcome/number-text.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { TradeOff, TradeOffs } from "../../../properties/results/comparison-result.ts";
 import {
   describeControl,
@@ -13,6 +12,7 @@ import {
 import { summarizeTradeOff } from "../../../reports/comparison/trade-offs.ts";
 import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
 import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
+import { countOf, lengthText } from "../../../sim/parts/text/number-text.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";

@@ -1,12 +1,12 @@
 /** Runs comparisons as parallel tasks: one per column for one seed, or one per seed for a range. */
 
 import { rmSync } from "node:fs";
-import { countOf } from "../../../properties/outcome/number-text.ts";
 import type { ComparedSystem } from "../../../properties/results/comparison-result.ts";
 import { type ColumnPlan, compare, planComparison } from "../../../scenarios/comparison/compare.ts";
 import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
 import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
 import type { Progress as RunProgress } from "../../../scenarios/engine/run.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import type { Io } from "../../io.ts";
 import type { SeedRange } from "../../options/seed.ts";
 import { parseChanges } from "../../options/settings.ts";

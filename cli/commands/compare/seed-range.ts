@@ -1,11 +1,11 @@
 import { comparedMetrics } from "../../../properties/metrics/metric-labels.ts";
-import { countOf } from "../../../properties/outcome/number-text.ts";
-import type { FormatReplay } from "../../../properties/study/study-types.ts";
+import type { FormatReplay } from "../../../properties/results/study-result.ts";
 import { formatSeedRange, omitRepeatedMetrics } from "../../../properties/study/study-wording.ts";
 import { describeSeedResults, describeSetup } from "../../../reports/comparison/column-text.ts";
 import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { renderStudyPage } from "../../../reports/study/study-page.ts";
 import { createComparisonStudy } from "../../../scenarios/comparison/seed-statistics.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import type { SeedRange } from "../../options/seed.ts";

@@ -1,7 +1,6 @@
 import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
-import { countOf } from "../../../properties/outcome/number-text.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { ComparedSystem, Comparison } from "../../../properties/results/comparison-result.ts";
 import { checkResultLegend } from "../../../reports/comparison/check-names.ts";
 import {
@@ -18,6 +17,7 @@ import { createScorecard } from "../../../reports/comparison/scorecard.ts";
 import { planComparison } from "../../../scenarios/comparison/compare.ts";
 import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { chooseFolder, displayPath, linkLatest, writeFolder } from "../../run-store/store.ts";

@@ -1,7 +1,7 @@
 /** Checks that `compare` and `run --system` keep the subject of a built-in scenario. */
 
 import test, { type ExecutionContext } from "ava";
-import { getSettingValues } from "../../../properties/system-checks.ts";
+import { getSettingValues } from "../../../properties/contracts/system-checks.ts";
 import { findBaseCase, hasOwnSetup } from "../../../scenarios/comparison/base-case.ts";
 import { setUpColumn } from "../../../scenarios/comparison/column.ts";
 import { explainNotComparable } from "../../../scenarios/comparison/comparable.ts";

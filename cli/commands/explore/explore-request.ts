@@ -1,4 +1,3 @@
-import { countOf } from "../../../properties/outcome/number-text.ts";
 import type { ExploreOptions } from "../../../scenarios/engine/model-checker/explore.ts";
 import {
   buildSmallGroup,
@@ -7,6 +6,7 @@ import {
 import { isRequiredCase } from "../../../scenarios/engine/overrides/modified-case.ts";
 import { resolveScenario, type Scenario } from "../../../scenarios/engine/scenario.ts";
 import { isPath } from "../../../scenarios/engine/study/variants.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import type { OutputFlags } from "../../command.ts";
 import { type Changes, checkChanges, parseChanges } from "../../options/settings.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";

@@ -1,8 +1,8 @@
 import { Option } from "commander";
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
-import { countOf, countText } from "../../../properties/outcome/number-text.ts";
-import type { Verdict } from "../../../properties/property.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
 import { type Exploration, explore } from "../../../scenarios/engine/model-checker/explore.ts";
+import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { formatShivizLines } from "../../../properties/export/shiviz.ts";
-import { countOf } from "../../../properties/outcome/number-text.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import type { Io } from "../../io.ts";
 import { parseTime } from "../../options/time-flag.ts";
 import { displayPath } from "../../run-store/store.ts";

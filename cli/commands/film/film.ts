@@ -1,9 +1,8 @@
 import { resolve } from "node:path";
 import type { Command } from "commander";
 import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
-import { applyDisplayNames } from "../../../properties/outcome/display-names.ts";
 import { findHeadlineIncident, rankIncidents } from "../../../properties/outcome/incidents.ts";
-import { lengthText } from "../../../properties/outcome/number-text.ts";
+import { applyDisplayNames } from "../../../properties/results/display-names.ts";
 import { selectLeadCases } from "../../../properties/results/lead.ts";
 import { renderAnimationPage } from "../../../reports/animation/animation-page.ts";
 import {
@@ -13,6 +12,7 @@ import {
 import { type RunOptions, type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
+import { lengthText } from "../../../sim/parts/text/number-text.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";

@@ -1,5 +1,5 @@
-import { countOf } from "../../../properties/outcome/number-text.ts";
 import { claimGroups, claims } from "../../../scenarios/catalog/claims.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
 import { claimGroupLetter } from "../../options/claim-ids.ts";
 import { type Cell, type Paint, renderColumns, widestCell } from "../../terminal/terminal.ts";

@@ -1,6 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
-import { countText } from "../../../properties/outcome/number-text.ts";
+import { countText } from "../../../sim/parts/text/number-text.ts";
 import {
   type CommandFactory,
   createCommand,

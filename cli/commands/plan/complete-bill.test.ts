@@ -2,10 +2,10 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { parseTable } from "../../../aws/table-definition.ts";
-import type { MonthlyBill } from "../../../properties/capacity/bills.ts";
-import { dollarText } from "../../../properties/outcome/number-text.ts";
+import type { MonthlyBill } from "../../../properties/results/bills.ts";
 import { adviseOnCapacity } from "../../../scenarios/capacity/advice.ts";
 import { planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
+import { dollarText } from "../../../sim/parts/text/number-text.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 /** The monthly cost of one write unit per second. */

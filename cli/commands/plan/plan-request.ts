@@ -1,18 +1,19 @@
 /** Reads the flags of `quorate plan`, and formats the commands that its output suggests. */
 
 import {
-  type CapacityTargets,
   formatPlanAnswer,
   type TestedOpposite,
 } from "../../../properties/capacity/capacity-answer.ts";
 import type { CapacityPlan } from "../../../properties/capacity/capacity-plan.ts";
-import { missesTargets, rankAnswer } from "../../../properties/capacity/capacity-verdict.ts";
-import { shareText } from "../../../properties/outcome/number-text.ts";
+import { missesTargets } from "../../../properties/capacity/capacity-verdict.ts";
+import type { CapacityTargets } from "../../../properties/results/capacity-result.ts";
+import { rankAnswer } from "../../../properties/results/capacity-result.ts";
 import { listInputWarnings } from "../../../scenarios/capacity/input-warnings.ts";
 import { testOppositeAssumptions } from "../../../scenarios/capacity/opposite-assumptions.ts";
 import type { PlanOptions } from "../../../scenarios/capacity/plan/plan.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
+import { shareText } from "../../../sim/parts/text/number-text.ts";
 import type { OutputFlags } from "../../command.ts";
 import type { Io } from "../../io.ts";
 import { readTargets, type TargetFlags } from "../../options/capacity-targets.ts";

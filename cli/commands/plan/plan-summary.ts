@@ -4,31 +4,35 @@
  */
 
 import {
-  type CapacityAnswer,
-  describeShortfall,
-  formatLongTime,
-  getAnswerWord,
-  getExplanation,
   isDeciding,
   isThrottled,
   type TestedOpposite,
 } from "../../../properties/capacity/capacity-answer.ts";
+import {
+  describeShortfall,
+  formatLongTime,
+} from "../../../properties/capacity/capacity-limit-text.ts";
 import type {
   Assumption,
   CapacityPlan,
   CapacitySeries,
 } from "../../../properties/capacity/capacity-plan.ts";
 import {
+  type CapacityAnswer,
+  getAnswerWord,
+  getExplanation,
+} from "../../../properties/results/capacity-result.ts";
+import { isRateAssumption, listTableWarnings } from "../../../scenarios/capacity/input-warnings.ts";
+import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
+import { listStatedFlags } from "../../../scenarios/inputs/tables/table-text.ts";
+import { toShownFlag } from "../../../sim/parts/text/flag-name.ts";
+import {
   bytesText,
   countText,
   dollarText,
   plainText,
   shareText,
-} from "../../../properties/outcome/number-text.ts";
-import { isRateAssumption, listTableWarnings } from "../../../scenarios/capacity/input-warnings.ts";
-import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
-import { listStatedFlags } from "../../../scenarios/inputs/tables/table-text.ts";
-import { toShownFlag } from "../../../sim/parts/text/flag-name.ts";
+} from "../../../sim/parts/text/number-text.ts";
 import { describeUserTable, resolveUserTable } from "../../options/workload/user-table.ts";
 import { printable } from "../../terminal/printable.ts";
 import {

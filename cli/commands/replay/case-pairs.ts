@@ -1,4 +1,4 @@
-import type { CaseRecording } from "../../../properties/result.ts";
+import type { CaseRecording } from "../../../properties/results/run-result.ts";
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
 import type { CaseFingerprint } from "../../../scenarios/engine/runner/simulate/case-fingerprint.ts";
 import type { Trace } from "../../../sim/kernel/trace/trace.ts";

@@ -2,11 +2,11 @@
 
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { lossWordings } from "../../../properties/outcome/fact-text.ts";
-import { countText } from "../../../properties/outcome/number-text.ts";
 import { findEarlyStop } from "../../../properties/outcome/outcome.ts";
-import type { CaseResult, RunResult } from "../../../properties/result.ts";
 import { getCaseLabel } from "../../../properties/results/lead.ts";
+import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
+import { countText } from "../../../sim/parts/text/number-text.ts";
 import type { Io } from "../../io.ts";
 import { applyVariant, loadVariant } from "../../options/vary.ts";
 import type { RunRequest } from "./run-request.ts";

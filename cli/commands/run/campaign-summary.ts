@@ -2,7 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { EvidenceTotals, type SearchEvidence } from "../../../properties/outcome/evidence.ts";
-import type { Verdict } from "../../../properties/property.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
 import type { SeedRange } from "../../options/seed.ts";
 import { applyVariant } from "../../options/vary.ts";
 import { formatReproCommand } from "../sweep/failure-groups.ts";

@@ -1,7 +1,7 @@
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
-import { toStandardMetric } from "../../../properties/metrics/metric-aliases.ts";
 import { describeSearchEvidence } from "../../../properties/outcome/evidence.ts";
-import { countText } from "../../../properties/outcome/number-text.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
+import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
+import { countText } from "../../../sim/parts/text/number-text.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";
 import { parseJobs } from "../../options/jobs.ts";

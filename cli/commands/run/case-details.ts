@@ -1,12 +1,17 @@
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
-import { getMetrics, toReleasedMetric } from "../../../properties/metrics/metric-aliases.ts";
+import { valueText } from "../../../properties/metrics/measure-text.ts";
 import { describeRunEvidence } from "../../../properties/outcome/evidence.ts";
 import { describeCheckStatus, describeVerdict } from "../../../properties/outcome/expectations.ts";
-import { countText, valueText } from "../../../properties/outcome/number-text.ts";
 import { allowsCheckMark, describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
 import { describeStanding } from "../../../properties/outcome/standing-text.ts";
-import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { getCaseLabel, isAllowedFailure } from "../../../properties/results/lead.ts";
+import { getMetrics, toReleasedMetric } from "../../../properties/results/metric-aliases.ts";
+import type {
+  CaseResult,
+  PropertyResult,
+  RunResult,
+} from "../../../properties/results/run-result.ts";
+import { countText } from "../../../sim/parts/text/number-text.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   type Cell,

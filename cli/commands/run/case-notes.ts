@@ -1,7 +1,6 @@
 /** The notes below the scorecard of a run, which give causes and what its columns do not show. */
 
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
-import { getMetrics } from "../../../properties/metrics/metric-aliases.ts";
 import { examineCase } from "../../../properties/outcome/case-outcome.ts";
 import {
   countFailures,
@@ -17,7 +16,6 @@ import {
   findAssumedDelay,
   lagSubjects,
 } from "../../../properties/outcome/lag-text.ts";
-import { countOf } from "../../../properties/outcome/number-text.ts";
 import {
   findEarlyStop,
   type OutcomeTone,
@@ -25,8 +23,10 @@ import {
 } from "../../../properties/outcome/outcome.ts";
 import { describeThrottlingCauses } from "../../../properties/outcome/throttling-text.ts";
 import { listTopologyRows } from "../../../properties/outcome/topology-text.ts";
-import type { RunResult } from "../../../properties/result.ts";
 import { getCaseLabel, selectLeadCases } from "../../../properties/results/lead.ts";
+import { getMetrics } from "../../../properties/results/metric-aliases.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 
 /** Notes are printed in this order. A problem is a loss, a wrong result or a stale read. */
 const noteRanks = {

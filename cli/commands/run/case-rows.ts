@@ -1,8 +1,7 @@
 /** The table of a run with one case: its requests, outage, losses, consistency and latency. */
 
-import type { CaseFacts } from "../../../properties/facts/case-facts.ts";
 import { isPrecise } from "../../../properties/metrics/bounds.ts";
-import { getMetrics } from "../../../properties/metrics/metric-aliases.ts";
+import { measureText } from "../../../properties/metrics/measure-text.ts";
 import {
   findMetricRecord,
   formatMetric,
@@ -23,10 +22,12 @@ import {
 import { listFindingRows } from "../../../properties/outcome/finding-rows.ts";
 import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
 import { describeRecurrences } from "../../../properties/outcome/incidents.ts";
-import { countOf, countText, measureText } from "../../../properties/outcome/number-text.ts";
 import { findEarlyStop, type OutcomeEntry } from "../../../properties/outcome/outcome.ts";
-import type { Measures } from "../../../properties/property.ts";
-import type { CaseResult, RunResult } from "../../../properties/result.ts";
+import type { CaseFacts } from "../../../properties/results/case-facts.ts";
+import type { Measures } from "../../../properties/results/measure.ts";
+import { getMetrics } from "../../../properties/results/metric-aliases.ts";
+import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
+import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
 import { type Field, labelFirst } from "../../terminal/terminal.ts";
 
 /** @param isBrief keeps only the first entry of each finding and the first latency, to save lines */

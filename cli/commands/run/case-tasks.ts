@@ -1,6 +1,6 @@
 /** Runs the cases of one seed as parallel tasks. */
 
-import type { Measures } from "../../../properties/property.ts";
+import type { Measures } from "../../../properties/results/measure.ts";
 import {
   planRun,
   type RunOptions,

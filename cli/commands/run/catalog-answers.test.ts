@@ -1,8 +1,8 @@
 /** The answer of a named scenario must follow the cases, settings and faults that ran. */
 
 import test, { type ExecutionContext } from "ava";
-import type { CaseResult } from "../../../properties/result.ts";
 import { getCaseLabel } from "../../../properties/results/lead.ts";
+import type { CaseResult } from "../../../properties/results/run-result.ts";
 import admissionKeepsLatency from "../../../scenarios/catalog/throttling/admission-keeps-latency.ts";
 import { readAttempts } from "./history-counts.test-helper.ts";
 import { createCatalogCli, runAndStore, type StoredRun } from "./stored-run.test-helper.ts";

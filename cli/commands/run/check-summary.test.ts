@@ -1,5 +1,5 @@
 import test from "ava";
-import type { CaseResult, PropertyResult } from "../../../properties/result.ts";
+import type { CaseResult, PropertyResult } from "../../../properties/results/run-result.ts";
 import { createSampleCheck } from "../../../reports/sample/case.ts";
 import { simulate } from "../../../scenarios/engine/testing/simulate.ts";
 import { parseScenario } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";

@@ -1,14 +1,18 @@
 /** Summarizes the checks of a run, and shows in full those that did not end as expected. */
 
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import { survivalCheck } from "../../../properties/facts/losses.ts";
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
-import type { SkipCause, SkippedCheck } from "../../../properties/guarantee.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
-import { countOf, countText, instantText } from "../../../properties/outcome/number-text.ts";
 import { describeStanding, qualifyCheck } from "../../../properties/outcome/standing-text.ts";
-import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { getCaseLabel, getCheckLabel, isAllowedFailure } from "../../../properties/results/lead.ts";
+import type {
+  CaseResult,
+  PropertyResult,
+  RunResult,
+} from "../../../properties/results/run-result.ts";
+import type { SkipCause, SkippedCheck } from "../../../properties/results/verdict.ts";
+import { countOf, countText, instantText } from "../../../sim/parts/text/number-text.ts";
 import { indented, type Paint, renderParagraph, verdictSymbols } from "../../terminal/terminal.ts";
 
 const skipWordings: Readonly<Record<SkipCause | "long-wait", string>> = {

@@ -1,8 +1,9 @@
 /** Summarizes the runs of a scenario as evidence for the claims that it names. */
 
-import { getMetrics, toReleasedMetric } from "../../../properties/metrics/metric-aliases.ts";
-import type { Verdict } from "../../../properties/property.ts";
-import type { Measure, RunResult } from "../../../properties/result.ts";
+import type { Measure } from "../../../properties/results/measure.ts";
+import { getMetrics, toReleasedMetric } from "../../../properties/results/metric-aliases.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
 import { worstVerdict } from "../../../scenarios/engine/runner/evaluate/case-verdict.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { seedVerdict } from "../../../scenarios/engine/search-verdict.ts";

@@ -1,6 +1,6 @@
 /** The tasks of `run --claims`: one for each seed of each scenario. */
 
-import type { RunResult } from "../../../properties/result.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import type { Io } from "../../io.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";

@@ -1,6 +1,7 @@
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
-import { toStandardMetric } from "../../../properties/metrics/metric-aliases.ts";
-import { countText, measureText, nameText } from "../../../properties/outcome/number-text.ts";
+import { measureText } from "../../../properties/metrics/measure-text.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
+import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
+import { countText, nameText } from "../../../sim/parts/text/number-text.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   type Cell,

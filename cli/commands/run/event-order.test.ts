@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import { readQuorateHistory } from "../../../properties/checks/history-files/quorate-history.ts";
-import { withStandardNames } from "../../../properties/metrics/metric-aliases.ts";
+import { withStandardNames } from "../../../properties/results/metric-aliases.ts";
 import { createTestCli, type TestCli } from "../../commands.test-helper.ts";
 import { type FileRun, runFile } from "../../file-fuzzer/file-run.test-helper.ts";
 import { type Attempt, selectWorkload } from "../../file-fuzzer/recount.test-helper.ts";

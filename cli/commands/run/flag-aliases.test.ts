@@ -1,5 +1,5 @@
 import test from "ava";
-import type { RunResult } from "../../../properties/result.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);

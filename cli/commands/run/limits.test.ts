@@ -3,7 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import type { StudyPoint } from "../../../properties/study/study-types.ts";
+import type { StudyPoint } from "../../../properties/results/study-result.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 async function run(t: ExecutionContext, lines: readonly string[], ...flags: readonly string[]) {

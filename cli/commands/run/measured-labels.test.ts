@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { readQuorateHistory } from "../../../properties/checks/history-files/quorate-history.ts";
-import { withStandardNames } from "../../../properties/metrics/metric-aliases.ts";
 import { formatOperation } from "../../../properties/outcome/operation-text.ts";
+import { withStandardNames } from "../../../properties/results/metric-aliases.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 function createFile(t: ExecutionContext, text: string) {

@@ -11,7 +11,7 @@ import {
   toneColors,
   toneSymbols,
 } from "../../../properties/outcome/outcome.ts";
-import type { RunResult } from "../../../properties/result.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
 import { printable } from "../../terminal/printable.ts";
 import { type Paint, renderVerdict } from "../../terminal/terminal.ts";
 

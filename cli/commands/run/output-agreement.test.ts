@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import fc from "fast-check";
-import type { CaseResult } from "../../../properties/result.ts";
+import type { CaseResult } from "../../../properties/results/run-result.ts";
 import type { Attempt } from "../../file-fuzzer/recount.test-helper.ts";
 import {
   countAcknowledged,

@@ -2,11 +2,11 @@
 
 import { join } from "node:path";
 import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
-import { getMetrics } from "../../../properties/metrics/metric-aliases.ts";
 import {
   createOverviewScorecard,
   summarizeRuns,
 } from "../../../properties/outcome/run-scorecard.ts";
+import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import {
   type OverviewRun,
   overviewMarker,

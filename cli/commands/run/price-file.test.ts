@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import type { Bills } from "../../../properties/capacity/bills.ts";
+import type { Bills } from "../../../properties/results/bills.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 /** Prices for Frankfurt. Some are strings, as in AWS's price lists. */

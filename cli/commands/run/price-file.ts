@@ -1,7 +1,7 @@
 /** Reads the prices of another Region or date from a user's file, for `--prices`. */
 
 import { resolve } from "node:path";
-import type { RegionalPrices } from "../../../properties/capacity/bills.ts";
+import type { RegionalPrices } from "../../../properties/results/bills.ts";
 import { defaultPrices } from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
 import { isObject } from "../../../scenarios/inputs/parsing.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";

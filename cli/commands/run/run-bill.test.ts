@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import test, { type ExecutionContext } from "ava";
-import type { CaseBill } from "../../../properties/capacity/bills.ts";
+import type { CaseBill } from "../../../properties/results/bills.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);

@@ -1,8 +1,7 @@
 /** Computes the bill of a run. For a user's table, a capacity plan adds what the run is too short to show. */
 
-import type { Bills, RegionalPrices } from "../../../properties/capacity/bills.ts";
-import { bytesText } from "../../../properties/outcome/number-text.ts";
-import type { CaseRecording } from "../../../properties/result.ts";
+import type { Bills, RegionalPrices } from "../../../properties/results/bills.ts";
+import type { CaseRecording } from "../../../properties/results/run-result.ts";
 import {
   computeBills,
   defaultPrices,
@@ -15,6 +14,7 @@ import { completeRunUsage, hasUnscannedBytes } from "../../../scenarios/capacity
 import { getCapacityModel } from "../../../scenarios/engine/case-demand.ts";
 import type { Case } from "../../../scenarios/engine/scenario.ts";
 import type { Workload } from "../../../sim/client/workload/workload.ts";
+import { bytesText } from "../../../sim/parts/text/number-text.ts";
 import { hasCapacityAnswer, listCaseOptions } from "../../options/workload/file-plan.ts";
 import type { MetricsInput, WorkloadInput } from "../../options/workload-input.ts";
 import type { RunParameters } from "../../run-store/replay-command.ts";

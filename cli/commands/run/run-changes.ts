@@ -1,4 +1,4 @@
-import type { RunChange } from "../../../properties/result.ts";
+import type { RunChange } from "../../../properties/results/run-result.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import { parseLength } from "../../options/scenario-options.ts";

@@ -4,24 +4,24 @@ import {
   describeBillCapacity,
   describeBillPrices,
 } from "../../../properties/capacity/bill-text.ts";
-import type { Bills, CaseBill } from "../../../properties/capacity/bills.ts";
-import { hasTargets } from "../../../properties/capacity/capacity-verdict.ts";
-import { getMetrics, toReleasedMetric } from "../../../properties/metrics/metric-aliases.ts";
+import { valueText } from "../../../properties/metrics/measure-text.ts";
 import { getMetricLabel } from "../../../properties/metrics/metric-labels.ts";
-import { applyDisplayNames } from "../../../properties/outcome/display-names.ts";
+import { describeOutcome, nameCapacityAnswer } from "../../../properties/outcome/outcome.ts";
+import type { Bills, CaseBill } from "../../../properties/results/bills.ts";
+import { hasTargets } from "../../../properties/results/capacity-result.ts";
+import { applyDisplayNames } from "../../../properties/results/display-names.ts";
+import { getCaseLabel } from "../../../properties/results/lead.ts";
+import { getMetrics, toReleasedMetric } from "../../../properties/results/metric-aliases.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
+import { listInjectedBugs } from "../../../reports/panels/announcements.ts";
+import { listUnknownLeadNames } from "../../../scenarios/engine/runner/evaluate/lead.ts";
+import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import {
   bytesText,
   countText,
   lengthText,
   plainText,
-  valueText,
-} from "../../../properties/outcome/number-text.ts";
-import { describeOutcome, nameCapacityAnswer } from "../../../properties/outcome/outcome.ts";
-import type { RunResult } from "../../../properties/result.ts";
-import { getCaseLabel } from "../../../properties/results/lead.ts";
-import { listInjectedBugs } from "../../../reports/panels/announcements.ts";
-import { listUnknownLeadNames } from "../../../scenarios/engine/runner/evaluate/lead.ts";
-import { findNearestName } from "../../../sim/parts/text/nearest.ts";
+} from "../../../sim/parts/text/number-text.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";

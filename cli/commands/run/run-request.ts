@@ -1,6 +1,6 @@
-import type { RegionalPrices } from "../../../properties/capacity/bills.ts";
-import type { CapacityTargets } from "../../../properties/capacity/capacity-answer.ts";
-import { hasTargets } from "../../../properties/capacity/capacity-verdict.ts";
+import type { RegionalPrices } from "../../../properties/results/bills.ts";
+import type { CapacityTargets } from "../../../properties/results/capacity-result.ts";
+import { hasTargets } from "../../../properties/results/capacity-result.ts";
 import { defaultPrices } from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
 import type { CapacityOptions } from "../../../scenarios/engine/case-demand.ts";
 import type { RunOptions } from "../../../scenarios/engine/run.ts";

@@ -1,7 +1,7 @@
-import { countText } from "../../../properties/outcome/number-text.ts";
-import type { RunRecording, RunResult } from "../../../properties/result.ts";
+import type { RunRecording, RunResult } from "../../../properties/results/run-result.ts";
 import { type Progress, type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
+import { countText } from "../../../sim/parts/text/number-text.ts";
 import type { Io } from "../../io.ts";
 import { OwnCrash } from "../../own-crash.ts";
 import { UsageError } from "../../usage-error.ts";

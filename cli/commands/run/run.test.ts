@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, readlinkSync, writeFileSync } fr
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import test from "ava";
-import type { RunResult } from "../../../properties/result.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 test("a run prints its seed, then its checks, and finally the verdict and replay command", async (t) => {

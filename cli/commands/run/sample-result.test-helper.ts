@@ -1,6 +1,6 @@
 /** Builds results by hand, for tests of the terminal output. */
 
-import type { CaseResult, RunResult } from "../../../properties/result.ts";
+import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
 import { emptyCase } from "../../../reports/sample/case.ts";
 import { sampleNothing } from "../../../reports/sample/recording.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";

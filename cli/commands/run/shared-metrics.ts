@@ -2,8 +2,8 @@
 /** Passes each case's metrics to later cases on any thread, through shared memory. */
 
 import { deserialize, serialize } from "node:v8";
-import { withBothNames } from "../../../properties/metrics/metric-aliases.ts";
-import type { Measures } from "../../../properties/property.ts";
+import type { Measures } from "../../../properties/results/measure.ts";
+import { withBothNames } from "../../../properties/results/metric-aliases.ts";
 
 /** Holds the length of the serialized metrics, which is 0 until they are published, and their bytes. */
 export type MetricsSlot = SharedArrayBuffer;

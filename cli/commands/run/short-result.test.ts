@@ -1,5 +1,5 @@
 import test from "ava";
-import type { CaseResult, FaultBand, RunResult } from "../../../properties/result.ts";
+import type { CaseResult, FaultBand, RunResult } from "../../../properties/results/run-result.ts";
 import { count, createSampleCheck } from "../../../reports/sample/case.ts";
 import { createResult, plainPaint } from "./sample-result.test-helper.ts";
 import { renderShortResult } from "./short-result.ts";

@@ -2,11 +2,11 @@
 
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
-import { countOf, lengthText } from "../../../properties/outcome/number-text.ts";
 import { createRunScorecard } from "../../../properties/outcome/run-scorecard.ts";
-import type { CaseResult, FaultBand, RunResult } from "../../../properties/result.ts";
 import { getCaseLabel } from "../../../properties/results/lead.ts";
+import type { CaseResult, FaultBand, RunResult } from "../../../properties/results/run-result.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
+import { countOf, lengthText } from "../../../sim/parts/text/number-text.ts";
 import { renderScorecardText } from "../../terminal/scorecard-text.ts";
 import { indented, type Paint, renderFields, renderParagraph } from "../../terminal/terminal.ts";
 import { listCaseNotes } from "./case-notes.ts";

@@ -1,4 +1,4 @@
-import { bytesText, countOf } from "../../../properties/outcome/number-text.ts";
+import { bytesText, countOf } from "../../../sim/parts/text/number-text.ts";
 import { previewCases } from "../../options/settings.ts";
 import { maxTraceRecords } from "../../run-store/trace-lines.ts";
 import type { RunRequest } from "./run-request.ts";

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ExecutionContext } from "ava";
 import type { Outcome } from "../../../properties/outcome/outcome.ts";
-import type { RunResult } from "../../../properties/result.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
 import { createTestCli, type TestCli } from "../../commands.test-helper.ts";
 
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);

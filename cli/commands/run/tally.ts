@@ -1,7 +1,7 @@
 /** Counts the verdicts of each check over many seeds of one scenario. */
 
-import type { Verdict } from "../../../properties/property.ts";
-import type { PropertyResult } from "../../../properties/result.ts";
+import type { PropertyResult } from "../../../properties/results/run-result.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
 
 /** The counts for one property of one case over all seeds. */
 export interface TallyRow {

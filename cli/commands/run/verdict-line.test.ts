@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import test from "ava";
 import { explainVerdict } from "../../../properties/outcome/expectations.ts";
-import type { CaseResult } from "../../../properties/result.ts";
+import type { CaseResult } from "../../../properties/results/run-result.ts";
 import { createResult } from "./sample-result.test-helper.ts";
 import { createCatalogCli, runAndStore } from "./stored-run.test-helper.ts";
 

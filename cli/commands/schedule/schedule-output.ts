@@ -1,6 +1,6 @@
 /** Formats the results of `quorate schedule` for the terminal and as JSON. */
 
-import { countOf } from "../../../properties/outcome/number-text.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import type { Engine } from "../../../sim/systems/relational/isolation.ts";
 import type { StatementStep, Step } from "../../../sim/systems/relational/schedules/notation.ts";
 import type {

@@ -1,6 +1,6 @@
-import type { CaseResult } from "../../../properties/result.ts";
+import { getSystemChecks } from "../../../properties/contracts/system-checks.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
-import { getSystemChecks } from "../../../properties/system-checks.ts";
+import type { CaseResult } from "../../../properties/results/run-result.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
 import type { Case, Scenario } from "../../../scenarios/engine/scenario.ts";

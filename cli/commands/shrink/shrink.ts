@@ -1,7 +1,7 @@
 import { join, resolve } from "node:path";
 import type { Command } from "commander";
-import { getCheckName, isSameCheck } from "../../../properties/checks/check-aliases.ts";
 import { logOrderIsLinearizable } from "../../../properties/checks/histories/log-order-is-linearizable.ts";
+import { getCheckName, isSameCheck } from "../../../properties/results/check-aliases.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
 import { findScenario, readFileSeed } from "../../catalog/catalog.ts";

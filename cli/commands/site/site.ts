@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { renderSiteFiles } from "../../../reports/site/site-files.ts";
 import type { Site, SiteBug } from "../../../reports/site/site-model.ts";
 import { topics } from "../../../scenarios/catalog/topics.ts";

@@ -2,9 +2,9 @@
 
 import { existsSync } from "node:fs";
 import { join, relative } from "node:path";
-import { countOf } from "../../../properties/outcome/number-text.ts";
 import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { formatRunOptions } from "../../run-store/replay-command.ts";
 import { parseRunFile } from "../../run-store/run-file.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";

@@ -1,5 +1,5 @@
 import { type OutcomeTone, toneSymbols } from "../../../properties/outcome/outcome.ts";
-import type { Verdict } from "../../../properties/property.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
 import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { readFileStart } from "./folders.ts";

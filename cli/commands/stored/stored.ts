@@ -1,5 +1,5 @@
 import { join, resolve } from "node:path";
-import { countOf } from "../../../properties/outcome/number-text.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";

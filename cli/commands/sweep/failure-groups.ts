@@ -1,6 +1,6 @@
 /** Failures of the same check in the same case, which probably have one cause. */
 
-import type { Variant } from "../../../properties/study/study-types.ts";
+import type { Variant } from "../../../properties/results/study-result.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { applyVariant } from "../../options/vary.ts";
 import { formatSearchCommand, replayCommand } from "../../run-store/replay-command.ts";

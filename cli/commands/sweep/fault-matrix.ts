@@ -1,7 +1,6 @@
 /** `--faults each` and `--faults pairs`: a sweep whose variants are the cells of a fault matrix. */
 
 import type { Command } from "commander";
-import { countOf } from "../../../properties/outcome/number-text.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { getFileVariation, validateValues } from "../../../scenarios/engine/study/variants.ts";
 import type { FileContent } from "../../../scenarios/fault-matrix/columns.ts";
@@ -10,6 +9,7 @@ import {
   optionsByPath,
   toFlagName,
 } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { findScenario, readCatalogText } from "../../catalog/catalog.ts";
 import type { ExitCode } from "../../exit-code.ts";
 import type { Io } from "../../io.ts";

@@ -12,7 +12,7 @@ import {
   truncateSync,
   writeSync,
 } from "node:fs";
-import type { Verdict } from "../../../properties/property.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
 import { isObject, type JsonObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { UsageError } from "../../usage-error.ts";
 import { parseLine, type SeedLine } from "./seed-line.ts";

@@ -4,7 +4,7 @@ import { mkdirSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { createMatrixScorecards } from "../../../properties/fault-matrix/matrix-scorecard.ts";
 import type { FaultMatrix, MatrixCell } from "../../../properties/fault-matrix/matrix-types.ts";
-import type { Study } from "../../../properties/study/study-types.ts";
+import type { Study } from "../../../properties/results/study-result.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
 import { formatParsedTable } from "../../run-store/stored-table.ts";
 import { replaceFile } from "../../run-store/write-file.ts";

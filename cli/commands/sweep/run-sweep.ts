@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { countText } from "../../../properties/outcome/number-text.ts";
+import { countText } from "../../../sim/parts/text/number-text.ts";
 import { watchInterruption } from "../../interruption.ts";
 import type { Io } from "../../io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { defineMetricCheck } from "../../../properties/property.ts";
+import { defineMetricCheck } from "../../../properties/contracts/property.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { holds } from "../../../scenarios/engine/scenario.ts";
 import { databaseNames } from "../../../scenarios/systems/databases.ts";

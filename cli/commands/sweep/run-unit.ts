@@ -1,4 +1,4 @@
-import type { RunResult } from "../../../properties/result.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
 import { sampleCases } from "../../../properties/study/sample.ts";
 import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
 import { withExtraFaults } from "../../../scenarios/engine/guided-search/guide.ts";

@@ -1,5 +1,5 @@
-import { countOf, countText, plainText } from "../../../properties/outcome/number-text.ts";
 import { createCoverageGuide } from "../../../scenarios/engine/guided-search/guide.ts";
+import { countOf, countText, plainText } from "../../../sim/parts/text/number-text.ts";
 import type { Io } from "../../io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";

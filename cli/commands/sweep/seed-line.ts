@@ -2,13 +2,17 @@
 
 import * as v from "valibot";
 import type { CellRun } from "../../../properties/fault-matrix/matrix-types.ts";
-import { skipCauses } from "../../../properties/guarantee.ts";
-import { type SeedEvidence, seedEvidence } from "../../../properties/outcome/evidence.ts";
-import type { Verdict } from "../../../properties/property.ts";
-import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
+import { seedEvidence } from "../../../properties/outcome/evidence.ts";
 import type { Comparison } from "../../../properties/results/comparison-result.ts";
 import { getCheckLabel } from "../../../properties/results/lead.ts";
-import type { CaseSample } from "../../../properties/study/study-types.ts";
+import type {
+  CaseResult,
+  PropertyResult,
+  RunResult,
+} from "../../../properties/results/run-result.ts";
+import type { CaseSample, SeedEvidence } from "../../../properties/results/study-result.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
+import { skipCauses } from "../../../properties/results/verdict.ts";
 import { seedVerdict } from "../../../scenarios/engine/search-verdict.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import {

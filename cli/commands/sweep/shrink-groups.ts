@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { untilInterrupted } from "../../interruption.ts";
 import type { Io } from "../../io.ts";
 import { recordOwnCode } from "../../run-store/own-code.ts";

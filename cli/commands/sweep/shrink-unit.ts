@@ -1,4 +1,4 @@
-import type { Variant } from "../../../properties/study/study-types.ts";
+import type { Variant } from "../../../properties/results/study-result.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { applyVariant } from "../../options/vary.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import { measureText } from "../../../properties/outcome/number-text.ts";
+import { measureText } from "../../../properties/metrics/measure-text.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 const flatten = (text: string): string => text.replaceAll(/\s+/g, " ");

@@ -3,13 +3,13 @@
 import { summarizeMatrix } from "../../../properties/fault-matrix/matrix.ts";
 import type { FaultMatrix } from "../../../properties/fault-matrix/matrix-types.ts";
 import type { SearchEvidence } from "../../../properties/outcome/evidence.ts";
-import { countOf, countText } from "../../../properties/outcome/number-text.ts";
-import type { Verdict } from "../../../properties/property.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
-import type { Study } from "../../../properties/study/study-types.ts";
+import type { Study } from "../../../properties/results/study-result.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
 import { decideSearch, type SearchVerdict } from "../../../scenarios/engine/search-verdict.ts";
 import { upgradeCellRun } from "../../../scenarios/releases/matrix-runs.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
+import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
 import { type ExitCode, exitCode } from "../../exit-code.ts";
 import { estimateFailureRate, type FailureRateInterval } from "../../failure-rate.ts";
 import { type Coverage, computeCoverage } from "./coverage.ts";

@@ -5,7 +5,7 @@
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
-import type { Study } from "../../../properties/study/study-types.ts";
+import type { Study } from "../../../properties/results/study-result.ts";
 import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { sweepPageMarker } from "../../../reports/sweep/sweep-page.ts";
 import { filePath, isDataFile, isFile, toFileNamePart } from "../../catalog/user-scenario/path.ts";

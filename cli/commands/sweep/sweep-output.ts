@@ -1,8 +1,8 @@
 /** The output of `quorate sweep` and `quorate fuzz`. */
 
 import { join } from "node:path";
-import { countOf, countText, plainText } from "../../../properties/outcome/number-text.ts";
-import type { Study } from "../../../properties/study/study-types.ts";
+import type { Study } from "../../../properties/results/study-result.ts";
+import { countOf, countText, plainText } from "../../../sim/parts/text/number-text.ts";
 import type { Io } from "../../io.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
 import { displayPath } from "../../run-store/store.ts";

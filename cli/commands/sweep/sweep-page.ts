@@ -2,7 +2,7 @@
 
 import { join } from "node:path";
 import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
-import type { Study } from "../../../properties/study/study-types.ts";
+import type { Study } from "../../../properties/results/study-result.ts";
 import { renderMatrixPage } from "../../../reports/study/matrix-page.ts";
 import { splitAtSeed } from "../../../reports/study/study-data.ts";
 import { renderSweepPage } from "../../../reports/sweep/sweep-page.ts";

@@ -1,7 +1,7 @@
 /** Derives a sweep's study from its result lines, and prints it. */
 
+import type { FormatReplay, Study } from "../../../properties/results/study-result.ts";
 import { StudyCollector } from "../../../properties/study/collector.ts";
-import type { FormatReplay, Study } from "../../../properties/study/study-types.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import type { Io } from "../../io.ts";
 import { printable } from "../../terminal/printable.ts";

@@ -1,10 +1,10 @@
 /** Formats the new failures, the failure groups and the verdict of a sweep for the terminal. */
 
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import { describeCaveats, describeSearchEvidence } from "../../../properties/outcome/evidence.ts";
-import { countOf, countText, instantText } from "../../../properties/outcome/number-text.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
-import type { Study } from "../../../properties/study/study-types.ts";
+import type { Study } from "../../../properties/results/study-result.ts";
+import { countOf, countText, instantText } from "../../../sim/parts/text/number-text.ts";
 import { describeFailureRate, formatFailureRate } from "../../failure-rate.ts";
 import { printable } from "../../terminal/printable.ts";
 import { renderStudyOutcome } from "../../terminal/study-text.ts";

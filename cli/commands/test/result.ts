@@ -13,7 +13,7 @@ import { findFirstDifference } from "../../../aws/story/first-difference.ts";
 import { formatStory } from "../../../aws/story/format-story.ts";
 import { escapeControls, truncate } from "../../../aws/story/value-text.ts";
 import { writeFailurePage } from "../../../aws/story/write-failure-page.ts";
-import type { Verdict } from "../../../properties/property.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import type { Io } from "../../io.ts";
 import { printable } from "../../terminal/printable.ts";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import type { Command } from "commander";
-import { toDisplayName } from "../../../properties/outcome/display-names.ts";
+import { toDisplayName } from "../../../properties/results/display-names.ts";
 import { traceScenario } from "../../../scenarios/engine/run.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
 import { checkTraceSize } from "../../../scenarios/engine/runner/record/trace-printer.ts";

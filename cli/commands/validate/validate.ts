@@ -1,13 +1,13 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { Option } from "commander";
-import { countOf } from "../../../properties/outcome/number-text.ts";
 import { worstVerdict } from "../../../scenarios/engine/runner/evaluate/case-verdict.ts";
 import { tool, version } from "../../../scenarios/engine/runner/version.ts";
 import { type CheckedRow, isKnownDisagreement } from "../../../scenarios/validation/row.ts";
 import { expandRows, validationTables } from "../../../scenarios/validation/tables.ts";
 import { type ValidationOptions, validate } from "../../../scenarios/validation/validate.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import {
   type CommandFactory,
   createCommand,

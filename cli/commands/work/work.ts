@@ -1,4 +1,4 @@
-import { countOf } from "../../../properties/outcome/number-text.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { type CommandFactory, createCommand } from "../../command.ts";
 import { exitCode } from "../../exit-code.ts";
 import { parseJobs } from "../../options/jobs.ts";

@@ -1,5 +1,5 @@
 import { getFaultEnd } from "../../../sim/faults/schedule.ts";
-import type { RunConditions } from "../../guarantee.ts";
+import type { RunConditions } from "../../contracts/guarantee.ts";
 import { boundClockSkew } from "./reordered-writes.ts";
 
 /**

@@ -6,9 +6,9 @@
 import type { Address, AnyRole } from "../../../sim/kernel/role.ts";
 import { subscribe } from "../../../sim/kernel/subscription.ts";
 import { ms } from "../../../sim/kernel/time.ts";
-import type { RunConditions } from "../../guarantee.ts";
-import type { World } from "../../property.ts";
-import type { Recorder } from "../../system-checks.ts";
+import type { RunConditions } from "../../contracts/guarantee.ts";
+import type { World } from "../../contracts/property.ts";
+import type { Recorder } from "../../contracts/system-checks.ts";
 
 interface Backlog {
   /** The last record that each role queued while a disk was slow, until it is flushed. */

@@ -1,6 +1,6 @@
 import { stopsMachine } from "../../../sim/faults/schedule.ts";
 import { ms } from "../../../sim/kernel/time.ts";
-import type { RunConditions } from "../../guarantee.ts";
+import type { RunConditions } from "../../contracts/guarantee.ts";
 
 /**
  * Returns a reason to skip a guarantee if a machine crashed while its disk could lose writes that

@@ -3,10 +3,10 @@
 import type { History, Operation } from "../../../sim/client/history.ts";
 import { getFaultEnd } from "../../../sim/faults/schedule.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
+import type { RunConditions } from "../../contracts/guarantee.ts";
 import { getDestroyedMachine } from "../../generators/fault-atlas.ts";
-import type { RunConditions } from "../../guarantee.ts";
-import { type LostWrite, summarizeLostWrites } from "../histories/durability.ts";
-import { getRegionlessItemName } from "../histories/global-item-name.ts";
+import { type LostWrite, summarizeLostWrites } from "../../history-analysis/durability.ts";
+import { getRegionlessItemName } from "../../history-analysis/global-item-name.ts";
 
 export type ItemLoss = Pick<LostWrite, "key" | "item" | "invoked" | "isCounter">;
 

@@ -3,7 +3,7 @@
 import type { History, Operation } from "../../../sim/client/history.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
-import { summarizeLostWrites } from "../histories/durability.ts";
+import { summarizeLostWrites } from "../../history-analysis/durability.ts";
 
 /** An upper bound, in µs, on how far the faults move any two clocks apart. */
 export function boundClockSkew(faults: readonly FaultSpec[]): number {

@@ -1,8 +1,8 @@
+import { defineMetricCheck, type MetricCheck } from "../../contracts/property.ts";
 import { checkMetric, getBounds, withBounds } from "../../metrics/bounds.ts";
-import { toReleasedMetric, withStandardNames } from "../../metrics/metric-aliases.ts";
+import { measureText } from "../../metrics/measure-text.ts";
 import { getMetricLabel } from "../../metrics/metric-labels.ts";
-import { measureText } from "../../outcome/number-text.ts";
-import { defineMetricCheck, type MetricCheck } from "../../property.ts";
+import { toReleasedMetric, withStandardNames } from "../../results/metric-aliases.ts";
 import { reportMissingMetric } from "./figures.ts";
 
 /**

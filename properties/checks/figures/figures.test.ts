@@ -1,5 +1,5 @@
 import test from "ava";
-import type { Measures } from "../../property.ts";
+import type { Measures } from "../../results/measure.ts";
 import { alike, timesThatOf, within } from "./figures.ts";
 
 const ms = (value: number): Measures => ({ latency: { value, unit: "ms" } });

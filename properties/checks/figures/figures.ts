@@ -4,21 +4,22 @@
  */
 
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { checkMetric, divideMetrics, type Limit, selectExtreme } from "../../metrics/bounds.ts";
-import {
-  toReleasedMetric,
-  toStandardMetric,
-  withStandardNames,
-} from "../../metrics/metric-aliases.ts";
-import { getMetricLabel } from "../../metrics/metric-labels.ts";
-import { measureText, plainText } from "../../outcome/number-text.ts";
+import { plainText } from "../../../sim/parts/text/number-text.ts";
 import {
   createUnknownFinding,
   defineMetricCheck,
   type Finding,
   type MetricCheck,
-} from "../../property.ts";
-import type { Measure } from "../../result.ts";
+} from "../../contracts/property.ts";
+import { checkMetric, divideMetrics, type Limit, selectExtreme } from "../../metrics/bounds.ts";
+import { measureText } from "../../metrics/measure-text.ts";
+import { getMetricLabel } from "../../metrics/metric-labels.ts";
+import type { Measure } from "../../results/measure.ts";
+import {
+  toReleasedMetric,
+  toStandardMetric,
+  withStandardNames,
+} from "../../results/metric-aliases.ts";
 
 /** Checks that a metric of this case is within inclusive bounds. */
 export const within = (

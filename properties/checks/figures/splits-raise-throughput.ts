@@ -1,5 +1,5 @@
-import { createUnknownFinding, defineMetricCheck } from "../../property.ts";
-import { toCheckId } from "../check-aliases.ts";
+import { createUnknownFinding, defineMetricCheck } from "../../contracts/property.ts";
+import { toCheckId } from "../../results/check-aliases.ts";
 
 /**
  * The min ratio of the throughput after a split to the throughput of the single overloaded

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { World } from "../../property.ts";
+import type { World } from "../../contracts/property.ts";
 import { atMost } from "./at-most.ts";
 
 const world: World = {

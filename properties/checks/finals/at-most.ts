@@ -1,6 +1,6 @@
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { nameText } from "../../outcome/number-text.ts";
-import { defineFinalCheck, type FinalCheck } from "../../property.ts";
+import { nameText } from "../../../sim/parts/text/number-text.ts";
+import { defineFinalCheck, type FinalCheck } from "../../contracts/property.ts";
 
 /**
  * Checks that a coverage mark (a named event that the simulated code reports) is emitted at most

@@ -4,7 +4,7 @@ import {
   type FinalCheck,
   type FinalProperty,
   type World,
-} from "../../property.ts";
+} from "../../contracts/property.ts";
 
 interface PrimaryBackupSpec extends Pick<FinalProperty, "name" | "source"> {
   /** The system's term for its replicas, such as "members". */

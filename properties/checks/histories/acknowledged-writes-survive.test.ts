@@ -1,7 +1,7 @@
 import test from "ava";
+import { findLostWrites } from "../../history-analysis/durability.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
 import { acknowledgedWritesSurvive } from "./acknowledged-writes-survive.ts";
-import { findLostWrites } from "./durability.ts";
 
 const historyOf = (...lines: string[]) => readSample(["# by hand", ...lines].join("\n")).history;
 const lostIn = (...lines: string[]) =>

@@ -1,7 +1,7 @@
 import { toSeconds } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { createUnknownFinding, defineHistoryCheck } from "../../property.ts";
-import { assessDurability } from "./durability.ts";
+import { createUnknownFinding, defineHistoryCheck } from "../../contracts/property.ts";
+import { assessDurability } from "../../history-analysis/durability.ts";
 import { classifyFinalReads } from "./recovers-after-healing.ts";
 
 export const acknowledgedWritesSurvive = defineHistoryCheck({

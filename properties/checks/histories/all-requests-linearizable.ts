@@ -1,10 +1,13 @@
 /** Whether clients observed a single copy of the data, whatever their consistency levels promise. */
 
 import type { Operation } from "../../../sim/client/history.ts";
-import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../property.ts";
-import { mergeRegionalReplicas, onRewrittenHistory } from "./history-rewrite.ts";
+import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../contracts/property.ts";
+import {
+  mergeRegionalReplicas,
+  onRewrittenHistory,
+} from "../../history-analysis/history-rewrite.ts";
+import { findCounterBounds, groupByCounter } from "../../history-analysis/repeated-increments.ts";
 import { linearizable } from "./linearizable.ts";
-import { findCounterBounds, groupByCounter } from "./repeated-increments.ts";
 
 /**
  * Unlike `linearizable`, it includes the requests at weaker levels, and all Regions share an item.

@@ -1,7 +1,7 @@
 import { isServed } from "../../../sim/client/request-classes.ts";
 import { toSeconds } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { defineHistoryCheck } from "../../property.ts";
+import { defineHistoryCheck } from "../../contracts/property.ts";
 
 /** A healthy system without faults should not reject any request. */
 export const allServed = defineHistoryCheck({

@@ -2,8 +2,8 @@ import type { Operation } from "../../../sim/client/history.ts";
 import { isServed } from "../../../sim/client/request-classes.ts";
 import { type Duration, toMs, toSeconds } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { lengthText } from "../../outcome/number-text.ts";
-import { defineHistoryCheck, type HistoryCheck } from "../../property.ts";
+import { lengthText } from "../../../sim/parts/text/number-text.ts";
+import { defineHistoryCheck, type HistoryCheck } from "../../contracts/property.ts";
 
 /**
  * Measures outages as clients experience them: from a request's first attempt to its response,

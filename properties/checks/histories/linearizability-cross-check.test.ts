@@ -1,5 +1,5 @@
 import test from "ava";
-import type { Finding } from "../../property.ts";
+import type { Finding } from "../../contracts/property.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
 import { crossCheckLinearizability } from "./linearizability-cross-check.ts";
 import { linearizable } from "./linearizable.ts";

@@ -3,8 +3,8 @@
  * a replay of the log's order.
  */
 
-import type { Finding, HistoryProperty } from "../../property.ts";
-import { toCheckId } from "../check-aliases.ts";
+import type { Finding, HistoryProperty } from "../../contracts/property.ts";
+import { toCheckId } from "../../results/check-aliases.ts";
 import { type LogOrderResult, logOrderIsLinearizable } from "./log-order-is-linearizable.ts";
 
 /** A valid log order proves that a linearization exists, so a search that finds none has a bug. */

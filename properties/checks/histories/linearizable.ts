@@ -5,14 +5,14 @@ import { toSeconds } from "../../../sim/kernel/time.ts";
 import { appendTo } from "../../../sim/parts/collections/group-by.ts";
 import type { Value } from "../../../sim/parts/requests/condition.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../property.ts";
+import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../contracts/property.ts";
+import { observesState, requireObservedWrite } from "../../history-analysis/observed-writes.ts";
+import { splitTransactions } from "../../history-analysis/single-item-operations.ts";
 import { checkLinearizable } from "../linearizability/check.ts";
 import { explainEarliestViolation } from "../linearizability/explain.ts";
 import { isLegalInLoggedOrder, type LoggedWrite } from "../linearizability/logged-order.ts";
 import { keyValue } from "../linearizability/models/key-value.ts";
 import { createPart, type Part } from "../linearizability/part.ts";
-import { observesState, requireObservedWrite } from "./observed-writes.ts";
-import { splitTransactions } from "./single-item-operations.ts";
 
 /**
  * Checks each item separately and ignores weaker reads, which are not guaranteed to be

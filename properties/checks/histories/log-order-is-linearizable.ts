@@ -1,8 +1,8 @@
 import type { History } from "../../../sim/client/history.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { defineHistoryCheck, type Finding } from "../../property.ts";
-import { toCheckId } from "../check-aliases.ts";
+import { defineHistoryCheck, type Finding } from "../../contracts/property.ts";
+import { toCheckId } from "../../results/check-aliases.ts";
 import type { ItemOrder, LogOrderViolation } from "../log-order/item-order.ts";
 import { replayItemOrder } from "../log-order/log-replay.ts";
 import { buildItemOrders } from "../log-order/order-builder.ts";

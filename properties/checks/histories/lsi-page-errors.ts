@@ -4,9 +4,13 @@ import { getStart } from "../../../sim/client/event-order.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import type { PageItem, SortKey } from "../../../sim/parts/requests/operation.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { findPossibleWrites, getEffectDeadline, mayProduce } from "./possible-writes.ts";
+import {
+  findPossibleWrites,
+  getEffectDeadline,
+  mayProduce,
+} from "../../history-analysis/possible-writes.ts";
+import { compareSortKeys, matchesSortCondition } from "../../history-analysis/sort-order.ts";
 import type { CollectionWrites, PageError } from "./query-page-errors.ts";
-import { compareSortKeys, matchesSortCondition } from "./sort-order.ts";
 
 export interface LocalIndex {
   readonly table: string;

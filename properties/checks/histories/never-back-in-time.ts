@@ -6,15 +6,15 @@ import {
   defineHistoryCheck,
   type Finding,
   type HistoryCheck,
-} from "../../property.ts";
-import { toCheckId } from "../check-aliases.ts";
-import { requireObservedWrite } from "./observed-writes.ts";
-import { getReadType, type ReadType } from "./read-results.ts";
+} from "../../contracts/property.ts";
+import { requireObservedWrite } from "../../history-analysis/observed-writes.ts";
+import { getReadType, type ReadType } from "../../history-analysis/read-results.ts";
 import {
   checkSessionGuarantees,
   type SessionGuarantee,
   type SessionViolation,
-} from "./session-reads.ts";
+} from "../../history-analysis/session-reads.ts";
+import { toCheckId } from "../../results/check-aliases.ts";
 
 const readDescriptions: Readonly<Record<ReadType, string>> = {
   strong: "A strongly consistent read",

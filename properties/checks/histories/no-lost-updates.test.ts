@@ -1,6 +1,7 @@
 import test from "ava";
+import { countLostIncrements } from "../../history-analysis/lost-updates.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
-import { countLostIncrements, noLostUpdates } from "./no-lost-updates.ts";
+import { noLostUpdates } from "./no-lost-updates.ts";
 
 const historyOf = (...lines: string[]) => readSample(["# by hand", ...lines].join("\n")).history;
 const evaluate = (...lines: string[]) => noLostUpdates.check(historyOf(...lines));

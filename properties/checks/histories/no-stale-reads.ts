@@ -8,21 +8,21 @@ import {
   defineHistoryCheck,
   type Finding,
   type HistoryCheck,
-} from "../../property.ts";
+} from "../../contracts/property.ts";
+import { getRegionlessItemName } from "../../history-analysis/global-item-name.ts";
+import { observesState, requireObservedWrite } from "../../history-analysis/observed-writes.ts";
+import { findItemsWithoutPositions } from "../../history-analysis/positions.ts";
 import {
   createVersionResolver,
   findLastAcknowledgedBefore,
   indexAcknowledgedWrites,
-} from "../staleness/acknowledged-writes.ts";
-import { indexFreshness } from "../staleness/freshness-by-value.ts";
-import { indexWrittenItems, mayHold } from "../staleness/item-states.ts";
-import { checkQueries } from "../staleness/stale-queries.ts";
-import { listStaleReads } from "../staleness/stale-reads.ts";
-import { findConflictingReads } from "../staleness/write-order.ts";
-import { getRegionlessItemName } from "./global-item-name.ts";
+} from "../../history-analysis/staleness/acknowledged-writes.ts";
+import { indexFreshness } from "../../history-analysis/staleness/freshness-by-value.ts";
+import { indexWrittenItems, mayHold } from "../../history-analysis/staleness/item-states.ts";
+import { checkQueries } from "../../history-analysis/staleness/stale-queries.ts";
+import { listStaleReads } from "../../history-analysis/staleness/stale-reads.ts";
+import { findConflictingReads } from "../../history-analysis/staleness/write-order.ts";
 import { searchLinearization } from "./linearizable.ts";
-import { observesState, requireObservedWrite } from "./observed-writes.ts";
-import { findItemsWithoutPositions } from "./positions.ts";
 
 /**
  * Every get must reflect the writes acknowledged before it began. This is weaker than

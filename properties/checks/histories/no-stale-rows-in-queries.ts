@@ -1,9 +1,9 @@
 import type { Operation } from "../../../sim/client/history.ts";
 import { itemName } from "../../../sim/parts/requests/item-key.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { defineHistoryCheck } from "../../property.ts";
-import { indexFreshness } from "../staleness/freshness-by-value.ts";
-import { requireObservedWrite } from "./observed-writes.ts";
+import { defineHistoryCheck } from "../../contracts/property.ts";
+import { requireObservedWrite } from "../../history-analysis/observed-writes.ts";
+import { indexFreshness } from "../../history-analysis/staleness/freshness-by-value.ts";
 
 /**
  * Rows that a query omits are not checked, because the history does not record each item's indexed

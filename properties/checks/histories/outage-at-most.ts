@@ -14,11 +14,11 @@ import {
   toMs,
   toSeconds,
 } from "../../../sim/kernel/time.ts";
-import { listOutages, namePlaces } from "../../facts/outage-list.ts";
+import { lengthText } from "../../../sim/parts/text/number-text.ts";
+import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../contracts/property.ts";
+import { describePlaces } from "../../facts/place-names.ts";
 import { checkMetric, keepClientsRunning, withBounds } from "../../metrics/bounds.ts";
-import { describePlaces } from "../../outcome/fact-text.ts";
-import { lengthText } from "../../outcome/number-text.ts";
-import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../property.ts";
+import { listOutages, namePlaces } from "../../metrics/outage-list.ts";
 
 /** "any-partition" also counts an outage of one table partition, or of one zone's clients. */
 export type OutageScope = "any-partition" | "whole-table";

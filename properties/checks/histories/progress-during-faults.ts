@@ -1,9 +1,13 @@
 import { type FaultPeriod, isWrite, type Operation } from "../../../sim/client/history.ts";
 import { classifyFailure } from "../../../sim/client/request-classes.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import type { Guarantee } from "../../guarantee.ts";
-import { lengthText } from "../../outcome/number-text.ts";
-import { createUnknownFinding, defineHistoryCheck, type Finding } from "../../property.ts";
+import { lengthText } from "../../../sim/parts/text/number-text.ts";
+import type { Guarantee } from "../../contracts/guarantee.ts";
+import {
+  createUnknownFinding,
+  defineHistoryCheck,
+  type Finding,
+} from "../../contracts/property.ts";
 
 /** docs/generated/checks.md has the definition. */
 export const progressDuringFaults = defineHistoryCheck({

@@ -3,13 +3,13 @@ import { toSeconds } from "../../../sim/kernel/time.ts";
 import { appendTo } from "../../../sim/parts/collections/group-by.ts";
 import type { SortKey } from "../../../sim/parts/requests/operation.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { defineHistoryCheck, type HistoryCheck } from "../../property.ts";
-import { toCheckId } from "../check-aliases.ts";
+import { defineHistoryCheck, type HistoryCheck } from "../../contracts/property.ts";
+import { requireObservedWrite } from "../../history-analysis/observed-writes.ts";
+import { getCollectionName, getOperationItem } from "../../history-analysis/possible-writes.ts";
+import { splitTransactions } from "../../history-analysis/single-item-operations.ts";
+import { toCheckId } from "../../results/check-aliases.ts";
 import { findLsiPageError, type LocalIndex } from "./lsi-page-errors.ts";
-import { requireObservedWrite } from "./observed-writes.ts";
-import { getCollectionName, getOperationItem } from "./possible-writes.ts";
 import { type CollectionWrites, findPageError } from "./query-page-errors.ts";
-import { splitTransactions } from "./single-item-operations.ts";
 
 /**
  * Checks strongly consistent queries item by item. A page need not be a snapshot, but each item's

@@ -4,8 +4,12 @@ import { getEnd, getStart } from "../../../sim/client/event-order.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import type { PageItem, SortKey } from "../../../sim/parts/requests/operation.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { findPossibleWrites, getOperationItem, isPossibleValue } from "./possible-writes.ts";
-import { compareSortKeys, matchesSortCondition } from "./sort-order.ts";
+import {
+  findPossibleWrites,
+  getOperationItem,
+  isPossibleValue,
+} from "../../history-analysis/possible-writes.ts";
+import { compareSortKeys, matchesSortCondition } from "../../history-analysis/sort-order.ts";
 
 /** The writes to one partition key's items, by sort key. */
 export type CollectionWrites = ReadonlyMap<SortKey | undefined, readonly Operation[]>;

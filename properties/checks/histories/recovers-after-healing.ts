@@ -1,7 +1,7 @@
 import { type History, isWrite, type Operation } from "../../../sim/client/history.ts";
 import { classifyFailure } from "../../../sim/client/request-classes.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { defineHistoryCheck, type HistoryCheck } from "../../property.ts";
+import { defineHistoryCheck, type HistoryCheck } from "../../contracts/property.ts";
 
 /** Every final read gets a response. It does not examine writes. */
 export const recoversAfterHealing = defineHistoryCheck({

@@ -1,9 +1,13 @@
 import type { History } from "../../../sim/client/history.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
-import type { Period } from "../../facts/incident-periods.ts";
+import {
+  createUnknownFinding,
+  defineHistoryCheck,
+  type Finding,
+} from "../../contracts/property.ts";
+import { describeUnavailableZones, nameClients } from "../../facts/place-names.ts";
 import { listFaultPeriods, measureZones } from "../../facts/zones.ts";
-import { describeUnavailableZones, nameClients } from "../../outcome/zone-text.ts";
-import { createUnknownFinding, defineHistoryCheck, type Finding } from "../../property.ts";
+import type { Period } from "../../history-analysis/periods.ts";
 
 export const recoversBeforeRepair = defineHistoryCheck({
   name: "recovers-before-repair",

@@ -4,16 +4,16 @@ import { appendTo } from "../../../sim/parts/collections/group-by.ts";
 import { type ItemKey, itemName, toItemKey } from "../../../sim/parts/requests/item-key.ts";
 import type { PageItem } from "../../../sim/parts/requests/operation.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { createUnknownFinding, defineHistoryCheck } from "../../property.ts";
-import { toCheckId } from "../check-aliases.ts";
-import { requireObservedWrite } from "./observed-writes.ts";
+import { createUnknownFinding, defineHistoryCheck } from "../../contracts/property.ts";
+import { requireObservedWrite } from "../../history-analysis/observed-writes.ts";
 import {
   findPossibleWrites,
   getOperationItem,
   groupWritesByItem,
   isPossibleValue,
-} from "./possible-writes.ts";
-import { splitTransactions } from "./single-item-operations.ts";
+} from "../../history-analysis/possible-writes.ts";
+import { splitTransactions } from "../../history-analysis/single-item-operations.ts";
+import { toCheckId } from "../../results/check-aliases.ts";
 
 /**
  * Checks all pages of a completed, strongly consistent scan together. Every item that existed

@@ -1,7 +1,11 @@
 import { isServed } from "../../../sim/client/request-classes.ts";
 import { type Duration, toSeconds } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { createUnknownFinding, defineHistoryCheck, type HistoryCheck } from "../../property.ts";
+import {
+  createUnknownFinding,
+  defineHistoryCheck,
+  type HistoryCheck,
+} from "../../contracts/property.ts";
 
 /** Checks that at least `share` of the workload's attempts made at or after `from` are served. */
 export const servedFrom = (options: {

@@ -1,7 +1,7 @@
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { createUnknownFinding, defineHistoryCheck } from "../../property.ts";
-import { toCheckId } from "../check-aliases.ts";
-import { findFinalReads } from "./final-values.ts";
+import { createUnknownFinding, defineHistoryCheck } from "../../contracts/property.ts";
+import { findFinalReads } from "../../history-analysis/final-values.ts";
+import { toCheckId } from "../../results/check-aliases.ts";
 
 /**
  * Checks the common but false assumption that a timed-out write has no effect. No database

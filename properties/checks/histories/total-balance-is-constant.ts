@@ -3,9 +3,13 @@ import type { History, Operation, PartOperation } from "../../../sim/client/hist
 import { parseAccount } from "../../../sim/client/transfer-steps.ts";
 import { toSeconds } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { createUnknownFinding, defineHistoryCheck, type Finding } from "../../property.ts";
-import { toCheckId } from "../check-aliases.ts";
-import { findFinalReads } from "./final-values.ts";
+import {
+  createUnknownFinding,
+  defineHistoryCheck,
+  type Finding,
+} from "../../contracts/property.ts";
+import { findFinalReads } from "../../history-analysis/final-values.ts";
+import { toCheckId } from "../../results/check-aliases.ts";
 
 /** The balances read by one transaction, or by the final reads. */
 interface Snapshot {

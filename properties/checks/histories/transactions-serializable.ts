@@ -8,7 +8,9 @@ import {
   type PartOperation,
 } from "../../../sim/client/history.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { createUnknownFinding, defineHistoryCheck } from "../../property.ts";
+import { createUnknownFinding, defineHistoryCheck } from "../../contracts/property.ts";
+import { findMisplacedIncrement } from "../../history-analysis/increment-order.ts";
+import { mergeTokenAttempts } from "../../history-analysis/single-item-operations.ts";
 import { checkKnownVersions } from "../transactions/known-versions.ts";
 import { checkRegisters } from "../transactions/registers.ts";
 import {
@@ -18,9 +20,7 @@ import {
   type TransactionReport,
   transactionModels,
 } from "../transactions/transaction-history.ts";
-import { findMisplacedIncrement } from "./increment-order.ts";
 import { requireStrongObservation } from "./linearizable.ts";
-import { mergeTokenAttempts } from "./single-item-operations.ts";
 
 type RegisterTransaction = Transaction<RegisterOperation>;
 type ItemAccess = Pick<Operation, "kind" | "key" | "argument" | "result" | "version">;

@@ -2,9 +2,13 @@ import type { History, Operation } from "../../../sim/client/history.ts";
 import { parseAccount } from "../../../sim/client/transfer-steps.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { createUnknownFinding, defineHistoryCheck, type Finding } from "../../property.ts";
-import { toCheckId } from "../check-aliases.ts";
-import { findFinalReads } from "./final-values.ts";
+import {
+  createUnknownFinding,
+  defineHistoryCheck,
+  type Finding,
+} from "../../contracts/property.ts";
+import { findFinalReads } from "../../history-analysis/final-values.ts";
+import { toCheckId } from "../../results/check-aliases.ts";
 import { findOpeningBalance } from "./total-balance-is-constant.ts";
 
 /** An account's expected and actual final balance. */

@@ -1,7 +1,7 @@
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { createUnknownFinding, defineHistoryCheck } from "../../property.ts";
-import { toCheckId } from "../check-aliases.ts";
-import { computeExpectedUnits } from "./expected-units.ts";
+import { createUnknownFinding, defineHistoryCheck } from "../../contracts/property.ts";
+import { computeExpectedUnits } from "../../history-analysis/expected-units.ts";
+import { toCheckId } from "../../results/check-aliases.ts";
 
 /**
  * Checks that the base table capacity reported in each response follows from the item sizes (claim

@@ -1,6 +1,6 @@
 import test from "ava";
 import { at, ms } from "../../../sim/kernel/time.ts";
-import { runCheck } from "../../property.ts";
+import { runCheck } from "../../contracts/property.ts";
 import { readSample } from "../samples/read-sample.test-helper.ts";
 import { longestOutage, writesResume } from "./writes-resume.ts";
 

@@ -1,7 +1,11 @@
 import { longestOutage, type Outage } from "../../../sim/client/outage.ts";
 import { at, type Duration, toSeconds } from "../../../sim/kernel/time.ts";
 import { validateOptions } from "../../../sim/parts/settings/options.ts";
-import { defineHistoryCheck, type HistoryCheck, type HistoryProperty } from "../../property.ts";
+import {
+  defineHistoryCheck,
+  type HistoryCheck,
+  type HistoryProperty,
+} from "../../contracts/property.ts";
 import { checkOutage } from "./outage-at-most.ts";
 
 /** @public */

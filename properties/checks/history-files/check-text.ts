@@ -3,8 +3,8 @@
 import { isPaged, isStrong, type Operation } from "../../../sim/client/history.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import { splitHistoryByItem } from "../histories/by-item.ts";
-import { observesState } from "../histories/observed-writes.ts";
+import { splitHistoryByItem } from "../../history-analysis/by-item.ts";
+import { observesState } from "../../history-analysis/observed-writes.ts";
 import { checkRegisters } from "../transactions/registers.ts";
 import type { RegisterHistory } from "../transactions/transaction-history.ts";
 import { readAwditText } from "./awdit-text.ts";

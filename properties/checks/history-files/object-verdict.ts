@@ -1,5 +1,5 @@
 import { counted } from "../../../sim/parts/text/counted.ts";
-import type { Verdict } from "../../property.ts";
+import type { Verdict } from "../../results/verdict.ts";
 import { checkLinearizable } from "../linearizability/check.ts";
 import { explainEarliestViolation } from "../linearizability/explain.ts";
 import type { ObjectHistory } from "./object-history.ts";

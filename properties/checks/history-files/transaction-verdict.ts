@@ -1,4 +1,4 @@
-import type { Verdict } from "../../property.ts";
+import type { Verdict } from "../../results/verdict.ts";
 import type { TransactionModel, TransactionReport } from "../transactions/transaction-history.ts";
 
 /** The isolation levels that a verdict reports, from weakest to strongest. */

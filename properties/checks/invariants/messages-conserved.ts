@@ -1,5 +1,5 @@
-import { defineInvariant } from "../../invariant.ts";
-import type { World } from "../../property.ts";
+import { defineInvariant } from "../../contracts/invariant.ts";
+import type { World } from "../../contracts/property.ts";
 
 /**
  * Counting in-flight messages walks the event queue, so the check runs only once per this many

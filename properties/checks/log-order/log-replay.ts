@@ -2,9 +2,9 @@
 
 import type { Operation } from "../../../sim/client/history.ts";
 import type { Value } from "../../../sim/parts/requests/condition.ts";
+import { isConditionMet } from "../../history-analysis/rules/condition.ts";
 import { illegal } from "../linearizability/model.ts";
 import { keyValue } from "../linearizability/models/key-value.ts";
-import { isConditionMet } from "../rules/condition.ts";
 import { getLogPosition, type ItemOrder, type LogOrderViolation } from "./item-order.ts";
 
 type Item = Value | undefined;

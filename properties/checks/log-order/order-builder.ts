@@ -9,8 +9,11 @@
 
 import { getStart } from "../../../sim/client/event-order.ts";
 import { isWeak, type Operation } from "../../../sim/client/history.ts";
-import { hasPosition } from "../histories/positions.ts";
-import { mergeTokenAttempts, splitTransactions } from "../histories/single-item-operations.ts";
+import { hasPosition } from "../../history-analysis/positions.ts";
+import {
+  mergeTokenAttempts,
+  splitTransactions,
+} from "../../history-analysis/single-item-operations.ts";
 import { createItemOrder, getLogPosition, type ItemOrder, insertByRank } from "./item-order.ts";
 
 export function buildItemOrders(operations: readonly Operation[]): readonly ItemOrder[] {

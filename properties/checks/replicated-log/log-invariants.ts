@@ -1,5 +1,5 @@
-import { defineInvariant, type StepChecker } from "../../invariant.ts";
-import type { Invariant, World } from "../../property.ts";
+import { defineInvariant, type StepChecker } from "../../contracts/invariant.ts";
+import type { Invariant, World } from "../../contracts/property.ts";
 import { type AnyLogAccessors, type LogAccessors, validateAccessors } from "./log-accessors.ts";
 import { LogChecker } from "./log-checker.ts";
 

@@ -1,4 +1,4 @@
-import type { Verdict } from "../../property.ts";
+import type { Verdict } from "../../results/verdict.ts";
 import {
   type Anomaly,
   type AnomalyName,

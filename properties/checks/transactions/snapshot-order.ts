@@ -1,4 +1,4 @@
-import type { Verdict } from "../../property.ts";
+import type { Verdict } from "../../results/verdict.ts";
 import type { RemainingBudget } from "../linearizability/budget.ts";
 import { Closure } from "./graph/closure.ts";
 import { type Components, findStrongComponents } from "./graph/components.ts";

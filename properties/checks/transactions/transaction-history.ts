@@ -3,7 +3,7 @@
  * from the simulator, another tool's file or a test.
  */
 
-import type { Verdict } from "../../property.ts";
+import type { Verdict } from "../../results/verdict.ts";
 
 /** Keys and values are compared with `===`, so 1 differs from "1". */
 export type Key = number | string;

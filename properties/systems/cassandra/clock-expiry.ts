@@ -1,5 +1,5 @@
 import { boundClockSkew } from "../../checks/exemptions/reordered-writes.ts";
-import type { RunConditions } from "../../guarantee.ts";
+import type { RunConditions } from "../../contracts/guarantee.ts";
 import { getTracker } from "./tracking/cluster-tracker.ts";
 
 /**

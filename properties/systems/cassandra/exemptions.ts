@@ -20,7 +20,7 @@ import {
   findDeletedKeys,
   isLossExplainedBy,
 } from "../../checks/exemptions/reordered-writes.ts";
-import { isDueTooLate, type RunConditions } from "../../guarantee.ts";
+import { isDueTooLate, type RunConditions } from "../../contracts/guarantee.ts";
 import { explainClockExpiry } from "./clock-expiry.ts";
 import { listReplicaCounts } from "./copies.ts";
 import { findPlainKeys, isConditionalWrite } from "./histories/serial-operations.ts";

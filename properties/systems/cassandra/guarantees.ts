@@ -7,11 +7,12 @@ import { allowForDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";
 import { exemptEachItem, toItemLoss } from "../../checks/exemptions/item-exemptions.ts";
 import { acknowledgedWritesSurvive } from "../../checks/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../checks/histories/linearizable.ts";
-import { listWrongCounters, noLostUpdates } from "../../checks/histories/no-lost-updates.ts";
+import { noLostUpdates } from "../../checks/histories/no-lost-updates.ts";
 import { noStaleRowsInQueries } from "../../checks/histories/no-stale-rows-in-queries.ts";
 import { recoversAfterHealing } from "../../checks/histories/recovers-after-healing.ts";
-import type { Guarantee } from "../../guarantee.ts";
-import { getHealingTime, type RunConditions } from "../../guarantee.ts";
+import type { Guarantee } from "../../contracts/guarantee.ts";
+import { getHealingTime, type RunConditions } from "../../contracts/guarantee.ts";
+import { listWrongCounters } from "../../history-analysis/lost-updates.ts";
 import { explainClockExpiry } from "./clock-expiry.ts";
 import {
   explainDivergence,

@@ -1,6 +1,6 @@
 import { mayWrite } from "../../../sim/client/request-classes.ts";
 import { type Exemption, getLossStart } from "../../checks/exemptions/item-exemptions.ts";
-import type { RunConditions } from "../../guarantee.ts";
+import type { RunConditions } from "../../contracts/guarantee.ts";
 import {
   boundTimestampError,
   explainMissingCopies,

@@ -5,9 +5,10 @@ import { seconds, toSeconds } from "../../../sim/kernel/time.ts";
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";
 import { hasRingChanges } from "../../../sim/systems/cassandra/ring-status.ts";
-import { withReleasedNames } from "../../metrics/metric-aliases.ts";
-import type { Measure, Measures, World } from "../../property.ts";
-import type { Recorder } from "../../system-checks.ts";
+import type { World } from "../../contracts/property.ts";
+import type { Recorder } from "../../contracts/system-checks.ts";
+import type { Measure, Measures } from "../../results/measure.ts";
+import { withReleasedNames } from "../../results/metric-aliases.ts";
 import { countDivergent } from "./copies.ts";
 
 /**

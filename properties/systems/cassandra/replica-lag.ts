@@ -1,6 +1,6 @@
 import { node } from "../../../sim/systems/cassandra/node.ts";
 import { getReplicas } from "../../../sim/systems/cassandra/placement.ts";
-import { defineReplicaLag } from "../../recorders/replica-lag.ts";
+import { defineReplicaLag } from "../../metrics/replica-lag.ts";
 
 /** The position of a row is its latest timestamp. */
 export const recordReplicaLag = defineReplicaLag(

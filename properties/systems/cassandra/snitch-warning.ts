@@ -1,6 +1,6 @@
 import { isWrite } from "../../../sim/client/history.ts";
 import { getFaultEnd } from "../../../sim/faults/schedule.ts";
-import type { RunConditions } from "../../guarantee.ts";
+import type { RunConditions } from "../../contracts/guarantee.ts";
 
 /** Under these faults, a replica is slow but the failure detector can still consider it up. */
 const slowingFaults = ["slow-link", "packet-loss"];

@@ -1,7 +1,7 @@
 /** Names the likely causes of a run's stale reads. */
 
 import { isWrite } from "../../../sim/client/history.ts";
-import type { RunConditions } from "../../guarantee.ts";
+import type { RunConditions } from "../../contracts/guarantee.ts";
 import {
   describeTimestampOrder,
   explainResurrection,

@@ -3,8 +3,8 @@
 import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { Config } from "../../../sim/systems/cassandra/settings.ts";
-import type { SettingValues } from "../../guarantee.ts";
-import type { Timing } from "../../timing.ts";
+import type { SettingValues } from "../../contracts/guarantee.ts";
+import type { Timing } from "../../contracts/timing.ts";
 
 /** Returns the time that the nodes need to recover: a few retransmissions and several gossip rounds. */
 export const computeRecoveryTime = ({ gossipInterval }: Pick<Config, "gossipInterval">): Duration =>

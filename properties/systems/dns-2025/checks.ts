@@ -4,11 +4,12 @@ import { connectionPool, type PoolState } from "../../../sim/systems/dns-2025/co
 import { type DnsState, dnsService } from "../../../sim/systems/dns-2025/dns-service.ts";
 import { resolveEndpoint } from "../../../sim/systems/dns-2025/hosted-zone.ts";
 import { getRegionalEndpointIndex } from "../../../sim/systems/dns-2025/settings.ts";
+import type { World } from "../../contracts/property.ts";
+import type { Highlight, RoleStatus, SystemChecks } from "../../contracts/system-checks.ts";
 import { computeCapacityMetrics } from "../../metrics/capacity-metrics.ts";
-import { withReleasedKeys, withReleasedNames } from "../../metrics/metric-aliases.ts";
-import type { Measure, Measures, World } from "../../property.ts";
+import type { Measure, Measures } from "../../results/measure.ts";
 import { messageGroups } from "../../results/message-groups.ts";
-import type { Highlight, RoleStatus, SystemChecks } from "../../system-checks.ts";
+import { withReleasedKeys, withReleasedNames } from "../../results/metric-aliases.ts";
 import {
   buildDnsTimeline,
   type DnsTimeline,

@@ -12,7 +12,7 @@ import {
   parseFastestNode,
   type Version,
 } from "../../../sim/systems/dynamo/versions.ts";
-import type { Step } from "../../property.ts";
+import type { Step } from "../../contracts/property.ts";
 
 export interface WrittenVersion {
   readonly key: string;

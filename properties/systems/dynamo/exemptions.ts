@@ -20,7 +20,7 @@ import {
   findDeletedKeys,
   isLossExplainedBy,
 } from "../../checks/exemptions/reordered-writes.ts";
-import { isDueTooLate, type RunConditions } from "../../guarantee.ts";
+import { isDueTooLate, type RunConditions } from "../../contracts/guarantee.ts";
 import { listHeld } from "./copies.ts";
 import { isSameVersion } from "./rules/version-replacement.ts";
 import { computeAntiEntropyTime, computeGossipTime, dynamoTiming } from "./timing.ts";

@@ -2,14 +2,14 @@
 
 import { getIncrementWeight } from "../../../sim/client/workload/mix.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
-import { toCheckId } from "../../checks/check-aliases.ts";
 import { allowForDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";
 import { exemptEachItem, toItemLoss } from "../../checks/exemptions/item-exemptions.ts";
 import { acknowledgedWritesSurvive } from "../../checks/histories/acknowledged-writes-survive.ts";
 import { noStaleGets } from "../../checks/histories/no-stale-reads.ts";
 import { recoversAfterHealing } from "../../checks/histories/recovers-after-healing.ts";
-import { type Guarantee, getHealingTime } from "../../guarantee.ts";
-import { defineHistoryCheck } from "../../property.ts";
+import { type Guarantee, getHealingTime } from "../../contracts/guarantee.ts";
+import { defineHistoryCheck } from "../../contracts/property.ts";
+import { toCheckId } from "../../results/check-aliases.ts";
 import {
   explainDivergence,
   explainLoss,

@@ -3,9 +3,10 @@
 import type { History } from "../../../sim/client/history.ts";
 import { seconds, toSeconds } from "../../../sim/kernel/time.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
-import { withReleasedNames } from "../../metrics/metric-aliases.ts";
-import type { Measure, Measures, World } from "../../property.ts";
-import type { Recorder } from "../../system-checks.ts";
+import type { World } from "../../contracts/property.ts";
+import type { Recorder } from "../../contracts/system-checks.ts";
+import type { Measure, Measures } from "../../results/measure.ts";
+import { withReleasedNames } from "../../results/metric-aliases.ts";
 import { describeDynamoCopies } from "./copies.ts";
 import { findCartAdditions } from "./histories/set-additions-survive.ts";
 

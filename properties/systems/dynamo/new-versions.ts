@@ -4,7 +4,7 @@ import type { Address } from "../../../sim/kernel/role.ts";
 import type { DynamoRecord } from "../../../sim/systems/dynamo/messages.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import type { Version } from "../../../sim/systems/dynamo/versions.ts";
-import type { Step } from "../../property.ts";
+import type { Step } from "../../contracts/property.ts";
 
 export interface NewVersion {
   readonly key: string;

@@ -2,8 +2,8 @@ import { getCachedRingPosition } from "../../../sim/parts/replication/hash-ring.
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import { getHomeReplicas } from "../../../sim/systems/dynamo/preference-list.ts";
 import type { Version } from "../../../sim/systems/dynamo/versions.ts";
-import type { PermanentFaults } from "../../recorders/forced-healing.ts";
-import { defineReplicaLag } from "../../recorders/replica-lag.ts";
+import type { PermanentFaults } from "../../contracts/guarantee.ts";
+import { defineReplicaLag } from "../../metrics/replica-lag.ts";
 
 /** Vector clocks have no total order, so versions are numbered as they first reach a disk. */
 export function recordReplicaLag(loadEnds: number, permanent?: PermanentFaults) {

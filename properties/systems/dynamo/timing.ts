@@ -3,8 +3,8 @@
 import { type Duration, ms } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { Config } from "../../../sim/systems/dynamo/settings.ts";
-import type { SettingValues } from "../../guarantee.ts";
-import type { Timing } from "../../timing.ts";
+import type { SettingValues } from "../../contracts/guarantee.ts";
+import type { Timing } from "../../contracts/timing.ts";
 
 /**
  * Recovery allows 1.1 s for two load balancer health checks. Machines then probe their peers and

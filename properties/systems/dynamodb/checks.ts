@@ -6,6 +6,7 @@ import {
   lookUp,
 } from "../../../sim/parts/collections/ordered-map.ts";
 import { itemKey } from "../../../sim/parts/items/primary-key.ts";
+import { countText, shareText } from "../../../sim/parts/text/number-text.ts";
 import { globalAdmissionControl } from "../../../sim/systems/dynamodb/admission/global-admission-control.ts";
 import { controlPlane } from "../../../sim/systems/dynamodb/control-plane/control-plane.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
@@ -28,12 +29,12 @@ import {
   type FaultTargetChecks,
   groupByRole,
   type MachineGroup,
-} from "../../fault-target-checks.ts";
-import { withReleasedKeys, withStandardNames } from "../../metrics/metric-aliases.ts";
-import type { TableFeature } from "../../metrics/metric-scope.ts";
-import { countText, shareText } from "../../outcome/number-text.ts";
-import type { Measures, World } from "../../property.ts";
-import type { Headline, Recorder, SystemChecks } from "../../system-checks.ts";
+} from "../../contracts/fault-target-checks.ts";
+import type { World } from "../../contracts/property.ts";
+import type { Headline, Recorder, SystemChecks } from "../../contracts/system-checks.ts";
+import type { Measures } from "../../results/measure.ts";
+import { withReleasedKeys, withStandardNames } from "../../results/metric-aliases.ts";
+import type { TableFeature } from "../../results/metric-records/metric-scope.ts";
 import { measureBacklog } from "./background-work.ts";
 import { meter } from "./billing/meter.ts";
 import { readCommits } from "./commits.ts";

@@ -14,7 +14,7 @@ import type { DynamoMessage } from "../../../sim/systems/dynamodb/messages.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { listPreparedParts } from "../../../sim/systems/dynamodb/replication-group/transactions/prepared-parts.ts";
 import { transactionCoordinator } from "../../../sim/systems/dynamodb/transactions/coordinator.ts";
-import type { CommitReader, CommittedWrite, ConsumedUnits } from "../../system-checks.ts";
+import type { CommitReader, CommittedWrite, ConsumedUnits } from "../../contracts/system-checks.ts";
 import { commitSteps, type LogCursors, readNewlyCommitted } from "./recorders/committed-records.ts";
 import { computeChargeFromLog } from "./rules/write-charge.ts";
 

@@ -1,4 +1,4 @@
-import type { Invariant } from "../../property.ts";
+import type { Invariant } from "../../contracts/property.ts";
 import { acknowledgedRecordsAreKept } from "./detailed-invariants/acknowledged-records-are-kept.ts";
 import { acknowledgedRecordsWereReceived } from "./detailed-invariants/acknowledged-records-were-received.ts";
 import { adaptiveCapacityFollowsDemand } from "./detailed-invariants/adaptive-capacity-follows-demand.ts";

@@ -3,7 +3,7 @@
  * `invariants/` folder.
  */
 
-import type { Invariant } from "../../property.ts";
+import type { Invariant } from "../../contracts/property.ts";
 import { acknowledgedIsDurable } from "./invariants/acknowledged-is-durable.ts";
 import { adaptiveCapacityBoostsEnd } from "./invariants/adaptive-capacity-boosts-end.ts";
 import { burstsUseSpareCapacity } from "./invariants/bursts-use-spare-capacity.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
 import { fromEntries } from "../../../sim/parts/collections/ordered-map.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
-import type { RunConditions } from "../../guarantee.ts";
+import type { RunConditions } from "../../contracts/guarantee.ts";
 import { latePrepares } from "./exemptions.ts";
 
 function createReplica(table: string, item: object) {

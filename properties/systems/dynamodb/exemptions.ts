@@ -22,11 +22,11 @@ import {
   type Exemption,
   keepFaultsOf,
 } from "../../checks/exemptions/item-exemptions.ts";
-import { getRegionlessItemName } from "../../checks/histories/global-item-name.ts";
 import { classifyFinalReads } from "../../checks/histories/recovers-after-healing.ts";
-import { splitTransactions } from "../../checks/histories/single-item-operations.ts";
+import type { RunConditions } from "../../contracts/guarantee.ts";
 import { getDestroyedMachine, isClockFault } from "../../generators/fault-atlas.ts";
-import type { RunConditions } from "../../guarantee.ts";
+import { getRegionlessItemName } from "../../history-analysis/global-item-name.ts";
+import { splitTransactions } from "../../history-analysis/single-item-operations.ts";
 import { locateFleetItems } from "./groups/fleet-groups.ts";
 import { listReplicationGroups } from "./groups/replication-groups.ts";
 import { readDuration } from "./timing.ts";

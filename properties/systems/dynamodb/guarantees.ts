@@ -4,7 +4,6 @@ import { archive } from "../../../sim/systems/dynamodb/archive/archive.ts";
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
 import { isGlobal, type TableSpec } from "../../../sim/systems/dynamodb/tables.ts";
-import { toCheckId } from "../../checks/check-aliases.ts";
 import { exemptEachItem } from "../../checks/exemptions/item-exemptions.ts";
 import { acknowledgedWritesSurvive } from "../../checks/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../checks/histories/linearizable.ts";
@@ -16,7 +15,8 @@ import {
 import { recoversAfterHealing } from "../../checks/histories/recovers-after-healing.ts";
 import { scansAreComplete } from "../../checks/histories/scans-are-complete.ts";
 import { transactionsSerializable } from "../../checks/histories/transactions-serializable.ts";
-import type { Guarantee, RunConditions } from "../../guarantee.ts";
+import type { Guarantee, RunConditions } from "../../contracts/guarantee.ts";
+import { toCheckId } from "../../results/check-aliases.ts";
 import {
   getConvergenceDueTime,
   getTransactionDueTime,

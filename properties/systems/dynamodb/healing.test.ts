@@ -11,7 +11,7 @@ import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { region } from "../../../sim/parts/replication/region.ts";
 import { type Bug, bugs } from "../../../sim/systems/dynamodb/bugs.ts";
 import { linearizable } from "../../checks/histories/linearizable.ts";
-import { defineFinalCheck } from "../../property.ts";
+import { defineFinalCheck } from "../../contracts/property.ts";
 import { logArchiveIsComplete } from "./finals/log-archive-is-complete.ts";
 import { replicasConverge } from "./finals/replicas-converge.ts";
 

@@ -2,7 +2,7 @@
 
 import { keepRecentClockFaults } from "../../checks/exemptions/clock-exemptions.ts";
 import { explainFalseFlushes, explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
-import type { InvariantExemption } from "../../guarantee.ts";
+import type { InvariantExemption } from "../../contracts/guarantee.ts";
 import { unsafeLeases, weakWrites } from "./exemptions.ts";
 import { readDuration } from "./timing.ts";
 

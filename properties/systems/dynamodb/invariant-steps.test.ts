@@ -4,7 +4,7 @@ import test from "ava";
 import { itemKey } from "../../../sim/parts/items/primary-key.ts";
 import { append, emptyLog, type Lsn } from "../../../sim/parts/replication/replicated-log.ts";
 import type { LogRecord } from "../../../sim/systems/dynamodb/messages/records.ts";
-import type { Invariant, Step, World } from "../../property.ts";
+import type { Invariant, Step, World } from "../../contracts/property.ts";
 import { propagatedPositionsAreDurable } from "./detailed-invariants/propagated-positions-are-durable.ts";
 import { recordsCommitInBallotOrder } from "./detailed-invariants/records-commit-in-ballot-order.ts";
 import { writeTimestampsFollowReads } from "./detailed-invariants/write-timestamps-follow-reads.ts";

@@ -6,10 +6,10 @@
 import type { Operation } from "../../../sim/client/history.ts";
 import type { RequestId } from "../../../sim/parts/requests/operation.ts";
 import type { DynamoDbRejectionReason } from "../../../sim/systems/dynamodb/errors.ts";
+import type { ObservedRun } from "../../contracts/system-checks.ts";
 import { computeCapacityMetrics } from "../../metrics/capacity-metrics.ts";
 import { listWorkloadOperations } from "../../metrics/workload-operations.ts";
-import type { Measure, Measures } from "../../property.ts";
-import type { ObservedRun } from "../../system-checks.ts";
+import type { Measure, Measures } from "../../results/measure.ts";
 import { computeTransactionMetrics } from "./transaction-metrics.ts";
 
 const count = (value: number): Measure => ({ value, unit: "count" });

@@ -1,6 +1,6 @@
 /** Metrics of how requests are routed to storage nodes, and which partitions receive them. */
 
-import type { Measure } from "../../result.ts";
+import type { Measure } from "../../results/measure.ts";
 import type { PathTraffic } from "./recorders/path-recorder.ts";
 
 /**

@@ -13,8 +13,8 @@ import { requestRouter } from "../../../sim/systems/dynamodb/request-path/reques
 import { findShardServer } from "../../../sim/systems/dynamodb/streams/shard-placement.ts";
 import { soleTable } from "../../../sim/systems/dynamodb/tables.ts";
 import { defineProgressGuarantee } from "../../checks/histories/progress-during-faults.ts";
-import { isMajority } from "../../checks/rules/majority.ts";
-import type { Connectivity, RunConditions } from "../../guarantee.ts";
+import type { Connectivity, RunConditions } from "../../contracts/guarantee.ts";
+import { isMajority } from "../../history-analysis/rules/majority.ts";
 import { unsafeQuorum } from "./exemptions.ts";
 import { findKeySalt } from "./groups/fleet-groups.ts";
 import { RangeIndex } from "./groups/range-index.ts";

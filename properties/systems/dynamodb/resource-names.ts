@@ -1,6 +1,6 @@
 /** Converts the model's names of tables, GSIs and Regions to the names that users know. */
 
-import type { ResourceName } from "../../facts/table-facts.ts";
+import type { ResourceName } from "../../results/table-facts.ts";
 
 /** The model writes "us-east-1" as "us_east_1", because a zone's Region ends at its first hyphen. */
 export const formatRegion = (region: string): string => region.replaceAll("_", "-");

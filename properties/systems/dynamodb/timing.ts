@@ -1,8 +1,8 @@
 import { type Duration, us } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
-import type { SettingValues } from "../../guarantee.ts";
-import type { Timing } from "../../timing.ts";
+import type { SettingValues } from "../../contracts/guarantee.ts";
+import type { Timing } from "../../contracts/timing.ts";
 
 export const readDuration = (settings: SettingValues, name: keyof Config): Duration =>
   parseDuration(settings[name] ?? "")!;

@@ -2,7 +2,7 @@
 
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
 import { computeLatencyMetrics } from "../../metrics/latencies.ts";
-import type { Measure } from "../../result.ts";
+import type { Measure } from "../../results/measure.ts";
 
 /** Returns no metrics for a workload without transactions. */
 export function computeTransactionMetrics(

@@ -19,10 +19,10 @@ import type {
 import type { Forward } from "../../../sim/systems/dynamodb/messages/routing.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../sim/systems/dynamodb/replication-group/state.ts";
-import type { LogView, PropagatedUpdate } from "../../animation-checks.ts";
-import type { World } from "../../property.ts";
+import type { LogView, PropagatedUpdate } from "../../contracts/animation-checks.ts";
+import type { World } from "../../contracts/property.ts";
+import type { Highlight, RoleStatus } from "../../contracts/system-checks.ts";
 import { messageGroups } from "../../results/message-groups.ts";
-import type { Highlight, RoleStatus } from "../../system-checks.ts";
 import { owns } from "./rules/key-range.ts";
 
 const statuses: Readonly<Record<ReplicaState["role"], Omit<RoleStatus, "text" | "epoch">>> = {

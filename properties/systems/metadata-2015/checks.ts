@@ -2,10 +2,10 @@ import type { AnyRole } from "../../../sim/kernel/role.ts";
 import { itemName } from "../../../sim/parts/requests/item-key.ts";
 import type { ServerState } from "../../../sim/systems/metadata-2015/state.ts";
 import { storageServer } from "../../../sim/systems/metadata-2015/storage-server.ts";
+import type { Highlight, RoleStatus, SystemChecks } from "../../contracts/system-checks.ts";
 import { computeCapacityMetrics } from "../../metrics/capacity-metrics.ts";
-import { withReleasedKeys } from "../../metrics/metric-aliases.ts";
 import { messageGroups } from "../../results/message-groups.ts";
-import type { Highlight, RoleStatus, SystemChecks } from "../../system-checks.ts";
+import { withReleasedKeys } from "../../results/metric-aliases.ts";
 
 /** Only one in this many servers gets a timeline row. */
 const serversPerRow = 10;

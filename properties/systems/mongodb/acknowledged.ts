@@ -8,7 +8,7 @@ import type { ReadConcern, WriteConcern } from "../../../sim/systems/mongodb/con
 import { member } from "../../../sim/systems/mongodb/member.ts";
 import type { MongoRequest } from "../../../sim/systems/mongodb/messages.ts";
 import type { MemberState } from "../../../sim/systems/mongodb/state.ts";
-import type { Step } from "../../property.ts";
+import type { Step } from "../../contracts/property.ts";
 import { getDefaultWriteConcern } from "./rules/write-concern.ts";
 
 export interface Acknowledged {

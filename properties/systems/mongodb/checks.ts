@@ -7,8 +7,8 @@ import {
 } from "../../../sim/systems/mongodb/sharding/cluster-map.ts";
 import { router } from "../../../sim/systems/mongodb/sharding/router.ts";
 import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
-import { groupByRole } from "../../fault-target-checks.ts";
-import type { SystemChecks } from "../../system-checks.ts";
+import { groupByRole } from "../../contracts/fault-target-checks.ts";
+import type { SystemChecks } from "../../contracts/system-checks.ts";
 import {
   describeMongodbCopies,
   findPrimaries,

@@ -8,7 +8,7 @@ import type { ItemKey } from "../../../sim/parts/requests/item-key.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
 import { router } from "../../../sim/systems/mongodb/sharding/router.ts";
 import type { MemberState } from "../../../sim/systems/mongodb/state.ts";
-import type { World } from "../../property.ts";
+import type { World } from "../../contracts/property.ts";
 import { getReplicaSetName, toOpTime } from "./entry-times.ts";
 
 type Members = readonly RoleView<MemberState, unknown>[];

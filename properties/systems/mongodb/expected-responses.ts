@@ -20,15 +20,19 @@ import {
   mapDocumentName,
 } from "../../../sim/systems/mongodb/sharding/cluster-map.ts";
 import type { MemberState } from "../../../sim/systems/mongodb/state.ts";
-import { isConditionMet } from "../../checks/rules/condition.ts";
-import { comparePage, findIndexKey, type VisibleItem } from "../../checks/rules/expected-page.ts";
+import { isConditionMet } from "../../history-analysis/rules/condition.ts";
+import {
+  comparePage,
+  findIndexKey,
+  type VisibleItem,
+} from "../../history-analysis/rules/expected-page.ts";
 import {
   applyWrite,
   compareChanges,
   compareValue,
   findViolation,
   type ItemContent,
-} from "../../checks/rules/expected-write.ts";
+} from "../../history-analysis/rules/expected-write.ts";
 import { resolveConcern } from "./acknowledged.ts";
 import { formatOpTime } from "./entry-times.ts";
 import type { OplogTree } from "./oplog-tree.ts";

@@ -6,7 +6,6 @@ import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { clientDriver } from "../../../sim/systems/mongodb/driver/client-driver.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
-import { toCheckId } from "../../checks/check-aliases.ts";
 import { boundSlowFlushes, explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
 import {
   dropEarlierDiskFaults,
@@ -15,13 +14,11 @@ import {
   keepFaultsOf,
 } from "../../checks/exemptions/item-exemptions.ts";
 import { acknowledgedWritesSurvive } from "../../checks/histories/acknowledged-writes-survive.ts";
-import { onRewrittenHistory } from "../../checks/histories/history-rewrite.ts";
 import { linearizable, linearizableGivenLog } from "../../checks/histories/linearizable.ts";
 import { neverBackInTime } from "../../checks/histories/never-back-in-time.ts";
 import { queriesAreCorrect } from "../../checks/histories/queries-are-correct.ts";
 import { recoversAfterHealing } from "../../checks/histories/recovers-after-healing.ts";
 import { scansAreComplete } from "../../checks/histories/scans-are-complete.ts";
-import { splitTransactions } from "../../checks/histories/single-item-operations.ts";
 import { transactionsSerializable } from "../../checks/histories/transactions-serializable.ts";
 import type { LoggedWrite } from "../../checks/linearizability/logged-order.ts";
 import {
@@ -29,9 +26,12 @@ import {
   getHealingTime,
   type RunConditions,
   type SettingValues,
-} from "../../guarantee.ts";
-import type { World } from "../../property.ts";
-import type { Timing } from "../../timing.ts";
+} from "../../contracts/guarantee.ts";
+import type { World } from "../../contracts/property.ts";
+import type { Timing } from "../../contracts/timing.ts";
+import { onRewrittenHistory } from "../../history-analysis/history-rewrite.ts";
+import { splitTransactions } from "../../history-analysis/single-item-operations.ts";
+import { toCheckId } from "../../results/check-aliases.ts";
 import { groupReplicaSets, locateDocuments } from "./copies.ts";
 import { mongodbMembersConverge } from "./finals/mongodb-members-converge.ts";
 import { trackOplogs } from "./oplog-tree.ts";

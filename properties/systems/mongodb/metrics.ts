@@ -4,10 +4,10 @@ import type { History } from "../../../sim/client/history.ts";
 import { subscribe } from "../../../sim/kernel/subscription.ts";
 import type { PageItem } from "../../../sim/parts/requests/operation.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
-import { withReleasedNames } from "../../metrics/metric-aliases.ts";
+import type { Recorder } from "../../contracts/system-checks.ts";
 import { createRollbackLedger, hasSkipped } from "../../metrics/rollback-ledger.ts";
-import type { Measure, Measures } from "../../property.ts";
-import type { Recorder } from "../../system-checks.ts";
+import type { Measure, Measures } from "../../results/measure.ts";
+import { withReleasedNames } from "../../results/metric-aliases.ts";
 import { readAcknowledged, responseKinds } from "./acknowledged.ts";
 import { findPrimaries } from "./copies.ts";
 import {

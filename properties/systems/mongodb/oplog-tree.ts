@@ -9,7 +9,7 @@ import { recordAt } from "../../../sim/parts/replication/replicated-log.ts";
 import type { Change } from "../../../sim/systems/mongodb/documents.ts";
 import type { Entry } from "../../../sim/systems/mongodb/entry.ts";
 import type { MemberState } from "../../../sim/systems/mongodb/state.ts";
-import type { RoleView, World } from "../../property.ts";
+import type { RoleView, World } from "../../contracts/property.ts";
 import { getOpTimePosition, getOpTimeTerm, getReplicaSetName, toOpTime } from "./entry-times.ts";
 
 interface Branch {

@@ -1,7 +1,7 @@
 import type { MemberState } from "../../../sim/systems/mongodb/state.ts";
 import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
 import { defineProgressGuarantee } from "../../checks/histories/progress-during-faults.ts";
-import { isMajority } from "../../checks/rules/majority.ts";
+import { isMajority } from "../../history-analysis/rules/majority.ts";
 import { groupReplicaSets, locateDocuments } from "./copies.ts";
 import { getDefaultWriteConcern, satisfiesWriteConcern } from "./rules/write-concern.ts";
 

@@ -1,5 +1,5 @@
 import { member } from "../../../sim/systems/mongodb/member.ts";
-import { defineReplicaLag } from "../../recorders/replica-lag.ts";
+import { defineReplicaLag } from "../../metrics/replica-lag.ts";
 import { getReplicaSetName } from "./entry-times.ts";
 
 export const recordReplicaLag = defineReplicaLag(

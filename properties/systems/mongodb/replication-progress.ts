@@ -2,7 +2,7 @@ import type { Address } from "../../../sim/kernel/role.ts";
 import type { MongoMessage, MongoRecord } from "../../../sim/systems/mongodb/messages.ts";
 import type { MemberState } from "../../../sim/systems/mongodb/state.ts";
 import { listDurableRecords } from "../../checks/durable-records.ts";
-import type { RoleStep } from "../../property.ts";
+import type { RoleStep } from "../../contracts/property.ts";
 import { toOpTime } from "./entry-times.ts";
 import type { OplogTree } from "./oplog-tree.ts";
 

@@ -8,10 +8,10 @@ import { member } from "../../../sim/systems/mongodb/member.ts";
 import type { Vote } from "../../../sim/systems/mongodb/messages.ts";
 import { getOpTimeLsn } from "../../../sim/systems/mongodb/optime.ts";
 import type { MemberState } from "../../../sim/systems/mongodb/state.ts";
-import type { LogView } from "../../animation-checks.ts";
-import type { World } from "../../property.ts";
+import type { LogView } from "../../contracts/animation-checks.ts";
+import type { World } from "../../contracts/property.ts";
+import type { Highlight, RoleStatus } from "../../contracts/system-checks.ts";
 import { messageGroups } from "../../results/message-groups.ts";
-import type { Highlight, RoleStatus } from "../../system-checks.ts";
 import { getOpTimeTerm, getReplicaSetName } from "./entry-times.ts";
 
 /** Implements `SystemChecks.status`: the member's row on the timeline, with its term. */

@@ -5,7 +5,7 @@ import type { DiskRecord, RelationalMessage } from "../../../sim/systems/relatio
 import { server } from "../../../sim/systems/relational/server.ts";
 import type { CommitLevel } from "../../../sim/systems/relational/settings.ts";
 import type { ServerState } from "../../../sim/systems/relational/state.ts";
-import type { RoleStep, Step } from "../../property.ts";
+import type { RoleStep, Step } from "../../contracts/property.ts";
 
 /** One event that a server handled, and its effects. A step without an event is a start. */
 export type ServerStep = RoleStep<ServerState, RelationalMessage, DiskRecord>;

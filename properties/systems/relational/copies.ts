@@ -1,5 +1,5 @@
 import { server } from "../../../sim/systems/relational/server.ts";
-import type { World } from "../../property.ts";
+import type { World } from "../../contracts/property.ts";
 
 /** Maps each row to its value and commit position on every server except witnesses. */
 export function describeRelationalCopies(world: World): ReadonlyMap<string, readonly string[]> {

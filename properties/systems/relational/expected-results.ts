@@ -11,8 +11,8 @@ import type {
 import type { WalRecord } from "../../../sim/systems/relational/log.ts";
 import type { SqlRequest } from "../../../sim/systems/relational/messages.ts";
 import type { Job, ServerState } from "../../../sim/systems/relational/state.ts";
-import { comparePage, type VisibleItem } from "../../checks/rules/expected-page.ts";
-import { compareChanges, type ItemContent } from "../../checks/rules/expected-write.ts";
+import { comparePage, type VisibleItem } from "../../history-analysis/rules/expected-page.ts";
+import { compareChanges, type ItemContent } from "../../history-analysis/rules/expected-write.ts";
 import type { ReferenceRows } from "./reference-rows.ts";
 
 /**

@@ -6,8 +6,8 @@ import { itemName } from "../../../sim/parts/requests/item-key.ts";
 import type { WalRecord } from "../../../sim/systems/relational/log.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import type { ServerState } from "../../../sim/systems/relational/state.ts";
-import type { Step, World } from "../../property.ts";
-import type { Recorder, SystemChecks } from "../../system-checks.ts";
+import type { Step, World } from "../../contracts/property.ts";
+import type { Recorder, SystemChecks } from "../../contracts/system-checks.ts";
 import { toWalPosition } from "./log-positions.ts";
 
 /** Returns the primary of the latest timeline. */

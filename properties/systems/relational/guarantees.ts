@@ -9,11 +9,9 @@ import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { recordsBetween } from "../../../sim/parts/replication/replicated-log.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
-import { toCheckId } from "../../checks/check-aliases.ts";
 import { boundSlowFlushes, explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
 import { dropEarlierDiskFaults, exemptEachItem } from "../../checks/exemptions/item-exemptions.ts";
 import { acknowledgedWritesSurvive } from "../../checks/histories/acknowledged-writes-survive.ts";
-import { onRewrittenHistory } from "../../checks/histories/history-rewrite.ts";
 import { linearizable, linearizableGivenLog } from "../../checks/histories/linearizable.ts";
 import { recoversAfterHealing } from "../../checks/histories/recovers-after-healing.ts";
 import { transactionsSerializable } from "../../checks/histories/transactions-serializable.ts";
@@ -23,9 +21,11 @@ import {
   getHealingTime,
   type RunConditions,
   type SettingValues,
-} from "../../guarantee.ts";
-import type { World } from "../../property.ts";
-import type { Timing } from "../../timing.ts";
+} from "../../contracts/guarantee.ts";
+import type { World } from "../../contracts/property.ts";
+import type { Timing } from "../../contracts/timing.ts";
+import { onRewrittenHistory } from "../../history-analysis/history-rewrite.ts";
+import { toCheckId } from "../../results/check-aliases.ts";
 import { relationalIndexesMatchTables } from "./finals/relational-indexes-match-tables.ts";
 import { relationalServersConverge } from "./finals/relational-servers-converge.ts";
 import { relationalTransactionsEnd } from "./finals/relational-transactions-end.ts";

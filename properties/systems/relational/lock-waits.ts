@@ -2,8 +2,8 @@
 
 import type { Address } from "../../../sim/kernel/role.ts";
 import type { LocalTime } from "../../../sim/kernel/time.ts";
+import type { PermanentFaults } from "../../contracts/guarantee.ts";
 import { LagSeries } from "../../metrics/lag-series.ts";
-import type { PermanentFaults } from "../../recorders/forced-healing.ts";
 import type { ServerStep } from "./acknowledged.ts";
 
 /** Call `after` with every step of a server. `found` collects the durations of the finished waits. */

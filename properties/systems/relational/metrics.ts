@@ -1,11 +1,11 @@
 /** Metrics specific to the relational database: promotions, lost commits and lock waits. */
 
 import { server } from "../../../sim/systems/relational/server.ts";
-import { withReleasedNames } from "../../metrics/metric-aliases.ts";
+import type { PermanentFaults } from "../../contracts/guarantee.ts";
+import type { Recorder } from "../../contracts/system-checks.ts";
 import { createRollbackLedger, hasSkipped } from "../../metrics/rollback-ledger.ts";
-import type { Measure } from "../../property.ts";
-import type { PermanentFaults } from "../../recorders/forced-healing.ts";
-import type { Recorder } from "../../system-checks.ts";
+import type { Measure } from "../../results/measure.ts";
+import { withReleasedNames } from "../../results/metric-aliases.ts";
 import { readAcknowledged } from "./acknowledged.ts";
 import { findFinalPrimary } from "./final-state.ts";
 import { trackLockWaits } from "./lock-waits.ts";

@@ -2,7 +2,7 @@ import { server } from "../../../sim/systems/relational/server.ts";
 import type { ServerState } from "../../../sim/systems/relational/state.ts";
 import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
 import { defineProgressGuarantee } from "../../checks/histories/progress-during-faults.ts";
-import { isMajority } from "../../checks/rules/majority.ts";
+import { isMajority } from "../../history-analysis/rules/majority.ts";
 import { compareSyncKeys, isManagedByPatroni, listLockService } from "./sync-keys.ts";
 
 type States = readonly Readonly<ServerState>[];

@@ -3,7 +3,7 @@
 import { server } from "../../../sim/systems/relational/server.ts";
 import type { ServerState } from "../../../sim/systems/relational/state.ts";
 import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
-import type { RunConditions } from "../../guarantee.ts";
+import type { RunConditions } from "../../contracts/guarantee.ts";
 import { compareSyncKeys, isManagedByPatroni, listLockService } from "./sync-keys.ts";
 
 export function explainNoRecovery(run: RunConditions): string | undefined {

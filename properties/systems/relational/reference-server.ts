@@ -11,7 +11,7 @@ import type { Done, Rejected, Response, Write } from "../../../sim/parts/request
 import type { WalRecord } from "../../../sim/systems/relational/log.ts";
 import type { SqlRequest } from "../../../sim/systems/relational/messages.ts";
 import type { ServerState } from "../../../sim/systems/relational/state.ts";
-import { isConditionMet } from "../../checks/rules/condition.ts";
+import { isConditionMet } from "../../history-analysis/rules/condition.ts";
 import {
   applyWrite,
   compareChanges,
@@ -20,7 +20,7 @@ import {
   formatContent,
   type ItemContent,
   isSameContent,
-} from "../../checks/rules/expected-write.ts";
+} from "../../history-analysis/rules/expected-write.ts";
 import type { ServerStep } from "./acknowledged.ts";
 import { checkJobCommit, checkPage, listActions } from "./expected-results.ts";
 import { ReferenceRows } from "./reference-rows.ts";

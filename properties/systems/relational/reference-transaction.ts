@@ -5,13 +5,13 @@
 
 import { itemName } from "../../../sim/parts/requests/item-key.ts";
 import type { Done, Get, Write } from "../../../sim/parts/requests/operation.ts";
-import { isConditionMet } from "../../checks/rules/condition.ts";
+import { isConditionMet } from "../../history-analysis/rules/condition.ts";
 import {
   applyWrite,
   compareValue,
   findViolation,
   type ItemContent,
-} from "../../checks/rules/expected-write.ts";
+} from "../../history-analysis/rules/expected-write.ts";
 import type { ReferenceRows, RowVersion } from "./reference-rows.ts";
 
 export class ReferenceTransaction {

@@ -1,6 +1,6 @@
 import type { Lsn } from "../../../sim/parts/replication/replicated-log.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
-import { defineReplicaLag } from "../../recorders/replica-lag.ts";
+import { defineReplicaLag } from "../../metrics/replica-lag.ts";
 import { toWalPosition } from "./log-positions.ts";
 
 /** As for PostgreSQL's `replay_lag`, the lag begins when the primary has flushed a record. */

@@ -6,10 +6,10 @@ import { getTimelineAt } from "../../../sim/systems/relational/log.ts";
 import type { Vote } from "../../../sim/systems/relational/messages.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
 import type { ServerState } from "../../../sim/systems/relational/state.ts";
-import type { LogView } from "../../animation-checks.ts";
-import type { World } from "../../property.ts";
+import type { LogView } from "../../contracts/animation-checks.ts";
+import type { World } from "../../contracts/property.ts";
+import type { Highlight, RoleStatus } from "../../contracts/system-checks.ts";
 import { messageGroups } from "../../results/message-groups.ts";
-import type { Highlight, RoleStatus } from "../../system-checks.ts";
 
 export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
   if (role !== server) return undefined;

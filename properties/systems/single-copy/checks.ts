@@ -8,8 +8,8 @@ import { itemName } from "../../../sim/parts/requests/item-key.ts";
 import type { Write } from "../../../sim/parts/requests/operation.ts";
 import { store } from "../../../sim/systems/single-copy/system.ts";
 import { clientEnvironment } from "../../checks/model-checker/client-environment.ts";
-import { isConditionMet } from "../../checks/rules/condition.ts";
-import type { CommitReader, CommittedWrite, SystemChecks } from "../../system-checks.ts";
+import type { CommitReader, CommittedWrite, SystemChecks } from "../../contracts/system-checks.ts";
+import { isConditionMet } from "../../history-analysis/rules/condition.ts";
 
 const readCommits = (): CommitReader => {
   const reported = new Set<number>();

@@ -4,8 +4,8 @@ import test, { type ExecutionContext } from "ava";
 import type {
   TransactionExample,
   VersionExample,
-} from "../../../properties/examples/example-data.ts";
-import type { CaseRecording } from "../../../properties/result.ts";
+} from "../../../properties/results/example-data.ts";
+import type { CaseRecording } from "../../../properties/results/run-result.ts";
 import resurrectedKey from "../../../scenarios/catalog/consistency/dynamo-resurrected-key.ts";
 import shoppingCart from "../../../scenarios/catalog/consistency/dynamo-shopping-cart.ts";
 import sameInstant from "../../../scenarios/catalog/consistency/two-writes-at-one-instant.ts";

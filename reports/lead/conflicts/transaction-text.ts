@@ -5,7 +5,7 @@ import type {
   ExampleTransaction,
   Statement,
   TransactionExample,
-} from "../../../properties/examples/example-data.ts";
+} from "../../../properties/results/example-data.ts";
 
 export const nameTransaction = ({ transactions }: TransactionExample, index: number): string =>
   `${transactions[index]!.form === "separate-requests" ? "C" : "T"}${index + 1}`;

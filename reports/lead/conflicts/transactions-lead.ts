@@ -1,7 +1,7 @@
 /** The "transactions" picture: statements side by side in time order, and their dependencies. */
 
-import type { TransactionExample } from "../../../properties/examples/example-data.ts";
-import { instantText, lengthText } from "../../../properties/outcome/number-text.ts";
+import type { TransactionExample } from "../../../properties/results/example-data.ts";
+import { instantText, lengthText } from "../../../sim/parts/text/number-text.ts";
 import { type Markup, type MarkupPart, markup } from "../../escape.ts";
 import { hasOtherViolation, type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
 import {

@@ -1,8 +1,8 @@
 /** The wording of the "versions" picture. */
 
-import type { VersionExample, VersionWrite } from "../../../properties/examples/example-data.ts";
-import { countOf, lengthText } from "../../../properties/outcome/number-text.ts";
+import type { VersionExample, VersionWrite } from "../../../properties/results/example-data.ts";
 import type { Value } from "../../../sim/parts/requests/condition.ts";
+import { countOf, lengthText } from "../../../sim/parts/text/number-text.ts";
 
 export const writeNames = ["A", "B"] as const;
 

@@ -5,9 +5,9 @@ import type {
   VersionExample,
   VersionRead,
   VersionWrite,
-} from "../../../properties/examples/example-data.ts";
-import { countOf, countText, instantText } from "../../../properties/outcome/number-text.ts";
+} from "../../../properties/results/example-data.ts";
 import type { Value } from "../../../sim/parts/requests/condition.ts";
+import { countOf, countText, instantText } from "../../../sim/parts/text/number-text.ts";
 import { type Markup, type MarkupPart, markup } from "../../escape.ts";
 import { hasOtherViolation, type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
 import { describeError } from "./transaction-text.ts";

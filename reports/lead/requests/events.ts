@@ -1,6 +1,7 @@
 /** Finds a run's leaders and turning points. */
 
-import type { CaseRecording, StatusInterval, TurningPoint } from "../../../properties/result.ts";
+import type { StatusInterval } from "../../../properties/results/diagram-data.ts";
+import type { CaseRecording, TurningPoint } from "../../../properties/results/run-result.ts";
 
 /** Only a system with elections gives its statuses an `epoch`. */
 const isLeading = ({ look, epoch }: StatusInterval): boolean =>

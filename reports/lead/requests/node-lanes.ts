@@ -1,6 +1,7 @@
 /** The states of the nodes over time, as rows of the timeline. */
 
-import type { CaseRecording, StatusInterval } from "../../../properties/result.ts";
+import type { StatusInterval } from "../../../properties/results/diagram-data.ts";
+import type { CaseRecording } from "../../../properties/results/run-result.ts";
 import { groupBy } from "../../collections.ts";
 import type { Interval, LaneRow, Tone } from "../../viewer/chart.ts";
 import { getGroup } from "./events.ts";

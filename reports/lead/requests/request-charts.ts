@@ -1,17 +1,15 @@
 /** A case's timeline. The availability, partition and loss pictures differ only in its first rows. */
 
-import type { Incident } from "../../../properties/facts/incident.ts";
+import { describePlaces } from "../../../properties/facts/place-names.ts";
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
-import {
-  describeLoss,
-  describePlaces,
-  formatOutageLength,
-} from "../../../properties/outcome/fact-text.ts";
+import { describeLoss, formatOutageLength } from "../../../properties/outcome/fact-text.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
-import { countOf, countText, shareText } from "../../../properties/outcome/number-text.ts";
 import { positionNames } from "../../../properties/outcome/side-text.ts";
-import type { CaseRecording, NetworkSide } from "../../../properties/result.ts";
+import type { NetworkSide } from "../../../properties/results/client-impact.ts";
+import type { Incident } from "../../../properties/results/incident.ts";
+import type { CaseRecording } from "../../../properties/results/run-result.ts";
 import { requestClasses } from "../../../sim/client/request-classes.ts";
+import { countOf, countText, shareText } from "../../../sim/parts/text/number-text.ts";
 import type { CaseView } from "../../case-view.ts";
 import { groupBy, sum } from "../../collections.ts";
 import { type Markup, markup } from "../../escape.ts";

@@ -1,7 +1,11 @@
 /** Selects the rows of the throttling picture: the limits that were hit, and what explains them. */
 
-import type { IncidentScope } from "../../../properties/facts/incident.ts";
-import type { CaseRecording, ResourceDemand, ThrottlingCause } from "../../../properties/result.ts";
+import type {
+  ResourceDemand,
+  ThrottlingCause,
+} from "../../../properties/results/capacity-demand.ts";
+import type { IncidentScope } from "../../../properties/results/incident.ts";
+import type { CaseRecording } from "../../../properties/results/run-result.ts";
 import { findMax, groupBy, sum } from "../../collections.ts";
 
 /** A row that all panes draw on one scale. */

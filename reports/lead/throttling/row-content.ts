@@ -1,12 +1,8 @@
 /** Computes the series, the heading and the annotations of one row of the throttling picture. */
 
-import {
-  countOf,
-  countText,
-  plainText,
-  shareText,
-} from "../../../properties/outcome/number-text.ts";
-import type { CaseRecording, DemandSeries, ResourceDemand } from "../../../properties/result.ts";
+import type { DemandSeries, ResourceDemand } from "../../../properties/results/capacity-demand.ts";
+import type { CaseRecording } from "../../../properties/results/run-result.ts";
+import { countOf, countText, plainText, shareText } from "../../../sim/parts/text/number-text.ts";
 import { findMax } from "../../collections.ts";
 import { capitalizeFirst } from "../../panels/verdict-badge.ts";
 import type { Series, SeriesRow } from "../../viewer/chart.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { RunRecording } from "../../../properties/result.ts";
+import type { RunRecording } from "../../../properties/results/run-result.ts";
 import { recordTableRun } from "../../../properties/systems/dynamodb/demand/table-run.test-helper.ts";
 import { hotSpot, uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { createCaseView } from "../../case-view.ts";

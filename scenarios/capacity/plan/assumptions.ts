@@ -1,10 +1,10 @@
 /** Lists the defaults that a plan used, each with the flag that changes it. */
 
 import type { Assumption } from "../../../properties/capacity/capacity-plan.ts";
-import { bytesText, countText, shareText } from "../../../properties/outcome/number-text.ts";
 import { defaultItemCount } from "../../../sim/client/request-log/initial-table-state.ts";
 import type { KeyChoice } from "../../../sim/client/workload/keys.ts";
 import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
+import { bytesText, countText, shareText } from "../../../sim/parts/text/number-text.ts";
 import { defaultBatchSize } from "../../../sim/systems/dynamodb/streams/consumer/lanes.ts";
 import { averageItemBytes, type DescribedTable } from "../../engine/described-table.ts";
 import { hasOwnLength } from "../../engine/overrides/rate-schedule.ts";

@@ -1,8 +1,8 @@
 /** Prices a plan: the first month, month 12, pre-warming, and the cost without throttling. */
 
 import { describeUnpricedRegions } from "../../../properties/capacity/bill-text.ts";
-import type { RegionalPrices, UnitRates, Usage } from "../../../properties/capacity/bills.ts";
 import type { Assumption, CapacityPlan } from "../../../properties/capacity/capacity-plan.ts";
+import type { RegionalPrices, UnitRates, Usage } from "../../../properties/results/bills.ts";
 import {
   computeBills,
   priceUsage,

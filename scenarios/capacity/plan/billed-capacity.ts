@@ -1,6 +1,6 @@
 /** The provisioned capacity that a plan is billed for, as simulated and in steady state. */
 
-import type { BilledCapacity, UnitRates } from "../../../properties/capacity/bills.ts";
+import type { BilledCapacity, UnitRates } from "../../../properties/results/bills.ts";
 import { computeBilledCapacity } from "../../../properties/systems/dynamodb/billing/capacity.ts";
 import { advanceControl, type CapacityControl, createCapacityControl } from "./capacity-changes.ts";
 import { roundRate } from "./limits.ts";

@@ -1,6 +1,6 @@
 /** Lists the ways in which a plan may disagree with the event simulation, for this plan only. */
 
-import { countText } from "../../../properties/outcome/number-text.ts";
+import { countText } from "../../../sim/parts/text/number-text.ts";
 import { scalingSettings } from "../../../sim/systems/dynamodb/auto-scaling/settings.ts";
 import { defaultTarget } from "../../../sim/systems/dynamodb/auto-scaling/target-tracking.ts";
 import type { Flow } from "./flows.ts";

@@ -1,9 +1,9 @@
 /** Runs a case in the event simulation and as a plan, and compares the results. */
 
-import type { Usage } from "../../../properties/capacity/bills.ts";
 import type { CapacityPlan } from "../../../properties/capacity/capacity-plan.ts";
+import { getSystemChecks, getSystemDriver } from "../../../properties/contracts/system-checks.ts";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
-import { getSystemChecks, getSystemDriver } from "../../../properties/system-checks.ts";
+import type { Usage } from "../../../properties/results/bills.ts";
 import {
   defaultPrices,
   priceUsage,

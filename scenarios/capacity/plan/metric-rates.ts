@@ -1,6 +1,6 @@
 /** CloudWatch metrics as rates per second, with one value per period and zeros for missing ones. */
 
-import { countText } from "../../../properties/outcome/number-text.ts";
+import { countText } from "../../../sim/parts/text/number-text.ts";
 import type { Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
 import {
   type Consumption,

@@ -1,6 +1,6 @@
 /** Resolves the options of a plan to the table, workload and settings that `run my-table` would use. */
 
-import type { RegionalPrices } from "../../../properties/capacity/bills.ts";
+import type { RegionalPrices } from "../../../properties/results/bills.ts";
 import {
   type DrawnWorkload,
   isRecorded,

@@ -1,7 +1,7 @@
 /** Converts the totals of a plan to the usage that its bill is computed from. */
 
-import type { Usage, UsedUnits } from "../../../properties/capacity/bills.ts";
 import { describeUnobserved } from "../../../properties/capacity/recorded-metrics-text.ts";
+import type { Usage, UsedUnits } from "../../../properties/results/bills.ts";
 import { secondsPerMonth } from "../../../properties/systems/dynamodb/billing/monthly-bill.ts";
 import { deleteUnits } from "../../../sim/parts/items/capacity-units.ts";
 import { storedBytes } from "../../../sim/parts/items/item-size.ts";

@@ -1,9 +1,9 @@
 /** The features of a generated workload that a plan can only approximate. */
 
-import { countText } from "../../../properties/outcome/number-text.ts";
 import { defaultItemCount } from "../../../sim/client/request-log/initial-table-state.ts";
 import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
 import { readUnits } from "../../../sim/parts/items/capacity-units.ts";
+import { countText } from "../../../sim/parts/text/number-text.ts";
 import { isAscending } from "./index-entries.ts";
 import type { PlanInput } from "./input.ts";
 import { minLargeUnits } from "./large-requests.ts";

@@ -1,11 +1,11 @@
 import { above } from "../../../properties/checks/figures/above.ts";
 import { alike, within } from "../../../properties/checks/figures/figures.ts";
 import { allServed } from "../../../properties/checks/histories/all-served.ts";
-import { countText } from "../../../properties/outcome/number-text.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
+import { countText } from "../../../sim/parts/text/number-text.ts";
 import { about } from "../../engine/runner/evaluate/answer.ts";
 import { breaks, type Case, holds } from "../../engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../systems/dynamodb.ts";

@@ -4,7 +4,7 @@
  * its protocol, with the check that must catch it.
  */
 
-import type { Property } from "../../../properties/property.ts";
+import type { Property } from "../../../properties/contracts/property.ts";
 import { holds, type Scenario } from "../scenario.ts";
 
 export interface InjectedBug {

@@ -2,12 +2,12 @@
  * Makes one attempt to catch a bug by running a scenario with one seed until the bug's check fails.
  */
 
-import { findBreakReason } from "../../../properties/checks/check-aliases.ts";
+import { type Finding, type Property, runCheck } from "../../../properties/contracts/property.ts";
+import { getSystemChecks, type Recorder } from "../../../properties/contracts/system-checks.ts";
 import { recordCoverage } from "../../../properties/coverage/coverage-recorder.ts";
-import { type Finding, type Property, runCheck } from "../../../properties/property.ts";
 import type { HistoryRecorder } from "../../../properties/recorders/history-recorder.ts";
 import { monitorInvariants } from "../../../properties/recorders/invariant-monitor.ts";
-import { getSystemChecks, type Recorder } from "../../../properties/system-checks.ts";
+import { findBreakReason } from "../../../properties/results/check-aliases.ts";
 import { InvariantViolation } from "../../../sim/kernel/assert.ts";
 import { createSimulation, type Simulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, type SimTime, seconds } from "../../../sim/kernel/time.ts";

@@ -1,6 +1,6 @@
 /** Observes a user's protocol without faults, to scale the faults and the event budget to it. */
 
-import { defaultTiming } from "../../../properties/timing.ts";
+import { defaultTiming } from "../../../properties/contracts/timing.ts";
 import type { Observer } from "../../../sim/kernel/observer.ts";
 import { createSimulation, type Simulation } from "../../../sim/kernel/simulation.ts";
 import { at, type Duration, ms, seconds } from "../../../sim/kernel/time.ts";

@@ -3,14 +3,14 @@
  * triggered fault starts at a step of a role, instead of at a random time.
  */
 
-import { oneIn, pick } from "../../../properties/generators/draw.ts";
-import { computeHealDeadline } from "../../../properties/generators/fault-schedule.ts";
-import type { MessageFaultForm } from "../../../properties/generators/message-faults.ts";
 import {
   getSettingValues,
   getSystemChecks,
   getSystemTiming,
-} from "../../../properties/system-checks.ts";
+} from "../../../properties/contracts/system-checks.ts";
+import { oneIn, pick } from "../../../properties/generators/draw.ts";
+import { computeHealDeadline } from "../../../properties/generators/fault-schedule.ts";
+import type { MessageFaultForm } from "../../../properties/generators/message-faults.ts";
 import { mergeClientChanges } from "../../../sim/client/sdk.ts";
 import { type OpenArrivals, poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";

@@ -6,7 +6,7 @@ import {
   recoversAfterHealing,
   recoversWritesAfterHealing,
 } from "../../../properties/checks/histories/recovers-after-healing.ts";
-import { getSystemChecks } from "../../../properties/system-checks.ts";
+import { getSystemChecks } from "../../../properties/contracts/system-checks.ts";
 import { isValidForPrefix } from "../overrides/shorten-scenario.ts";
 import { type Case, type Expectation, holds } from "../scenario.ts";
 

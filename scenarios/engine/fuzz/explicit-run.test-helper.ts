@@ -1,4 +1,8 @@
-import type { CaseResult, PropertyResult, RunResult } from "../../../properties/result.ts";
+import type {
+  CaseResult,
+  PropertyResult,
+  RunResult,
+} from "../../../properties/results/run-result.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { Mix } from "../../../sim/client/workload/mix.ts";

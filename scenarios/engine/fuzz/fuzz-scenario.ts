@@ -1,7 +1,7 @@
 /** Turns a generator of short runs into a scenario that `sweep`, `run` and `shrink` accept. */
 
+import { getSystemTiming } from "../../../properties/contracts/system-checks.ts";
 import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
-import { getSystemTiming } from "../../../properties/system-checks.ts";
 import { createStreams, type RandomStream } from "../../../sim/kernel/random/random.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { validateOptions } from "../../../sim/parts/settings/options.ts";

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
-import { getSystemChecks } from "../../../properties/system-checks.ts";
+import { getSystemChecks } from "../../../properties/contracts/system-checks.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { fuzzGenerators } from "./databases.ts";
 

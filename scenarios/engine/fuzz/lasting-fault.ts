@@ -3,6 +3,7 @@
  * machines or links stay unavailable and clients go on writing.
  */
 
+import { getSystemTiming } from "../../../properties/contracts/system-checks.ts";
 import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
 import { computeHealDeadline } from "../../../properties/generators/fault-schedule.ts";
 import {
@@ -10,7 +11,6 @@ import {
   type FaultTargets,
   findFaultTargets,
 } from "../../../properties/generators/fault-targets.ts";
-import { getSystemTiming } from "../../../properties/system-checks.ts";
 import { writtenLog } from "../../../sim/client/request-log/written-log.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
 import type { FaultInterval } from "../../../sim/faults/fault-interval.ts";

@@ -1,7 +1,7 @@
 /** The search finds the textbook bugs of the example Raft, which declares nothing about faults. */
 
 import test from "ava";
-import { underTest } from "../../../properties/system-checks.ts";
+import { underTest } from "../../../properties/contracts/system-checks.ts";
 import { CheckFailure } from "../testing/check-failure.ts";
 import { loadRaftExample } from "../testing/raft-example.test-helper.ts";
 import { simulate } from "../testing/simulate.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { defineHistoryCheck } from "../../../properties/property.ts";
+import { defineHistoryCheck } from "../../../properties/contracts/property.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { drawMongodbRun } from "../../systems/mongodb/fuzz.ts";
 import { drawRelationalRun } from "../../systems/relational/fuzz.ts";

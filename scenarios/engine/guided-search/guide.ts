@@ -8,10 +8,10 @@
  * does not depend on which worker finishes first.
  */
 
+import { getSystemTiming } from "../../../properties/contracts/system-checks.ts";
 import { oneIn, pick } from "../../../properties/generators/draw.ts";
 import { connectionFaultKinds } from "../../../properties/generators/fault-parameters.ts";
 import { mutateSchedule } from "../../../properties/generators/mutate-schedule.ts";
-import { getSystemTiming } from "../../../properties/system-checks.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { underRandomFaults } from "../overrides/under-random-faults.ts";

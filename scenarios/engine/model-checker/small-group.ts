@@ -6,7 +6,7 @@ import {
   getSystemChecks,
   getSystemDriver,
   type SmallGroup,
-} from "../../../properties/system-checks.ts";
+} from "../../../properties/contracts/system-checks.ts";
 import type { PlayerWithDisk } from "../../../sim/kernel/search/rows.ts";
 import type { System, Zone } from "../../../sim/kernel/system.ts";
 import type { Placement } from "../../../sim/kernel/topology.ts";

@@ -1,6 +1,5 @@
 /** Converts the segments of `--rate` to a duration and to arrivals. */
 
-import { countText } from "../../../properties/outcome/number-text.ts";
 import {
   type OpenArrivals,
   poisson,
@@ -8,6 +7,7 @@ import {
 } from "../../../sim/client/workload/arrivals.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
+import { countText } from "../../../sim/parts/text/number-text.ts";
 import { OptionError } from "./option-error.ts";
 
 /** A period with a constant or linearly changing rate, in requests per second over all clients. */

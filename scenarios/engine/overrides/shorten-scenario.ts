@@ -7,7 +7,7 @@ import { noStaleReads } from "../../../properties/checks/histories/no-stale-read
 import { queriesAreCorrect } from "../../../properties/checks/histories/queries-are-correct.ts";
 import { scansAreComplete } from "../../../properties/checks/histories/scans-are-complete.ts";
 import { unitsAgree } from "../../../properties/checks/histories/units-agree.ts";
-import type { Property } from "../../../properties/property.ts";
+import type { Property } from "../../../properties/contracts/property.ts";
 import { endOfWorkload } from "../../../sim/faults/fault-interval.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";

@@ -1,11 +1,11 @@
 /** Repeats a case with faults disabled, to test the causes of its incidents. */
 
 import { type Rerun, testCause } from "../../../properties/facts/causes.ts";
-import type { Incident } from "../../../properties/facts/incident.ts";
 import { relateToFaults } from "../../../properties/facts/incident-periods.ts";
 import { findEarlyStop } from "../../../properties/outcome/case-outcome.ts";
 import { rankIncidents } from "../../../properties/outcome/incidents.ts";
-import type { CaseResult } from "../../../properties/result.ts";
+import type { Incident } from "../../../properties/results/incident.ts";
+import type { CaseResult } from "../../../properties/results/run-result.ts";
 import { FaultError } from "../../../sim/faults/fault-error.ts";
 import { groupByBand } from "./evaluate/fault-bands.ts";
 import type { PreparedCase } from "./prepare/prepare.ts";

@@ -1,9 +1,9 @@
 import test from "ava";
 import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
-import { findLostWrites } from "../../../properties/checks/histories/durability.ts";
-import { findFinalReads } from "../../../properties/checks/histories/final-values.ts";
-import { defineHistoryCheck } from "../../../properties/property.ts";
-import type { SystemUnderTest } from "../../../properties/system-checks.ts";
+import { defineHistoryCheck } from "../../../properties/contracts/property.ts";
+import type { SystemUnderTest } from "../../../properties/contracts/system-checks.ts";
+import { findLostWrites } from "../../../properties/history-analysis/durability.ts";
+import { findFinalReads } from "../../../properties/history-analysis/final-values.ts";
 import type { History, Operation } from "../../../sim/client/history.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";

@@ -6,7 +6,7 @@
 import test from "ava";
 import { queriesAreCorrect } from "../../../properties/checks/histories/queries-are-correct.ts";
 import { scansAreComplete } from "../../../properties/checks/histories/scans-are-complete.ts";
-import { readUnits } from "../../../properties/checks/rules/capacity-units.ts";
+import { readUnits } from "../../../properties/history-analysis/rules/capacity-units.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { drawnSorts } from "../../../sim/client/workload/sort-keys.ts";

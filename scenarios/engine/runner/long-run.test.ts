@@ -3,7 +3,7 @@
  */
 
 import test from "ava";
-import { getMetrics } from "../../../properties/metrics/metric-aliases.ts";
+import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import { recorded } from "../../../sim/client/workload/workload.ts";
 import { scratchInMemory } from "../../../sim/kernel/scratch.test-helper.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";

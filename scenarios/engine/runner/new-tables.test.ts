@@ -1,5 +1,5 @@
 import test from "ava";
-import type { CaseResult } from "../../../properties/result.ts";
+import type { CaseResult } from "../../../properties/results/run-result.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../sim/client/workload/workload.ts";

@@ -1,9 +1,10 @@
 /** A whole run of one prepared case: it is simulated, evaluated and, for a report, recorded. */
 
-import { assessDurability } from "../../../properties/checks/histories/durability.ts";
-import type { Incident, StaleRequest } from "../../../properties/facts/incident.ts";
-import type { Finding, Measures } from "../../../properties/property.ts";
-import type { CaseRecording, CaseResult } from "../../../properties/result.ts";
+import type { Finding } from "../../../properties/contracts/property.ts";
+import { assessDurability } from "../../../properties/history-analysis/durability.ts";
+import type { Incident, StaleRequest } from "../../../properties/results/incident.ts";
+import type { Measures } from "../../../properties/results/measure.ts";
+import type { CaseRecording, CaseResult } from "../../../properties/results/run-result.ts";
 import type { History } from "../../../sim/client/history.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Observer, World } from "../../../sim/kernel/observer.ts";

@@ -1,7 +1,7 @@
 /** Preloaded items exist when the workload starts, whichever consumers follow the table's log. */
 
 import test from "ava";
-import type { FinalProperty } from "../../../properties/property.ts";
+import type { FinalProperty } from "../../../properties/contracts/property.ts";
 import { consumersCaughtUp } from "../../../properties/systems/dynamodb/finals/consumers-caught-up.ts";
 import { regionsConverge } from "../../../properties/systems/dynamodb/finals/regions-converge.ts";
 import { streamConsumersMatchTables } from "../../../properties/systems/dynamodb/finals/stream-consumers-match-tables.ts";

@@ -3,8 +3,8 @@
  * to test clients, histories and query checkers.
  */
 
+import { type SystemUnderTest, underTest } from "../../../properties/contracts/system-checks.ts";
 import { computeCapacityMetrics } from "../../../properties/metrics/capacity-metrics.ts";
-import { type SystemUnderTest, underTest } from "../../../properties/system-checks.ts";
 import type { Address, Role } from "../../../sim/kernel/role.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { place } from "../../../sim/kernel/topology.ts";

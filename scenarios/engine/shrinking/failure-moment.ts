@@ -3,8 +3,8 @@
  * subject, such as the acknowledgment of a write that is lost much later.
  */
 
-import { type HistoryProperty, runCheck } from "../../../properties/property.ts";
-import type { PropertyResult } from "../../../properties/result.ts";
+import { type HistoryProperty, runCheck } from "../../../properties/contracts/property.ts";
+import type { PropertyResult } from "../../../properties/results/run-result.ts";
 import type { History, Operation } from "../../../sim/client/history.ts";
 
 export interface FailureMoment {

@@ -4,13 +4,15 @@
  */
 
 import type {
-  CaseResult,
   DivergentEvent,
   MinimalRun,
   NearestPass,
+} from "../../../properties/results/minimal-run.ts";
+import type {
+  CaseResult,
   PropertyResult,
   RunResult,
-} from "../../../properties/result.ts";
+} from "../../../properties/results/run-result.ts";
 import type { Trace, TraceRecord } from "../../../sim/kernel/trace/trace.ts";
 import { describeTraceEvent } from "../../../sim/kernel/trace/trace-text.ts";
 import { type RunOutput, runScenario } from "../run.ts";

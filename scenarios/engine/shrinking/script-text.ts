@@ -3,9 +3,9 @@
  * value, such as a message delay, that is fixed to its value in the original run.
  */
 
-import { countOf, lengthText } from "../../../properties/outcome/number-text.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { isInShare } from "../../../sim/faults/link.ts";
+import { countOf, lengthText } from "../../../sim/parts/text/number-text.ts";
 import type { Draw } from "./draw.ts";
 import type { Script, ScriptFault } from "./script.ts";
 import type { RunSize } from "./shrink.ts";

@@ -1,6 +1,9 @@
 import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
 import { logOrderIsLinearizable } from "../../../properties/checks/histories/log-order-is-linearizable.ts";
-import { getSystemChecks, type SystemUnderTest } from "../../../properties/system-checks.ts";
+import {
+  getSystemChecks,
+  type SystemUnderTest,
+} from "../../../properties/contracts/system-checks.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 
 /**

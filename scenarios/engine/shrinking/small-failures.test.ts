@@ -16,7 +16,7 @@ import {
   uniformKeys,
 } from "../../../api/index.ts";
 import { recoversAfterHealing } from "../../../properties/checks/histories/recovers-after-healing.ts";
-import { defineHistoryCheck } from "../../../properties/property.ts";
+import { defineHistoryCheck } from "../../../properties/contracts/property.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import type { AnyRole } from "../../../sim/kernel/role.ts";
 import { cassandra } from "../../systems/cassandra.ts";

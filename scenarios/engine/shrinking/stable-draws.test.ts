@@ -7,7 +7,7 @@ import {
   type Role,
   type Scenario,
 } from "../../../api/index.ts";
-import { defineHistoryCheck } from "../../../properties/property.ts";
+import { defineHistoryCheck } from "../../../properties/contracts/property.ts";
 import { duplication } from "../../../sim/faults/duplication.ts";
 import { packetLoss } from "../../../sim/faults/packet-loss.ts";
 import { reordering } from "../../../sim/faults/reordering.ts";

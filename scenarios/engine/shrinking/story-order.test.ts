@@ -29,7 +29,7 @@ import {
   uniformKeys,
 } from "../../../api/index.ts";
 import { recoversAfterHealing } from "../../../properties/checks/histories/recovers-after-healing.ts";
-import type { Property } from "../../../properties/property.ts";
+import type { Property } from "../../../properties/contracts/property.ts";
 import cassandraBugs from "../../systems/cassandra/bugs.ts";
 import dynamoBugs from "../../systems/dynamo/bugs.ts";
 import dynamodbBugs from "../../systems/dynamodb/bugs.ts";

@@ -4,16 +4,16 @@
  * kind.
  */
 
-import { applyDisplayNames } from "../../../properties/outcome/display-names.ts";
-import { countOf } from "../../../properties/outcome/number-text.ts";
-import type { HistoryProperty } from "../../../properties/property.ts";
+import type { HistoryProperty } from "../../../properties/contracts/property.ts";
+import { getSystemChecks, getSystemDriver } from "../../../properties/contracts/system-checks.ts";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
 import { leaseOver, recordStatuses } from "../../../properties/recorders/status-recorder.ts";
 import type { StatusInterval } from "../../../properties/results/diagram-data.ts";
-import { getSystemChecks, getSystemDriver } from "../../../properties/system-checks.ts";
+import { applyDisplayNames } from "../../../properties/results/display-names.ts";
 import { formatExactDuration, formatFaultInterval } from "../../../sim/faults/fault-formatting.ts";
 import { describeFault, type FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { runWithObservers } from "../run.ts";
 import { findFailureMoment } from "./failure-moment.ts";
 import { describeFaultMoment } from "./fault-moment.ts";

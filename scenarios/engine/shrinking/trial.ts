@@ -1,6 +1,6 @@
 /** Runs scripts to see whether the check still fails. */
 
-import type { CaseResult, PropertyResult } from "../../../properties/result.ts";
+import type { CaseResult, PropertyResult } from "../../../properties/results/run-result.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import type { RunOptions } from "../run.ts";
 import { checksMetrics } from "../runner/evaluate/select-checks.ts";

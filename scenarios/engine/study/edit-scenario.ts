@@ -1,4 +1,4 @@
-import type { Variant } from "../../../properties/study/study-types.ts";
+import type { Variant } from "../../../properties/results/study-result.ts";
 import { topologyPaths } from "../overrides/topology-changes.ts";
 import type { Scenario } from "../scenario.ts";
 import { type ScenarioOrigin, selectPaths } from "./variants.ts";

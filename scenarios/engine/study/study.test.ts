@@ -1,6 +1,6 @@
 import test from "ava";
-import type { MetricName } from "../../../properties/metrics/metric-records.ts";
 import { toBaseUnit } from "../../../properties/metrics/metric-values.ts";
+import type { MetricName } from "../../../properties/results/metric-records/metric-records.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
 import { simulate } from "../testing/simulate.ts";

@@ -1,8 +1,8 @@
-import type { Verdict } from "../../../properties/property.ts";
+import type { Study, Variant, Variation } from "../../../properties/results/study-result.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
 import { type StudyResult, sampleInBaseUnits } from "../../../properties/study/base-units.ts";
 import { StudyCollector } from "../../../properties/study/collector.ts";
 import { sampleCases } from "../../../properties/study/sample.ts";
-import type { Study, Variant, Variation } from "../../../properties/study/study-types.ts";
 import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import { InputError, isObject } from "../../inputs/parsing.ts";
 import { removeFaults } from "../overrides/fault-replacement.ts";

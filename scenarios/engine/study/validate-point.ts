@@ -1,4 +1,4 @@
-import type { Variant } from "../../../properties/study/study-types.ts";
+import type { Variant } from "../../../properties/results/study-result.ts";
 import { hasName } from "../../../sim/parts/settings/setting.ts";
 import { listAllSettings } from "../runner/prepare/client-settings.ts";
 import { prepare } from "../runner/prepare/prepare.ts";

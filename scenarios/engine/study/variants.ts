@@ -1,7 +1,7 @@
 /** The combinations of values that a study runs. */
 
 import type { FailureRates } from "../../../properties/fault-matrix/matrix-types.ts";
-import type { Variant, Variation } from "../../../properties/study/study-types.ts";
+import type { Variant, Variation } from "../../../properties/results/study-result.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { DescribedTable } from "../described-table.ts";
 

@@ -1,5 +1,5 @@
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
-import type { PropertyResult, RunResult } from "../../../properties/result.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
+import type { PropertyResult, RunResult } from "../../../properties/results/run-result.ts";
 import { hideFields } from "../../../sim/parts/text/hide-fields.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
 import { type Case, resolveScenario, type Scenario, selectCase } from "../scenario.ts";

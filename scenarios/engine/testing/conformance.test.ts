@@ -15,7 +15,7 @@ import {
   type Role,
   type System,
 } from "../../../api/index.ts";
-import { getSystemDriver, underTest } from "../../../properties/system-checks.ts";
+import { getSystemDriver, underTest } from "../../../properties/contracts/system-checks.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { cassandra } from "../../systems/cassandra.ts";
 import { listedSystems } from "../../systems/databases.ts";

@@ -7,9 +7,13 @@
 import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
 import { transactionsSerializable } from "../../../properties/checks/histories/transactions-serializable.ts";
-import type { Verdict } from "../../../properties/property.ts";
-import type { CaseRecording } from "../../../properties/result.ts";
-import { getSystemChecks, getSystemDriver, underTest } from "../../../properties/system-checks.ts";
+import {
+  getSystemChecks,
+  getSystemDriver,
+  underTest,
+} from "../../../properties/contracts/system-checks.ts";
+import type { CaseRecording } from "../../../properties/results/run-result.ts";
+import type { Verdict } from "../../../properties/results/verdict.ts";
 import type { Call } from "../../../sim/client/call.ts";
 import type { ConsistencyGuarantee } from "../../../sim/client/driver.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";

@@ -1,4 +1,4 @@
-import type { SimulationResult } from "../../../properties/result.ts";
+import type { SimulationResult } from "../../../properties/results/run-result.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
 import { resolveScenario, type Scenario } from "../scenario.ts";
 import { CheckFailure, findFailedCheck } from "./check-failure.ts";

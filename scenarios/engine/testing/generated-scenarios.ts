@@ -1,4 +1,5 @@
 import fc from "fast-check";
+import type { Property } from "../../../properties/contracts/property.ts";
 import { type Arbitrary, adoptArbitrary } from "../../../properties/generators/arbitrary.ts";
 import { scheduleKeys } from "../../../properties/generators/schedule-keys.ts";
 import {
@@ -7,7 +8,6 @@ import {
   settingChanges,
 } from "../../../properties/generators/setting-changes.ts";
 import { scriptedWorkloads } from "../../../properties/generators/workloads.ts";
-import type { Property } from "../../../properties/property.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
 import { describeFault, type FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { System } from "../../../sim/kernel/system.ts";

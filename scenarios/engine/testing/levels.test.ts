@@ -5,7 +5,7 @@
 
 import test from "ava";
 import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
-import { underTest } from "../../../properties/system-checks.ts";
+import { underTest } from "../../../properties/contracts/system-checks.ts";
 import type { Driver } from "../../../sim/client/driver.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";

@@ -1,13 +1,13 @@
 import { clientEnvironment } from "../../../properties/checks/model-checker/client-environment.ts";
-import type { Guarantee } from "../../../properties/guarantee.ts";
-import type { RoleStatus, SmallGroup } from "../../../properties/system-checks.ts";
+import type { Guarantee } from "../../../properties/contracts/guarantee.ts";
+import type { RoleStatus, SmallGroup } from "../../../properties/contracts/system-checks.ts";
 import {
   type SystemChecks,
   type SystemUnderTest,
   underTest,
-} from "../../../properties/system-checks.ts";
-import type { Timing } from "../../../properties/timing.ts";
-import { defaultTiming } from "../../../properties/timing.ts";
+} from "../../../properties/contracts/system-checks.ts";
+import type { Timing } from "../../../properties/contracts/timing.ts";
+import { defaultTiming } from "../../../properties/contracts/timing.ts";
 import type { Driver } from "../../../sim/client/driver.ts";
 import type { AnyMessage, AnyRole, Role } from "../../../sim/kernel/role.ts";
 import type { Deployment, Plan, System } from "../../../sim/kernel/system.ts";

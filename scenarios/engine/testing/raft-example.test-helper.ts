@@ -2,7 +2,7 @@ import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { ExecutionContext } from "ava";
-import type { SystemUnderTest } from "../../../properties/system-checks.ts";
+import type { SystemUnderTest } from "../../../properties/contracts/system-checks.ts";
 import { consumer } from "./consumer.test-helper.ts";
 
 /** Loads `docs/example/raft.ts` from a folder in which it can import "quorate". */

@@ -1,8 +1,8 @@
 /** Each bug of the example Raft does harm under a schedule that the correct version survives. */
 
 import test from "ava";
+import { getSystemChecks } from "../../../properties/contracts/system-checks.ts";
 import { monitorInvariants } from "../../../properties/recorders/invariant-monitor.ts";
-import { getSystemChecks } from "../../../properties/system-checks.ts";
 import type { Step, World } from "../../../sim/kernel/observer.ts";
 import type { Address, AnyMessage, Effects, Event } from "../../../sim/kernel/role.ts";
 import type { System } from "../../../sim/kernel/system.ts";

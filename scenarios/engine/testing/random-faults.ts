@@ -1,8 +1,8 @@
+import { getSystemTiming } from "../../../properties/contracts/system-checks.ts";
 import type { Arbitrary } from "../../../properties/generators/arbitrary.ts";
 import type { ScheduleOptions } from "../../../properties/generators/fault-schedule.ts";
 import { faultSchedules } from "../../../properties/generators/fault-schedules.ts";
 import { scheduleKeys } from "../../../properties/generators/schedule-keys.ts";
-import { getSystemTiming } from "../../../properties/system-checks.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import type { Scenario } from "../scenario.ts";

@@ -1,6 +1,6 @@
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
 import type { SearchEvidence } from "../../../properties/outcome/evidence.ts";
-import type { RunResult } from "../../../properties/result.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { skipFaultGuards } from "../runner/evaluate/fault-effects.ts";
 import type { Scenario } from "../scenario.ts";

@@ -1,4 +1,4 @@
-import type { SimulationResult } from "../../../properties/result.ts";
+import type { SimulationResult } from "../../../properties/results/run-result.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
 import { underRandomFaults } from "../overrides/under-random-faults.ts";
 import { runScenario } from "../run.ts";

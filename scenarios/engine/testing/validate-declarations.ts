@@ -1,12 +1,12 @@
 /** Validates what a user's protocol declares. A misspelled key would silently switch a check off. */
 
-import { type Guarantee, guaranteeKinds } from "../../../properties/guarantee.ts";
+import { type Guarantee, guaranteeKinds } from "../../../properties/contracts/guarantee.ts";
 import {
   type SystemChecks,
   type SystemUnderTest,
   underTest,
-} from "../../../properties/system-checks.ts";
-import type { Timing } from "../../../properties/timing.ts";
+} from "../../../properties/contracts/system-checks.ts";
+import type { Timing } from "../../../properties/contracts/timing.ts";
 import type { Driver } from "../../../sim/client/driver.ts";
 import type { Address, AnyMessage, Role } from "../../../sim/kernel/role.ts";
 import type { System } from "../../../sim/kernel/system.ts";

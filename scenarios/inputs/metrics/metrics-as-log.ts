@@ -4,11 +4,11 @@
  * size is configured or inferred.
  */
 
-import { bytesText, countOf, countText } from "../../../properties/outcome/number-text.ts";
 import { chooseKeyName, type KeyChoice } from "../../../sim/client/workload/keys.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
 import { readUnits, writeUnits } from "../../../sim/parts/items/capacity-units.ts";
 import { validateOptions } from "../../../sim/parts/settings/options.ts";
+import { bytesText, countOf, countText } from "../../../sim/parts/text/number-text.ts";
 import { inferPeriod, type Metrics } from "./metrics-file.ts";
 
 /** The workload properties that metrics do not provide. */

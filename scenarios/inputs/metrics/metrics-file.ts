@@ -3,8 +3,8 @@
  * from AWS CLI output or a console CSV export.
  */
 
-import { countOf } from "../../../properties/outcome/number-text.ts";
 import { validateOptions } from "../../../sim/parts/settings/options.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { describedTableKeys } from "../../engine/described-table.ts";
 import { detectFileKind } from "../file-kind.ts";
 import { readWithRealNames } from "../tables/secrets.ts";

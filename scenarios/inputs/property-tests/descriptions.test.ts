@@ -2,7 +2,7 @@ import { inspect } from "node:util";
 import test, { type ExecutionContext } from "ava";
 import fc from "fast-check";
 import { parse } from "yaml";
-import { defineHistoryCheck } from "../../../properties/property.ts";
+import { defineHistoryCheck } from "../../../properties/contracts/property.ts";
 import { CheckFailure } from "../../engine/testing/check-failure.ts";
 import { simulate } from "../../engine/testing/simulate.ts";
 import { InputError } from "../parsing.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
+import type { Property } from "../../../properties/contracts/property.ts";
 import { type Arbitrary, adoptArbitrary } from "../../../properties/generators/arbitrary.ts";
-import type { Property } from "../../../properties/property.ts";
 import { validateOptions } from "../../../sim/parts/settings/options.ts";
 import type { Scenario } from "../../engine/scenario.ts";
 import { CheckFailure } from "../../engine/testing/check-failure.ts";

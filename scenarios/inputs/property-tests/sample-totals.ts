@@ -1,8 +1,8 @@
 /** Decides whether a property test without a counterexample has tested anything. */
 
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
-import { countOf } from "../../../properties/outcome/number-text.ts";
-import type { RunResult } from "../../../properties/result.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { checkFaultEffects, isFaultGuard } from "../../engine/runner/evaluate/fault-effects.ts";
 import { SearchTotals, seedOutcome } from "../../engine/search-verdict.ts";
 import type { Sample } from "./sample.ts";

@@ -1,7 +1,7 @@
 /** Runs one drawn value of a property test. */
 
-import type { Property } from "../../../properties/property.ts";
-import type { RunResult } from "../../../properties/result.ts";
+import type { Property } from "../../../properties/contracts/property.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
 import { holds, type Scenario } from "../../engine/scenario.ts";
 import { type FailedCheck, findFailedCheck } from "../../engine/testing/check-failure.ts";
 import { formatAsFile } from "../../engine/testing/printed-file.ts";

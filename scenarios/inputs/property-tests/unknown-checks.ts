@@ -1,10 +1,15 @@
 /** Sorts the unknown checks of a run by what a property test must do about them. */
 
-import { getMetrics, toStandardMetric } from "../../../properties/metrics/metric-aliases.ts";
 import { selectMetrics } from "../../../properties/metrics/metric-labels.ts";
 import { findEarlyStop } from "../../../properties/outcome/case-outcome.ts";
 import { hasOnlyFailedWrites, seedEvidence } from "../../../properties/outcome/evidence.ts";
-import type { CaseResult, Measure, PropertyResult, RunResult } from "../../../properties/result.ts";
+import type { Measure } from "../../../properties/results/measure.ts";
+import { getMetrics, toStandardMetric } from "../../../properties/results/metric-aliases.ts";
+import type {
+  CaseResult,
+  PropertyResult,
+  RunResult,
+} from "../../../properties/results/run-result.ts";
 import { isFaultGuard } from "../../engine/runner/evaluate/fault-effects.ts";
 import type { Case, Scenario } from "../../engine/scenario.ts";
 

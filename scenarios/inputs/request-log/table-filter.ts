@@ -1,6 +1,6 @@
 /** Separates the requests of one table from a log that covers several. */
 
-import { countOf } from "../../../properties/outcome/number-text.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import type { LogEntry } from "./log-entry.ts";
 
 export interface TableFilter {

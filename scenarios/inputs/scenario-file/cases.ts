@@ -1,6 +1,6 @@
 /** Reads `cases`. Each case overrides some of the file's keys, and runs like a file of its own. */
 
-import type { Variant } from "../../../properties/study/study-types.ts";
+import type { Variant } from "../../../properties/results/study-result.ts";
 import { type Case, type Scenario, type Topology, withCaseSetup } from "../../engine/scenario.ts";
 import { isPath } from "../../engine/study/variants.ts";
 import { isObject, type JsonObject } from "../parsing.ts";

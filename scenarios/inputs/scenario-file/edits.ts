@@ -1,6 +1,6 @@
 /** Replaces values of a scenario file by path, and reads the key `vary`, which lists such values. */
 
-import type { Variant, Variation } from "../../../properties/study/study-types.ts";
+import type { Variant, Variation } from "../../../properties/results/study-result.ts";
 import { isPath, maxCombinations, validateValues } from "../../engine/study/variants.ts";
 import { InputError, isObject } from "../parsing.ts";
 import { type ParsedDocument, parseScenarioDocument } from "./document.ts";

@@ -1,7 +1,7 @@
 import { inspect } from "node:util";
 import test from "ava";
 import fc from "fast-check";
-import { getSettingValues } from "../../../properties/system-checks.ts";
+import { getSettingValues } from "../../../properties/contracts/system-checks.ts";
 import { readSchedule } from "../../../sim/faults/read-schedule.ts";
 import { findSettingValue, share } from "../../../sim/parts/settings/setting.ts";
 import { parseDistribution } from "../../../sim/parts/text/distribution-text.ts";

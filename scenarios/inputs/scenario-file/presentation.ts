@@ -1,8 +1,8 @@
 /** Reads the keys that choose what the output says about a run. */
 
-import { getCheckName } from "../../../properties/checks/check-aliases.ts";
-import { toStandardMetric } from "../../../properties/metrics/metric-aliases.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
+import { getCheckName } from "../../../properties/results/check-aliases.ts";
+import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { type AnswerPart, about, type CaseFigures } from "../../engine/runner/evaluate/answer.ts";
 import type { Case, Scenario } from "../../engine/scenario.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
 import { parse } from "yaml";
+import { getSettingValues } from "../../../properties/contracts/system-checks.ts";
 import { describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
-import { getSettingValues } from "../../../properties/system-checks.ts";
 import { faultKindNames } from "../../../sim/faults/kinds.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { applyWorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";

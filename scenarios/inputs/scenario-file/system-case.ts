@@ -1,6 +1,6 @@
 /** Builds the case that runs one system of a scenario file. */
 
-import { getSettingValues, getSystemDriver } from "../../../properties/system-checks.ts";
+import { getSettingValues, getSystemDriver } from "../../../properties/contracts/system-checks.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { adaptWorkload } from "../../comparison/consistency-level.ts";

@@ -1,7 +1,7 @@
 /** Detects the format of a table definition file and extracts its tables. */
 
-import { countOf } from "../../../properties/outcome/number-text.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { detectFileKind } from "../file-kind.ts";
 import { asObject, InputError, isObject, type JsonObject, tryParseJson } from "../parsing.ts";

@@ -1,6 +1,9 @@
 /** Adapts a user's table to a database other than DynamoDB, omitting unsupported features. */
 
-import { getSystemDriver, type SystemUnderTest } from "../../../properties/system-checks.ts";
+import {
+  getSystemDriver,
+  type SystemUnderTest,
+} from "../../../properties/contracts/system-checks.ts";
 import type { IndexQueries } from "../../../sim/client/workload/page-choice.ts";
 import {
   computeKeyAndValueSizes,

@@ -1,10 +1,5 @@
-import {
-  bytesText,
-  countOf,
-  countText,
-  plainText,
-} from "../../../properties/outcome/number-text.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
+import { bytesText, countOf, countText, plainText } from "../../../sim/parts/text/number-text.ts";
 import {
   averageItemBytes,
   type DeployedIndex,

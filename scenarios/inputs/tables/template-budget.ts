@@ -3,7 +3,7 @@
  * is accepted or rejected on every machine alike.
  */
 
-import { countText } from "../../../properties/outcome/number-text.ts";
+import { countText } from "../../../sim/parts/text/number-text.ts";
 import { InputError } from "../parsing.ts";
 
 const limits = {

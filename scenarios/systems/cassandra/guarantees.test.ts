@@ -1,7 +1,7 @@
 import test from "ava";
 import { readAcknowledged, type WrittenRow } from "../../../api/compat/cassandra-writes.ts";
-import type { Invariant } from "../../../properties/property.ts";
-import { type SystemUnderTest, underTest } from "../../../properties/system-checks.ts";
+import type { Invariant } from "../../../properties/contracts/property.ts";
+import { type SystemUnderTest, underTest } from "../../../properties/contracts/system-checks.ts";
 import { cassandraReplicasConverge } from "../../../properties/systems/cassandra/finals/cassandra-replicas-converge.ts";
 import { cassandraWritesMeetConsistencyLevel } from "../../../properties/systems/cassandra/invariants/cassandra-writes-meet-consistency-level.ts";
 import {

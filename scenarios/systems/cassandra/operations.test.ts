@@ -1,7 +1,7 @@
 import test from "ava";
 import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../../properties/checks/histories/linearizable.ts";
-import type { SystemUnderTest } from "../../../properties/system-checks.ts";
+import type { SystemUnderTest } from "../../../properties/contracts/system-checks.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { scriptedWorkload } from "../../../sim/client/workload/scripted-workload.ts";
 import { crash } from "../../../sim/faults/crash.ts";

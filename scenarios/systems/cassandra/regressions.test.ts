@@ -1,6 +1,6 @@
 import test from "ava";
-import type { Invariant } from "../../../properties/property.ts";
-import { underTest } from "../../../properties/system-checks.ts";
+import type { Invariant } from "../../../properties/contracts/property.ts";
+import { underTest } from "../../../properties/contracts/system-checks.ts";
 import { cassandraRingChangesKeepData } from "../../../properties/systems/cassandra/invariants/cassandra-ring-changes-keep-data.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import type { Workload } from "../../../sim/client/workload/workload.ts";

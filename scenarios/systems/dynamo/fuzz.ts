@@ -1,7 +1,7 @@
 /** Draws short Dynamo runs for `quorate fuzz`. */
 
+import { getSystemTiming } from "../../../properties/contracts/system-checks.ts";
 import { drawInteger, oneIn, pick } from "../../../properties/generators/draw.ts";
-import { getSystemTiming } from "../../../properties/system-checks.ts";
 import {
   computeAntiEntropyTime,
   computeGossipTime,

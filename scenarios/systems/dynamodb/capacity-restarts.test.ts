@@ -1,7 +1,7 @@
 /** A restart must not return any part of admission control to a table's initial capacity. */
 
 import test from "ava";
-import type { Invariant } from "../../../properties/property.ts";
+import type { Invariant } from "../../../properties/contracts/property.ts";
 import { uniformKeys } from "../../../sim/client/workload/keys.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { ms } from "../../../sim/kernel/time.ts";

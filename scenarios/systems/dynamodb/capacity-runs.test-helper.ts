@@ -1,7 +1,7 @@
 /** Short runs of one table that all capacity checks examine, including those of fuzz runs. */
 
-import type { Invariant } from "../../../properties/property.ts";
-import { underTest } from "../../../properties/system-checks.ts";
+import type { Invariant } from "../../../properties/contracts/property.ts";
+import { underTest } from "../../../properties/contracts/system-checks.ts";
 import { dynamodbChecks } from "../../../properties/systems/dynamodb/checks.ts";
 import { detailedInvariants } from "../../../properties/systems/dynamodb/detailed-invariants.ts";
 import { poisson } from "../../../sim/client/workload/arrivals.ts";

@@ -1,6 +1,6 @@
 import test from "ava";
-import type { Invariant } from "../../../properties/property.ts";
-import { underTest } from "../../../properties/system-checks.ts";
+import type { Invariant } from "../../../properties/contracts/property.ts";
+import { underTest } from "../../../properties/contracts/system-checks.ts";
 import { dynamodbChecks } from "../../../properties/systems/dynamodb/checks.ts";
 import { followersHonorLeases } from "../../../properties/systems/dynamodb/detailed-invariants/followers-honor-leases.ts";
 import { propagatedPositionsAreDurable } from "../../../properties/systems/dynamodb/detailed-invariants/propagated-positions-are-durable.ts";

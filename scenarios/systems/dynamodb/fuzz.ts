@@ -1,11 +1,11 @@
 /** Draws short DynamoDB runs for `quorate fuzz`, choosing one of several generators by weight. */
 
+import { type SystemChecks, underTest } from "../../../properties/contracts/system-checks.ts";
 import { oneIn, pick } from "../../../properties/generators/draw.ts";
 import {
   connectionFaultKinds,
   randomFaultKinds,
 } from "../../../properties/generators/fault-parameters.ts";
-import { type SystemChecks, underTest } from "../../../properties/system-checks.ts";
 import { dynamodbChecks } from "../../../properties/systems/dynamodb/checks.ts";
 import { detailedInvariants } from "../../../properties/systems/dynamodb/detailed-invariants.ts";
 import { dynamodbDriver } from "../../../sim/systems/dynamodb/driver.ts";

@@ -1,7 +1,7 @@
 /** Each test patches one bug into a role, and expects an invariant to report it. */
 
 import test from "ava";
-import { underTest } from "../../../properties/system-checks.ts";
+import { underTest } from "../../../properties/contracts/system-checks.ts";
 import { dynamodbChecks } from "../../../properties/systems/dynamodb/checks.ts";
 import { detailedInvariants } from "../../../properties/systems/dynamodb/detailed-invariants.ts";
 import type { Mix } from "../../../sim/client/workload/mix.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { toCheckId } from "../../../properties/checks/check-aliases.ts";
+import { toCheckId } from "../../../properties/results/check-aliases.ts";
 import { fuzzGenerators } from "../../engine/fuzz/databases.ts";
 import { fuzzScenario } from "../../engine/fuzz/fuzz-scenario.ts";
 import { simulate } from "../../engine/testing/simulate.ts";

@@ -1,6 +1,6 @@
 /** The one deployment of a user's table, for `my-table`, scenario files and comparisons. */
 
-import { type SystemUnderTest, underTest } from "../../../properties/system-checks.ts";
+import { type SystemUnderTest, underTest } from "../../../properties/contracts/system-checks.ts";
 import type { Zone } from "../../../sim/kernel/system.ts";
 import { minutes, seconds } from "../../../sim/kernel/time.ts";
 import { suggestNearest } from "../../../sim/parts/text/nearest.ts";

@@ -1,11 +1,11 @@
 import test from "ava";
-import { toStandardMetric } from "../../../properties/metrics/metric-aliases.ts";
-import { nameText } from "../../../properties/outcome/number-text.ts";
+import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import { relationalChecks } from "../../../properties/systems/relational/checks.ts";
 import { crash } from "../../../sim/faults/crash.ts";
 import { cut } from "../../../sim/faults/cut.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { nameText } from "../../../sim/parts/text/number-text.ts";
 import type { Options } from "../../../sim/systems/relational/system.ts";
 
 import {

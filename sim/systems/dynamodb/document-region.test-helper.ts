@@ -2,12 +2,12 @@
  * A small Region for tests that change tables and documents during a run and then check the result.
  */
 
-import { drawSchedule } from "../../../properties/generators/fault-schedule.ts";
 import {
   type FinalProperty,
   type HistoryProperty,
   runCheck,
-} from "../../../properties/property.ts";
+} from "../../../properties/contracts/property.ts";
+import { drawSchedule } from "../../../properties/generators/fault-schedule.ts";
 import { recordHistory } from "../../../properties/recorders/history-recorder.ts";
 import { monitorInvariants } from "../../../properties/recorders/invariant-monitor.ts";
 import { readCommits } from "../../../properties/systems/dynamodb/commits.ts";

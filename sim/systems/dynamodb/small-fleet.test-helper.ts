@@ -3,7 +3,7 @@
  * enabled by default.
  */
 
-import type { Property } from "../../../properties/property.ts";
+import type { Property } from "../../../properties/contracts/property.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { holds, reached, scenario } from "../../../scenarios/engine/scenario.ts";
 import { type FleetOptions, fleet } from "../../../scenarios/systems/dynamodb.ts";

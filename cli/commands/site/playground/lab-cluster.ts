@@ -1,6 +1,6 @@
 /** Derives the lab's nodes and their roles over time from a run. */
 
-import type { StatusInterval } from "../../../../properties/result.ts";
+import type { StatusInterval } from "../../../../properties/results/diagram-data.ts";
 import type { NodeStatus } from "../../../../reports/browser/lab-protocol.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/prepare/assemble.ts";
 import { getFaultEnd } from "../../../../sim/faults/schedule.ts";

@@ -1,7 +1,10 @@
 /** The values and choices of the controls in the lab, the playground's scenario editor. */
 
-import type { CaseResult } from "../../../../properties/result.ts";
-import { getSettingValues, getSystemDriver } from "../../../../properties/system-checks.ts";
+import {
+  getSettingValues,
+  getSystemDriver,
+} from "../../../../properties/contracts/system-checks.ts";
+import type { CaseResult } from "../../../../properties/results/run-result.ts";
 import type { LabControl } from "../../../../reports/browser/lab-protocol.ts";
 import { isObject } from "../../../../scenarios/inputs/parsing.ts";
 import { findListedSystem, singlePartitionName } from "../../../../scenarios/systems/databases.ts";

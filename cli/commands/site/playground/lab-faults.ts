@@ -1,7 +1,6 @@
 /** Describes each entry of the fault timeline, with the machines that it affected in the run. */
 
 import { stringify } from "yaml";
-import { instantText } from "../../../../properties/outcome/number-text.ts";
 import type { LabFault } from "../../../../reports/browser/lab-protocol.ts";
 import {
   type Assembled,
@@ -11,6 +10,7 @@ import { tableActionSchemas } from "../../../../scenarios/inputs/scenario-file/s
 import { readTimeline } from "../../../../sim/faults/read-schedule.ts";
 import { describeFault, type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
 import { listFaultTargets } from "../../../../sim/faults/unknown-targets.ts";
+import { instantText } from "../../../../sim/parts/text/number-text.ts";
 
 export interface ListedFault extends LabFault {
   readonly text: string;

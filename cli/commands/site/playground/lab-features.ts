@@ -1,6 +1,5 @@
 /** The playground controls that add a GSI or a hot key. Each changes several scenario keys. */
 
-import { countText } from "../../../../properties/outcome/number-text.ts";
 import type { KeyChange, LabControl, LabEdit } from "../../../../reports/browser/lab-protocol.ts";
 import { isObject } from "../../../../scenarios/inputs/parsing.ts";
 import type { FileSetup } from "../../../../scenarios/inputs/scenario-file/file-setup.ts";
@@ -8,6 +7,7 @@ import { findListedSystem } from "../../../../scenarios/systems/databases.ts";
 import { computeMaxItemSize } from "../../../../sim/client/workload/value-size.ts";
 import { writeUnits } from "../../../../sim/parts/items/capacity-units.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
+import { countText } from "../../../../sim/parts/text/number-text.ts";
 import type { LabFile } from "./lab-file.ts";
 
 /** Expands an edit of the GSI or hot key control into key changes. Other edits are unchanged. */

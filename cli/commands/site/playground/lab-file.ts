@@ -1,6 +1,5 @@
 /** Parses the lab's scenario file with the command line's reader, within the lab's limits. */
 
-import { countText } from "../../../../properties/outcome/number-text.ts";
 import { labLimits } from "../../../../reports/browser/lab-protocol.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
 import { InputError, isObject } from "../../../../scenarios/inputs/parsing.ts";
@@ -11,6 +10,7 @@ import { parseScenario } from "../../../../scenarios/inputs/scenario-file/scenar
 import { openSource } from "../../../../scenarios/inputs/scenario-file/scenario-reader.ts";
 import { minutes } from "../../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
+import { countText } from "../../../../sim/parts/text/number-text.ts";
 
 export const labFileName = "lab.yaml";
 

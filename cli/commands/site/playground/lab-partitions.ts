@@ -1,9 +1,9 @@
 /** Names DynamoDB's partitions for the playground, and derives their leaders and events. */
 
-import { instantText } from "../../../../properties/outcome/number-text.ts";
 import { parseResourceName } from "../../../../properties/systems/dynamodb/resource-names.ts";
 import type { NodeStatus } from "../../../../reports/browser/lab-protocol.ts";
 import type { DeployedTable } from "../../../../scenarios/engine/described-table.ts";
+import { instantText } from "../../../../sim/parts/text/number-text.ts";
 import type { FleetPartition } from "./lab-fleet.ts";
 
 export interface NamedPartition extends FleetPartition {

@@ -1,10 +1,10 @@
 /** Handles a playground request: applies its edits, runs the scenario and renders the result. */
 
-import { applyDisplayNames } from "../../../../properties/outcome/display-names.ts";
 import { describeOutcome, formatHeadline } from "../../../../properties/outcome/outcome.ts";
 import { createRunScorecard } from "../../../../properties/outcome/run-scorecard.ts";
-import type { RunRecording } from "../../../../properties/result.ts";
+import { applyDisplayNames } from "../../../../properties/results/display-names.ts";
 import { getCaseLabel, selectLeadCases } from "../../../../properties/results/lead.ts";
+import type { RunRecording } from "../../../../properties/results/run-result.ts";
 import {
   earlierTopology,
   type LabRequest,

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import { gzip } from "pako";
-import { measureText } from "../../../../properties/outcome/number-text.ts";
+import { measureText } from "../../../../properties/metrics/measure-text.ts";
 import { findAccessibilityViolations } from "../../../../reports/browser.test-helper.ts";
 import leaderCrash from "../../../../scenarios/catalog/generated/leader-crash.generated.ts";
 import { replaceFaults } from "../../../../scenarios/engine/overrides/fault-replacement.ts";

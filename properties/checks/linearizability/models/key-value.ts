@@ -1,6 +1,6 @@
 import type { Operation } from "../../../../sim/client/history.ts";
 import type { Value } from "../../../../sim/parts/requests/condition.ts";
-import { isConditionMet } from "../../rules/condition.ts";
+import { isConditionMet } from "../../../history-analysis/rules/condition.ts";
 import { type Footprint, illegal, type Model } from "../model.ts";
 
 /** An item's value, or undefined if it does not exist. */

@@ -1,6 +1,6 @@
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
 
 export const cassandraBatchLogDrains = defineFinalCheck({
   name: "cassandra-batch-log-drains",

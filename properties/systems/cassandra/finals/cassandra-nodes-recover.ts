@@ -2,7 +2,7 @@ import { counted } from "../../../../sim/parts/text/counted.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import { getRingStatus } from "../../../../sim/systems/cassandra/ring-status.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
-import { defineFinalCheck, type RoleView, type World } from "../../../property.ts";
+import { defineFinalCheck, type RoleView, type World } from "../../../contracts/property.ts";
 import { computeRecoveryTime } from "../timing.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 

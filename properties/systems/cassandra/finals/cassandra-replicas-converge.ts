@@ -4,7 +4,7 @@ import { node } from "../../../../sim/systems/cassandra/node.ts";
 import { getReplicas } from "../../../../sim/systems/cassandra/placement.ts";
 import { emptyRow } from "../../../../sim/systems/cassandra/rows.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
-import { defineFinalCheck, type Finding } from "../../../property.ts";
+import { defineFinalCheck, type Finding } from "../../../contracts/property.ts";
 import { describeRow, listReplicaCounts } from "../copies.ts";
 import { dropPurgeable } from "../rules/last-write-wins.ts";
 

@@ -1,8 +1,8 @@
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import type { Row } from "../../../../sim/systems/cassandra/rows.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { listRows } from "../tracking/request-terms.ts";
 
 /** Applies to workloads in which every write sets a whole row. */

@@ -1,8 +1,8 @@
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import { emptyRow } from "../../../../sim/systems/cassandra/rows.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineFinalCheck, type Finding, type World } from "../../../property.ts";
+import { defineFinalCheck, type Finding, type World } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 

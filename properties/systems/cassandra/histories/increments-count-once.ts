@@ -1,6 +1,6 @@
 import { counted } from "../../../../sim/parts/text/counted.ts";
-import { findFinalReads } from "../../../checks/histories/final-values.ts";
-import { defineHistoryCheck } from "../../../property.ts";
+import { defineHistoryCheck } from "../../../contracts/property.ts";
+import { findFinalReads } from "../../../history-analysis/final-values.ts";
 
 /**
  * Checks the assumption that retrying a timed-out increment is safe. Applies to workloads that only

@@ -6,7 +6,7 @@ import {
   type HistoryCheck,
   type HistoryProperty,
   runCheck,
-} from "../../../property.ts";
+} from "../../../contracts/property.ts";
 
 export const isConditionalWrite = ({ kind, condition }: Operation): boolean =>
   (kind === "put" || kind === "delete") && condition !== undefined;

@@ -1,7 +1,7 @@
 import { getEnd, getStart } from "../../../../sim/client/event-order.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineHistoryCheck } from "../../../property.ts";
+import { defineHistoryCheck } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { findTimedOutWrites } from "./timed-out-writes.ts";
 
 /**

@@ -1,5 +1,5 @@
 import { counted } from "../../../../sim/parts/text/counted.ts";
-import { defineHistoryCheck } from "../../../property.ts";
+import { defineHistoryCheck } from "../../../contracts/property.ts";
 import { findTimedOutWrites } from "./timed-out-writes.ts";
 
 /**

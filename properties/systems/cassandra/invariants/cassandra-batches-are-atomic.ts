@@ -2,8 +2,8 @@ import type { Address } from "../../../../sim/kernel/role.ts";
 import type { CassandraRecord } from "../../../../sim/systems/cassandra/messages.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { Step } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { Step } from "../../../contracts/property.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { type ClusterTracker, getTracker } from "../tracking/cluster-tracker.ts";
 

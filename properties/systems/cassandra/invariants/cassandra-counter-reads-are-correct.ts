@@ -8,9 +8,9 @@ import type {
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import type { Share } from "../../../../sim/systems/cassandra/rows.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { RoleStep } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { RoleStep } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 import { satisfiesLevel } from "../tracking/read-rules.ts";

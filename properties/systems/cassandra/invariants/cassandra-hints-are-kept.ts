@@ -6,8 +6,8 @@ import type {
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import { emptyRow } from "../../../../sim/systems/cassandra/rows.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { RoleStep } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { RoleStep } from "../../../contracts/property.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 

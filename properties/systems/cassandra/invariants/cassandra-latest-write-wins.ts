@@ -2,7 +2,7 @@ import type { Address } from "../../../../sim/kernel/role.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import { emptyRow, type Row } from "../../../../sim/systems/cassandra/rows.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { dropPurgeable, findMergeError } from "../rules/last-write-wins.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 import { listRows } from "../tracking/request-terms.ts";

@@ -8,9 +8,9 @@ import type {
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import type { KeyedRow } from "../../../../sim/systems/cassandra/rows.ts";
 import type { NodeState, PaxosCall } from "../../../../sim/systems/cassandra/state.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { Finding, Step, World } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { Finding, Step, World } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { listReplicaCounts } from "../copies.ts";
 import { findLatestProposal, getCommitted } from "../rules/ballots.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";

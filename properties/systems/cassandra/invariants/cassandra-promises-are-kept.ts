@@ -5,7 +5,7 @@ import type {
 } from "../../../../sim/systems/cassandra/messages.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { findLatestProposal, getBallotTimestamp, mayAcceptBallot } from "../rules/ballots.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 

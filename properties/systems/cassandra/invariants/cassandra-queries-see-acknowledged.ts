@@ -2,9 +2,9 @@ import { getCachedRingPosition } from "../../../../sim/parts/replication/hash-ri
 import type { Page, Query } from "../../../../sim/parts/requests/operation.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
-import { findIndexKey } from "../../../checks/rules/expected-page.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { RoleView } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { RoleView } from "../../../contracts/property.ts";
+import { findIndexKey } from "../../../history-analysis/rules/expected-page.ts";
 import {
   type ClusterTracker,
   getTracker,

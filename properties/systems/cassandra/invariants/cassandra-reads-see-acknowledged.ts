@@ -1,7 +1,7 @@
 import type { Value } from "../../../../sim/parts/requests/condition.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import {
   type ClusterTracker,

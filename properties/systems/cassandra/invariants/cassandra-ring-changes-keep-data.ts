@@ -1,6 +1,6 @@
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import { hasRingChanges } from "../../../../sim/systems/cassandra/ring-status.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { checkCopyCounts } from "../finals/cassandra-writes-keep-their-replicas.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 

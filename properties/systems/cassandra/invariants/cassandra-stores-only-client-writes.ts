@@ -1,6 +1,6 @@
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import type { Row } from "../../../../sim/systems/cassandra/rows.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { getTracker } from "../tracking/cluster-tracker.ts";
 import { isWrittenBy, type Mutation } from "../tracking/key-log.ts";
 import { listRows } from "../tracking/request-terms.ts";

@@ -2,7 +2,7 @@ import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import { getReplicas } from "../../../../sim/systems/cassandra/placement.ts";
 import { isDown, type NodeState } from "../../../../sim/systems/cassandra/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { satisfiesLevel } from "../tracking/read-rules.ts";
 import { qualifyKey, resolveLevel } from "../tracking/request-terms.ts";
 

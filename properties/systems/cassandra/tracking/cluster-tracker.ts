@@ -29,7 +29,7 @@ import type {
   ReadCall,
 } from "../../../../sim/systems/cassandra/state.ts";
 import { listDurableRecords } from "../../../checks/durable-records.ts";
-import type { RoleStep, Step, World } from "../../../property.ts";
+import type { RoleStep, Step, World } from "../../../contracts/property.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { computeQuorum, countOverlap, type Quorum } from "../rules/quorums.ts";
 import { DataLosses } from "./data-losses.ts";

@@ -12,7 +12,7 @@ import type {
 } from "../../../../sim/systems/cassandra/messages.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
 import { DiskLosses } from "../../../checks/disk-losses.ts";
-import type { RoleStep } from "../../../property.ts";
+import type { RoleStep } from "../../../contracts/property.ts";
 
 /** A killed node loses the records that no commit log marker covers yet ("unmarked"). */
 const markerInterval = ms(100);

@@ -4,7 +4,7 @@ import type { Address } from "../../../../sim/kernel/role.ts";
 import type { Value } from "../../../../sim/parts/requests/condition.ts";
 import type { WriteLevel } from "../../../../sim/systems/cassandra/levels.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
-import type { RoleView } from "../../../property.ts";
+import type { RoleView } from "../../../contracts/property.ts";
 import { hasEnoughReplicas } from "../rules/quorums.ts";
 import type { ClusterTracker, TrackedRequest } from "./cluster-tracker.ts";
 import type { Confirmation, Mutation } from "./key-log.ts";

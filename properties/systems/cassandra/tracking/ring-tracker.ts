@@ -11,7 +11,7 @@ import type {
 } from "../../../../sim/systems/cassandra/messages.ts";
 import { getRingStatus, hasRingChanges } from "../../../../sim/systems/cassandra/ring-status.ts";
 import type { Cluster, NodeState } from "../../../../sim/systems/cassandra/state.ts";
-import type { RoleStep } from "../../../property.ts";
+import type { RoleStep } from "../../../contracts/property.ts";
 
 export type RingView = Pick<NodeState, "ring" | "nextRing">;
 

@@ -9,7 +9,7 @@ import type {
   CassandraRecord,
 } from "../../../../sim/systems/cassandra/messages.ts";
 import type { NodeSetup, NodeState } from "../../../../sim/systems/cassandra/state.ts";
-import type { RoleStep } from "../../../property.ts";
+import type { RoleStep } from "../../../contracts/property.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import type { DataLosses } from "./data-losses.ts";
 import type { Confirmation, KeyLog, Mutation } from "./key-log.ts";

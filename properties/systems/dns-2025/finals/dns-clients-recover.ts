@@ -1,6 +1,6 @@
 import { after, at, between, type Duration, toSeconds } from "../../../../sim/kernel/time.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { createUnknownFinding, defineFinalCheck } from "../../../property.ts";
+import { createUnknownFinding, defineFinalCheck } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { buildDnsTimeline, formatLogTime, isFinding } from "./dns-timeline.ts";
 
 /**

@@ -13,7 +13,7 @@ import {
   slowEnactor,
   type WorldOptions,
 } from "../../../../sim/systems/dns-2025/world.test-helper.ts";
-import { type FinalProperty, type Finding, runCheck } from "../../../property.ts";
+import { type FinalProperty, type Finding, runCheck } from "../../../contracts/property.ts";
 import { monitorInvariants } from "../../../recorders/invariant-monitor.ts";
 import { computeDnsMetrics } from "../checks.ts";
 import { activePlanExists } from "../invariants/active-plan-exists.ts";

@@ -1,7 +1,7 @@
 import { at, type Duration } from "../../../../sim/kernel/time.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { createUnknownFinding, defineFinalCheck } from "../../../property.ts";
+import { createUnknownFinding, defineFinalCheck } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { buildDnsTimeline, formatLogTime, isFinding } from "./dns-timeline.ts";
 
 /** An enactor applies DNS plans to records. */

@@ -1,5 +1,5 @@
 import { at, type Duration } from "../../../../sim/kernel/time.ts";
-import { createUnknownFinding, defineFinalCheck } from "../../../property.ts";
+import { createUnknownFinding, defineFinalCheck } from "../../../contracts/property.ts";
 import {
   buildDnsTimeline,
   describeOutagePhases,

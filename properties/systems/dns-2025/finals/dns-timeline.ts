@@ -17,8 +17,8 @@ import {
   type StalePlanWrite,
 } from "../../../../sim/systems/dns-2025/dns-service.ts";
 import { getRegionalEndpointIndex } from "../../../../sim/systems/dns-2025/settings.ts";
-import type { Finding, RoleView, World } from "../../../property.ts";
-import { createUnknownFinding } from "../../../property.ts";
+import type { Finding, RoleView, World } from "../../../contracts/property.ts";
+import { createUnknownFinding } from "../../../contracts/property.ts";
 
 export interface DnsTimeline {
   readonly dns: DnsState;

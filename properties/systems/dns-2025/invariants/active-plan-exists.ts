@@ -1,6 +1,6 @@
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { dnsService } from "../../../../sim/systems/dns-2025/dns-service.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 
 /** Inspects the DNS service's plan store after every record change and every cleanup. */
 export const activePlanExists = defineInvariant({

@@ -1,7 +1,7 @@
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { node } from "../../../../sim/systems/dynamo/node.ts";
 import type { NodeState } from "../../../../sim/systems/dynamo/state.ts";
-import { defineFinalCheck, type RoleView } from "../../../property.ts";
+import { defineFinalCheck, type RoleView } from "../../../contracts/property.ts";
 
 export const dynamoMachinesRecover = defineFinalCheck({
   name: "dynamo-machines-recover",

@@ -1,6 +1,6 @@
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { node } from "../../../../sim/systems/dynamo/node.ts";
-import { defineFinalCheck, type Finding } from "../../../property.ts";
+import { defineFinalCheck, type Finding } from "../../../contracts/property.ts";
 import { describeDynamoCopies } from "../copies.ts";
 
 export const dynamoReplicasConverge = defineFinalCheck({

@@ -1,7 +1,7 @@
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { node } from "../../../../sim/systems/dynamo/node.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 
 export const dynamoRingMembershipConverges = defineFinalCheck({
   name: toCheckId("dynamo-ring-membership-converges"),

@@ -1,9 +1,9 @@
 import type { History } from "../../../../sim/client/history.ts";
 import { toSeconds } from "../../../../sim/kernel/time.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { findFinalReads } from "../../../checks/histories/final-values.ts";
-import { createUnknownFinding, defineHistoryCheck } from "../../../property.ts";
+import { createUnknownFinding, defineHistoryCheck } from "../../../contracts/property.ts";
+import { findFinalReads } from "../../../history-analysis/final-values.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { type CartChange, getCartItems, listCartChanges } from "./cart-changes.ts";
 
 export const setAdditionsSurvive = defineHistoryCheck({

@@ -1,8 +1,8 @@
 import { precedes } from "../../../../sim/client/event-order.ts";
 import { toSeconds } from "../../../../sim/kernel/time.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { createUnknownFinding, defineHistoryCheck } from "../../../property.ts";
+import { createUnknownFinding, defineHistoryCheck } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { getCartItems, isSuccessfulRead, listCartChanges } from "./cart-changes.ts";
 
 /** Only items that were added to a cart exactly once are checked. */

@@ -5,9 +5,9 @@ import { node } from "../../../../sim/systems/dynamo/node.ts";
 import type { NodeState } from "../../../../sim/systems/dynamo/state.ts";
 import { formatVersionId, type Versions } from "../../../../sim/systems/dynamo/versions.ts";
 import { DiskLosses } from "../../../checks/disk-losses.ts";
-import { findViolation } from "../../../checks/rules/expected-write.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { RoleStep, Step } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { RoleStep, Step } from "../../../contracts/property.ts";
+import { findViolation } from "../../../history-analysis/rules/expected-write.ts";
 import { listHeld } from "../copies.ts";
 import { findDropped } from "../rules/version-replacement.ts";
 

@@ -20,8 +20,8 @@ import {
   type Version,
   type Versions,
 } from "../../../../sim/systems/dynamo/versions.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { RoleStep } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { RoleStep } from "../../../contracts/property.ts";
 import { listHeld } from "../copies.ts";
 import { descendsFrom } from "../rules/vector-clock.ts";
 import { findDropped, replaces } from "../rules/version-replacement.ts";

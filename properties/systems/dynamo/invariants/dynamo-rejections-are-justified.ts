@@ -4,7 +4,7 @@ import type { Request, RequestId } from "../../../../sim/parts/requests/operatio
 import { node } from "../../../../sim/systems/dynamo/node.ts";
 import { preferenceList } from "../../../../sim/systems/dynamo/preference-list.ts";
 import type { NodeState } from "../../../../sim/systems/dynamo/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { findCreatedVersion } from "../new-versions.ts";
 
 export const dynamoRejectionsAreJustified = defineInvariant({

@@ -1,7 +1,7 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { node } from "../../../../sim/systems/dynamo/node.ts";
 import { formatVersionId } from "../../../../sim/systems/dynamo/versions.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { descendsFrom } from "../rules/vector-clock.ts";
 
 export const dynamoSiblingsAreConcurrent = defineInvariant({

@@ -7,9 +7,9 @@ import {
   parseContext,
   type Version,
 } from "../../../../sim/systems/dynamo/versions.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { Step } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { Step } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { findCreatedVersion, findStoredVersion } from "../new-versions.ts";
 
 /**

@@ -1,8 +1,8 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { node } from "../../../../sim/systems/dynamo/node.ts";
 import { formatVersionId } from "../../../../sim/systems/dynamo/versions.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { findStoredVersion } from "../new-versions.ts";
 
 export const dynamoVersionIdsAreUnique = defineInvariant({

@@ -12,7 +12,7 @@ import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
 import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts";
 import type { NodeState } from "../../../../sim/systems/dynamodb/storage-node/node-state.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
-import type { RoleView, Step, World } from "../../../property.ts";
+import type { RoleView, Step, World } from "../../../contracts/property.ts";
 import {
   computeChargedUnits,
   estimateRequestUnits,

@@ -36,7 +36,7 @@ import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts
 import { requestRouter } from "../../../../sim/systems/dynamodb/request-path/request-router.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
-import type { Invariant, Step, Watcher, World } from "../../../property.ts";
+import type { Invariant, Step, Watcher, World } from "../../../contracts/property.ts";
 
 const address = (name: string): Address => name as Address;
 const node = address("node");

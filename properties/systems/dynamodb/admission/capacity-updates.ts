@@ -4,7 +4,7 @@ import type {
 } from "../../../../sim/systems/dynamodb/admission/messages.ts";
 import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts";
 import type { NodeDiskRecord } from "../../../../sim/systems/dynamodb/storage-node/node-state.ts";
-import type { RoleStep } from "../../../property.ts";
+import type { RoleStep } from "../../../contracts/property.ts";
 
 const none: readonly RatesChanged[] = [];
 

@@ -19,7 +19,7 @@ import {
   type NodeState,
 } from "../../../../sim/systems/dynamodb/storage-node/node-state.ts";
 import { replicaOn } from "../../../../sim/systems/dynamodb/tables.ts";
-import type { RoleView } from "../../../property.ts";
+import type { RoleView } from "../../../contracts/property.ts";
 import { computeInstantCapacity } from "../rules/capacity.ts";
 import { countPartitions } from "./partition-counts.ts";
 import { addToReferenceBucket, directions, type ReferenceBucket } from "./reference-bucket.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
-import type { Step, World } from "../../../property.ts";
+import type { Step, World } from "../../../contracts/property.ts";
 import { getCapacityDirection } from "../rules/request-price.ts";
 import {
   type AdmissionEvent,

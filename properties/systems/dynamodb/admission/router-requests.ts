@@ -13,7 +13,7 @@ import {
   isResponse,
 } from "../../../../sim/systems/dynamodb/request-path/requests.ts";
 import type { RouterState } from "../../../../sim/systems/dynamodb/request-path/state.ts";
-import type { RoleStep } from "../../../property.ts";
+import type { RoleStep } from "../../../contracts/property.ts";
 import {
   computeChargedUnits,
   estimateRequestUnits,

@@ -5,7 +5,7 @@
 
 import type { RatesChanged } from "../../../../sim/systems/dynamodb/admission/messages.ts";
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
-import type { BilledCapacity } from "../../../capacity/bills.ts";
+import type { BilledCapacity } from "../../../results/bills.ts";
 import { listBilledReplicas } from "./billed-replicas.ts";
 import type { Consumption, Rates, Tables } from "./consumption.ts";
 

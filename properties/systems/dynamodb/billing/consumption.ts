@@ -11,8 +11,8 @@ import {
   soleTable,
   type TableSpec,
 } from "../../../../sim/systems/dynamodb/tables.ts";
-import type { UsageCategory, UsedUnits } from "../../../capacity/bills.ts";
 import { billedUnits } from "../../../metrics/cost-measures.ts";
+import type { UsageCategory, UsedUnits } from "../../../results/bills.ts";
 import { listBilledReplicas } from "./billed-replicas.ts";
 
 export type Tables = ReadonlyMap<string, TableSpec>;

@@ -14,9 +14,9 @@ import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/stora
 import type { GetRecords } from "../../../../sim/systems/dynamodb/streams/messages.ts";
 import { soleTable, type TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
 import { isLedger } from "../../../../sim/systems/dynamodb/transactions/ledger.ts";
-import type { Usage } from "../../../capacity/bills.ts";
+import type { Meter, MeteredRun } from "../../../contracts/system-checks.ts";
 import { listWorkloadOperations } from "../../../metrics/workload-operations.ts";
-import type { Meter, MeteredRun } from "../../../system-checks.ts";
+import type { Usage } from "../../../results/bills.ts";
 import { listBilledReplicas } from "./billed-replicas.ts";
 import { type CapacityChange, computeBilledCapacity } from "./capacity.ts";
 import { computeConsumption, type Tables } from "./consumption.ts";

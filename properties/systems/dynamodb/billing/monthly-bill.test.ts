@@ -1,6 +1,6 @@
 import test from "ava";
 import { northVirginia } from "../../../../sim/parts/items/prices.ts";
-import type { Usage } from "../../../capacity/bills.ts";
+import type { Usage } from "../../../results/bills.ts";
 import { monthlyBill } from "./monthly-bill.ts";
 
 const hour = 3_600_000_000;

@@ -23,7 +23,7 @@ import type {
   StorageGrowth,
   Usage,
   UsedUnits,
-} from "../../../capacity/bills.ts";
+} from "../../../results/bills.ts";
 
 export const defaultPrices: RegionalPrices = { region: "us-east-1", list: northVirginia };
 

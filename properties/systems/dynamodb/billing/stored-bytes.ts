@@ -6,7 +6,7 @@ import { storedBytes } from "../../../../sim/parts/items/item-size.ts";
 import { itemKey } from "../../../../sim/parts/items/primary-key.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { isGlobal, type TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
-import type { World } from "../../../property.ts";
+import type { World } from "../../../contracts/property.ts";
 import { findKeySalt, listFleetGroups } from "../groups/fleet-groups.ts";
 import { findNewestReplica, listReplicationGroups } from "../groups/replication-groups.ts";
 import { computeExpectedEntry } from "../indexes/expected-entry.ts";

@@ -1,6 +1,6 @@
 /** Sums the capacity units of one table or partition per interval. */
 
-import type { DemandSeries, ResourceDemand } from "../../../capacity/capacity-demand.ts";
+import type { DemandSeries, ResourceDemand } from "../../../results/capacity-demand.ts";
 import type { TrackedAttempt } from "./attempt-tracker.ts";
 
 /** The positions of an interval's sums. Only `firstServed` and `consumed` are actual costs. */

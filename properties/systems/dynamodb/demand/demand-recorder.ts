@@ -4,12 +4,12 @@ import type { SimTime } from "../../../../sim/kernel/time.ts";
 import type { Direction } from "../../../../sim/systems/dynamodb/admission/demand.ts";
 import { requestRouter } from "../../../../sim/systems/dynamodb/request-path/request-router.ts";
 import { isIndexTable } from "../../../../sim/systems/dynamodb/tables.ts";
+import type { VisualRecorder } from "../../../contracts/system-checks.ts";
 import type {
   DemandSeries,
   ResourceDemand,
   ThrottlingCause,
-} from "../../../capacity/capacity-demand.ts";
-import type { VisualRecorder } from "../../../system-checks.ts";
+} from "../../../results/capacity-demand.ts";
 import type { BucketHistory } from "../recorders/bucket-history.ts";
 import { AttemptTracker, type TrackedAttempt } from "./attempt-tracker.ts";
 import { DemandCounter, toSeries } from "./demand-counter.ts";

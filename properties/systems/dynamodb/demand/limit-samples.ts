@@ -5,8 +5,8 @@ import type { Direction } from "../../../../sim/systems/dynamodb/admission/deman
 import { globalAdmissionControl } from "../../../../sim/systems/dynamodb/admission/global-admission-control.ts";
 import { listTokens } from "../../../../sim/systems/dynamodb/admission/table-account.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
-import type { ResourceDemand } from "../../../capacity/capacity-demand.ts";
-import type { World } from "../../../property.ts";
+import type { World } from "../../../contracts/property.ts";
+import type { ResourceDemand } from "../../../results/capacity-demand.ts";
 import { type BucketHistory, directions } from "../recorders/bucket-history.ts";
 import { computeInstantCapacity } from "../rules/capacity.ts";
 

@@ -1,8 +1,9 @@
 /** Estimates the capacity that first attempts requested, including those that never ran. */
 
 import type { Operation } from "../../../../sim/client/history.ts";
-import { writeUnits } from "../../../checks/rules/capacity-units.ts";
-import { type Period, spanPeriods, splitAtPauses } from "../../../facts/incident-periods.ts";
+import { splitAtPauses } from "../../../facts/incident-periods.ts";
+import { type Period, spanPeriods } from "../../../history-analysis/periods.ts";
+import { writeUnits } from "../../../history-analysis/rules/capacity-units.ts";
 
 /** An attempt on one item or range. */
 export type ItemAccess = Pick<

@@ -1,9 +1,9 @@
 /** Derives when partitions split, and what the splits did about throttling. */
 
 import type { Operation } from "../../../../sim/client/history.ts";
-import type { SplitFacts } from "../../../facts/table-facts.ts";
+import type { ObservedRun } from "../../../contracts/system-checks.ts";
 import { listWorkloadOperations } from "../../../metrics/workload-operations.ts";
-import type { ObservedRun } from "../../../system-checks.ts";
+import type { SplitFacts } from "../../../results/table-facts.ts";
 import { listFleetGroups } from "../groups/fleet-groups.ts";
 import { parseResourceName } from "../resource-names.ts";
 import { listFirstAttempts, parseThrottle, type ThrottlingLog } from "./throttling-facts.ts";

@@ -9,7 +9,7 @@ import { openLoop } from "../../../../sim/client/workload/workload.ts";
 import { seconds } from "../../../../sim/kernel/time.ts";
 import { region } from "../../../../sim/parts/replication/region.ts";
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
-import type { RunRecording } from "../../../result.ts";
+import type { RunRecording } from "../../../results/run-result.ts";
 
 export const recordTableRun = (
   table: Partial<TableSpec>,

@@ -5,9 +5,9 @@ import { mayWrite } from "../../../../sim/client/request-classes.ts";
 import type { Throttle } from "../../../../sim/parts/requests/operation.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import { indexTable, isIndexTable } from "../../../../sim/systems/dynamodb/tables.ts";
-import type { LimitKind, NoSplitReason, ThrottlingFacts } from "../../../facts/table-facts.ts";
+import type { ObservedRun } from "../../../contracts/system-checks.ts";
 import { listWorkloadOperations } from "../../../metrics/workload-operations.ts";
-import type { ObservedRun } from "../../../system-checks.ts";
+import type { LimitKind, NoSplitReason, ThrottlingFacts } from "../../../results/table-facts.ts";
 import { parseResourceName } from "../resource-names.ts";
 import {
   type ItemAccess,

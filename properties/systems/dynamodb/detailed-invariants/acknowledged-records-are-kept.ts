@@ -1,6 +1,6 @@
 import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { isOnDisk } from "../groups/group-disks.ts";
 
 /**

@@ -1,7 +1,7 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { formatBallot } from "../../../../sim/parts/replication/ballot.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 
 /**
  * Tracks the highest position that each follower has received in each ballot, and compares it with

@@ -7,8 +7,8 @@ import type {
 import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
 import { controlPlane } from "../../../../sim/systems/dynamodb/control-plane/control-plane.ts";
 import { hasFleet } from "../../../../sim/systems/dynamodb/control-plane/control-state.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { differs, directions, exceeds } from "../admission/reference-bucket.ts";
 
 /**

@@ -4,7 +4,7 @@ import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/record
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { indexTable } from "../../../../sim/systems/dynamodb/tables.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { computeExpectedEntry, formatEntryLocation } from "../indexes/expected-entry.ts";
 import { commitSteps, followCommitted } from "../recorders/committed-records.ts";
 

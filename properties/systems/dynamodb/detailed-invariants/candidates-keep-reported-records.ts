@@ -2,7 +2,7 @@ import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { formatBallot } from "../../../../sim/parts/replication/ballot.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 
 /**
  * Dropping a record loses a write only if the record was committed and the candidate wins. This

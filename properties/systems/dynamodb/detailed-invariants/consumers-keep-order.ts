@@ -1,7 +1,7 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { streamConsumer } from "../../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
 import type { StreamApplied } from "../../../../sim/systems/dynamodb/streams/facts.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 
 export const consumersKeepOrder = defineInvariant({
   name: "consumers-keep-order",

@@ -4,7 +4,7 @@ import type { ConsumerRecord } from "../../../../sim/systems/dynamodb/streams/co
 import type { StreamApplied } from "../../../../sim/systems/dynamodb/streams/facts.ts";
 import type { PartitionShards, Shard } from "../../../../sim/systems/dynamodb/streams/shards.ts";
 import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 
 /**
  * Compares a consumer's progress with the shards on the servers (`shardsByPartition`). The final state alone

@@ -7,8 +7,8 @@ import {
   isLeading,
   type ReplicaState,
 } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { isMajority } from "../../../checks/rules/majority.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { isMajority } from "../../../history-analysis/rules/majority.ts";
 import { getGroupName } from "../groups/replica-filters.ts";
 import { type LogCursors, readNewlyCommitted } from "../recorders/committed-records.ts";
 

@@ -5,9 +5,9 @@ import { type Ballot, formatBallot, noBallot } from "../../../../sim/parts/repli
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import { getHostAddress } from "../../../../sim/systems/dynamodb/tables.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { isMajority } from "../../../checks/rules/majority.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { isMajority } from "../../../history-analysis/rules/majority.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import type { ReplicaView } from "../groups/replication-groups.ts";
 
 /**

@@ -1,5 +1,5 @@
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 
 /**
  * Checks that a leader keeps a table write pending while any of its GSI entries is in flight. Other

@@ -4,7 +4,7 @@ import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
 import type { Item, LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import {
   isItemRecord,
   type LogCursors,

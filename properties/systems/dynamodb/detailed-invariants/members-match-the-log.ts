@@ -3,7 +3,7 @@ import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
 import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { getGroupName } from "../groups/replica-filters.ts";
 import type { ReplicaView } from "../groups/replication-groups.ts";
 import { type LogCursors, readNewlyCommitted } from "../recorders/committed-records.ts";

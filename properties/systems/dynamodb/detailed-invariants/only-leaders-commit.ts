@@ -1,7 +1,7 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { isLeading } from "../../../../sim/parts/consensus/state.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { getGroupName } from "../groups/replica-filters.ts";
 
 export const onlyLeadersCommit = defineInvariant({

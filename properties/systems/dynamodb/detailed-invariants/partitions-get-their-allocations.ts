@@ -5,9 +5,9 @@ import { replica } from "../../../../sim/systems/dynamodb/replication-group/repl
 import { getPartitionRoute } from "../../../../sim/systems/dynamodb/storage-node/node-state.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import { getHostAddress, replicaOn } from "../../../../sim/systems/dynamodb/tables.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { World } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { World } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import {
   type AdmissionEvent,
   type AdmissionRequest,

@@ -4,7 +4,7 @@ import { replica } from "../../../../sim/systems/dynamodb/replication-group/repl
 import type { ReplicaSetup } from "../../../../sim/systems/dynamodb/replication-group/setup.ts";
 import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
 import { indexTable, isGlobal } from "../../../../sim/systems/dynamodb/tables.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { withIndexes, withStream } from "../groups/replica-filters.ts";
 import type { EntryTracker } from "../indexes/entry-tracker.ts";
 import { shareEntries } from "../indexes/shared-entries.ts";

@@ -1,5 +1,5 @@
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { servesUntil } from "../leader-lease-end.ts";
 import { formatRequestLabel } from "../request-label.ts";
 

@@ -1,7 +1,7 @@
 import { itemKey } from "../../../../sim/parts/items/primary-key.ts";
 import type { Done, TransactGet } from "../../../../sim/parts/requests/operation.ts";
 import { transactionCoordinator } from "../../../../sim/systems/dynamodb/transactions/coordinator.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 
 /**
  * A coordinator's read of one item. `sent` and `received` are logical times that count the steps of

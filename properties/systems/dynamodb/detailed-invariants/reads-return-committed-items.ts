@@ -12,8 +12,8 @@ import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { isIndexTable } from "../../../../sim/systems/dynamodb/tables.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import type { ReplicaView } from "../groups/replication-groups.ts";
 import { formatEntryLocation } from "../indexes/entry-place.ts";
 import { computeExpectedEntry } from "../indexes/expected-entry.ts";

@@ -1,8 +1,8 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { getGroupName } from "../groups/replica-filters.ts";
 import { type LogCursors, readNewlyCommitted } from "../recorders/committed-records.ts";
 import { formatRequestLabel } from "../request-label.ts";

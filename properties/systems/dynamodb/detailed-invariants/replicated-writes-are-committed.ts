@@ -4,7 +4,7 @@ import type { Version } from "../../../../sim/systems/dynamodb/global-tables/ver
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { streamConsumer } from "../../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
 import type { StreamApplied } from "../../../../sim/systems/dynamodb/streams/facts.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { commitSteps, followCommitted } from "../recorders/committed-records.ts";
 import { isLater } from "../rules/last-writer.ts";
 

@@ -10,8 +10,8 @@ import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
 import { controlPlane } from "../../../../sim/systems/dynamodb/control-plane/control-plane.ts";
 import { hasFleet } from "../../../../sim/systems/dynamodb/control-plane/control-state.ts";
 import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { World } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { World } from "../../../contracts/property.ts";
 import { directions } from "../admission/reference-bucket.ts";
 
 /**

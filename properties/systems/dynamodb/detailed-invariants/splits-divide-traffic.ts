@@ -1,6 +1,6 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 
 export const splitsDivideTraffic = defineInvariant({
   name: "splits-divide-traffic",

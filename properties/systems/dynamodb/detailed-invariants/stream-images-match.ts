@@ -1,7 +1,7 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import type { Value } from "../../../../sim/parts/requests/condition.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { withStream } from "../groups/replica-filters.ts";
 import { followCommitted, isItemRecord } from "../recorders/committed-records.ts";
 import { readInitialItems } from "../recorders/initial-items.ts";

@@ -1,7 +1,7 @@
 import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts";
 import type { StreamServerState } from "../../../../sim/systems/dynamodb/streams/server-state.ts";
 import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { recordDurableStreamPositions } from "../recorders/durable-stream-positions.ts";
 
 /** Finds an early response when it is sent, without waiting for the crash that makes it harmful. */

@@ -12,8 +12,8 @@ import type {
 } from "../../../../sim/systems/dynamodb/admission/messages.ts";
 import { controlPlane } from "../../../../sim/systems/dynamodb/control-plane/control-plane.ts";
 import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { RoleStep, World } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { RoleStep, World } from "../../../contracts/property.ts";
 import { createPeakTracker } from "../admission/peak-tracker.ts";
 import { findReadRegion, listReadRegions } from "../admission/read-regions.ts";
 import { directions } from "../admission/reference-bucket.ts";

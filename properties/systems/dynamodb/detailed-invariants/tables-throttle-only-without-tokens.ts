@@ -1,7 +1,7 @@
 import type { TokenResponse } from "../../../../sim/systems/dynamodb/admission/messages.ts";
 import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
 import { requestRouter } from "../../../../sim/systems/dynamodb/request-path/request-router.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { differs, directions } from "../admission/reference-bucket.ts";
 import {
   advanceLedger,

@@ -9,8 +9,8 @@ import {
   type LedgerEntry,
   parseLedgerEntry,
 } from "../../../../sim/systems/dynamodb/transactions/ledger.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { Step } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { Step } from "../../../contracts/property.ts";
 import { withTransactionsOrLedger } from "../groups/replica-filters.ts";
 import { commitSteps, followCommitted, isItemRecord } from "../recorders/committed-records.ts";
 

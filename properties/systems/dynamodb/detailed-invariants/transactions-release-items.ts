@@ -2,7 +2,7 @@ import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { lookUp } from "../../../../sim/parts/collections/ordered-map.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { listPreparedParts } from "../../../../sim/systems/dynamodb/replication-group/transactions/prepared-parts.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { withTransactions } from "../groups/replica-filters.ts";
 
 export const transactionsReleaseItems = defineInvariant({

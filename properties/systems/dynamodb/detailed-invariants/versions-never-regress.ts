@@ -1,7 +1,7 @@
 import type { KeyRange } from "../../../../sim/parts/items/key-range.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { commitSteps, followCommitted, isItemRecord } from "../recorders/committed-records.ts";
 import { isLater } from "../rules/last-writer.ts";
 

@@ -7,7 +7,7 @@ import { type Ballot, formatBallot } from "../../../../sim/parts/replication/bal
 import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
 import type { DiskRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import type { ReplicaView } from "../groups/replication-groups.ts";
 
 /** Finds a bad vote when it is sent, without waiting for the rare crash that would make it harmful. */

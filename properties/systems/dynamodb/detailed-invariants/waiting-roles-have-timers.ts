@@ -1,7 +1,7 @@
 import { globalAdmissionControl } from "../../../../sim/systems/dynamodb/admission/global-admission-control.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { Step } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { Step } from "../../../contracts/property.ts";
 
 /** Finds a missing retry when the request is sent, without waiting for that request to be lost. */
 export const waitingRolesHaveTimers = defineInvariant({

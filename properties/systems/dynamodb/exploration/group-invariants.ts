@@ -13,8 +13,8 @@ import {
   isLeading,
   type ReplicaState,
 } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { isMajority } from "../../../checks/rules/majority.ts";
+import { isMajority } from "../../../history-analysis/rules/majority.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import type { GroupMemory } from "./group-memory.ts";
 
 /**

@@ -2,7 +2,7 @@ import { counted } from "../../../../sim/parts/text/counted.ts";
 import { streamConsumer } from "../../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
 import type { ConsumerState } from "../../../../sim/systems/dynamodb/streams/consumer/state.ts";
 import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
-import { defineFinalCheck, type World } from "../../../property.ts";
+import { defineFinalCheck, type World } from "../../../contracts/property.ts";
 
 /**
  * Failing records that a consumer set aside count as processed, because the consumer was configured

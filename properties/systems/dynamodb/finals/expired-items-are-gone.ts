@@ -2,7 +2,7 @@ import { type LocalTime, toSeconds } from "../../../../sim/kernel/time.ts";
 import { listSortedEntries } from "../../../../sim/parts/collections/ordered-map.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
 import { listReplicationGroups } from "../groups/replication-groups.ts";
 import { getItemExpiry } from "../rules/item-expiry.ts";
 

@@ -1,5 +1,5 @@
 import { counted } from "../../../../sim/parts/text/counted.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
 import { listReplicationGroups, type ReplicationGroup } from "../groups/replication-groups.ts";
 
 /**

@@ -9,7 +9,7 @@ import {
   isGlobal,
   type TableSpec,
 } from "../../../../sim/systems/dynamodb/tables.ts";
-import { defineFinalCheck, type World } from "../../../property.ts";
+import { defineFinalCheck, type World } from "../../../contracts/property.ts";
 import { listReplicationGroups } from "../groups/replication-groups.ts";
 import { computeExpectedEntry, formatEntryLocation } from "../indexes/expected-entry.ts";
 import { owns } from "../rules/key-range.ts";

@@ -2,8 +2,8 @@ import { listSortedEntries } from "../../../../sim/parts/collections/ordered-map
 import { parseItemKey } from "../../../../sim/parts/items/primary-key.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { isGlobal } from "../../../../sim/systems/dynamodb/tables.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { findNewestReplica, listReplicationGroups } from "../groups/replication-groups.ts";
 import { computeExpectedEntry } from "../indexes/expected-entry.ts";
 import { owns } from "../rules/key-range.ts";

@@ -3,8 +3,8 @@ import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { type ArchivedSegment, archive } from "../../../../sim/systems/dynamodb/archive/archive.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { listReplicationGroups, type ReplicaView } from "../groups/replication-groups.ts";
 
 /** Inspects the archived records one by one instead of relying on checksums. */

@@ -1,7 +1,7 @@
 import { visitBetween } from "../../../../sim/parts/collections/ordered-map.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
 
 /**
  * A liveness check: after all faults have healed and recovery has had time to run, every

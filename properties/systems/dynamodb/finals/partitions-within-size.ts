@@ -1,6 +1,6 @@
 import { listSortedEntries } from "../../../../sim/parts/collections/ordered-map.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
 import { listFleetGroups } from "../groups/fleet-groups.ts";
 
 /** The maximum size of a partition (Developer Guide, quotas: 10 GB). */

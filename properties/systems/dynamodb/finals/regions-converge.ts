@@ -6,7 +6,7 @@ import { parseGlobalTableName } from "../../../../sim/systems/dynamodb/global-ta
 import type { Version } from "../../../../sim/systems/dynamodb/global-tables/versions.ts";
 import type { StreamRecord } from "../../../../sim/systems/dynamodb/streams/messages.ts";
 import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
-import { defineFinalCheck, type World } from "../../../property.ts";
+import { defineFinalCheck, type World } from "../../../contracts/property.ts";
 import { findNewestReplica, listReplicationGroups } from "../groups/replication-groups.ts";
 import { owns } from "../rules/key-range.ts";
 import { isLater } from "../rules/last-writer.ts";

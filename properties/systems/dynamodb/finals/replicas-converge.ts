@@ -5,7 +5,7 @@ import {
 import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import type { Item } from "../../../../sim/systems/dynamodb/messages/records.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
 import {
   listReplicationGroups,
   type ReplicationGroup,

@@ -4,9 +4,9 @@ import { counted } from "../../../../sim/parts/text/counted.ts";
 import type { Item } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { findFirstError } from "../../../invariant.ts";
-import { defineFinalCheck, type Finding, type World } from "../../../property.ts";
+import { findFirstError } from "../../../contracts/invariant.ts";
+import { defineFinalCheck, type Finding, type World } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { type FleetGroup, listFleetGroups } from "../groups/fleet-groups.ts";
 
 /**

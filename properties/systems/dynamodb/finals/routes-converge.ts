@@ -2,7 +2,7 @@ import { describeRange } from "../../../../sim/parts/items/key-range.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { metadataServer } from "../../../../sim/systems/dynamodb/request-path/metadata-service.ts";
 import { listTableRoutes } from "../../../../sim/systems/dynamodb/request-path/route-cache.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
 import { listFleetGroups } from "../groups/fleet-groups.ts";
 
 /**

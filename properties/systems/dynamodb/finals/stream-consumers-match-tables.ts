@@ -10,8 +10,8 @@ import type {
 } from "../../../../sim/systems/dynamodb/streams/consumer/state.ts";
 import type { StreamRecord } from "../../../../sim/systems/dynamodb/streams/messages.ts";
 import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineFinalCheck, type World } from "../../../property.ts";
+import { defineFinalCheck, type World } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { findNewestReplica, listReplicationGroups } from "../groups/replication-groups.ts";
 
 /**

@@ -13,7 +13,7 @@ import {
   type ReplicaState,
 } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
-import type { RoleView, World } from "../../../property.ts";
+import type { RoleView, World } from "../../../contracts/property.ts";
 
 export interface FleetGroup {
   readonly table: string;

@@ -6,8 +6,8 @@
 
 import type { DiskRecord, LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { isMajority } from "../../../checks/rules/majority.ts";
-import type { RoleStep } from "../../../property.ts";
+import type { RoleStep } from "../../../contracts/property.ts";
+import { isMajority } from "../../../history-analysis/rules/majority.ts";
 import type { ReplicaView } from "./replication-groups.ts";
 
 type LogPosition = Pick<LogRecord, "lsn" | "ballot">;

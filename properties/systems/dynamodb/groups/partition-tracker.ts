@@ -19,7 +19,7 @@ import type {
   PartitionQuery,
   PartitionTracker,
   ReplicaMachines,
-} from "../../../fault-target-checks.ts";
+} from "../../../contracts/fault-target-checks.ts";
 import { owns } from "../rules/key-range.ts";
 
 interface Partition {

@@ -6,7 +6,7 @@ import { replica } from "../../../../sim/systems/dynamodb/replication-group/repl
 import type { ReplicaSetup } from "../../../../sim/systems/dynamodb/replication-group/setup.ts";
 import { isIndexTable } from "../../../../sim/systems/dynamodb/tables.ts";
 import { isLedger } from "../../../../sim/systems/dynamodb/transactions/ledger.ts";
-import type { Step } from "../../../property.ts";
+import type { Step } from "../../../contracts/property.ts";
 
 const createReplicaFilter =
   (matches: (setup: ReplicaSetup) => boolean) =>

@@ -3,7 +3,7 @@
 import type { DiskRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import type { RoleView, World } from "../../../property.ts";
+import type { RoleView, World } from "../../../contracts/property.ts";
 
 export type ReplicaView = RoleView<ReplicaState, DiskRecord>;
 

@@ -11,14 +11,18 @@ import type { Value } from "../../../../sim/parts/requests/condition.ts";
 import { itemName } from "../../../../sim/parts/requests/item-key.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { parseGlobalTableName } from "../../../../sim/systems/dynamodb/global-tables/regions.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
+import {
+  defineHistoryCheck,
+  type Finding,
+  type HistoryCheck,
+} from "../../../contracts/property.ts";
 import {
   findVersionBefore,
   type ObservedVersion,
   recordObservedVersion,
-} from "../../../checks/histories/known-versions.ts";
-import { getOperationItem } from "../../../checks/histories/possible-writes.ts";
-import { defineHistoryCheck, type Finding, type HistoryCheck } from "../../../property.ts";
+} from "../../../history-analysis/known-versions.ts";
+import { getOperationItem } from "../../../history-analysis/possible-writes.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 
 /**
  * A set of customers. Each customer has one client in each of the `tenants`, and the number at the

@@ -2,8 +2,8 @@ import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import { type Duration, toSeconds } from "../../../../sim/kernel/time.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import type { Throttle, ThrottlingReason } from "../../../../sim/systems/dynamodb/errors.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineHistoryCheck, type HistoryCheck } from "../../../property.ts";
+import { defineHistoryCheck, type HistoryCheck } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 
 /**
  * The exception, throttling reasons and maximum latency expected of a case's throttled requests.

@@ -1,8 +1,8 @@
 import { itemKey } from "../../../../sim/parts/items/primary-key.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
-import { getOperationItem } from "../../../checks/histories/possible-writes.ts";
-import type { IndexDefinition } from "../../../checks/staleness/index-definition.ts";
-import type { RunConditions } from "../../../guarantee.ts";
+import type { RunConditions } from "../../../contracts/guarantee.ts";
+import type { IndexDefinition } from "../../../contracts/index-definition.ts";
+import { getOperationItem } from "../../../history-analysis/possible-writes.ts";
 import { findKeySalt } from "../groups/fleet-groups.ts";
 import { computeEntryKeys } from "./expected-entry.ts";
 

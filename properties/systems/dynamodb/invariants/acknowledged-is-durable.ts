@@ -5,7 +5,7 @@ import type { DiskRecord, LogRecord } from "../../../../sim/systems/dynamodb/mes
 import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { GroupDisks } from "../groups/group-disks.ts";
 import { getGroupName } from "../groups/replica-filters.ts";
 import { formatRequestLabel } from "../request-label.ts";

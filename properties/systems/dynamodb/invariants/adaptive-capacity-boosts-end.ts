@@ -3,9 +3,9 @@ import type { Direction } from "../../../../sim/systems/dynamodb/admission/deman
 import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { Step, World } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { Step, World } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import {
   type AdmissionEvent,
   type AdmissionRequest,

@@ -1,7 +1,7 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import {
   type AdmissionEvent,
   admissionConditions,

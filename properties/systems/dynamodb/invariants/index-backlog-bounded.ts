@@ -6,7 +6,7 @@ import {
   type ReplicaState,
 } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { indexTable, isGlobal } from "../../../../sim/systems/dynamodb/tables.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { withIndexes } from "../groups/replica-filters.ts";
 import type { EntryTracker } from "../indexes/entry-tracker.ts";
 import { shareEntries } from "../indexes/shared-entries.ts";

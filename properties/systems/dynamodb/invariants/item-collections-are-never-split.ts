@@ -1,7 +1,7 @@
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { isGlobal } from "../../../../sim/systems/dynamodb/tables.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { withIndexes } from "../groups/replica-filters.ts";
 
 /**

@@ -7,8 +7,8 @@ import {
 } from "../../../../sim/parts/items/key-range.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { RoleView, World } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { RoleView, World } from "../../../contracts/property.ts";
 import { RangeIndex } from "../groups/range-index.ts";
 
 type ReplicaView = RoleView<ReplicaState, unknown>;

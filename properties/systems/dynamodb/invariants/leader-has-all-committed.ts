@@ -1,6 +1,6 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { getGroupName } from "../groups/replica-filters.ts";
 import { isServingLeader } from "./lease-exclusion.ts";
 

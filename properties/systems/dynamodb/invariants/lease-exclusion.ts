@@ -3,8 +3,8 @@ import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { formatBallot } from "../../../../sim/parts/replication/ballot.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { RoleView } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { RoleView } from "../../../contracts/property.ts";
 import { getGroupName } from "../groups/replica-filters.ts";
 
 /**

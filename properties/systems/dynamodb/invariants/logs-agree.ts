@@ -1,7 +1,7 @@
 import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { getGroupName } from "../groups/replica-filters.ts";
 import { commitSteps } from "../recorders/committed-records.ts";
 import { formatRequestLabel } from "../request-label.ts";

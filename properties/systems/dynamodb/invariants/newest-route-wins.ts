@@ -8,8 +8,8 @@ import {
   type PartitionMap,
 } from "../../../../sim/systems/dynamodb/request-path/partition-map.ts";
 import { requestRouter } from "../../../../sim/systems/dynamodb/request-path/request-router.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { Step } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { Step } from "../../../contracts/property.ts";
 
 const routeMessages = [
   "route-changed",

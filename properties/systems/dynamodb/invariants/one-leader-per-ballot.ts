@@ -2,7 +2,7 @@ import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { type Ballot, formatBallot } from "../../../../sim/parts/replication/ballot.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { isLeading } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { getGroupName } from "../groups/replica-filters.ts";
 
 /** Two leaders with the same ballot could commit different records at the same position. */

@@ -4,8 +4,8 @@ import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { getGroupName } from "../groups/replica-filters.ts";
 
 /**

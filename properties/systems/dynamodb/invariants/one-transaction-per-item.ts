@@ -1,7 +1,7 @@
 import type { PreparedPart } from "../../../../sim/systems/dynamodb/messages/transactions.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { listPreparedParts } from "../../../../sim/systems/dynamodb/replication-group/transactions/prepared-parts.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { withTransactions } from "../groups/replica-filters.ts";
 import { commitSteps, followCommitted } from "../recorders/committed-records.ts";
 

@@ -2,7 +2,7 @@ import { type LocalTime, toSeconds } from "../../../../sim/kernel/time.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { withExpiry } from "../groups/replica-filters.ts";
 import {
   commitSteps,

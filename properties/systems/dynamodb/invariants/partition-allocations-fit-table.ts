@@ -3,9 +3,9 @@ import type { RatesChanged } from "../../../../sim/systems/dynamodb/admission/me
 import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { World } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { World } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import {
   type AdmissionEvent,
   admissionSteps,

@@ -6,8 +6,8 @@ import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-
 import type { StreamRecord } from "../../../../sim/systems/dynamodb/streams/messages.ts";
 import type { PartitionShards } from "../../../../sim/systems/dynamodb/streams/shards.ts";
 import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant, findFirstError } from "../../../invariant.ts";
+import { defineInvariant, findFirstError } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { withStream } from "../groups/replica-filters.ts";
 import {
   commitSteps,

@@ -3,9 +3,9 @@ import { seconds } from "../../../../sim/kernel/time.ts";
 import { streamConsumer } from "../../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
 import type { StreamServerState } from "../../../../sim/systems/dynamodb/streams/server-state.ts";
 import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { RoleView } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { RoleView } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 
 /**
  * Counts the readers that received records from a shard within one second. A stream server

@@ -9,9 +9,9 @@ import { findTokenServer } from "../../../../sim/systems/dynamodb/admission/toke
 import { requestRouter } from "../../../../sim/systems/dynamodb/request-path/request-router.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import type { TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { Step, World } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { Step, World } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import {
   type AdmissionEvent,
   admissionSteps,

@@ -1,5 +1,5 @@
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { admissionSteps, usesAdmissionMode } from "../admission/admission-events.ts";
 import { watchPartitions } from "../admission/partition-limits.ts";
 import { mustAdmit } from "../admission/reference-bucket.ts";

@@ -1,6 +1,6 @@
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { withTransactions } from "../groups/replica-filters.ts";
 import { commitSteps, followCommitted } from "../recorders/committed-records.ts";
 

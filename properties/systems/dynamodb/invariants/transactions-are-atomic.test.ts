@@ -1,7 +1,7 @@
 import test from "ava";
 import { append, emptyLog, type Lsn } from "../../../../sim/parts/replication/replicated-log.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
-import type { Step } from "../../../property.ts";
+import type { Step } from "../../../contracts/property.ts";
 import { transactionsAreAtomic } from "./transactions-are-atomic.ts";
 
 /** The timestamp of the transaction, and that of a later single write. */

@@ -9,7 +9,7 @@ import {
   parseLedgerEntry,
 } from "../../../../sim/systems/dynamodb/transactions/ledger.ts";
 import { isTransactionTimestamp } from "../../../../sim/systems/dynamodb/transactions/timestamps.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { withTransactionsOrLedger } from "../groups/replica-filters.ts";
 import {
   type CommittedRecords,

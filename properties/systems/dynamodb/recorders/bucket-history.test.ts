@@ -7,7 +7,7 @@ import { getAvailableTokens } from "../../../../sim/systems/dynamodb/admission/b
 import type { Direction } from "../../../../sim/systems/dynamodb/admission/demand.ts";
 import { million } from "../../../../sim/systems/dynamodb/admission/token-bucket.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
-import type { World } from "../../../property.ts";
+import type { World } from "../../../contracts/property.ts";
 import { BucketHistory, type BucketSample } from "./bucket-history.ts";
 
 function readAllBuckets(world: World, direction: Direction): Map<string, BucketSample[]> {

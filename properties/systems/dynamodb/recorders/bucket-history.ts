@@ -18,7 +18,7 @@ import type { Direction } from "../../../../sim/systems/dynamodb/admission/deman
 import { million } from "../../../../sim/systems/dynamodb/admission/token-bucket.ts";
 import type { NodeState } from "../../../../sim/systems/dynamodb/storage-node/node-state.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
-import type { Step, World } from "../../../property.ts";
+import type { Step, World } from "../../../contracts/property.ts";
 
 /** One bucket in one sample, in capacity units. */
 export interface BucketSample {

@@ -1,6 +1,6 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import type { Recorder } from "../../../system-checks.ts";
+import type { Recorder } from "../../../contracts/system-checks.ts";
 
 /** Counts the data that is copied to new replicas and is simulated only by its size. */
 export function recordBulkBytes(loadEnds: number): Recorder {

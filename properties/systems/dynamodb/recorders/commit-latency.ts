@@ -7,7 +7,7 @@ import type { Address } from "../../../../sim/kernel/role.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { CountedValues } from "../../../../sim/parts/collections/counted-values.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import type { Measure, Measures } from "../../../property.ts";
+import type { Measure, Measures } from "../../../results/measure.ts";
 import type { Gauge } from "./gauge.ts";
 
 /** The records that one leader has appended in its current ballot but not yet committed. */

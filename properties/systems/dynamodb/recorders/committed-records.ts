@@ -5,7 +5,7 @@ import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import type { Step } from "../../../property.ts";
+import type { Step } from "../../../contracts/property.ts";
 
 export interface CommittedRecords {
   readonly table: string;

@@ -7,9 +7,9 @@ import { streamConsumer } from "../../../../sim/systems/dynamodb/streams/consume
 import type { ConsumerState } from "../../../../sim/systems/dynamodb/streams/consumer/state.ts";
 import { parseShardPartition } from "../../../../sim/systems/dynamodb/streams/shard-placement.ts";
 import { toStreamRecord } from "../../../../sim/systems/dynamodb/streams/stream-record.ts";
-import type { Step } from "../../../property.ts";
-import type { ConsumerPosition, ConsumerProgress } from "../../../result.ts";
-import type { VisualRecorder } from "../../../system-checks.ts";
+import type { Step } from "../../../contracts/property.ts";
+import type { VisualRecorder } from "../../../contracts/system-checks.ts";
+import type { ConsumerPosition, ConsumerProgress } from "../../../results/recorded-timelines.ts";
 import { commitSteps, followCommitted } from "./committed-records.ts";
 
 /** The changes in one partition's stream, in log order, with their commit times. */

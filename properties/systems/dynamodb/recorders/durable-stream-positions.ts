@@ -1,6 +1,6 @@
 import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
 import { listDurableRecords } from "../../../checks/durable-records.ts";
-import type { Step } from "../../../property.ts";
+import type { Step } from "../../../contracts/property.ts";
 
 /** Raises each partition's entry to the last log position that this step shows on a stream server's disk. */
 export function recordDurableStreamPositions(positions: Map<string, number>, step: Step): void {

@@ -7,7 +7,8 @@ import type { SimTime } from "../../../../sim/kernel/time.ts";
 import type { DiskRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
-import type { Measures, RoleStep } from "../../../property.ts";
+import type { RoleStep } from "../../../contracts/property.ts";
+import type { Measures } from "../../../results/measure.ts";
 
 export type ReplicaStep = RoleStep<ReplicaState, DynamoMessage, DiskRecord>;
 

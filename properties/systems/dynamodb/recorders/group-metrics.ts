@@ -7,11 +7,11 @@
 import type { Observer, Step, World } from "../../../../sim/kernel/observer.ts";
 import { listenPerInstance } from "../../../../sim/kernel/subscription.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import type { SystemFacts } from "../../../facts/case-facts.ts";
-import type { Measures } from "../../../property.ts";
-import type { PermanentFaults } from "../../../recorders/forced-healing.ts";
-import type { IndexTimeline } from "../../../result.ts";
+import type { PermanentFaults } from "../../../contracts/guarantee.ts";
+import type { SystemFacts } from "../../../results/case-facts.ts";
 import { type LagDistribution, summarizeLags } from "../../../results/lag-distribution.ts";
+import type { Measures } from "../../../results/measure.ts";
+import type { IndexTimeline } from "../../../results/recorded-timelines.ts";
 import { createArrivalOrderGauge } from "./arrival-order.ts";
 import { createCommitLatencyGauge } from "./commit-latency.ts";
 import type { Gauge } from "./gauge.ts";

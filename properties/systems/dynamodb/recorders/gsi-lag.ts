@@ -6,17 +6,17 @@ import type { CountedValues } from "../../../../sim/parts/collections/counted-va
 import type { Config } from "../../../../sim/systems/dynamodb/config.ts";
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { indexTable } from "../../../../sim/systems/dynamodb/tables.ts";
-import type { LagFacts } from "../../../facts/table-facts.ts";
+import type { PermanentFaults } from "../../../contracts/guarantee.ts";
 import { leaveOpenIf } from "../../../metrics/bounds.ts";
 import { LagsByDestination } from "../../../metrics/lag-series.ts";
-import type { Measure, Measures } from "../../../property.ts";
-import type { PermanentFaults } from "../../../recorders/forced-healing.ts";
-import type { IndexTimeline } from "../../../result.ts";
 import {
   type LagDistribution,
   sampleLags,
   summarizeLags,
 } from "../../../results/lag-distribution.ts";
+import type { Measure, Measures } from "../../../results/measure.ts";
+import type { IndexTimeline } from "../../../results/recorded-timelines.ts";
+import type { LagFacts } from "../../../results/table-facts.ts";
 import { withIndexes } from "../groups/replica-filters.ts";
 import { trackEntries } from "../indexes/entry-tracker.ts";
 import { shareEntries } from "../indexes/shared-entries.ts";

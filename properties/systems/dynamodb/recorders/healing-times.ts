@@ -7,9 +7,9 @@ import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import type { SimTime } from "../../../../sim/kernel/time.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { getHostAddress } from "../../../../sim/systems/dynamodb/tables.ts";
-import type { RepairFacts } from "../../../facts/table-facts.ts";
 import { leaveOpenIf } from "../../../metrics/bounds.ts";
-import type { Measure, Measures } from "../../../property.ts";
+import type { Measure, Measures } from "../../../results/measure.ts";
+import type { RepairFacts } from "../../../results/table-facts.ts";
 import type { Gauge, ReplicaStep } from "./gauge.ts";
 
 /** The crash or disk loss of a machine. */

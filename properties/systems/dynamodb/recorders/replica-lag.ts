@@ -1,6 +1,6 @@
 import type { CountedValues } from "../../../../sim/parts/collections/counted-values.ts";
-import type { PermanentFaults } from "../../../recorders/forced-healing.ts";
-import { ReplicaLag } from "../../../recorders/replica-lag.ts";
+import type { PermanentFaults } from "../../../contracts/guarantee.ts";
+import { ReplicaLag } from "../../../metrics/replica-lag.ts";
 import { commitSteps } from "./committed-records.ts";
 import type { Gauge } from "./gauge.ts";
 

@@ -11,13 +11,13 @@ import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-
 import { streamConsumer } from "../../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
 import type { StreamApplied } from "../../../../sim/systems/dynamodb/streams/facts.ts";
 import { parseShardPartition } from "../../../../sim/systems/dynamodb/streams/shard-placement.ts";
-import type { SystemFacts } from "../../../facts/case-facts.ts";
-import type { IncidentEvidence, ReplacedWrite } from "../../../facts/incident.ts";
+import type { PermanentFaults } from "../../../contracts/guarantee.ts";
 import { LagsByDestination } from "../../../metrics/lag-series.ts";
-import type { Measure, Measures } from "../../../property.ts";
-import type { PermanentFaults } from "../../../recorders/forced-healing.ts";
-import type { StalenessCurve } from "../../../result.ts";
+import type { SystemFacts } from "../../../results/case-facts.ts";
+import type { IncidentEvidence, ReplacedWrite } from "../../../results/incident.ts";
 import { type LagDistribution, summarizeLags } from "../../../results/lag-distribution.ts";
+import type { Measure, Measures } from "../../../results/measure.ts";
+import type { StalenessCurve } from "../../../results/run-result.ts";
 import { formatRegion } from "../resource-names.ts";
 import { isLater } from "../rules/last-writer.ts";
 import { type RegionReads, watchRegionReads } from "../staleness/region-reads.ts";

@@ -5,7 +5,7 @@ import { listenPerInstance } from "../../../../sim/kernel/subscription.ts";
 import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/records.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
-import type { Recorder } from "../../../system-checks.ts";
+import type { Recorder } from "../../../contracts/system-checks.ts";
 import { listReplicationGroups } from "../groups/replication-groups.ts";
 import { commitSteps, type LogCursors, readNewlyCommitted } from "./committed-records.ts";
 

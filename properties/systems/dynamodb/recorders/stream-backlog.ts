@@ -5,7 +5,7 @@ import { streamConsumer } from "../../../../sim/systems/dynamodb/streams/consume
 import type { ConsumerState } from "../../../../sim/systems/dynamodb/streams/consumer/state.ts";
 import type { StreamRecord } from "../../../../sim/systems/dynamodb/streams/messages.ts";
 import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
-import type { Measures } from "../../../property.ts";
+import type { Measures } from "../../../results/measure.ts";
 
 /**
  * Measures the end of the run, summed over consumers. A metric that would be 0 is omitted.

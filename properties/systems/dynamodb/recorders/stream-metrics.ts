@@ -7,12 +7,12 @@ import { replica } from "../../../../sim/systems/dynamodb/replication-group/repl
 import { streamConsumer } from "../../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
 import type { StreamApplied } from "../../../../sim/systems/dynamodb/streams/facts.ts";
 import { parseShardPartition } from "../../../../sim/systems/dynamodb/streams/shard-placement.ts";
-import type { SystemFacts } from "../../../facts/case-facts.ts";
+import type { PermanentFaults } from "../../../contracts/guarantee.ts";
 import { leaveOpenIf } from "../../../metrics/bounds.ts";
 import { LagSeries } from "../../../metrics/lag-series.ts";
-import type { Measure, Measures } from "../../../property.ts";
-import type { PermanentFaults } from "../../../recorders/forced-healing.ts";
+import type { SystemFacts } from "../../../results/case-facts.ts";
 import { type LagDistribution, summarizeLags } from "../../../results/lag-distribution.ts";
+import type { Measure, Measures } from "../../../results/measure.ts";
 import { commitSteps } from "./committed-records.ts";
 import { measureStreamBacklog } from "./stream-backlog.ts";
 

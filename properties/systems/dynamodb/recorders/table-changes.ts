@@ -2,8 +2,8 @@
 
 import { controlPlane } from "../../../../sim/systems/dynamodb/control-plane/control-plane.ts";
 import { hasFleet } from "../../../../sim/systems/dynamodb/control-plane/control-state.ts";
-import type { Measures } from "../../../property.ts";
-import type { Recorder } from "../../../system-checks.ts";
+import type { Recorder } from "../../../contracts/system-checks.ts";
+import type { Measures } from "../../../results/measure.ts";
 
 /**
  * Reports `capacityChanges`, the number of changes that took effect on tables and indexes, and

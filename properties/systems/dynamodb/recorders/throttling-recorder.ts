@@ -8,7 +8,7 @@ import { replica } from "../../../../sim/systems/dynamodb/replication-group/repl
 import { requestRouter } from "../../../../sim/systems/dynamodb/request-path/request-router.ts";
 import type { RouterState } from "../../../../sim/systems/dynamodb/request-path/state.ts";
 import { transactionCoordinator } from "../../../../sim/systems/dynamodb/transactions/coordinator.ts";
-import type { Recorder } from "../../../system-checks.ts";
+import type { Recorder } from "../../../contracts/system-checks.ts";
 import { LimitSamples } from "../demand/limit-samples.ts";
 import { listSplitFacts } from "../demand/split-facts.ts";
 import {

@@ -11,9 +11,9 @@ import type { TableTokens } from "../../../../sim/systems/dynamodb/admission/tab
 import { available } from "../../../../sim/systems/dynamodb/admission/token-bucket.ts";
 import { findTokenServer } from "../../../../sim/systems/dynamodb/admission/token-server.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
-import type { Step, World } from "../../../property.ts";
-import type { BucketLevels } from "../../../result.ts";
-import type { VisualRecorder } from "../../../system-checks.ts";
+import type { Step, World } from "../../../contracts/property.ts";
+import type { VisualRecorder } from "../../../contracts/system-checks.ts";
+import type { BucketLevels } from "../../../results/recorded-timelines.ts";
 import { getCapacityDirection, getRequestDemand } from "../rules/request-price.ts";
 import { BucketHistory, type BucketSample, bucketSteps, directions } from "./bucket-history.ts";
 

@@ -7,7 +7,7 @@ import type { Demand, Direction } from "../../../../sim/systems/dynamodb/admissi
 import type { AnyRequest } from "../../../../sim/systems/dynamodb/messages/internal-requests.ts";
 import type { PartAction } from "../../../../sim/systems/dynamodb/messages/transactions.ts";
 import type { DynamoMessage } from "../../../../sim/systems/dynamodb/messages.ts";
-import { readUnits, writeUnits } from "../../../checks/rules/capacity-units.ts";
+import { readUnits, writeUnits } from "../../../history-analysis/rules/capacity-units.ts";
 
 export const getCapacityDirection = ({ kind }: Demand): Direction =>
   kind === "write" ? "write" : "read";

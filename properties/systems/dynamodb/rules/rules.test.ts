@@ -19,9 +19,9 @@ import type { LogRecord } from "../../../../sim/systems/dynamodb/messages/record
 import type { ReplicaState } from "../../../../sim/systems/dynamodb/replication-group/state.ts";
 import { computeWriteCharge } from "../../../../sim/systems/dynamodb/replication-group/write-units.ts";
 import type { Capacity, IndexSpec, TableSpec } from "../../../../sim/systems/dynamodb/tables.ts";
-import * as published from "../../../checks/rules/capacity-units.ts";
-import { isConditionMet } from "../../../checks/rules/condition.ts";
-import { isMajority } from "../../../checks/rules/majority.ts";
+import * as published from "../../../history-analysis/rules/capacity-units.ts";
+import { isConditionMet } from "../../../history-analysis/rules/condition.ts";
+import { isMajority } from "../../../history-analysis/rules/majority.ts";
 import { computeInstantCapacity } from "./capacity.ts";
 import { owns } from "./key-range.ts";
 import { isLater } from "./last-writer.ts";

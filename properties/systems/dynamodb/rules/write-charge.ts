@@ -11,8 +11,8 @@ import {
   indexTable,
   type TableSpec,
 } from "../../../../sim/systems/dynamodb/tables.ts";
-import { writeUnits } from "../../../checks/rules/capacity-units.ts";
-import type { ConsumedUnits } from "../../../system-checks.ts";
+import type { ConsumedUnits } from "../../../contracts/system-checks.ts";
+import { writeUnits } from "../../../history-analysis/rules/capacity-units.ts";
 import { isIndexActiveAt } from "../indexes/entry-tracker.ts";
 import { computeProjectedSize } from "../indexes/expected-document-entry.ts";
 import { computeExpectedEntry } from "../indexes/expected-entry.ts";

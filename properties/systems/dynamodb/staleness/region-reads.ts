@@ -11,8 +11,8 @@ import { readKeySalt } from "../../../../sim/parts/items/key-hash.ts";
 import { itemKey } from "../../../../sim/parts/items/primary-key.ts";
 import type { Version } from "../../../../sim/systems/dynamodb/global-tables/versions.ts";
 import type { RegionalReplica } from "../../../../sim/systems/dynamodb/tables.ts";
-import { createStalenessTally, type StalenessTally } from "../../../checks/staleness/tally.ts";
-import type { StalenessCurve } from "../../../result.ts";
+import { createStalenessTally, type StalenessTally } from "../../../metrics/staleness/tally.ts";
+import type { StalenessCurve } from "../../../results/run-result.ts";
 import { isLater } from "../rules/last-writer.ts";
 
 interface Write {

@@ -13,8 +13,8 @@ import {
 } from "../../../../sim/systems/metadata-2015/metadata-service.ts";
 import type { ServerState } from "../../../../sim/systems/metadata-2015/state.ts";
 import { storageServer } from "../../../../sim/systems/metadata-2015/storage-server.ts";
-import type { Finding, RoleView, World } from "../../../property.ts";
-import { createUnknownFinding } from "../../../property.ts";
+import type { Finding, RoleView, World } from "../../../contracts/property.ts";
+import { createUnknownFinding } from "../../../contracts/property.ts";
 
 export type ServerView = RoleView<ServerState, unknown>;
 export type ServiceView = RoleView<ServiceState, unknown>;

@@ -1,6 +1,6 @@
 import { toMs } from "../../../../sim/kernel/time.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
-import { createUnknownFinding, defineFinalCheck } from "../../../property.ts";
+import { createUnknownFinding, defineFinalCheck } from "../../../contracts/property.ts";
 import { getMetadataFleet, isFinding, type ServerView, type ServiceView } from "./fleet-metrics.ts";
 
 /**

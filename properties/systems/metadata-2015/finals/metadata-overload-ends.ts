@@ -1,5 +1,9 @@
 import { at, type Duration, seconds, toSeconds } from "../../../../sim/kernel/time.ts";
-import { createUnknownFinding, defineFinalCheck, type FinalCheck } from "../../../property.ts";
+import {
+  createUnknownFinding,
+  defineFinalCheck,
+  type FinalCheck,
+} from "../../../contracts/property.ts";
 import {
   computeOfferedLoad,
   formatWholePercent,

@@ -1,7 +1,7 @@
 import { toMs } from "../../../../sim/kernel/time.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { getMetadataFleet, isFinding } from "./fleet-metrics.ts";
 
 export const metadataServingRequiresALease = defineFinalCheck({

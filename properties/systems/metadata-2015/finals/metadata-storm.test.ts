@@ -8,7 +8,7 @@ import { seconds } from "../../../../sim/kernel/time.ts";
 import { type Bug, bugs } from "../../../../sim/systems/metadata-2015/bugs.ts";
 import { runFleet } from "../../../../sim/systems/metadata-2015/fleet.test-helper.ts";
 import type { Config } from "../../../../sim/systems/metadata-2015/settings.ts";
-import { type FinalProperty, type Finding, runCheck } from "../../../property.ts";
+import { type FinalProperty, type Finding, runCheck } from "../../../contracts/property.ts";
 import { metadataFleetRecovers } from "./metadata-fleet-recovers.ts";
 import { metadataLeasesWithinGrants } from "./metadata-leases-within-grants.ts";
 import { metadataOverloadEnds } from "./metadata-overload-ends.ts";

@@ -1,6 +1,10 @@
 import { at, type Duration, seconds, toSeconds } from "../../../../sim/kernel/time.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
-import { createUnknownFinding, defineFinalCheck, type FinalCheck } from "../../../property.ts";
+import {
+  createUnknownFinding,
+  defineFinalCheck,
+  type FinalCheck,
+} from "../../../contracts/property.ts";
 import {
   computeOfferedLoad,
   formatWholePercent,

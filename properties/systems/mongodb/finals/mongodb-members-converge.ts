@@ -1,6 +1,6 @@
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { onePrimaryOneCopy } from "../../../checks/finals/one-primary-one-copy.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
 import { describeReplicaSetCopies, groupReplicaSets } from "../copies.ts";
 
 const description = {

@@ -1,6 +1,6 @@
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { formatOpTime, getOpTimeTerm } from "../entry-times.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 import { ReplicationProgress } from "../replication-progress.ts";

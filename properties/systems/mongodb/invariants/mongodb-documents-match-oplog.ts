@@ -1,11 +1,11 @@
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import {
   findViolation,
   formatContent,
   isSameContent,
-} from "../../../checks/rules/expected-write.ts";
-import { defineInvariant } from "../../../invariant.ts";
+} from "../../../history-analysis/rules/expected-write.ts";
 import { formatOpTime } from "../entry-times.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 

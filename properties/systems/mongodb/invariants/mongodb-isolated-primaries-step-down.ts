@@ -1,8 +1,8 @@
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 
 /**
  * Tracks when each member last heard from each other member. Both direct and forwarded messages

@@ -1,6 +1,6 @@
 import { member } from "../../../../sim/systems/mongodb/member.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { readAcknowledged } from "../acknowledged.ts";
 import { type EntryName, formatOpTime, getEntryName, toOpTime } from "../entry-times.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";

@@ -5,12 +5,12 @@ import {
   type Move,
   mapDocumentName,
 } from "../../../../sim/systems/mongodb/sharding/cluster-map.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import {
   findViolation,
   formatContent,
   isSameContent,
-} from "../../../checks/rules/expected-write.ts";
-import { defineInvariant } from "../../../invariant.ts";
+} from "../../../history-analysis/rules/expected-write.ts";
 import { getReplicaSetName } from "../entry-times.ts";
 import { type OplogTree, trackOplogs } from "../oplog-tree.ts";
 import type { MemberStep } from "../replication-progress.ts";

@@ -1,7 +1,7 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
 import { mapDocumentName } from "../../../../sim/systems/mongodb/sharding/cluster-map.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { oplogFields, trackOplogs } from "../oplog-tree.ts";
 
 /**

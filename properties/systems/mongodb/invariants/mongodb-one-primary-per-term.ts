@@ -1,8 +1,8 @@
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { getReplicaSetName } from "../entry-times.ts";
 
 export const mongodbOnePrimaryPerTerm = defineInvariant({

@@ -1,6 +1,6 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 
 export const mongodbPriority0NeverLeads = defineInvariant({
   name: "mongodb-priority-0-never-leads",

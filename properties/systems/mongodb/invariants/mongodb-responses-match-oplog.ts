@@ -2,7 +2,7 @@ import type { Address } from "../../../../sim/kernel/role.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { responseKinds } from "../acknowledged.ts";
 import { type PendingRequest, ResponseChecker } from "../expected-responses.ts";
 import { type OplogTree, oplogFields, trackOplogs } from "../oplog-tree.ts";

@@ -2,7 +2,7 @@ import type { Address } from "../../../../sim/kernel/role.ts";
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { clientDriver } from "../../../../sim/systems/mongodb/driver/client-driver.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { formatOpTime } from "../entry-times.ts";
 
 export const mongodbSessionsAreCausal = defineInvariant({

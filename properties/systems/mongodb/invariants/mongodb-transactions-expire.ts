@@ -1,6 +1,6 @@
 import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 
 /**
  * Checks the primary's open transactions directly. An abandoned transaction blocks writes to its

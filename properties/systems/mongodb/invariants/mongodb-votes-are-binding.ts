@@ -3,7 +3,7 @@ import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
 import { listDurableRecords } from "../../../checks/durable-records.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import type { MemberStep } from "../replication-progress.ts";
 
 /**

@@ -1,7 +1,7 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import type { RequestId } from "../../../../sim/parts/requests/operation.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { formatOpTime } from "../entry-times.ts";
 import { type OplogTree, oplogFields, trackOplogs } from "../oplog-tree.ts";
 

@@ -1,8 +1,8 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { counted } from "../../../../sim/parts/text/counted.ts";
 import { member } from "../../../../sim/systems/mongodb/member.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { readAcknowledged, responseKinds } from "../acknowledged.ts";
 import { formatOpTime } from "../entry-times.ts";
 import { oplogFields, trackOplogs } from "../oplog-tree.ts";

@@ -1,6 +1,6 @@
 import { server } from "../../../../sim/systems/relational/server.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 
 export const relationalIndexesMatchTables = defineFinalCheck({
   name: toCheckId("relational-indexes-match-tables"),

@@ -1,5 +1,5 @@
 import { server } from "../../../../sim/systems/relational/server.ts";
-import { defineFinalCheck } from "../../../property.ts";
+import { defineFinalCheck } from "../../../contracts/property.ts";
 
 /**
  * Checks that no transaction is stuck at the end of the run. The final reads cannot show this,

@@ -4,10 +4,10 @@ import type { SyncKey } from "../../../../sim/systems/relational/patroni/sync-ke
 import { server } from "../../../../sim/systems/relational/server.ts";
 import type { CommitLevel, Config } from "../../../../sim/systems/relational/settings.ts";
 import type { ServerState } from "../../../../sim/systems/relational/state.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
 import { listDurableRecords } from "../../../checks/durable-records.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { Step } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { Step } from "../../../contracts/property.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { type Acknowledged, readAcknowledged, type ServerStep } from "../acknowledged.ts";
 import { formatWalPosition, getLsn, toWalPosition } from "../log-positions.ts";
 import { satisfiesCommitLevel } from "../rules/commit-level.ts";

@@ -2,7 +2,7 @@ import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
 import { server } from "../../../../sim/systems/relational/server.ts";
 import type { ServerState } from "../../../../sim/systems/relational/state.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { readAcknowledged, responseKinds } from "../acknowledged.ts";
 import { getLsn } from "../log-positions.ts";
 

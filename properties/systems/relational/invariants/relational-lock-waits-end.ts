@@ -1,7 +1,7 @@
 import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import type { Database } from "../../../../sim/systems/relational/database.ts";
 import { server } from "../../../../sim/systems/relational/server.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 
 /**
  * Checks the locks only on timer events. That is enough, because a leaked lock, a missed wakeup and

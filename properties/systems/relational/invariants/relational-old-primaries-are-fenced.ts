@@ -1,6 +1,6 @@
 import { server } from "../../../../sim/systems/relational/server.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 
 /** Checks the responses that servers send, not which server believes that it is the primary. */
 export const relationalOldPrimariesAreFenced = defineInvariant({

@@ -1,7 +1,7 @@
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { server } from "../../../../sim/systems/relational/server.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 
 export const relationalOnePrimaryPerTimeline = defineInvariant({
   name: toCheckId("relational-one-primary-per-timeline"),

@@ -6,7 +6,7 @@ import type { SyncKey } from "../../../../sim/systems/relational/patroni/sync-ke
 import { server } from "../../../../sim/systems/relational/server.ts";
 import type { ServerState } from "../../../../sim/systems/relational/state.ts";
 import { listDurableRecords } from "../../../checks/durable-records.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import type { ServerStep } from "../acknowledged.ts";
 import { formatWalPosition, toWalPosition } from "../log-positions.ts";
 import { isManagedByPatroni, listLockService, SyncKeyHistory } from "../sync-keys.ts";

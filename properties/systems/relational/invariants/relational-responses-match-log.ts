@@ -1,6 +1,6 @@
 import type { Address } from "../../../../sim/kernel/role.ts";
 import { server } from "../../../../sim/systems/relational/server.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
 import { ReferenceServer } from "../reference-server.ts";
 
 /** Checks each event that a server handles against a reference model of that server. */

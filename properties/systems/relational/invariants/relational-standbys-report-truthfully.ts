@@ -3,8 +3,8 @@ import { subscribe } from "../../../../sim/kernel/subscription.ts";
 import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
 import { server } from "../../../../sim/systems/relational/server.ts";
 import { listDurableRecords } from "../../../checks/durable-records.ts";
-import { defineInvariant } from "../../../invariant.ts";
-import type { World } from "../../../property.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import type { World } from "../../../contracts/property.ts";
 import type { ServerStep } from "../acknowledged.ts";
 
 /**

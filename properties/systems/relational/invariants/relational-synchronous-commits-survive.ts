@@ -1,7 +1,7 @@
 import { recordAt } from "../../../../sim/parts/replication/replicated-log.ts";
 import { server } from "../../../../sim/systems/relational/server.ts";
-import { toCheckId } from "../../../checks/check-aliases.ts";
-import { defineInvariant } from "../../../invariant.ts";
+import { defineInvariant } from "../../../contracts/invariant.ts";
+import { toCheckId } from "../../../results/check-aliases.ts";
 import { readAcknowledged } from "../acknowledged.ts";
 import { formatWalPosition, getLsn, toWalPosition } from "../log-positions.ts";
 import { trackSemiSyncFallback } from "../semi-sync.ts";

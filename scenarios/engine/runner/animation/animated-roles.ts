@@ -4,13 +4,13 @@
  * the animated item, and a system's `stores` says whether a replica belongs to a table or a GSI.
  */
 
+import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import type {
   Animation,
   AnimationRole,
   AnimationStep,
   ReplicaValueChange,
-} from "../../../../properties/result.ts";
-import { getSystemChecks } from "../../../../properties/system-checks.ts";
+} from "../../../../properties/results/animation.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 
 /** If more roles than this have a status, those without a replica of the item are omitted. */

@@ -7,7 +7,7 @@
  * "client", "keeper" (a replica) or "between" (an intermediary).
  */
 
-import { toDisplayName } from "../../../../properties/outcome/display-names.ts";
+import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import {
   type AnimationRecorder,
   getMessageId,
@@ -18,10 +18,10 @@ import type {
   AnimationRole,
   AnimationStep,
   PartitionInterval,
-  PropertyResult,
   ReplicaValueChange,
-} from "../../../../properties/result.ts";
-import { getSystemChecks } from "../../../../properties/system-checks.ts";
+} from "../../../../properties/results/animation.ts";
+import { toDisplayName } from "../../../../properties/results/display-names.ts";
+import type { PropertyResult } from "../../../../properties/results/run-result.ts";
 import { describeFault } from "../../../../sim/faults/schedule.ts";
 import type { TraceRecord } from "../../../../sim/kernel/trace/trace.ts";
 import { describeFaultBands, groupByBand } from "../evaluate/fault-bands.ts";

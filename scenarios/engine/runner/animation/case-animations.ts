@@ -1,7 +1,7 @@
 /** Chooses the incidents of a case that get an animation. */
 
 import { describeIncident, rankIncidents } from "../../../../properties/outcome/incidents.ts";
-import type { CaseRecording } from "../../../../properties/result.ts";
+import type { CaseRecording } from "../../../../properties/results/run-result.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import { type AnimationPlan, planAnimation } from "./animation-plan.ts";
 

@@ -4,9 +4,9 @@
  * `look` is its general kind.
  */
 
-import { lengthText } from "../../../../properties/outcome/number-text.ts";
-import type { StatusInterval } from "../../../../properties/result.ts";
+import type { StatusInterval } from "../../../../properties/results/diagram-data.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
+import { lengthText } from "../../../../sim/parts/text/number-text.ts";
 import { createFaultStep } from "./fault-step.ts";
 import { buildElectionSteps, findLeaderChange, type LeaderChange } from "./leader-change.ts";
 import { type RequestPath, traceLostRequestPaths, traceRequestPath } from "./request-path.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import test from "ava";
 import { describeOutages } from "../../../../properties/outcome/fact-text.ts";
-import type { Animation } from "../../../../properties/result.ts";
+import type { Animation } from "../../../../properties/results/animation.ts";
 import { parseScenario } from "../../../inputs/scenario-file/scenario-file.ts";
 import { runScenario } from "../../run.ts";
 

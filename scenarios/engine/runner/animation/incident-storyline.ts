@@ -1,10 +1,10 @@
 /** Plans the animation of an incident, which follows its first example. Times are in µs. */
 
-import type { Incident } from "../../../../properties/facts/incident.ts";
-import { lengthText } from "../../../../properties/outcome/number-text.ts";
-import type { CaseRecording, PropertyResult } from "../../../../properties/result.ts";
+import type { Incident } from "../../../../properties/results/incident.ts";
+import type { CaseRecording, PropertyResult } from "../../../../properties/results/run-result.ts";
 import { precedes } from "../../../../sim/client/event-order.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
+import { lengthText } from "../../../../sim/parts/text/number-text.ts";
 import { planLeaderChange } from "./failover-storyline.ts";
 import { createFaultStep } from "./fault-step.ts";
 import { buildElectionSteps, findLeaderChange, narrowToGroups } from "./leader-change.ts";

@@ -5,8 +5,8 @@
  * serve.
  */
 
-import { lengthText } from "../../../../properties/outcome/number-text.ts";
-import type { StatusInterval } from "../../../../properties/result.ts";
+import type { StatusInterval } from "../../../../properties/results/diagram-data.ts";
+import { lengthText } from "../../../../sim/parts/text/number-text.ts";
 import { isMessage } from "./request-path.ts";
 import type { DescribedFault, ObservedRun, PlannedStep } from "./storyline.ts";
 import { findCausalPath, findCausedMessages, readTraceSlice } from "./trace-slice.ts";

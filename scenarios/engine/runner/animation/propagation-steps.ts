@@ -1,12 +1,12 @@
 /** Builds the steps in which acknowledged writes travel to an index or another Region. */
 
-import { lengthText } from "../../../../properties/outcome/number-text.ts";
 import type {
   AnimationRecorder,
   RecordedMessage,
 } from "../../../../properties/recorders/animation-recorder.ts";
-import type { AnimationStep } from "../../../../properties/result.ts";
+import type { AnimationStep } from "../../../../properties/results/animation.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
+import { lengthText } from "../../../../sim/parts/text/number-text.ts";
 import { describeLaterWrites, formatValue } from "./request-step.ts";
 import { type ObservedRun, type Propagation, targetsItem } from "./storyline.ts";
 

@@ -3,10 +3,10 @@
  * outcome.
  */
 
-import { countOf, lengthText } from "../../../../properties/outcome/number-text.ts";
 import { formatLevel } from "../../../../properties/outcome/operation-text.ts";
 import { precedes } from "../../../../sim/client/event-order.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
+import { countOf, lengthText } from "../../../../sim/parts/text/number-text.ts";
 import { type RequestPath, traceLostRequestPath, traceRequestPath } from "./request-path.ts";
 import { getOperationItem, type ObservedRun, type PlannedStep, targetsItem } from "./storyline.ts";
 

@@ -1,6 +1,5 @@
 /** Writes a caption for each message and each change to a log in an animation. */
 
-import { countOf, lengthText } from "../../../../properties/outcome/number-text.ts";
 import type { RecordedMessage } from "../../../../properties/recorders/animation-recorder.ts";
 import type {
   Animation,
@@ -8,6 +7,7 @@ import type {
   LogChange,
 } from "../../../../properties/results/animation.ts";
 import type { Operation } from "../../../../sim/client/history.ts";
+import { countOf, lengthText } from "../../../../sim/parts/text/number-text.ts";
 
 export function addEvents(
   step: AnimationStep,

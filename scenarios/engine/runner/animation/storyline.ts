@@ -1,11 +1,8 @@
 /** The planned steps of an animation, which are chosen before their details are looked up. */
 
-import type {
-  Animation,
-  AnimationStep,
-  FaultBand,
-  StatusInterval,
-} from "../../../../properties/result.ts";
+import type { Animation, AnimationStep } from "../../../../properties/results/animation.ts";
+import type { StatusInterval } from "../../../../properties/results/diagram-data.ts";
+import type { FaultBand } from "../../../../properties/results/run-result.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import type { TraceRecord } from "../../../../sim/kernel/trace/trace.ts";
 import { type ItemKey, itemName } from "../../../../sim/parts/requests/item-key.ts";

@@ -1,5 +1,7 @@
-import { countText, lengthText } from "../../../../properties/outcome/number-text.ts";
-import type { Animation, ConsumerProgress, StatusInterval } from "../../../../properties/result.ts";
+import type { Animation } from "../../../../properties/results/animation.ts";
+import type { StatusInterval } from "../../../../properties/results/diagram-data.ts";
+import type { ConsumerProgress } from "../../../../properties/results/recorded-timelines.ts";
+import { countText, lengthText } from "../../../../sim/parts/text/number-text.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 
 /** With more consumers than this, none are shown, because they would dominate the animation. */

@@ -3,8 +3,8 @@
  * that preceded them.
  */
 
-import { toCheckId } from "../../../../properties/checks/check-aliases.ts";
-import type { PropertyResult } from "../../../../properties/result.ts";
+import { toCheckId } from "../../../../properties/results/check-aliases.ts";
+import type { PropertyResult } from "../../../../properties/results/run-result.ts";
 import type { Operation } from "../../../../sim/client/history.ts";
 import { createFaultStep } from "./fault-step.ts";
 import { buildElectionSteps, findLeaderChange, narrowToGroups } from "./leader-change.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { RunResult } from "../../../../properties/result.ts";
+import type { RunResult } from "../../../../properties/results/run-result.ts";
 import { scenarioFiles } from "../../../baselines/scenario-names.test-helper.ts";
 import leaderCrash from "../../../catalog/generated/leader-crash.generated.ts";
 import type { Scenario } from "../../scenario.ts";

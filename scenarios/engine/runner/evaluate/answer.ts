@@ -3,9 +3,8 @@
  * are the formatted metrics and facts of the cases that ran.
  */
 
-import { isSameCheck } from "../../../../properties/checks/check-aliases.ts";
 import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
-import { getMetrics } from "../../../../properties/metrics/metric-aliases.ts";
+import { measureText } from "../../../../properties/metrics/measure-text.ts";
 import { findMetricRecord } from "../../../../properties/metrics/metric-labels.ts";
 import { describeCap } from "../../../../properties/outcome/case-cells.ts";
 import {
@@ -16,19 +15,20 @@ import {
   describeSurvivors,
 } from "../../../../properties/outcome/fact-text.ts";
 import { capitalize } from "../../../../properties/outcome/findings.ts";
+import { listViolations } from "../../../../properties/outcome/violations.ts";
+import { isSameCheck } from "../../../../properties/results/check-aliases.ts";
+import type { Measure } from "../../../../properties/results/measure.ts";
+import { getMetrics } from "../../../../properties/results/metric-aliases.ts";
+import type { Topic } from "../../../../properties/results/outcome-result.ts";
+import type { CaseResult } from "../../../../properties/results/run-result.ts";
+import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
 import {
   countOf,
   countText,
-  measureText,
   plainText,
   shareText,
   trimZeros,
-} from "../../../../properties/outcome/number-text.ts";
-import type { Topic } from "../../../../properties/outcome/outcome-types.ts";
-import { listViolations } from "../../../../properties/outcome/violations.ts";
-import type { Measure } from "../../../../properties/property.ts";
-import type { CaseResult } from "../../../../properties/result.ts";
-import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
+} from "../../../../sim/parts/text/number-text.ts";
 
 /** The parts of an answer. Each is dropped if its case did not run or lacks one of its figures. */
 export interface Answer {

@@ -1,7 +1,7 @@
 /** Finds out whether a run's results depend on a client timeout that the user did not choose. */
 
-import type { CaseFacts } from "../../../../properties/facts/case-facts.ts";
 import { listWorkloadOperations } from "../../../../properties/metrics/workload-operations.ts";
+import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
 import type { History } from "../../../../sim/client/history.ts";
 import type { ClientGroup } from "../prepare/client-placement.ts";
 

@@ -1,5 +1,7 @@
 /** Measures a run's availability within a deadline, and the keys that diverged in its partitions. */
 
+import type { Recorder } from "../../../../properties/contracts/system-checks.ts";
+import { getSystemDriver } from "../../../../properties/contracts/system-checks.ts";
 import {
   computeAvailability,
   iterateRequests,
@@ -10,8 +12,6 @@ import {
 } from "../../../../properties/metrics/client-partitions.ts";
 import { listWorkloadOperations } from "../../../../properties/metrics/workload-operations.ts";
 import type { NetworkSide } from "../../../../properties/results/client-impact.ts";
-import type { Recorder } from "../../../../properties/system-checks.ts";
-import { getSystemDriver } from "../../../../properties/system-checks.ts";
 import type { History } from "../../../../sim/client/history.ts";
 import { clientSettings } from "../../../../sim/client/settings.ts";
 import { parseDuration } from "../../../../sim/parts/text/duration-text.ts";

@@ -1,13 +1,13 @@
-import { toDisplayName } from "../../../../properties/outcome/display-names.ts";
+import { toDisplayName } from "../../../../properties/results/display-names.ts";
+import type { CaseInputs } from "../../../../properties/results/run-inputs.ts";
+import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
+import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import {
   bytesText,
   countOf,
   lengthText,
   plainText,
-} from "../../../../properties/outcome/number-text.ts";
-import type { CaseInputs } from "../../../../properties/results/run-inputs.ts";
-import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
-import { hasName } from "../../../../sim/parts/settings/setting.ts";
+} from "../../../../sim/parts/text/number-text.ts";
 import type { PreparedCase } from "../prepare/prepare.ts";
 
 /** @param changed the names of the settings that flags changed */

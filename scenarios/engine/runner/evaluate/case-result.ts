@@ -1,10 +1,7 @@
 /** Builds a case's result in three steps: inspect the final state, measure, and combine. */
 
-import { assessDurability } from "../../../../properties/checks/histories/durability.ts";
-import { countOverwrites } from "../../../../properties/checks/histories/overwrite-causes.ts";
-import { computeStaleness } from "../../../../properties/checks/staleness/curves.ts";
-import { listQueriedIndexes } from "../../../../properties/checks/staleness/index-definition.ts";
-import type { CaseFacts } from "../../../../properties/facts/case-facts.ts";
+import { listQueriedIndexes } from "../../../../properties/contracts/index-definition.ts";
+import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import { findIncidents } from "../../../../properties/facts/incidents.ts";
 import { summarizeWrites } from "../../../../properties/facts/losses.ts";
 import { findBusiestResource } from "../../../../properties/facts/machine-load.ts";
@@ -12,12 +9,15 @@ import { measureSides, summarizeSides } from "../../../../properties/facts/sides
 import { summarizeStaleness } from "../../../../properties/facts/staleness.ts";
 import { summarizeZones } from "../../../../properties/facts/zones.ts";
 import { filterEffectiveFaults } from "../../../../properties/generators/fault-atlas.ts";
-import type { SkippedCheck } from "../../../../properties/guarantee.ts";
-import { getMetrics, withReleasedNames } from "../../../../properties/metrics/metric-aliases.ts";
+import { assessDurability } from "../../../../properties/history-analysis/durability.ts";
+import { countOverwrites } from "../../../../properties/history-analysis/overwrite-causes.ts";
 import { fillInDeadline } from "../../../../properties/metrics/metric-labels.ts";
 import { toMetrics } from "../../../../properties/metrics/metric-values.ts";
-import type { CaseResult, RunEvidence } from "../../../../properties/result.ts";
-import { getSystemChecks } from "../../../../properties/system-checks.ts";
+import { computeStaleness } from "../../../../properties/metrics/staleness/curves.ts";
+import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
+import { getMetrics, withReleasedNames } from "../../../../properties/results/metric-aliases.ts";
+import type { CaseResult, RunEvidence } from "../../../../properties/results/run-result.ts";
+import type { SkippedCheck } from "../../../../properties/results/verdict.ts";
 import { type History, isWrite } from "../../../../sim/client/history.ts";
 import type { InvariantViolation } from "../../../../sim/kernel/assert.ts";
 import type { Traffic } from "../../../../sim/kernel/observer.ts";

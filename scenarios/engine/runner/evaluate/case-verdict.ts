@@ -5,7 +5,6 @@
  * that a named event, a mark, occurred.
  */
 
-import { findBreakReason } from "../../../../properties/checks/check-aliases.ts";
 import { crossCheckLinearizability } from "../../../../properties/checks/histories/linearizability-cross-check.ts";
 import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
 import {
@@ -13,18 +12,18 @@ import {
   logOrderIsLinearizable,
 } from "../../../../properties/checks/histories/log-order-is-linearizable.ts";
 import { messagesConserved } from "../../../../properties/checks/invariants/messages-conserved.ts";
-import type { SkippedCheck } from "../../../../properties/guarantee.ts";
 import {
   type CoverageProperty,
   type Finding,
   type Invariant,
-  type Measures,
   type MetricCheck,
   type Property,
   runCheck,
-  type Verdict,
-} from "../../../../properties/property.ts";
-import type { PropertyResult } from "../../../../properties/result.ts";
+} from "../../../../properties/contracts/property.ts";
+import { findBreakReason } from "../../../../properties/results/check-aliases.ts";
+import type { Measures } from "../../../../properties/results/measure.ts";
+import type { PropertyResult } from "../../../../properties/results/run-result.ts";
+import type { SkippedCheck, Verdict } from "../../../../properties/results/verdict.ts";
 import type { History, Operation } from "../../../../sim/client/history.ts";
 import { isServed, mayWrite } from "../../../../sim/client/request-classes.ts";
 import type { InvariantViolation } from "../../../../sim/kernel/assert.ts";

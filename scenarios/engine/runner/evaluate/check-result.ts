@@ -1,8 +1,9 @@
 /** Converts the findings of checks into the rows of a case's results, and orders those rows. */
 
-import type { CheckDescription, Finding, Property } from "../../../../properties/property.ts";
+import type { Finding, Property } from "../../../../properties/contracts/property.ts";
 import { stripKeyHashes } from "../../../../properties/recorders/readable-keys.ts";
-import type { PropertyResult } from "../../../../properties/result.ts";
+import type { PropertyResult } from "../../../../properties/results/run-result.ts";
+import type { CheckDescription } from "../../../../properties/results/verdict.ts";
 import { removeInternalIds } from "../../source-text.ts";
 
 export function toPropertyResult(

@@ -1,9 +1,9 @@
 /** Records which reads were stale, which writes were lost, and the sides of network partitions. */
 
-import { summarizeLostWrites } from "../../../../properties/checks/histories/durability.ts";
-import type { IncidentRequests } from "../../../../properties/facts/incident.ts";
-import type { CaseResult } from "../../../../properties/result.ts";
+import { summarizeLostWrites } from "../../../../properties/history-analysis/durability.ts";
 import type { ClientImpact } from "../../../../properties/results/client-impact.ts";
+import type { IncidentRequests } from "../../../../properties/results/incident.ts";
+import type { CaseResult } from "../../../../properties/results/run-result.ts";
 import type { History } from "../../../../sim/client/history.ts";
 
 export function collectClientImpact(

@@ -2,18 +2,22 @@
 
 import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
 import { allRequestsLinearizable } from "../../../../properties/checks/histories/all-requests-linearizable.ts";
-import {
-  mergeRegionalReplicas,
-  onRewrittenHistory,
-} from "../../../../properties/checks/histories/history-rewrite.ts";
 import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
 import { noStaleReads } from "../../../../properties/checks/histories/no-stale-reads.ts";
 import { transactionsSerializable } from "../../../../properties/checks/histories/transactions-serializable.ts";
-import type { CaseFacts } from "../../../../properties/facts/case-facts.ts";
-import { type Finding, type HistoryProperty, runCheck } from "../../../../properties/property.ts";
+import {
+  type Finding,
+  type HistoryProperty,
+  runCheck,
+} from "../../../../properties/contracts/property.ts";
+import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
+import {
+  mergeRegionalReplicas,
+  onRewrittenHistory,
+} from "../../../../properties/history-analysis/history-rewrite.ts";
 import { stripKeyHashes } from "../../../../properties/recorders/readable-keys.ts";
-import type { PropertyResult } from "../../../../properties/result.ts";
-import { getSystemChecks } from "../../../../properties/system-checks.ts";
+import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
+import type { PropertyResult } from "../../../../properties/results/run-result.ts";
 import { type History, isWeak, type Operation } from "../../../../sim/client/history.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import { toPropertyResult } from "./check-result.ts";

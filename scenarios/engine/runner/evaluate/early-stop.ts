@@ -1,5 +1,5 @@
-import type { Finding, Property } from "../../../../properties/property.ts";
-import type { PropertyResult } from "../../../../properties/result.ts";
+import type { Finding, Property } from "../../../../properties/contracts/property.ts";
+import type { PropertyResult } from "../../../../properties/results/run-result.ts";
 import type { InvariantViolation } from "../../../../sim/kernel/assert.ts";
 import { BudgetExceeded } from "../../../../sim/kernel/engine.ts";
 import type { SimTime } from "../../../../sim/kernel/time.ts";

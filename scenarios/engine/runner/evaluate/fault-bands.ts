@@ -3,9 +3,8 @@
  * store and charts shade.
  */
 
-import { lengthText } from "../../../../properties/outcome/number-text.ts";
 import { createStatusReader, type Status } from "../../../../properties/recorders/role-status.ts";
-import type { FaultBand } from "../../../../properties/result.ts";
+import type { FaultBand } from "../../../../properties/results/run-result.ts";
 import type { NamePlaces } from "../../../../sim/faults/fault-formatting.ts";
 import { type FaultSpec, getFaultEnd, getFaultKind } from "../../../../sim/faults/schedule.ts";
 import { listFaultTargets } from "../../../../sim/faults/unknown-targets.ts";
@@ -13,6 +12,7 @@ import type { Fault } from "../../../../sim/kernel/fault.ts";
 import type { Observer, World } from "../../../../sim/kernel/observer.ts";
 import { seconds } from "../../../../sim/kernel/time.ts";
 import { groupBy } from "../../../../sim/parts/collections/group-by.ts";
+import { lengthText } from "../../../../sim/parts/text/number-text.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import type { NamedPlaces } from "../prepare/role-finder.ts";
 import { createPlaceNamer, type MachineTitles } from "./place-names.ts";

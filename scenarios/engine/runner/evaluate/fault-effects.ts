@@ -1,8 +1,8 @@
 /** Reports the scenario's own faults that affected nothing, so that no expectation passes untested. */
 
-import type { CaseFacts } from "../../../../properties/facts/case-facts.ts";
-import { getMetrics } from "../../../../properties/metrics/metric-aliases.ts";
-import type { CaseResult, RunResult } from "../../../../properties/result.ts";
+import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
+import { getMetrics } from "../../../../properties/results/metric-aliases.ts";
+import type { CaseResult, RunResult } from "../../../../properties/results/run-result.ts";
 import { endOfWorkload } from "../../../../sim/faults/fault-interval.ts";
 import { describeLateHeal, isOpenCrash } from "../../../../sim/faults/heal.ts";
 import {

@@ -4,19 +4,19 @@
  * `answer`. A case has a `column` if it is one of the systems that a scenario file lists.
  */
 
+import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
+import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
+import { isOmittedAtZero } from "../../../../properties/metrics/metric-values.ts";
+import { isControlRun } from "../../../../properties/outcome/expectations.ts";
+import { describeCaseOutcome, type OutcomeTone } from "../../../../properties/outcome/outcome.ts";
 import {
   getCheckName,
   isSameCheck,
   toCheckId,
-} from "../../../../properties/checks/check-aliases.ts";
-import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
-import { getMetrics } from "../../../../properties/metrics/metric-aliases.ts";
-import { isOmittedAtZero } from "../../../../properties/metrics/metric-values.ts";
-import { isControlRun } from "../../../../properties/outcome/expectations.ts";
-import { describeCaseOutcome, type OutcomeTone } from "../../../../properties/outcome/outcome.ts";
-import type { CaseResult, RunResult } from "../../../../properties/result.ts";
+} from "../../../../properties/results/check-aliases.ts";
 import { type Lead, leadPictures } from "../../../../properties/results/lead.ts";
-import { getSystemChecks } from "../../../../properties/system-checks.ts";
+import { getMetrics } from "../../../../properties/results/metric-aliases.ts";
+import type { CaseResult, RunResult } from "../../../../properties/results/run-result.ts";
 import { validateOptions } from "../../../../sim/parts/settings/options.ts";
 import { findNearestName, suggestNearest } from "../../../../sim/parts/text/nearest.ts";
 import type { Scenario } from "../../scenario.ts";

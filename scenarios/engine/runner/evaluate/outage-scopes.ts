@@ -1,7 +1,7 @@
 /** Tells the outage measurement which clients were isolated and which partition holds each item. */
 
+import { getSystemChecks, type Recorder } from "../../../../properties/contracts/system-checks.ts";
 import type { NetworkSide } from "../../../../properties/results/client-impact.ts";
-import { getSystemChecks, type Recorder } from "../../../../properties/system-checks.ts";
 import type { Operation, OutageScopes } from "../../../../sim/client/history.ts";
 import {
   type DrawnWorkload,

@@ -1,6 +1,6 @@
 /** Names the machines and zones of a fault for a reader. */
 
-import { type DisplayNames, toDisplayName } from "../../../../properties/outcome/display-names.ts";
+import { type DisplayNames, toDisplayName } from "../../../../properties/results/display-names.ts";
 import { joinWithAnd, type NamePlaces } from "../../../../sim/faults/fault-formatting.ts";
 import {
   otherZonesNames,

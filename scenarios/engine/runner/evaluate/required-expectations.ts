@@ -1,7 +1,10 @@
 /** Makes the verdict unknown if a run cannot evaluate a required expectation. */
 
-import { lengthText } from "../../../../properties/outcome/number-text.ts";
-import { defineMetricCheck, type MetricProperty } from "../../../../properties/property.ts";
+import {
+  defineMetricCheck,
+  type MetricProperty,
+} from "../../../../properties/contracts/property.ts";
+import { lengthText } from "../../../../sim/parts/text/number-text.ts";
 import { type Case, type Expectation, holds } from "../../scenario.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { CaseFacts } from "../../../../properties/facts/case-facts.ts";
+import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
 import { headline } from "../../../../properties/systems/dynamodb/checks.ts";
 import { summarizeCase } from "./result-summary.ts";
 

@@ -1,7 +1,6 @@
 /** Summarizes the result of a case in one sentence. */
 
-import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
-import type { CaseFacts, WriteFacts } from "../../../../properties/facts/case-facts.ts";
+import type { Headline } from "../../../../properties/contracts/system-checks.ts";
 import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
 import {
   describeLoss,
@@ -10,10 +9,12 @@ import {
   describeRequests,
   describeSurvivors,
 } from "../../../../properties/outcome/fact-text.ts";
-import { countOf } from "../../../../properties/outcome/number-text.ts";
-import type { Measure, PropertyResult } from "../../../../properties/result.ts";
+import type { CaseFacts, WriteFacts } from "../../../../properties/results/case-facts.ts";
+import { getCheckName } from "../../../../properties/results/check-aliases.ts";
 import { isAllowedFailure, quoteCheckLabel } from "../../../../properties/results/lead.ts";
-import type { Headline } from "../../../../properties/system-checks.ts";
+import type { Measure } from "../../../../properties/results/measure.ts";
+import type { PropertyResult } from "../../../../properties/results/run-result.ts";
+import { countOf } from "../../../../sim/parts/text/number-text.ts";
 import { withPlainSpaces } from "./answer.ts";
 import type { CaseVerdict } from "./case-verdict.ts";
 import { expectationVerdict } from "./case-verdict.ts";

@@ -17,19 +17,23 @@ import {
   groupFailures,
 } from "../../../../properties/outcome/fact-text.ts";
 import { capitalize } from "../../../../properties/outcome/findings.ts";
-import { countOf, shareText } from "../../../../properties/outcome/number-text.ts";
 import { qualifyCheck } from "../../../../properties/outcome/standing-text.ts";
-import type { CaseResult, PropertyResult, RunResult } from "../../../../properties/result.ts";
 import {
   expectsFailure,
   getCaseLabel,
   getCheckLabel,
   selectLeadCases,
 } from "../../../../properties/results/lead.ts";
+import type {
+  CaseResult,
+  PropertyResult,
+  RunResult,
+} from "../../../../properties/results/run-result.ts";
 import { mergeClientChanges } from "../../../../sim/client/sdk.ts";
 import { groupBy } from "../../../../sim/parts/collections/group-by.ts";
 import { findAlias } from "../../../../sim/parts/settings/resolve-aliases.ts";
 import { hasName } from "../../../../sim/parts/settings/setting.ts";
+import { countOf, shareText } from "../../../../sim/parts/text/number-text.ts";
 import type { Scenario } from "../../scenario.ts";
 import {
   buildAnswer,

@@ -1,7 +1,7 @@
 /** Asks the model of each case's table whether the table can sustain the case's workload. */
 
-import { hasTargets } from "../../../../properties/capacity/capacity-verdict.ts";
-import type { CaseResult, RunCapacity } from "../../../../properties/result.ts";
+import { hasTargets } from "../../../../properties/results/capacity-result.ts";
+import type { CaseResult, RunCapacity } from "../../../../properties/results/run-result.ts";
 import { type CapacityOptions, type CaseDemand, getCapacityModel } from "../../case-demand.ts";
 import { type Scenario, withCaseSetup } from "../../scenario.ts";
 import { listTimeline } from "../../timeline.ts";

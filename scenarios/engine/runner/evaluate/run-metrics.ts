@@ -1,17 +1,17 @@
 /** Computes the metrics of a run, both the common ones and the system-specific ones. */
 
-import { assessDurability } from "../../../../properties/checks/histories/durability.ts";
-import type { LeadershipRecorder } from "../../../../properties/facts/leadership.ts";
+import type { Recorder } from "../../../../properties/contracts/system-checks.ts";
+import { assessDurability } from "../../../../properties/history-analysis/durability.ts";
 import { measureRun, type UnsentRequests } from "../../../../properties/metrics/measures.ts";
+import { computeRequestMetrics } from "../../../../properties/metrics/request-metrics.ts";
+import type { HistoryRecorder } from "../../../../properties/recorders/history-recorder.ts";
+import type { LeadershipRecorder } from "../../../../properties/recorders/leadership-recorder.ts";
+import type { Measure, Measures } from "../../../../properties/results/measure.ts";
 import {
   toReleasedMetric,
   withBothNames,
   withReleasedNames,
-} from "../../../../properties/metrics/metric-aliases.ts";
-import { computeRequestMetrics } from "../../../../properties/metrics/request-metrics.ts";
-import type { Measure, Measures } from "../../../../properties/property.ts";
-import type { HistoryRecorder } from "../../../../properties/recorders/history-recorder.ts";
-import type { Recorder } from "../../../../properties/system-checks.ts";
+} from "../../../../properties/results/metric-aliases.ts";
 import type { History } from "../../../../sim/client/history.ts";
 import type { Traffic } from "../../../../sim/kernel/observer.ts";
 import type { Simulation } from "../../../../sim/kernel/simulation.ts";

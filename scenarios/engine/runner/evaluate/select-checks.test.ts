@@ -1,14 +1,14 @@
 import test from "ava";
 import { allServed } from "../../../../properties/checks/histories/all-served.ts";
-import type { Guarantee } from "../../../../properties/guarantee.ts";
+import type { Guarantee } from "../../../../properties/contracts/guarantee.ts";
 import {
   defineHistoryCheck,
   type Finding,
   type HistoryCheck,
   type Invariant,
   type Watcher,
-} from "../../../../properties/property.ts";
-import { type SystemChecks, underTest } from "../../../../properties/system-checks.ts";
+} from "../../../../properties/contracts/property.ts";
+import { type SystemChecks, underTest } from "../../../../properties/contracts/system-checks.ts";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../../sim/client/workload/workload.ts";

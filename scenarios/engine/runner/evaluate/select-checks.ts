@@ -2,9 +2,10 @@
 
 import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
 import { messagesConserved } from "../../../../properties/checks/invariants/messages-conserved.ts";
-import type { Guarantee, RunConditions, SkippedCheck } from "../../../../properties/guarantee.ts";
-import type { Invariant } from "../../../../properties/property.ts";
-import { getSystemChecks } from "../../../../properties/system-checks.ts";
+import type { Guarantee, RunConditions } from "../../../../properties/contracts/guarantee.ts";
+import type { Invariant } from "../../../../properties/contracts/property.ts";
+import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
+import type { SkippedCheck } from "../../../../properties/results/verdict.ts";
 import { isBrokenOnPurpose } from "../../overrides/under-random-faults.ts";
 import { type Case, type Expectation, holds } from "../../scenario.ts";
 import type { Assembled } from "../prepare/assemble.ts";

@@ -1,11 +1,11 @@
 /** Derives the standing of a check, guaranteed or not, from what its system declares. */
 
-import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
 import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
-import { explainWeakLevel } from "../../../../properties/checks/read-checks.ts";
-import type { Guarantee, RunConditions } from "../../../../properties/guarantee.ts";
-import type { Finding, Property } from "../../../../properties/property.ts";
-import type { SystemChecks } from "../../../../properties/system-checks.ts";
+import type { Guarantee, RunConditions } from "../../../../properties/contracts/guarantee.ts";
+import type { Finding, Property } from "../../../../properties/contracts/property.ts";
+import { explainWeakLevel } from "../../../../properties/contracts/read-checks.ts";
+import type { SystemChecks } from "../../../../properties/contracts/system-checks.ts";
+import { getCheckName } from "../../../../properties/results/check-aliases.ts";
 import { isWeak, type Operation } from "../../../../sim/client/history.ts";
 
 /**

@@ -1,11 +1,11 @@
 /** Collects the facts of a system's recorders, and relates them to the run's faults. */
 
-import type { SystemFacts } from "../../../../properties/facts/case-facts.ts";
-import type { IncidentEvidence } from "../../../../properties/facts/incident.ts";
-import type { LagFacts } from "../../../../properties/facts/table-facts.ts";
-import type { FaultBand } from "../../../../properties/result.ts";
+import type { ObservedRun, Recorder } from "../../../../properties/contracts/system-checks.ts";
+import type { SystemFacts } from "../../../../properties/results/case-facts.ts";
+import type { IncidentEvidence } from "../../../../properties/results/incident.ts";
 import type { LagTimeline } from "../../../../properties/results/lag-distribution.ts";
-import type { ObservedRun, Recorder } from "../../../../properties/system-checks.ts";
+import type { FaultBand } from "../../../../properties/results/run-result.ts";
+import type { LagFacts } from "../../../../properties/results/table-facts.ts";
 import type { History } from "../../../../sim/client/history.ts";
 
 export function collectSystemFacts(

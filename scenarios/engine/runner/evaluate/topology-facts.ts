@@ -1,6 +1,6 @@
 /** Records where the voters are, which nodes joined or left, and which Regions clients moved to. */
 
-import type { CaseFacts, RegionSwitchFacts } from "../../../../properties/facts/case-facts.ts";
+import type { CaseFacts, RegionSwitchFacts } from "../../../../properties/results/case-facts.ts";
 import type { RegionSwitched } from "../../../../sim/client/facts.ts";
 import type { Observer } from "../../../../sim/kernel/observer.ts";
 import type { Deployment } from "../../../../sim/kernel/system.ts";

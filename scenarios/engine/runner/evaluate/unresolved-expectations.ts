@@ -1,9 +1,9 @@
 /** Makes an expectation unknown if a value that the table's file does not resolve could change it. */
 
-import { toCheckId } from "../../../../properties/checks/check-aliases.ts";
-import { toStandardMetric } from "../../../../properties/metrics/metric-aliases.ts";
+import type { Property } from "../../../../properties/contracts/property.ts";
 import { findMetricRecord } from "../../../../properties/metrics/metric-labels.ts";
-import type { Property } from "../../../../properties/property.ts";
+import { toCheckId } from "../../../../properties/results/check-aliases.ts";
+import { toStandardMetric } from "../../../../properties/results/metric-aliases.ts";
 import { type History, isWrite } from "../../../../sim/client/history.ts";
 import { mayWrite } from "../../../../sim/client/request-classes.ts";
 import { getCapacityModel } from "../../case-demand.ts";

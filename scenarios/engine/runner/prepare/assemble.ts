@@ -2,8 +2,11 @@
  * Turns a scenario into the inputs of a simulation: machines, role placements, clients and faults.
  */
 
-import type { Property } from "../../../../properties/property.ts";
-import { getSystemChecks, getSystemDriver } from "../../../../properties/system-checks.ts";
+import type { Property } from "../../../../properties/contracts/property.ts";
+import {
+  getSystemChecks,
+  getSystemDriver,
+} from "../../../../properties/contracts/system-checks.ts";
 import { listPreloadedItems } from "../../../../sim/client/request-log/initial-table-state.ts";
 import type { SdkOptions } from "../../../../sim/client/sdk.ts";
 import type { ClientSettings } from "../../../../sim/client/settings.ts";

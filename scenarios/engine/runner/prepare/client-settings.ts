@@ -1,6 +1,6 @@
 /** Resolves the client settings of a case. */
 
-import { getSystemDriver } from "../../../../properties/system-checks.ts";
+import { getSystemDriver } from "../../../../properties/contracts/system-checks.ts";
 import {
   applyClientChanges,
   getClientSettingDefinitions,

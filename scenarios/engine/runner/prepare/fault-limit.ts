@@ -1,4 +1,4 @@
-import { countText } from "../../../../properties/outcome/number-text.ts";
+import { countText } from "../../../../sim/parts/text/number-text.ts";
 
 /**
  * A run's time grows faster than its number of faults, and reaches minutes at this limit. Slightly

@@ -4,9 +4,9 @@
  * and is resolved here. A role such as "leader" depends on the time, so `role-finder.ts` resolves it.
  */
 
-import type { MachineGroup } from "../../../../properties/fault-target-checks.ts";
-import { toDisplayName } from "../../../../properties/outcome/display-names.ts";
-import { getSystemChecks } from "../../../../properties/system-checks.ts";
+import type { MachineGroup } from "../../../../properties/contracts/fault-target-checks.ts";
+import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
+import { toDisplayName } from "../../../../properties/results/display-names.ts";
 import { canGenerateKey } from "../../../../sim/client/workload/key-membership.ts";
 import { listKnownKeys } from "../../../../sim/client/workload/keys.ts";
 import { isRecorded } from "../../../../sim/client/workload/workload.ts";

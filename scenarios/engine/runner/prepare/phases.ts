@@ -1,4 +1,4 @@
-import { getSystemTiming } from "../../../../properties/system-checks.ts";
+import { getSystemTiming } from "../../../../properties/contracts/system-checks.ts";
 import { isRecorded, type Workload } from "../../../../sim/client/workload/workload.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../../../sim/kernel/time.ts";

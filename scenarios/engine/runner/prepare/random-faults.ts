@@ -4,6 +4,7 @@
  * random faults, and `priorities` enables random scheduling priorities.
  */
 
+import { getSystemTiming } from "../../../../properties/contracts/system-checks.ts";
 import { drawPriorities } from "../../../../properties/generators/draw-priorities.ts";
 import { connectionFaultKinds } from "../../../../properties/generators/fault-parameters.ts";
 import {
@@ -15,7 +16,6 @@ import {
   type MessageFaultForm,
   messageFaultForms,
 } from "../../../../properties/generators/message-faults.ts";
-import { getSystemTiming } from "../../../../properties/system-checks.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { createStreams } from "../../../../sim/kernel/random/random.ts";
 import type { Deployment } from "../../../../sim/kernel/system.ts";

@@ -7,9 +7,12 @@
 import type {
   PartitionTracker,
   ReplicaMachines,
-} from "../../../../properties/fault-target-checks.ts";
+} from "../../../../properties/contracts/fault-target-checks.ts";
+import {
+  getSystemChecks,
+  type SystemChecks,
+} from "../../../../properties/contracts/system-checks.ts";
 import { findFaultTargets } from "../../../../properties/generators/fault-targets.ts";
-import { getSystemChecks, type SystemChecks } from "../../../../properties/system-checks.ts";
 import type { Workload } from "../../../../sim/client/workload/workload.ts";
 import { FaultError } from "../../../../sim/faults/fault-error.ts";
 import type { RoleName } from "../../../../sim/faults/role-names.ts";

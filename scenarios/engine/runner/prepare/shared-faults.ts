@@ -3,6 +3,8 @@
  * the machines that all of them have, and maps the storage machines to its own.
  */
 
+import { getSystemTiming } from "../../../../properties/contracts/system-checks.ts";
+import type { Timing } from "../../../../properties/contracts/timing.ts";
 import { randomFaultRules } from "../../../../properties/generators/draw-fault.ts";
 import {
   getDestroyedMachine,
@@ -15,8 +17,6 @@ import {
 } from "../../../../properties/generators/fault-parameters.ts";
 import type { ScheduleOptions } from "../../../../properties/generators/fault-schedule.ts";
 import { findFaultTargets } from "../../../../properties/generators/fault-targets.ts";
-import { getSystemTiming } from "../../../../properties/system-checks.ts";
-import type { Timing } from "../../../../properties/timing.ts";
 import { type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
 import { renameFaultTargets } from "../../../../sim/faults/unknown-targets.ts";
 import { createStreams } from "../../../../sim/kernel/random/random.ts";

@@ -4,6 +4,10 @@
  */
 
 import {
+  getSystemChecks,
+  getSystemTiming,
+} from "../../../../properties/contracts/system-checks.ts";
+import {
   connectionFaultKinds,
   randomFaultKinds,
 } from "../../../../properties/generators/fault-parameters.ts";
@@ -14,7 +18,6 @@ import {
 import { findFaultTargets } from "../../../../properties/generators/fault-targets.ts";
 import { StepClassifier } from "../../../../properties/generators/step-types.ts";
 import { FaultTriggers } from "../../../../properties/generators/triggered-faults.ts";
-import { getSystemChecks, getSystemTiming } from "../../../../properties/system-checks.ts";
 import { type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
 import type { Fault } from "../../../../sim/kernel/fault.ts";
 import { createStreams } from "../../../../sim/kernel/random/random.ts";

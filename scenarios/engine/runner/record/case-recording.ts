@@ -1,21 +1,21 @@
 /** Records the data that a report needs in addition to the result of a case. */
 
-import type { Examples, VersionExample } from "../../../../properties/examples/example-data.ts";
-import { recordStatements } from "../../../../properties/examples/statement-recorder.ts";
-import { listTransactionExamples } from "../../../../properties/examples/transaction-examples.ts";
-import { findVersionExample } from "../../../../properties/examples/version-example.ts";
+import { recordStatements } from "../../../../properties/conflict-examples/statement-recorder.ts";
+import { listTransactionExamples } from "../../../../properties/conflict-examples/transaction-examples.ts";
+import { findVersionExample } from "../../../../properties/conflict-examples/version-example.ts";
+import { getSystemChecks, type Recorder } from "../../../../properties/contracts/system-checks.ts";
 import { listWorkloadOperations } from "../../../../properties/metrics/workload-operations.ts";
 import { recordStatuses } from "../../../../properties/recorders/status-recorder.ts";
+import type { NetworkSide } from "../../../../properties/results/client-impact.ts";
+import type { Examples, VersionExample } from "../../../../properties/results/example-data.ts";
+import { summarizeLags } from "../../../../properties/results/lag-distribution.ts";
 import type {
   CaseRecording,
   CaseResult,
   Headings,
-  NetworkSide,
   PropertyResult,
-} from "../../../../properties/result.ts";
-import { summarizeLags } from "../../../../properties/results/lag-distribution.ts";
+} from "../../../../properties/results/run-result.ts";
 import { findTurningPoints } from "../../../../properties/results/turning-points.ts";
-import { getSystemChecks, type Recorder } from "../../../../properties/system-checks.ts";
 import type { History } from "../../../../sim/client/history.ts";
 import { findGroupIndex } from "../../../../sim/faults/link.ts";
 import type { Observer } from "../../../../sim/kernel/observer.ts";

@@ -4,15 +4,16 @@
  * microseconds.
  */
 
-import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
+import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import {
   type DiagramOptions,
   type Interval,
   recordWindow,
   type WindowRecorder,
 } from "../../../../properties/recorders/window-recorder.ts";
-import type { PropertyResult, StatusInterval } from "../../../../properties/result.ts";
-import { getSystemChecks } from "../../../../properties/system-checks.ts";
+import { getCheckName } from "../../../../properties/results/check-aliases.ts";
+import type { StatusInterval } from "../../../../properties/results/diagram-data.ts";
+import type { PropertyResult } from "../../../../properties/results/run-result.ts";
 import { isWrite, type Operation } from "../../../../sim/client/history.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 

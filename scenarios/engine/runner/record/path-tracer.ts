@@ -3,9 +3,9 @@
  * messages that carry the request's ID, and the messages, disk accesses and marks that those caused.
  */
 
+import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import { getMessageGroup } from "../../../../properties/recorders/message-display.ts";
 import type { Hop } from "../../../../properties/results/request-paths.ts";
-import { getSystemChecks } from "../../../../properties/system-checks.ts";
 import type { Operation } from "../../../../sim/client/history.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import { isEventCode, type Trace, traceCodes } from "../../../../sim/kernel/trace/trace.ts";

@@ -1,9 +1,12 @@
 /** Stores the paths of the requests that a report describes. */
 
+import {
+  getSettingValues,
+  getSystemChecks,
+} from "../../../../properties/contracts/system-checks.ts";
 import { selectRequests } from "../../../../properties/outcome/request-selection.ts";
-import type { CaseRecording } from "../../../../properties/result.ts";
 import type { Hop, RequestPaths } from "../../../../properties/results/request-paths.ts";
-import { getSettingValues, getSystemChecks } from "../../../../properties/system-checks.ts";
+import type { CaseRecording } from "../../../../properties/results/run-result.ts";
 import type { Simulation } from "../../../../sim/kernel/simulation.ts";
 import { listBandIndexes } from "../evaluate/fault-bands.ts";
 import type { Assembled } from "../prepare/assemble.ts";

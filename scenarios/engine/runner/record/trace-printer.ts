@@ -4,7 +4,7 @@
  * ordinary runs store none.
  */
 
-import { applyDisplayNames } from "../../../../properties/outcome/display-names.ts";
+import { applyDisplayNames } from "../../../../properties/results/display-names.ts";
 import type { Workload } from "../../../../sim/client/workload/workload.ts";
 import { describeFault } from "../../../../sim/faults/schedule.ts";
 import type { Observer, Step } from "../../../../sim/kernel/observer.ts";

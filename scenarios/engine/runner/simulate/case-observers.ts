@@ -1,11 +1,14 @@
 /** Creates the observers that check, measure and record one case while it is simulated. */
 
+import {
+  getSystemChecks,
+  getSystemDriver,
+} from "../../../../properties/contracts/system-checks.ts";
 import { recordCoverage } from "../../../../properties/coverage/coverage-recorder.ts";
-import { recordLeadership } from "../../../../properties/facts/leadership.ts";
 import { watchForcedHealing } from "../../../../properties/recorders/forced-healing.ts";
 import { recordHistory } from "../../../../properties/recorders/history-recorder.ts";
 import { monitorInvariants } from "../../../../properties/recorders/invariant-monitor.ts";
-import { getSystemChecks, getSystemDriver } from "../../../../properties/system-checks.ts";
+import { recordLeadership } from "../../../../properties/recorders/leadership-recorder.ts";
 import type { Completed, Invoked } from "../../../../sim/client/facts.ts";
 import { getFaultEnd } from "../../../../sim/faults/schedule.ts";
 import type { Observer, World } from "../../../../sim/kernel/observer.ts";

@@ -1,4 +1,4 @@
-import type { Measures } from "../../../../properties/property.ts";
+import type { Measures } from "../../../../properties/results/measure.ts";
 
 /** The metrics of a scenario's earlier cases, by case name. */
 export type EarlierMetrics = ReadonlyMap<string, Measures>;

@@ -1,6 +1,6 @@
 /** Derives from the active faults which machines can exchange messages. */
 
-import type { Connectivity } from "../../../../properties/guarantee.ts";
+import type { Connectivity } from "../../../../properties/contracts/guarantee.ts";
 import { findGroupIndex, isInPlaces, isOnLinks } from "../../../../sim/faults/link.ts";
 import { type FaultSpec, stopsMachine } from "../../../../sim/faults/schedule.ts";
 import type { Endpoint } from "../../../../sim/kernel/fault.ts";

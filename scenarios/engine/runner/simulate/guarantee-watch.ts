@@ -5,19 +5,23 @@
  * deadline is too far away.
  */
 
-import { getDrainTime } from "../../../../properties/facts/machine-load.ts";
 import {
   type Guarantee,
   getHealingTime,
   isDueTooLate,
   type RunConditions,
-} from "../../../../properties/guarantee.ts";
-import { type Finding, type Property, runCheck } from "../../../../properties/property.ts";
+} from "../../../../properties/contracts/guarantee.ts";
+import {
+  type Finding,
+  type Property,
+  runCheck,
+} from "../../../../properties/contracts/property.ts";
 import {
   getSettingValues,
   getSystemChecks,
   getSystemTiming,
-} from "../../../../properties/system-checks.ts";
+} from "../../../../properties/contracts/system-checks.ts";
+import { getDrainTime } from "../../../../properties/facts/machine-load.ts";
 import type { FaultPeriod } from "../../../../sim/client/history.ts";
 import type { QueueLoad } from "../../../../sim/kernel/observer.ts";
 import type { Simulation } from "../../../../sim/kernel/simulation.ts";

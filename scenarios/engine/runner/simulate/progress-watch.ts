@@ -2,21 +2,24 @@
 
 import { allowForDiskBacklog } from "../../../../properties/checks/exemptions/disk-backlog.ts";
 import { boundSlowFlushes } from "../../../../properties/checks/exemptions/disk-exemptions.ts";
-import { getDrainTime } from "../../../../properties/facts/machine-load.ts";
 import {
   type Connectivity,
   type CoreProgress,
   getHealingTime,
   type RunConditions,
-} from "../../../../properties/guarantee.ts";
-import { lengthText } from "../../../../properties/outcome/number-text.ts";
-import { getSystemChecks, getSystemTiming } from "../../../../properties/system-checks.ts";
-import type { Timing } from "../../../../properties/timing.ts";
+} from "../../../../properties/contracts/guarantee.ts";
+import {
+  getSystemChecks,
+  getSystemTiming,
+} from "../../../../properties/contracts/system-checks.ts";
+import type { Timing } from "../../../../properties/contracts/timing.ts";
+import { getDrainTime } from "../../../../properties/facts/machine-load.ts";
 import { client } from "../../../../sim/client/client.ts";
 import type { FaultPeriod, Operation } from "../../../../sim/client/history.ts";
 import { type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import type { SimTime } from "../../../../sim/kernel/time.ts";
+import { lengthText } from "../../../../sim/parts/text/number-text.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import { findCores } from "./connectivity.ts";
 

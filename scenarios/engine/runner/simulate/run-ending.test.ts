@@ -1,8 +1,8 @@
 import test from "ava";
 import { recoversAfterHealing } from "../../../../properties/checks/histories/recovers-after-healing.ts";
-import type { Guarantee } from "../../../../properties/guarantee.ts";
-import { defineFinalCheck } from "../../../../properties/property.ts";
-import { type SystemChecks, underTest } from "../../../../properties/system-checks.ts";
+import type { Guarantee } from "../../../../properties/contracts/guarantee.ts";
+import { defineFinalCheck } from "../../../../properties/contracts/property.ts";
+import { type SystemChecks, underTest } from "../../../../properties/contracts/system-checks.ts";
 import { poisson } from "../../../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { openLoop } from "../../../../sim/client/workload/workload.ts";

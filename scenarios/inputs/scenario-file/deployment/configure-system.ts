@@ -1,6 +1,9 @@
 /** Applies settings and a consistency level to a system, and finds the key behind any error. */
 
-import { getSettingValues, type SystemUnderTest } from "../../../../properties/system-checks.ts";
+import {
+  getSettingValues,
+  type SystemUnderTest,
+} from "../../../../properties/contracts/system-checks.ts";
 import type { AliasedClientSettings } from "../../../../sim/client/settings.ts";
 import type { Plan, Zone } from "../../../../sim/kernel/system.ts";
 import { SettingValueError } from "../../../../sim/parts/settings/setting.ts";

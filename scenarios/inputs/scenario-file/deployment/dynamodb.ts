@@ -1,6 +1,6 @@
 /** Deploys the table of a scenario file on DynamoDB, as `my-table` does. */
 
-import type { SystemUnderTest } from "../../../../properties/system-checks.ts";
+import type { SystemUnderTest } from "../../../../properties/contracts/system-checks.ts";
 import { computeMaxItemSize } from "../../../../sim/client/workload/value-size.ts";
 import type { DrawnWorkload } from "../../../../sim/client/workload/workload.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";

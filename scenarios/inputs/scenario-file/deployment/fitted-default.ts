@@ -1,6 +1,9 @@
 /** Fits a system's default number of replicas to the nodes and settings that the user gave. */
 
-import { getSettingValues, type SystemUnderTest } from "../../../../properties/system-checks.ts";
+import {
+  getSettingValues,
+  type SystemUnderTest,
+} from "../../../../properties/contracts/system-checks.ts";
 import type { Plan } from "../../../../sim/kernel/system.ts";
 import { InputError } from "../../parsing.ts";
 

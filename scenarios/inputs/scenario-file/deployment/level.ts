@@ -1,6 +1,9 @@
 /** Gives a system's consistency level the meaning that it has in `compare --systems`. */
 
-import { getSystemDriver, type SystemUnderTest } from "../../../../properties/system-checks.ts";
+import {
+  getSystemDriver,
+  type SystemUnderTest,
+} from "../../../../properties/contracts/system-checks.ts";
 import type { Workload } from "../../../../sim/client/workload/workload.ts";
 import { hasReadSteps, withLevelSettings } from "../../../comparison/column.ts";
 import {

@@ -1,6 +1,9 @@
 /** Reads `systems` and creates each listed system with its default settings. */
 
-import { getSystemDriver, type SystemUnderTest } from "../../../../properties/system-checks.ts";
+import {
+  getSystemDriver,
+  type SystemUnderTest,
+} from "../../../../properties/contracts/system-checks.ts";
 import type { DrawnWorkload } from "../../../../sim/client/workload/workload.ts";
 import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
 import type { MissingFeature } from "../../../engine/scenario.ts";

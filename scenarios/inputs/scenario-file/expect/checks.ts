@@ -1,14 +1,9 @@
 /** The checks that `holds` and `violated` can name. */
 
-import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
 import { splitsRaiseThroughput } from "../../../../properties/checks/figures/splits-raise-throughput.ts";
 import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
 import { allRequestsLinearizable } from "../../../../properties/checks/histories/all-requests-linearizable.ts";
 import { allServed } from "../../../../properties/checks/histories/all-served.ts";
-import {
-  mergeRegionalReplicas,
-  onRewrittenHistory,
-} from "../../../../properties/checks/histories/history-rewrite.ts";
 import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
 import {
   causalReads,
@@ -27,8 +22,13 @@ import { totalBalanceIsConstant } from "../../../../properties/checks/histories/
 import { transactionsSerializable } from "../../../../properties/checks/histories/transactions-serializable.ts";
 import { transfersApplyOnce } from "../../../../properties/checks/histories/transfers-apply-once.ts";
 import { unitsAgree } from "../../../../properties/checks/histories/units-agree.ts";
-import type { Property } from "../../../../properties/property.ts";
-import { getSystemChecks } from "../../../../properties/system-checks.ts";
+import type { Property } from "../../../../properties/contracts/property.ts";
+import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
+import {
+  mergeRegionalReplicas,
+  onRewrittenHistory,
+} from "../../../../properties/history-analysis/history-rewrite.ts";
+import { getCheckName } from "../../../../properties/results/check-aliases.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 
 /** The checks that apply to any system, whether or not it guarantees them. */

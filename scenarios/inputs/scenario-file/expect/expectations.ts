@@ -1,11 +1,11 @@
 /** Reads `expect`: checks by name, and bounds on outages, metrics and events. */
 
-import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
 import { allServed } from "../../../../properties/checks/histories/all-served.ts";
 import { outageAtMost } from "../../../../properties/checks/histories/outage-at-most.ts";
 import { writesResume } from "../../../../properties/checks/histories/writes-resume.ts";
+import { defineMetricCheck } from "../../../../properties/contracts/property.ts";
 import { matrixFaultKinds } from "../../../../properties/fault-matrix/matrix-types.ts";
-import { defineMetricCheck } from "../../../../properties/property.ts";
+import { getCheckName } from "../../../../properties/results/check-aliases.ts";
 import { throttlingErrorsAreCorrect } from "../../../../properties/systems/dynamodb/histories/throttling-errors-are-correct.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";

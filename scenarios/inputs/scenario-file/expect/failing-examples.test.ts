@@ -3,13 +3,13 @@
 import { readdirSync, readFileSync } from "node:fs";
 import test from "ava";
 import { parse } from "yaml";
-import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
 import {
   type FinalProperty,
-  type Measures,
   runCheck,
   type World,
-} from "../../../../properties/property.ts";
+} from "../../../../properties/contracts/property.ts";
+import { getCheckName } from "../../../../properties/results/check-aliases.ts";
+import type { Measures } from "../../../../properties/results/measure.ts";
 import { type BugCatalog, buildReproduction } from "../../../engine/bug-search/injected-bug.ts";
 import { holds } from "../../../engine/scenario.ts";
 import { simulate } from "../../../engine/testing/simulate.ts";

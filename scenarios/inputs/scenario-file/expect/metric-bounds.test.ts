@@ -1,6 +1,6 @@
 import test from "ava";
-import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
-import { metricRecords } from "../../../../properties/metrics/metric-records.ts";
+import { getCheckName } from "../../../../properties/results/check-aliases.ts";
+import { metricRecords } from "../../../../properties/results/metric-records/metric-records.ts";
 import { runFile } from "../run-file.test-helper.ts";
 import { parseScenario } from "../scenario-file.ts";
 import { findBoundedMetric } from "./metrics.ts";

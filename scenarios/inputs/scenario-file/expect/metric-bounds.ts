@@ -2,34 +2,34 @@
 
 import { timesThatOf } from "../../../../properties/checks/figures/figures.ts";
 import {
+  defineMetricCheck,
+  type Finding,
+  type MetricProperty,
+} from "../../../../properties/contracts/property.ts";
+import {
   checkMetric,
   explainLatencyBounds,
   getBounds,
 } from "../../../../properties/metrics/bounds.ts";
-import {
-  toReleasedMetric,
-  toStandardMetric,
-  withStandardNames,
-} from "../../../../properties/metrics/metric-aliases.ts";
+import { measureText } from "../../../../properties/metrics/measure-text.ts";
 import {
   findMetricRecord,
   getMetricLabel,
   selectMetrics,
 } from "../../../../properties/metrics/metric-labels.ts";
-import type { MetricRecord } from "../../../../properties/metrics/metric-record.ts";
-import type { TableFeature } from "../../../../properties/metrics/metric-scope.ts";
 import {
   findMeasure,
   hasMetric,
   toBaseUnit,
 } from "../../../../properties/metrics/metric-values.ts";
-import { measureText } from "../../../../properties/outcome/number-text.ts";
+import type { Measures } from "../../../../properties/results/measure.ts";
 import {
-  defineMetricCheck,
-  type Finding,
-  type Measures,
-  type MetricProperty,
-} from "../../../../properties/property.ts";
+  toReleasedMetric,
+  toStandardMetric,
+  withStandardNames,
+} from "../../../../properties/results/metric-aliases.ts";
+import type { MetricRecord } from "../../../../properties/results/metric-records/metric-record.ts";
+import type { TableFeature } from "../../../../properties/results/metric-records/metric-scope.ts";
 import type { System } from "../../../../sim/kernel/system.ts";
 import { omitUndefined } from "../../../../sim/parts/settings/omit-undefined.ts";
 import { didYouMean } from "../../../../sim/parts/text/nearest.ts";

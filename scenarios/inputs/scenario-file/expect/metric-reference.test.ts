@@ -2,11 +2,14 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
-import { metricAliases } from "../../../../properties/metrics/metric-aliases.ts";
-import { statisticSuffix } from "../../../../properties/metrics/metric-record.ts";
-import { metricGroups, metricRecords } from "../../../../properties/metrics/metric-records.ts";
-import type { TableFeature } from "../../../../properties/metrics/metric-scope.ts";
 import { capitalize } from "../../../../properties/outcome/findings.ts";
+import { metricAliases } from "../../../../properties/results/metric-aliases.ts";
+import { statisticSuffix } from "../../../../properties/results/metric-records/metric-record.ts";
+import {
+  metricGroups,
+  metricRecords,
+} from "../../../../properties/results/metric-records/metric-records.ts";
+import type { TableFeature } from "../../../../properties/results/metric-records/metric-scope.ts";
 
 const file = new URL("../../../../docs/generated/metrics.md", import.meta.url);
 

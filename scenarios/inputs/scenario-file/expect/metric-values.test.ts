@@ -1,10 +1,13 @@
 import test from "ava";
-import type { LatencyMetricName } from "../../../../properties/metrics/latency-records.ts";
-import { latencies } from "../../../../properties/metrics/latency-records.ts";
-import { toStandardMetric } from "../../../../properties/metrics/metric-aliases.ts";
 import { findMetricRecord } from "../../../../properties/metrics/metric-labels.ts";
-import { type MetricName, metricRecords } from "../../../../properties/metrics/metric-records.ts";
 import { toMetrics } from "../../../../properties/metrics/metric-values.ts";
+import { toStandardMetric } from "../../../../properties/results/metric-aliases.ts";
+import type { LatencyMetricName } from "../../../../properties/results/metric-records/latency-records.ts";
+import { latencies } from "../../../../properties/results/metric-records/latency-records.ts";
+import {
+  type MetricName,
+  metricRecords,
+} from "../../../../properties/results/metric-records/metric-records.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import { runScenario } from "../../../engine/run.ts";
 import { simulate } from "../../../engine/testing/simulate.ts";

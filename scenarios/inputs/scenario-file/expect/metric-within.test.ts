@@ -1,5 +1,5 @@
 import test from "ava";
-import { type MetricProperty, runCheck } from "../../../../properties/property.ts";
+import { type MetricProperty, runCheck } from "../../../../properties/contracts/property.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";
 import { holds, type Scenario } from "../../../engine/scenario.ts";
 import { everySeedHolds } from "../../../engine/testing/every-seed-holds.ts";

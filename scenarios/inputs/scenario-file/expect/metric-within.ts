@@ -1,5 +1,8 @@
-import type { MetricName, TimeMetricName } from "../../../../properties/metrics/metric-records.ts";
-import type { MetricProperty } from "../../../../properties/property.ts";
+import type { MetricProperty } from "../../../../properties/contracts/property.ts";
+import type {
+  MetricName,
+  TimeMetricName,
+} from "../../../../properties/results/metric-records/metric-records.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
 import { validateOptions } from "../../../../sim/parts/settings/options.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";

@@ -1,15 +1,15 @@
 /** The metrics that a scenario file can put bounds on: every metric that a database's run reports. */
 
-import { toStandardMetric } from "../../../../properties/metrics/metric-aliases.ts";
 import { findMetricRecord } from "../../../../properties/metrics/metric-labels.ts";
+import { capitalize } from "../../../../properties/outcome/findings.ts";
+import { toStandardMetric } from "../../../../properties/results/metric-aliases.ts";
 import {
   type MetricRecord,
   needs,
   statisticSuffix,
   zeroIfAbsent,
-} from "../../../../properties/metrics/metric-record.ts";
-import { metricRecords } from "../../../../properties/metrics/metric-records.ts";
-import { capitalize } from "../../../../properties/outcome/findings.ts";
+} from "../../../../properties/results/metric-records/metric-record.ts";
+import { metricRecords } from "../../../../properties/results/metric-records/metric-records.ts";
 
 export const boundedMetrics: Readonly<Record<string, MetricRecord>> = Object.fromEntries(
   [...metricRecords].filter(([, { systems }]) => systems?.length !== 0),

@@ -1,8 +1,8 @@
 import test from "ava";
-import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
+import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import { describeCaseOutcome } from "../../../../properties/outcome/outcome.ts";
-import type { CaseResult } from "../../../../properties/result.ts";
-import { getSystemChecks } from "../../../../properties/system-checks.ts";
+import { getCheckName } from "../../../../properties/results/check-aliases.ts";
+import type { CaseResult } from "../../../../properties/results/run-result.ts";
 import { node } from "../../../../sim/systems/cassandra/node.ts";
 import { simulate } from "../../../engine/testing/simulate.ts";
 import { mutateRole } from "../../../systems/role-mutation.test-helper.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
 import { listFindingRows } from "../../../../properties/outcome/finding-rows.ts";
 import { describeCaseOutcome, formatHeadline } from "../../../../properties/outcome/outcome.ts";
-import type { CaseResult } from "../../../../properties/result.ts";
+import type { CaseResult } from "../../../../properties/results/run-result.ts";
 import { runEachSystem, runFile } from "../run-file.test-helper.ts";
 import { parseScenario } from "../scenario-file.ts";
 

@@ -2,7 +2,7 @@
 
 import test from "ava";
 import { measureTradeOffs } from "../../../../api/compat/comparison.ts";
-import { getSettingValues } from "../../../../properties/system-checks.ts";
+import { getSettingValues } from "../../../../properties/contracts/system-checks.ts";
 import { describeEvents } from "../../../../reports/comparison/column-text.ts";
 import { formatSystemMetric } from "../../../../reports/comparison/metric-text.ts";
 import { compare } from "../../../comparison/compare.ts";

@@ -1,6 +1,10 @@
 import test from "ava";
-import { getCheckName } from "../../../../properties/checks/check-aliases.ts";
-import { defineInvariant } from "../../../../properties/invariant.ts";
+import { defineInvariant } from "../../../../properties/contracts/invariant.ts";
+import {
+  getSystemChecks,
+  getSystemDriver,
+  underTest,
+} from "../../../../properties/contracts/system-checks.ts";
 import {
   describeCaveats,
   EvidenceTotals,
@@ -8,13 +12,9 @@ import {
 } from "../../../../properties/outcome/evidence.ts";
 import { explainVerdict } from "../../../../properties/outcome/expectations.ts";
 import { describeCaseOutcome } from "../../../../properties/outcome/outcome.ts";
-import type { CaseResult, RunResult } from "../../../../properties/result.ts";
+import { getCheckName } from "../../../../properties/results/check-aliases.ts";
 import { isAllowedFailure } from "../../../../properties/results/lead.ts";
-import {
-  getSystemChecks,
-  getSystemDriver,
-  underTest,
-} from "../../../../properties/system-checks.ts";
+import type { CaseResult, RunResult } from "../../../../properties/results/run-result.ts";
 import { detailedInvariants } from "../../../../properties/systems/dynamodb/detailed-invariants.ts";
 import { simulate } from "../../../engine/testing/simulate.ts";
 import { parseScenario } from "../scenario-file.ts";

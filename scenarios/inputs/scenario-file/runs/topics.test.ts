@@ -1,7 +1,7 @@
 /** Scenario files answer the questions of the catalog, within the bounds of its own checks. */
 
 import test from "ava";
-import { runCheck } from "../../../../properties/property.ts";
+import { runCheck } from "../../../../properties/contracts/property.ts";
 import healing from "../../../catalog/generated/healing-time-by-size.generated.ts";
 import hotPartition from "../../../catalog/generated/hot-partition.generated.ts";
 import backPressure from "../../../catalog/generated/index-back-pressure.generated.ts";

@@ -1,4 +1,7 @@
-import type { MetricName, TimeMetricName } from "../../../../properties/metrics/metric-records.ts";
+import type {
+  MetricName,
+  TimeMetricName,
+} from "../../../../properties/results/metric-records/metric-records.ts";
 
 /** An entry of `expect.metrics`. */
 export type ExpectedBounds<Value> = {

@@ -1,7 +1,7 @@
 /** The JSON Schema of `expect.metrics`. */
 
-import { listMetricAliases } from "../../../../properties/metrics/metric-aliases.ts";
-import type { MetricRecord } from "../../../../properties/metrics/metric-record.ts";
+import { listMetricAliases } from "../../../../properties/results/metric-aliases.ts";
+import type { MetricRecord } from "../../../../properties/results/metric-records/metric-record.ts";
 import { boundedMetrics, describeMetric, errorCountPattern } from "../expect/metrics.ts";
 import { duration, mapping, reference, text } from "./schema-parts.ts";
 

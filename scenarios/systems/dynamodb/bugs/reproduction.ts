@@ -1,4 +1,4 @@
-import type { Property } from "../../../../properties/property.ts";
+import type { Property } from "../../../../properties/contracts/property.ts";
 import { dynamodbChecks } from "../../../../properties/systems/dynamodb/checks.ts";
 import type { Load } from "../../../../sim/client/workload/workload.ts";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";

@@ -1,5 +1,5 @@
-import type { Invariant } from "../../../../properties/property.ts";
-import { underTest } from "../../../../properties/system-checks.ts";
+import type { Invariant } from "../../../../properties/contracts/property.ts";
+import { underTest } from "../../../../properties/contracts/system-checks.ts";
 import { dynamodbChecks } from "../../../../properties/systems/dynamodb/checks.ts";
 import { uniformKeys } from "../../../../sim/client/workload/keys.ts";
 import { ms, seconds } from "../../../../sim/kernel/time.ts";

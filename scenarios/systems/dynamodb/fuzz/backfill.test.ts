@@ -1,5 +1,5 @@
 import test from "ava";
-import type { Invariant } from "../../../../properties/property.ts";
+import type { Invariant } from "../../../../properties/contracts/property.ts";
 import { backfillsAreComplete } from "../../../../properties/systems/dynamodb/detailed-invariants/backfills-are-complete.ts";
 import { replica } from "../../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { checkBackfillRun } from "./backfill-run.test-helper.ts";

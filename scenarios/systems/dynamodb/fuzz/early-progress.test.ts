@@ -1,5 +1,5 @@
 import test from "ava";
-import type { Invariant, Step } from "../../../../properties/property.ts";
+import type { Invariant, Step } from "../../../../properties/contracts/property.ts";
 import { acknowledgedRecordsWereReceived } from "../../../../properties/systems/dynamodb/detailed-invariants/acknowledged-records-were-received.ts";
 import { indexWritesStayPending } from "../../../../properties/systems/dynamodb/detailed-invariants/index-writes-stay-pending.ts";
 import type { ReplicaView } from "../../../../properties/systems/dynamodb/groups/replication-groups.ts";

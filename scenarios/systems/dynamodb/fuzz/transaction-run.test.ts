@@ -1,5 +1,5 @@
 import test from "ava";
-import { underTest } from "../../../../properties/system-checks.ts";
+import { underTest } from "../../../../properties/contracts/system-checks.ts";
 import { dynamodbChecks } from "../../../../properties/systems/dynamodb/checks.ts";
 import { readTransactionsAreValidated } from "../../../../properties/systems/dynamodb/detailed-invariants/read-transactions-are-validated.ts";
 import { dynamodbDriver } from "../../../../sim/systems/dynamodb/driver.ts";

@@ -3,7 +3,7 @@
  */
 
 import test from "ava";
-import { defineFinalCheck } from "../../../../properties/property.ts";
+import { defineFinalCheck } from "../../../../properties/contracts/property.ts";
 import { expiredItemsAreGone } from "../../../../properties/systems/dynamodb/finals/expired-items-are-gone.ts";
 import { runScenario } from "../../../../scenarios/engine/run.ts";
 import { holds, reached, scenario } from "../../../../scenarios/engine/scenario.ts";

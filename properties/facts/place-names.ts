@@ -1,0 +1,53 @@
+/** Names the zones and Regions that a fault affected, for the findings of checks and for outcomes. */
+
+import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
+import { groupBy } from "../../sim/parts/collections/group-by.ts";
+import { toDisplayName } from "../results/display-names.ts";
+import type { SideFacts } from "../results/table-facts.ts";
+import type { ZoneFacts } from "../results/zone-facts.ts";
+
+type Clients = Pick<ZoneFacts, "zone" | "region" | "access" | "share">;
+
+export const getZoneName = ({ zone, region = "" }: Pick<Clients, "zone" | "region">): string =>
+  toDisplayName(zone, { [region]: true });
+
+/** Returns an empty text if none of the zones was unavailable. */
+export function describeUnavailableZones(zones: readonly Clients[], all = zones): string {
+  const whole = zones.filter(({ share }) => share === 1);
+  const partial = zones.filter(({ share = 1 }) => share < 1);
+  const percent = partial.reduce((sum, { share }) => sum + 100 * share!, 0) / partial.length;
+  return [
+    whole.length > 0 && `unavailable until repair${nameClients(whole, all)}`,
+    partial.length > 0 &&
+      `${Math.ceil(percent)}\u00a0% unavailable until repair${nameClients(partial, all)}`,
+  ]
+    .filter(Boolean)
+    .join("; ");
+}
+
+/** Returns a suffix such as " for writes in east", which is empty for all requests of all clients. */
+export function nameClients(subset: readonly Clients[], all: readonly Clients[]): string {
+  const places = [...groupBy(subset, ({ access }) => access)].map(([access, own]) => {
+    const others = all.filter((each) => each.access === access && !own.includes(each));
+    const names = own.map(({ zone, region }) =>
+      region && others.every((each) => each.region !== region)
+        ? region
+        : getZoneName({ zone, region }),
+    );
+    return { access, text: others.length === 0 ? "" : ` in ${[...new Set(names)].join(", ")}` };
+  });
+  places.sort((one, other) => other.text.length - one.text.length);
+  const isForBoth = places.length === 2 && places[0]!.text === places[1]!.text;
+  if (isForBoth) return places[0]!.text;
+  const names = places.map(
+    ({ access, text }) => `${places.length > 1 && !text ? "all " : ""}${access}s${text}`,
+  );
+  return ` for ${names.join(" and ")}`;
+}
+
+export const describePlaces = ({ kind, names }: SideFacts["places"]): string =>
+  `${kind === "region" ? "" : `zone${names.length > 1 ? "s" : ""} `}${joinWithAnd(names.map(formatZone))}`;
+
+/** The model writes the zones of "us-east-1" as "us_east_1-a". */
+const formatZone = (zone: string): string =>
+  zone.replace(/^\w+_\d(?=-)/, (region) => region.replaceAll("_", "-"));

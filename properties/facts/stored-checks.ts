@@ -1,0 +1,45 @@
+/** Describes the main checks in results that versions 0.1.0 and 0.2.0 stored, which have only names. */
+
+import type { PropertyResult } from "../results/run-result.ts";
+import type { CheckAspect } from "../results/verdict.ts";
+
+const descriptions: readonly (readonly [name: RegExp, aspect: CheckAspect, violation: string])[] = [
+  [/^acknowledged-writes-survive$|-customers-writes-stay$/, "loss", "writes lost"],
+  [/^added-things-stay-in$/, "loss", "added items lost"],
+  [/^removed-things-stay-out$/, "loss", "removed items came back"],
+  [/^linearizable(-in-the-log)?$/, "consistency", "not linearizable"],
+  [/^transactions-serializable$/, "consistency", "not serializable"],
+  [/^no-lost-updates$|^increments-count-once$/, "consistency", "updates lost or applied twice"],
+  [/^(replicas|.*-(replicas|members|servers))-converge$/, "consistency", "replicas diverged"],
+  [
+    /^(sums-are-constant|money-moves-once|queries-agree|scans-are-whole|logs-agree)$/,
+    "consistency",
+    "wrong results",
+  ],
+  [
+    /^transactions-are-atomic$|^writes-in-order$|-rows-are-as-written$/,
+    "consistency",
+    "wrong results",
+  ],
+  [/^(indexes|regions)-converge$|^consumers-agree-with-tables$/, "consistency", "copies diverged"],
+  [/^only-expired-items-are-removed$/, "loss", "items deleted before they expired"],
+  [/^lease-exclusion$/, "consistency", "two leaders at once"],
+  [/^no-stale-(reads|rows-in-queries)$|-quorum-reads-are-fresh$/, "staleness", "stale reads"],
+  [/-(reads|customers)-never-go-back$/, "staleness", "reads went back in time"],
+  [/-(reads|sessions)-are-causal$/, "staleness", "reads violated causal order"],
+  [/^recovers-after-healing$/, "availability", "no recovery after the faults ended"],
+  [
+    /^all-served$|^served from |^answered-within-/,
+    "availability",
+    "some attempts failed or were late",
+  ],
+  [/^outage at most |^writes resume within /, "availability", "write outage above the limit"],
+];
+
+export function addStoredDescription(check: PropertyResult): PropertyResult {
+  if (check.aspect !== undefined || check.violation !== undefined) return check;
+  const [, aspect, violation] = descriptions.find(([name]) => name.test(check.name)) ?? [];
+  if (aspect === undefined || violation === undefined) return check;
+  const isGeneral = check.name.startsWith("linearizable");
+  return { ...check, aspect, violation, ...(isGeneral && { isGeneral }) };
+}

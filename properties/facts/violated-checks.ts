@@ -1,0 +1,37 @@
+/** Selects the failed checks of a case, and names each by the fields that the check declares. */
+
+import { countOf } from "../../sim/parts/text/number-text.ts";
+import { getCheckLabel } from "../results/lead.ts";
+import type { CaseResult, PropertyResult } from "../results/run-result.ts";
+import { addStoredDescription } from "./stored-checks.ts";
+
+export type CheckedCase = Pick<CaseResult, "properties"> & Partial<Pick<CaseResult, "settings">>;
+
+/** A prediction says what the scenario expects of a metric or an event. It guarantees nothing. */
+export const isPrediction = ({ kind }: Pick<PropertyResult, "kind">): boolean =>
+  kind === "figure" || kind === "sometimes";
+
+export const hasInjectedBug = ({ settings = [] }: Pick<CheckedCase, "settings">): boolean =>
+  settings.some(({ name }) => name === "bug");
+
+/** Lists the failed checks of guarantees, the most informative first. */
+export const listViolatedChecks = ({ properties }: CheckedCase): readonly PropertyResult[] =>
+  properties
+    .filter((check) => check.verdict === "broken" && !isPrediction(check))
+    .map(addStoredDescription)
+    .sort((one, other) => rankViolation(one) - rankViolation(other));
+
+/** What clients observed says more than the internal state that caused it. */
+function rankViolation({ kind, anomaly, isGeneral }: PropertyResult): number {
+  if (kind !== "history") return kind === "invariant" ? 3 : 4;
+  if (isGeneral) return 2;
+  return anomaly === undefined ? 1 : 0;
+}
+
+export function describeViolation(check: PropertyResult): string {
+  const { anomaly, count, violation = `check "${getCheckLabel(check)}" failed` } = check;
+  if (anomaly?.commonName !== undefined) return anomaly.commonName;
+  if (typeof violation === "string") return violation;
+  const { noun, predicate } = violation;
+  return `${count === undefined ? `${noun}s` : countOf(count, noun)} ${predicate}`;
+}

@@ -1,0 +1,14 @@
+import type { Operation } from "../../sim/client/history.ts";
+import { itemName } from "../../sim/parts/requests/item-key.ts";
+
+/**
+ * Returns an item's name without the Region prefix of its table ("us:orders"), so that all replicas
+ * of a global table share it.
+ */
+export function getRegionlessItemName({ key, item }: Pick<Operation, "key" | "item">): string {
+  const { table = "" } = item ?? {};
+  const end = table.indexOf(":");
+  return item === undefined || end === -1
+    ? key
+    : itemName({ ...item, table: table.slice(end + 1) });
+}

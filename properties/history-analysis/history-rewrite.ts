@@ -1,0 +1,50 @@
+import type { Operation, PartOperation } from "../../sim/client/history.ts";
+import { itemName } from "../../sim/parts/requests/item-key.ts";
+import {
+  defineHistoryCheck,
+  type HistoryCheck,
+  type HistoryProperty,
+  runCheck,
+} from "../contracts/property.ts";
+
+/**
+ * Applies a check to a rewritten history, for a system whose guarantees are stronger or weaker than
+ * its consistency level names suggest.
+ */
+export const onRewrittenHistory = (
+  property: HistoryProperty,
+  rewrite: (operations: readonly Operation[]) => readonly Operation[],
+): HistoryCheck =>
+  defineHistoryCheck({
+    ...property,
+    check: (history) =>
+      runCheck(property, { ...history, operations: rewrite(history.operations.map(toPlain)) }),
+  });
+
+/** A long history's operations are views with getters, which a spread would not copy. */
+function toPlain(operation: Operation): Operation {
+  if (Object.hasOwn(operation, "kind")) return operation;
+  const fields = Object.getOwnPropertyNames(Object.getPrototypeOf(operation)).filter(
+    (name) => name !== "constructor",
+  );
+  return Object.fromEntries(fields.map((name) => [name, Reflect.get(operation, name)])) as never;
+}
+
+/**
+ * Each Region has its own replica of a global table, named "<Region>:<table>". This gives an item
+ * one name in all of them, as the application sees it.
+ */
+export const mergeRegionalReplicas = (operations: readonly Operation[]): readonly Operation[] =>
+  operations.map((operation) => {
+    const { parts } = operation;
+    const merged = withoutRegion(operation);
+    return parts ? { ...merged, parts: parts.map(withoutRegion) } : merged;
+  });
+
+/** Versions and log positions are dropped too, because each replica has its own. */
+function withoutRegion<Each extends Operation | PartOperation>(each: Each): Each {
+  if (!each.item?.table?.includes(":")) return each;
+  const { position: _, ...rest } = each;
+  const item = { ...each.item, table: each.item.table.replace(/^[^:]*:/, "") };
+  return { ...rest, item, key: itemName(item), version: undefined } as Each;
+}

@@ -1,0 +1,143 @@
+import { getStart, toTime } from "../../../sim/client/event-order.ts";
+import type { History, Operation } from "../../../sim/client/history.ts";
+import { CountedValues } from "../../../sim/parts/collections/counted-values.ts";
+import type { IndexDefinition } from "../../contracts/index-definition.ts";
+import {
+  getReadType,
+  listReturnedItems,
+  type ReadType,
+  readTypes,
+} from "../../history-analysis/read-results.ts";
+import {
+  type AcknowledgedWrite,
+  findLastAcknowledgedBefore,
+  findMissedWrites,
+  type WriteIndex,
+} from "../../history-analysis/staleness/acknowledged-writes.ts";
+import type { MissingItems } from "../../history-analysis/staleness/stale-queries.ts";
+import { checkQueries } from "../../history-analysis/staleness/stale-queries.ts";
+import { type CheckedReads, checkReads } from "../../history-analysis/staleness/stale-reads.ts";
+import type { QueryFacts } from "../../results/case-facts.ts";
+import type { StaleRequest } from "../../results/incident.ts";
+import type { Measure } from "../../results/measure.ts";
+import type { StalenessCurve } from "../../results/run-result.ts";
+import { computeSessionMetrics } from "../session-metrics.ts";
+import { listWorkloadOperations } from "../workload-operations.ts";
+import { measureEventualReads, measureStaleShares } from "./staleness-metrics.ts";
+import { createStalenessTally, type StalenessTally } from "./tally.ts";
+
+/**
+ * Computes a staleness curve for each type of read. Returns none if there are only strong reads,
+ * because the `linearizable` check covers those.
+ *
+ * A curve gives the probability that a read returns a write that was acknowledged a given time
+ * earlier. Each read is compared with one write from each earlier time interval. A simple share of
+ * all reads would be near 100% whenever recently written items are rarely read.
+ * @param operations the workload's operations, plus the deletes that the system made itself
+ */
+export function computeStalenessCurves(
+  operations: readonly Operation[],
+): readonly StalenessCurve[] {
+  return computeStaleness({ operations }).curves;
+}
+
+/** Computes the staleness metrics and curves together, so that the writes are indexed only once. */
+export function computeStaleness(
+  history: History,
+  indexes: readonly IndexDefinition[] = [],
+): {
+  readonly queries: readonly QueryFacts[];
+  readonly staleQueries: readonly StaleRequest[];
+  readonly reads: CheckedReads;
+  readonly metrics: Record<string, Measure>;
+  readonly curves: readonly StalenessCurve[];
+  /** How long before each stale eventual read the write that it missed was acknowledged. */
+  readonly ages: CountedValues;
+} {
+  const {
+    facts: queries,
+    stale: staleQueries,
+    missing,
+    revisedPages,
+  } = checkQueries(history, indexes);
+  const revised =
+    revisedPages.size === 0
+      ? history.operations
+      : history.operations.map((each) => revisedPages.get(each) ?? each);
+  const operations = revised.filter(({ phase }) => phase !== "audit");
+  const isWeak = (type: ReadType | undefined): boolean => type === "eventual" || type === "index";
+  const hasWeakReads = operations.some((operation) => isWeak(getReadType(operation)));
+  const tallies = {
+    strong: createStalenessTally("strong"),
+    eventual: createStalenessTally("eventual"),
+    index: createStalenessTally("index"),
+  };
+  const ages = new CountedValues();
+  const onPart = (part: readonly Operation[], index: WriteIndex): void => {
+    if (hasWeakReads) recordReads(tallies, part, index);
+  };
+  const reads = checkReads({ ...history, operations }, onPart);
+  const absent = reads.stale.flatMap(({ missing: writer, isEventual }): MissingItems[] =>
+    writer
+      ? [{ type: isEventual ? "eventual" : "strong", count: 1, own: Number(writer === "own") }]
+      : [],
+  );
+  const metrics = {
+    ...measureEventualReads(reads, ages),
+    ...measureStaleShares(reads, queries),
+    ...computeSessionMetrics(listWorkloadOperations(revised), [...missing, ...absent]),
+  };
+  return {
+    reads,
+    queries,
+    staleQueries,
+    metrics,
+    ages,
+    curves: readTypes.flatMap((type) => tallies[type].curve() ?? []),
+  };
+}
+
+function recordReads(
+  tallies: Readonly<Record<ReadType, StalenessTally>>,
+  operations: readonly Operation[],
+  { acknowledged, resolveVersion, itemsWithoutPositions }: WriteIndex,
+): void {
+  for (const operation of operations) {
+    const type = getReadType(operation);
+    if (type === undefined || operation.outcome !== "ok") continue;
+    for (const { item, version } of listVersionsRead(operation, resolveVersion)) {
+      const writes = acknowledged.get(item);
+      if (writes !== undefined && !itemsWithoutPositions.has(item))
+        recordVersionRead(tallies[type], writes, version, operation);
+    }
+  }
+}
+
+const listVersionsRead = (
+  operation: Operation,
+  resolveVersion: (read: Operation) => number,
+): readonly { readonly item: string; readonly version: number }[] =>
+  operation.kind === "get" && operation.result === undefined
+    ? [{ item: operation.key, version: resolveVersion(operation) }]
+    : listReturnedItems(operation);
+
+function recordVersionRead(
+  tally: StalenessTally,
+  writes: readonly AcknowledgedWrite[],
+  versionRead: number,
+  read: Operation,
+): void {
+  const { invoked } = read;
+  const start = getStart(read);
+  let sampledWrite = findLastAcknowledgedBefore(writes, start);
+  if (sampledWrite === undefined) return;
+  tally.noteRead(findMissedWrites(writes, versionRead, start).versions);
+  // Walk back in time and sample the latest write of each age interval.
+  while (sampledWrite !== undefined) {
+    const intervalEnd = tally.noteWrite(
+      invoked - toTime(sampledWrite.at),
+      sampledWrite.version <= versionRead,
+    );
+    sampledWrite = findLastAcknowledgedBefore(writes, invoked - intervalEnd + 1);
+  }
+}

@@ -1,0 +1,303 @@
+/**
+ * The results of a run as plain data, which `results.json` stores and reports draw. Times are
+ * simulated, in microseconds, unless a name says otherwise. Nothing here depends on the wall clock.
+ */
+
+import type { Operation } from "../../sim/client/history.ts";
+import type { EffectiveSetting } from "../../sim/kernel/system.ts";
+import type { Animation } from "./animation.ts";
+import type { Bills, Usage } from "./bills.ts";
+import type { DemandTimeline } from "./capacity-demand.ts";
+import type { CapacityAnswer } from "./capacity-result.ts";
+import type { CaseFacts } from "./case-facts.ts";
+import type { ClientImpact } from "./client-impact.ts";
+import type { StatusInterval, Window } from "./diagram-data.ts";
+import type { Examples } from "./example-data.ts";
+import type { IncidentRequests, RelatedWrites } from "./incident.ts";
+import type { LagDistribution } from "./lag-distribution.ts";
+import type { Lead } from "./lead.ts";
+import type { Measure } from "./measure.ts";
+import type { Metrics } from "./metric-records/metric-records.ts";
+import type { MinimalRun } from "./minimal-run.ts";
+import type { Topic } from "./outcome-result.ts";
+import type { ConsumerProgress, IndexTimeline, TokenTimeline } from "./recorded-timelines.ts";
+import type { RequestPaths } from "./request-paths.ts";
+import type { CaseInputs, RecordedInputs } from "./run-inputs.ts";
+import type { CheckDescription, FoundAnomaly, SkippedCheck, Verdict } from "./verdict.ts";
+
+/** Results that versions 0.1.0 and 0.2.0 stored lack the fields of `CheckDescription`. */
+export interface PropertyResult extends CheckDescription {
+  readonly name: string;
+  /** See `property.ts`. "figure" checks metrics, and "sometimes" requires a coverage mark. */
+  readonly kind: "invariant" | "history" | "final" | "figure" | "sometimes";
+  readonly statement: string;
+  readonly source: string;
+  readonly verdict: Verdict;
+  /** The verdict that the scenario expects. It is "broken" for control runs. */
+  readonly expected: "holds" | "broken";
+  /** Whether the result meets a scenario file's requirement. Absent for other checks. */
+  readonly expectation?: Verdict;
+  /** Why the system does not guarantee the property in this run. Absent if it does. */
+  readonly notGuaranteed?: string;
+  /** The scenario's reason for expecting that verdict, if it gives one. */
+  readonly because: string | undefined;
+  /** The number of operations, replicas or instants that were checked. */
+  readonly checked: number;
+  readonly reason: string;
+  /** The verdict is unknown because the check gave up, not because there was nothing to check. */
+  readonly isIncomplete?: true;
+  /** Set on a failed numeric expectation, which only `quorate shrink` tries to shrink. */
+  readonly isNumeric?: true;
+  /** The number of violations, if the check counts them. */
+  readonly count?: number;
+  readonly anomaly?: FoundAnomaly;
+  /** The time of the first violation, in microseconds. */
+  readonly at: number | undefined;
+  /** The request numbers of the operations that show the violation. */
+  readonly operations: readonly number[];
+  /** The longest valid order of the operations that was found, by request number. */
+  readonly order: readonly number[];
+}
+
+/** A fault and the interval in which it was active. */
+export interface FaultBand {
+  /** The kind of fault, such as "zone-outage". */
+  readonly name: string;
+  /** Its target, such as "a", "storage-a" or "a | b, c". */
+  readonly about: string;
+  readonly from: number;
+  readonly until: number;
+  /**
+   * A complete clause without times, such as "the leader (storage-a) crashed". This field and the
+   * following ones are absent in results stored before version 0.3.0.
+   */
+  readonly summary?: string;
+  /** A noun for the kind, such as "zone outage". */
+  readonly label?: string;
+  readonly pluralLabel?: string;
+  /** Faults of one family share a color. */
+  readonly family?: string;
+}
+
+export type SettingUsed = EffectiveSetting;
+
+/**
+ * How soon reads of one type return acknowledged writes. For a global table, `region` reads measure
+ * the visibility of writes from other Regions.
+ */
+export interface StalenessCurve {
+  readonly reads: "strong" | "eventual" | "index" | "region";
+  /** The number of reads of items that had an earlier acknowledged write. */
+  readonly items: number;
+  /**
+   * A histogram by the time from the acknowledgment of an item's latest write to the start of the
+   * read. Each bucket has its lower bound in microseconds, the number of items read, and how many
+   * of them reflected that write.
+   */
+  readonly visibility: readonly (readonly [after: number, items: number, current: number])[];
+  /**
+   * A histogram by the number of acknowledged versions that a read missed: 0, 1, 2 and so on. The
+   * last bucket is 20 or more.
+   */
+  readonly behind: readonly number[];
+}
+
+/** The evidence for a verdict, in addition to the checks and faults that the result lists. */
+export interface RunEvidence {
+  /** Faults that took effect during the workload. */
+  readonly faults: number;
+  /** Successful attempts during the workload. */
+  readonly requestsServed: number;
+  readonly writesAttempted: number;
+  readonly writesAcknowledged: number;
+  /** Acknowledged writes whose item was read again after all faults had healed. */
+  readonly writesReadBack: number;
+  readonly skipped: readonly SkippedCheck[];
+}
+
+/** The result of one case, which is one variant of a scenario. */
+export interface CaseResult {
+  /**
+   * The system name, followed by the case name if there is one: "dynamodb" or "dynamodb, asking
+   * off".
+   */
+  readonly name: string;
+  readonly system: string;
+  readonly verdict: Verdict;
+  /** A one-sentence summary of the result. */
+  readonly sentence: string;
+  readonly fingerprint: string;
+  readonly events: number;
+  /** The simulated duration in microseconds. */
+  readonly virtualTime: number;
+  /** `availability` counts the requests that were served within this time, in µs. */
+  readonly deadline?: number;
+  /** Unexpected failures come first, starting with the one nearest to the cause. */
+  readonly properties: readonly PropertyResult[];
+  /** Absent in results stored by version 0.1.0. */
+  readonly evidence?: RunEvidence;
+  /** Absent in results stored before version 0.3.0. `getCaseFacts` also works on those. */
+  readonly facts?: CaseFacts;
+  /** Empty if the run stopped early. It is not enumerable, so a copy or a stored result lacks it. */
+  readonly metrics?: Metrics;
+  /** @deprecated Use `metrics`. These values have different units, such as "ms" and "s". */
+  readonly measures: Readonly<Record<string, Measure>>;
+  readonly faults: readonly FaultBand[];
+  readonly settings: readonly SettingUsed[];
+  /** Absent if there were no reads from replicas, indexes or global tables. */
+  readonly staleness?: readonly StalenessCurve[];
+  /**
+   * Sentences that describe input that the real system would have rejected. Absent if there was
+   * none.
+   */
+  readonly warnings?: readonly string[];
+}
+
+/** The data that a report needs in addition to the result. A sweep does not keep it. */
+export interface CaseRecording {
+  readonly inputs?: CaseInputs;
+  readonly result: CaseResult;
+  readonly operations: readonly Operation[];
+  /** The status of each role over time. */
+  readonly postures: readonly StatusInterval[];
+  /** The names to show for zones, machines and roles, by ID, if any differ. */
+  readonly displayNames?: Readonly<Record<string, string>>;
+  /** Short time windows of the run in full detail. */
+  readonly windows: readonly Window[];
+  /** An animation of the run's key steps. Absent if there is nothing to animate. */
+  readonly film?: Animation;
+  /** The animations of the most important incidents, by incident ID. */
+  readonly films?: Readonly<Record<string, Animation>>;
+  /**
+   * The time at which the workload ends, in microseconds. Faults then heal, the system settles, and
+   * the final reads run.
+   */
+  readonly loadEnds: number;
+  /** Permanent changes, such as a partition split. Absent if there were none. */
+  readonly turningPoints?: readonly TurningPoint[];
+  /** Absent if no table has a GSI. */
+  readonly indexes?: IndexTimeline;
+  readonly impact?: ClientImpact;
+  readonly incidentRequests?: IncidentRequests;
+  readonly relatedWrites?: RelatedWrites;
+  readonly paths?: RequestPaths;
+  readonly lags?: readonly LagDistribution[];
+  /** The progress of each stream consumer. Absent if there are none. */
+  readonly consumers?: readonly ConsumerProgress[];
+  /** The token bucket levels of admission control. Absent if the system has none. */
+  readonly tokens?: TokenTimeline;
+  /** Examples of conflicting transactions and versions. */
+  readonly examples?: Examples;
+  /** Absent if the system has no tables with capacity units. */
+  readonly demand?: DemandTimeline;
+  /** System-specific metric headings, if any. */
+  readonly headings?: Headings;
+  /** The billable usage. Absent if no bill was requested or nothing is billable. */
+  readonly usage?: Usage;
+}
+
+/** An event that charts mark, with its time in microseconds and a short label. */
+export interface TurningPoint {
+  readonly at: number;
+  readonly text: string;
+  /** The coverage mark that reported the event. */
+  readonly mark?: string;
+}
+
+/** How reports present the metrics of a user's own system, which `metric-records.ts` lacks. */
+export interface Headings {
+  /** The metrics shown at the top of a report, unless the scenario selects others. */
+  readonly usual: readonly string[];
+  /** Readable labels for metrics whose names are unclear without reading the code. */
+  readonly names: Readonly<Record<string, string>>;
+}
+
+/**
+ * One difference from the unmodified scenario, such as the name "changed settings" with the text
+ * "leaderLease=4s".
+ */
+export interface RunChange {
+  readonly name: string;
+  readonly text: string;
+}
+
+export interface RunResult {
+  readonly tool: string;
+  readonly version: string;
+  readonly scenario: string;
+  readonly question: string;
+  readonly source: string;
+  readonly seed: number;
+  readonly configHash: string;
+  /** Identifies the description of a scenario that is not written in code. */
+  readonly descriptionHash?: string;
+  readonly fingerprint: string;
+  readonly verdict: Verdict;
+  /** One plain sentence that answers the scenario's question or states what went wrong. */
+  readonly sentence: string;
+  /** A second sentence that explains the result, if the scenario provides one. */
+  readonly cause?: string;
+  /** The scenario's own prose, which adds to the outcome. Absent if `sentence` is only a summary. */
+  readonly explanation?: string;
+  /** Which checks and expectations were met. Set only if the cases' verdict is "holds". */
+  readonly checkSummary?: string;
+  /** The measured answer that opens the outcome. Absent if the main case's own outcome does. */
+  readonly subject?: RunSubject;
+  readonly events: number;
+  readonly virtualTime: number;
+  /** The command that reproduces this run. */
+  readonly replay: string;
+  /** How the run differs from the unmodified scenario. Absent if only the seed differs. */
+  readonly changes?: readonly RunChange[];
+  /** The names of the scenario's key metrics. Absent if it names none. */
+  readonly figures?: readonly string[];
+  /** The scenario's choice of the opening picture and its cases. Absent if it makes none. */
+  readonly lead?: Lead;
+  readonly cases: readonly CaseResult[];
+  /** The same cases without faults. Only `--baseline` adds them. */
+  readonly baseline?: readonly CaseResult[];
+  /** Absent if no bill was requested. */
+  readonly bill?: Bills;
+  /** The answer for a user's table. It does not affect `verdict`, which is about the checks. */
+  readonly capacity?: RunCapacity;
+}
+
+/** The result of a run in this process, whose cases always have `metrics`. */
+export interface SimulationResult extends RunResult {
+  readonly cases: readonly (CaseResult & { readonly metrics: Metrics })[];
+}
+
+export interface RunSubject {
+  /** Clauses that start in lower case, such as "0.48 % of reads stale at ONE". */
+  readonly clauses: readonly string[];
+  /** The aspects of the main case that the clauses state, so that the outcome does not repeat them. */
+  readonly covers: readonly Topic[];
+}
+
+export interface RunCapacity extends CapacityAnswer {
+  /** The fraction of this run's requests that were still throttled after their retries. */
+  readonly throttledShare: number;
+  /** Dollars per month in the table's own mode. Absent if the workload cannot be planned. */
+  readonly monthlyCost?: number;
+  /** True if `--max-throttled` or `--max-cost` was exceeded. */
+  readonly missesTargets: boolean;
+  /** The case that has the table. Absent if this answers the scenario's own question. */
+  readonly caseName?: string;
+}
+
+export interface RunRecording {
+  readonly result: RunResult;
+  readonly cases: readonly CaseRecording[];
+  /**
+   * The minimal run that fails the same check. Absent if no check failed or the run was not shrunk.
+   */
+  readonly leastRun?: MinimalRun;
+  readonly inputs?: RecordedInputs;
+}
+
+/** The parts of a case's result that determine its outcome. */
+export type MeasuredCase = Pick<
+  CaseResult,
+  "verdict" | "properties" | "measures" | "evidence" | "staleness" | "facts"
+> &
+  Partial<Pick<CaseResult, "settings" | "faults">>;

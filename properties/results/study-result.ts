@@ -1,0 +1,170 @@
+/** A study runs scenarios with many seeds, for each combination of varied values. */
+
+import type { CaseFacts } from "./case-facts.ts";
+import type { Measure } from "./measure.ts";
+import type { OutcomeTone, Topic } from "./outcome-result.ts";
+import type { RunEvidence } from "./run-result.ts";
+import type { Verdict } from "./verdict.ts";
+
+/** The values of each varied setting or path, as the user wrote them. */
+export type Variation = Readonly<Record<string, readonly string[]>>;
+
+/** One combination of varied values. */
+export interface Variant {
+  readonly values: Readonly<Record<string, string>>;
+  /** The runs have no faults. */
+  readonly baseline?: true;
+}
+
+export type SampleMeasure = Measure & { readonly isLowerBound?: true };
+
+/** Something that went wrong in one run. */
+export interface SampleFinding {
+  /** Words without numbers, such as "writes lost". */
+  readonly name: string;
+  /** Replaces `name` in a study if it applies to every run with the finding. */
+  readonly narrowName?: string | undefined;
+  readonly topic: Topic;
+  readonly tone: Exclude<OutcomeTone, "good">;
+  readonly amount?: SampleMeasure;
+  /** The lowest amount is the worst. */
+  readonly isShortfall?: true;
+  /** The metric that shows the finding. */
+  readonly metric?: string;
+  /** The settings of an assumed delay that decides the amount. */
+  readonly assumedBy?: readonly string[];
+}
+
+/** A finding over all seeds. `amount` is the worst amount, and `min` the smallest. */
+export interface FindingCount extends SampleFinding {
+  readonly runs: number;
+  readonly min: number;
+  readonly worstSeed: number;
+}
+
+/** What a study keeps of one case of one run. It is stored in `results.jsonl`. */
+export interface CaseSample {
+  readonly case: string;
+  readonly label?: string;
+  readonly system?: string;
+  /** The case lacks the mechanism under test, so it does not decide the outcome. */
+  readonly isControl?: true;
+  /** The injected bug of a scenario file's system. */
+  readonly bug?: string;
+  /** The deadline of `availability`, in µs. */
+  readonly deadline?: number;
+  /** The metrics that the scenario names, or that a file's `expect` limits. */
+  readonly keyMetrics?: readonly string[];
+  readonly verdict: Verdict;
+  /** The verdict of a file's `expect` alone. Absent if it has none. */
+  readonly expectation?: Verdict;
+  readonly tone: OutcomeTone;
+  /** This field and the next are absent in results up to version 0.5.0. */
+  readonly fingerprint?: string;
+  readonly facts?: CaseFacts;
+  readonly findings?: readonly SampleFinding[];
+  readonly metrics: Readonly<Record<string, SampleMeasure>>;
+}
+
+export interface RunSample extends Variant {
+  readonly scenario: string;
+  readonly seed: number;
+  readonly cases: readonly CaseSample[];
+}
+
+/** A mean with its 95% confidence interval, which is widened to cover the bounds of the values. */
+export interface MeanEstimate {
+  readonly mean: number;
+  readonly low: number;
+  readonly high: number;
+  /** Some values have no upper bound, so the interval may miss the true mean. */
+  readonly isUncertain?: true;
+}
+
+export type Statistic = "min" | "p5" | "p50" | "p95" | "max" | "worst";
+
+export interface MetricDistribution {
+  readonly unit: string;
+  /** The number of runs that have the metric. */
+  readonly count: number;
+  readonly min: number;
+  readonly p50: number;
+  /** Absent with fewer than 20 runs. */
+  readonly p95?: number;
+  /** Accompanies `p95` if higher values are better: 95% of the runs reach this value. */
+  readonly p5?: number;
+  readonly max: number;
+  /** `max`, or `min` if higher values are better. */
+  readonly worst: number;
+  readonly worstSeed: number;
+  /** The number of values that are only lower bounds, such as outages that had not ended. */
+  readonly lowerBounds?: number;
+  /** The statistics that are therefore lower bounds too. */
+  readonly atLeast?: readonly Statistic[];
+  /** Absent with one run. */
+  readonly interval?: MeanEstimate;
+  /** The difference from the point's `reference`, paired by seed. */
+  readonly difference?: MeanEstimate;
+  /** The difference from the same runs without faults, paired by seed. */
+  readonly addedByFaults?: MeanEstimate;
+}
+
+/** The runs of one case with one combination of values. */
+export interface StudyPoint
+  extends Variant,
+    Pick<CaseSample, "case" | "label" | "isControl" | "bug" | "keyMetrics" | "deadline"> {
+  readonly scenario: string;
+  /** The index of the same case with the first values or, if nothing is varied, of the first case. */
+  readonly reference?: number;
+  /** The index of this point's baseline. */
+  readonly withoutFaults?: number;
+  /** The most serious finding comes first. */
+  readonly findings?: readonly FindingCount[];
+  readonly runs: number;
+  /** The number of runs with each label, such as "CP". Absent if no run had one. */
+  readonly capLabels?: Readonly<Record<string, number>>;
+  /** The number of runs with each verdict of a file's `expect`. */
+  readonly expectation?: Readonly<Record<Verdict, number>>;
+  readonly metrics: Readonly<Record<string, MetricDistribution>>;
+}
+
+/** The single runs of a point, as columns in the order of the seeds. */
+export interface PointRuns {
+  readonly seeds: readonly number[];
+  readonly verdicts: readonly Verdict[];
+  readonly tones: readonly OutcomeTone[];
+  /** NaN marks a run without the metric. */
+  readonly metrics: Readonly<Record<string, readonly number[]>>;
+  /** For each metric, the seeds on which its value is only a lower bound. */
+  readonly lowerBounds: Readonly<Record<string, readonly number[]>>;
+  /** The upper bounds on those seeds, in the same order. Null if there is none. */
+  readonly upperBounds?: Readonly<Record<string, readonly (number | null)[]>>;
+}
+
+export interface Study {
+  readonly vary: Variation;
+  /** If values or faults are compared, `label` and `detail` state the effect and the findings. */
+  readonly outcome: {
+    readonly tone: OutcomeTone;
+    readonly label: string;
+    readonly detail?: string;
+  };
+  /** The metrics that answer the question, with the most important first. */
+  readonly leadMetrics: readonly string[];
+  /** The run to look at first. `point` is an index into `points`. */
+  readonly worst?: { readonly point: number; readonly seed: number };
+  readonly points: readonly StudyPoint[];
+  /** In the order of `points`. */
+  readonly columns: readonly PointRuns[];
+}
+
+/** Returns the command that repeats one run of a study. */
+export type FormatReplay = (point: StudyPoint, seed: number) => string;
+
+/** The evidence of all cases of one seed. */
+export interface SeedEvidence extends RunEvidence {
+  /** The checks that reached a verdict. */
+  readonly checks: readonly string[];
+  /** The results that are not guaranteed or that rest on an assumption. Absent if there are none. */
+  readonly caveats?: readonly { readonly name: string; readonly reason: string }[];
+}

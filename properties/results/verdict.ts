@@ -1,0 +1,59 @@
+/** The verdict of a check, and how a result describes the check. */
+
+export type Verdict = "holds" | "broken" | "unknown";
+
+/** "staleness" is the part of consistency that weak reads give up by design. */
+export type CheckAspect = "loss" | "consistency" | "staleness" | "availability" | "other";
+
+/** What a check is about, and how to show it to a reader. Its result carries these fields. */
+export interface CheckDescription {
+  /** A readable name, such as "scans are complete". Defaults to the check's name. */
+  readonly label?: string;
+  /** What a violation harms. Defaults to "other". */
+  readonly aspect?: CheckAspect;
+  /**
+   * A violation in plain words that start in lower case, such as "wrong scan results". A noun and
+   * a predicate follow the finding's `count`: "3 writes lost".
+   */
+  readonly violation?: string | { readonly noun: string; readonly predicate: string };
+  /** Set if many different anomalies violate the check, so that others describe a failure better. */
+  readonly isGeneral?: true;
+  /** The metric that the check limits. */
+  readonly metric?: string;
+}
+
+/** One of the ways in which a check can fail. */
+export interface FoundAnomaly {
+  /** A stable identifier, such as "G2-item". */
+  readonly name: string;
+  /** Plain words, such as "write skew". They replace the check's `violation`. */
+  readonly commonName?: string;
+}
+
+export const skipCauses = [
+  // The system does not give the guarantee at this consistency level or under these faults. Metrics
+  // such as `lost` are still measured.
+  "not-guaranteed",
+  // The case breaks the protocol on purpose.
+  "control-run",
+  // The run has no request or state of the kind that the check examines.
+  "nothing-to-check",
+  // The expectation describes only the scenario's own faults and workload.
+  "modified-scenario",
+  // The history, or the wait for the system, is too long.
+  "too-large",
+] as const;
+
+export type SkipCause = (typeof skipCauses)[number];
+
+/** A check that a run skipped. */
+export interface SkippedCheck {
+  readonly name: string;
+  /** Absent only in results that release 0.2.0 or earlier stored. */
+  readonly cause?: SkipCause;
+  /** Set if the check examines the final reads, and they gave it nothing to check. */
+  readonly needsAudit?: true;
+  /** Set if the cause "too-large" refers to the wait for the system, and not to the history. */
+  readonly needsLongWait?: true;
+  readonly reason: string;
+}

@@ -19,7 +19,7 @@ export default {
     "bench/{main,sdk-process,sweep-process}.ts",
     "reports/browser/{report,zoom,player,list,search,sweep,study,playground,plan-tab}.ts",
     "scenarios/catalog/*/*.ts",
-    "scenarios/systems/*/bugs.ts",
+    "scenarios/bugs/*/catalog.ts",
     "**/*.test.ts",
   ],
   project: [

@@ -111,7 +111,7 @@ export { replicasConverge } from "../properties/systems/dynamodb/finals/replicas
 export {
   type MetricBounds,
   metricWithin,
-} from "../scenarios/inputs/scenario-file/expect/metric-within.ts";
+} from "../scenarios/scenario-file/expect/metric-within.ts";
 
 // Running and testing
 
@@ -139,10 +139,8 @@ export type {
   Variation,
 } from "../properties/results/study-result.ts";
 export type { StudyResult } from "../properties/study/base-units.ts";
-export { type FuzzOptions, fuzz } from "../scenarios/engine/fuzz/fuzz.ts";
 export type { FuzzGenerator, FuzzRun } from "../scenarios/engine/fuzz/fuzz-scenario.ts";
 export { type RunOptions, type RunOutput, runScenario } from "../scenarios/engine/run.ts";
-export { type StudyOptions, study } from "../scenarios/engine/study/study.ts";
 export { BrokenPromise, CheckFailure } from "../scenarios/engine/testing/check-failure.ts";
 export { everySeedHolds, type SeedOptions } from "../scenarios/engine/testing/every-seed-holds.ts";
 export { type SimulateOptions, simulate } from "../scenarios/engine/testing/simulate.ts";
@@ -150,7 +148,9 @@ export { type FaultMatrixOptions, runFaultMatrix } from "../scenarios/fault-matr
 export {
   everyScenarioHolds,
   type GeneratedOptions,
-} from "../scenarios/inputs/property-tests/every-scenario-holds.ts";
+} from "../scenarios/property-tests/every-scenario-holds.ts";
+export { type FuzzOptions, fuzz } from "../scenarios/property-tests/fuzz.ts";
+export { type StudyOptions, study } from "../scenarios/study/study.ts";
 
 // Comparisons and reports
 
@@ -161,11 +161,11 @@ export { type CompareOptions, type Contender, compare } from "../scenarios/compa
 
 // Scenarios in YAML or JSON
 
-export { buildScenario } from "../scenarios/inputs/scenario-file/build-scenario.ts";
+export { buildScenario } from "../scenarios/scenario-file/build-scenario.ts";
 export {
   type ParseScenarioOptions,
   parseScenario,
-} from "../scenarios/inputs/scenario-file/scenario-file.ts";
+} from "../scenarios/scenario-file/scenario-file.ts";
 export type {
   DrawnDescription,
   ExpectDescription,
@@ -175,7 +175,7 @@ export type {
   TimelineEntries,
   TimelineEntry,
   WorkloadDescription,
-} from "../scenarios/inputs/scenario-file/schema/description-type.ts";
+} from "../scenarios/scenario-file/schema/description-type.ts";
 
 // Generators for fast-check
 

@@ -1162,7 +1162,7 @@ scenarios/commits-lost-at-a-standby:
   scenarios/catalog/generated/commits-lost-at-a-standby.generated.ts: default
 scenarios/comparison/at-level:
   api/compat/comparison.ts: withConsistencyLevel as atLevel
-  scenarios/comparison/consistency-level.ts: type ConsistencyLevel as Level, parseConsistencyLevel as levelNamed, listConsistencyLevels as levelsOf
+  scenarios/systems/registry/consistency-level.ts: type ConsistencyLevel as Level, parseConsistencyLevel as levelNamed, listConsistencyLevels as levelsOf
 scenarios/comparison/availability:
   properties/metrics/availability.ts: type AvailabilityContext as Watched
   api/compat/measures.ts: availability
@@ -1192,7 +1192,7 @@ scenarios/comparison/shared-world:
   scenarios/comparison/shared-world.ts: findCaseForSystem as ownCase
   api/compat/comparison.ts: buildSharedWorld as sharedWorld, type SharedWorld
 scenarios/comparison/systems:
-  scenarios/systems/databases.ts: type QueriedIndex as AskedIndex, type ListedSystem, listedSystems
+  scenarios/systems/registry/databases.ts: type QueriedIndex as AskedIndex, type ListedSystem, listedSystems
 scenarios/comparison/trade-offs:
   api/compat/comparison.ts: measureTradeOffs as tradeOffs
 scenarios/comparison/watch:
@@ -1207,8 +1207,8 @@ scenarios/conditional-writes:
 scenarios/counts-that-are-too-high:
   scenarios/catalog/generated/mongodb-orphaned-documents.generated.ts: default
 scenarios/described/dynamodb-table:
-  scenarios/inputs/tables/index-keys.ts: buildItemAttributes as attributesOf
-  scenarios/inputs/tables/dynamodb-table.ts: listTableChanges as changesOf, createStreamConsumers as readersOf, buildTableSpec as tableSpecOf
+  scenarios/engine/index-keys.ts: buildItemAttributes as attributesOf
+  scenarios/systems/dynamodb/table-spec.ts: listTableChanges as changesOf, createStreamConsumers as readersOf, buildTableSpec as tableSpecOf
   api/compat/table-topology.ts: askersOf, placesOf
 scenarios/described/table:
   scenarios/engine/described-table.ts: type DescribedCapacity, type DescribedIndex, type DescribedReader, type DescribedScaling, type DescribedTable, type DescribedUpdate, type StreamView
@@ -1254,7 +1254,7 @@ scenarios/hot-index-partition:
 scenarios/hot-partition:
   scenarios/catalog/generated/hot-partition.generated.ts: default
 scenarios/hunting/delegation-grounds:
-  scenarios/systems/dynamodb/bugs/delegated-leases.ts: delegationReproductions as delegationGrounds
+  scenarios/bugs/dynamodb/delegated-leases.ts: delegationReproductions as delegationGrounds
 scenarios/hunting/exhaust:
   api/compat/hunting.ts: exhaust
   scenarios/engine/bug-search/exhaustive-search.ts: type ModelCheckCost as Exhaustion
@@ -1266,32 +1266,32 @@ scenarios/hunting/fleet-grounds:
 scenarios/hunting/gallery:
   api/compat/hunting.ts: canary, gallery, type Mistake
 scenarios/hunting/global-grounds:
-  scenarios/systems/dynamodb/bugs/global-tables.ts: globalTableAndTtlReproductions as worldGrounds
+  scenarios/bugs/dynamodb/global-tables.ts: globalTableAndTtlReproductions as worldGrounds
 scenarios/hunting/ground:
-  scenarios/systems/dynamodb/bugs/reproduction.ts: type Reproduction as Ground
+  scenarios/bugs/dynamodb/reproduction.ts: type Reproduction as Ground
 scenarios/hunting/grounds:
   api/compat/hunting.ts: groundOf
 scenarios/hunting/guided-hunter:
   scenarios/engine/bug-search/search.ts: createGuidedRunner as guidedHunter
 scenarios/hunting/healing-grounds:
-  scenarios/systems/dynamodb/bugs/fleet.ts: healingReproductions as healingGrounds
+  scenarios/bugs/dynamodb/fleet.ts: healingReproductions as healingGrounds
 scenarios/hunting/hunt:
   api/compat/hunting.ts: type Catch, hunt, huntOn
   scenarios/engine/bug-search/run-reproduction.ts: type BugRun as Hunted
 scenarios/hunting/incident-grounds:
   api/compat/hunting.ts: dnsGroundOf, metadataGroundOf
 scenarios/hunting/index-grounds:
-  scenarios/systems/dynamodb/bugs/indexes.ts: indexReproductions as indexGrounds
+  scenarios/bugs/dynamodb/indexes.ts: indexReproductions as indexGrounds
 scenarios/hunting/path-grounds:
-  scenarios/systems/dynamodb/bugs/request-path.ts: pathReproductions as pathGrounds
+  scenarios/bugs/dynamodb/request-path.ts: pathReproductions as pathGrounds
 scenarios/hunting/search:
   scenarios/engine/bug-search/search.ts: type SeedRunner as Hunter, type SeedSearchResult as Search, runSearches as searches, type SearchSummary as Searches, createIndependentRunner as steadyHunter
 scenarios/hunting/split-grounds:
-  scenarios/systems/dynamodb/bugs/splits.ts: splitReproductions as splitGrounds
+  scenarios/bugs/dynamodb/splits.ts: splitReproductions as splitGrounds
 scenarios/hunting/stream-grounds:
-  scenarios/systems/dynamodb/bugs/streams.ts: streamReproductions as streamGrounds
+  scenarios/bugs/dynamodb/streams.ts: streamReproductions as streamGrounds
 scenarios/hunting/transaction-grounds:
-  scenarios/systems/dynamodb/bugs/transactions.ts: transactionReproductions as transactionGrounds
+  scenarios/bugs/dynamodb/transactions.ts: transactionReproductions as transactionGrounds
 scenarios/index-back-pressure:
   scenarios/catalog/generated/index-back-pressure.generated.ts: default
 scenarios/index-created-in-use:
@@ -1380,18 +1380,18 @@ scenarios/released/exploring:
 scenarios/released/hunting:
   scenarios/engine/bug-search/bug-report.ts: type BugReport, type SearchCost as Effort, type GeneralSearchCost as EffortInWeather, type ShrunkRun as Least
   api/compat/hunting.ts: canary, type Catch, dnsGroundOf, exhaust, exhibit, type Exhibit, type ExhibitOptions, fleetGroundOf, gallery, groundOf, hunt, huntedInAFleet, huntOn, metadataGroundOf, type Mistake
-  scenarios/systems/dynamodb/bugs/delegated-leases.ts: delegationReproductions as delegationGrounds
+  scenarios/bugs/dynamodb/delegated-leases.ts: delegationReproductions as delegationGrounds
   scenarios/engine/bug-search/exhaustive-search.ts: type ModelCheckCost as Exhaustion
-  scenarios/systems/dynamodb/bugs/reproduction.ts: type Reproduction as Ground
+  scenarios/bugs/dynamodb/reproduction.ts: type Reproduction as Ground
   scenarios/engine/bug-search/search.ts: createGuidedRunner as guidedHunter, type SeedRunner as Hunter, type SeedSearchResult as Search, type SearchSummary as Searches, runSearches as searches, createIndependentRunner as steadyHunter
-  scenarios/systems/dynamodb/bugs/fleet.ts: healingReproductions as healingGrounds
+  scenarios/bugs/dynamodb/fleet.ts: healingReproductions as healingGrounds
   scenarios/engine/bug-search/run-reproduction.ts: type BugRun as Hunted
-  scenarios/systems/dynamodb/bugs/indexes.ts: indexReproductions as indexGrounds
-  scenarios/systems/dynamodb/bugs/request-path.ts: pathReproductions as pathGrounds
-  scenarios/systems/dynamodb/bugs/splits.ts: splitReproductions as splitGrounds
-  scenarios/systems/dynamodb/bugs/streams.ts: streamReproductions as streamGrounds
-  scenarios/systems/dynamodb/bugs/transactions.ts: transactionReproductions as transactionGrounds
-  scenarios/systems/dynamodb/bugs/global-tables.ts: globalTableAndTtlReproductions as worldGrounds
+  scenarios/bugs/dynamodb/indexes.ts: indexReproductions as indexGrounds
+  scenarios/bugs/dynamodb/request-path.ts: pathReproductions as pathGrounds
+  scenarios/bugs/dynamodb/splits.ts: splitReproductions as splitGrounds
+  scenarios/bugs/dynamodb/streams.ts: streamReproductions as streamGrounds
+  scenarios/bugs/dynamodb/transactions.ts: transactionReproductions as transactionGrounds
+  scenarios/bugs/dynamodb/global-tables.ts: globalTableAndTtlReproductions as worldGrounds
 scenarios/released/running:
   scenarios/engine/runner/prepare/assemble.ts: assemble, type Assembled, type AssemblyOptions as Changes, releaseInitialState as forgetBeginning
   scenarios/engine/runner/prepare/final-read-keys.ts: listFinalReadKeys as auditKeys
@@ -1642,50 +1642,50 @@ scenarios/strong-reads-through-failover:
 scenarios/systems/cassandra:
   scenarios/systems/cassandra.ts: cassandra, cassandraAt, cassandraVariants, judgedAsLinearizable
 scenarios/systems/cassandra/bugs:
-  scenarios/systems/cassandra/bugs.ts: default
+  scenarios/bugs/cassandra/catalog.ts: default
 scenarios/systems/cassandra/bugs/agreement:
-  scenarios/systems/cassandra/bugs/lightweight-transactions.ts: lightweightTransactionBugs as bugsOfAgreement
+  scenarios/bugs/cassandra/lightweight-transactions.ts: lightweightTransactionBugs as bugsOfAgreement
 scenarios/systems/cassandra/bugs/reproduction:
-  scenarios/systems/cassandra/bugs/reproduction.ts: createWorkload as asking, lossyNetwork as lossy, storageNodes as nodes, createReproduction as reproduction
+  scenarios/bugs/cassandra/reproduction.ts: createWorkload as asking, lossyNetwork as lossy, storageNodes as nodes, createReproduction as reproduction
 scenarios/systems/dns-2025:
   scenarios/systems/dns-2025.ts: dns2025
   sim/systems/dns-2025/system.ts: dnsMachine, enactorMachine
 scenarios/systems/dns-2025/bugs:
-  scenarios/systems/dns-2025/bugs.ts: default
+  scenarios/bugs/dns-2025/catalog.ts: default
 scenarios/systems/dynamo:
   scenarios/systems/dynamo.ts: dynamo
 scenarios/systems/dynamo/bugs:
-  scenarios/systems/dynamo/bugs.ts: default
+  scenarios/bugs/dynamo/catalog.ts: default
 scenarios/systems/dynamodb:
   scenarios/systems/dynamodb.ts: dynamodb, fleet
   sim/systems/dynamodb/system.ts: type DynamoOptions
   sim/systems/dynamodb/fleet.ts: type FleetOptions
 scenarios/systems/dynamodb/bugs:
-  scenarios/systems/dynamodb/bugs.ts: default
+  scenarios/bugs/dynamodb/catalog.ts: default
 scenarios/systems/dynamodb/bugs/check-named:
-  scenarios/systems/dynamodb/bugs/reproduction.ts: findCheckByName as checkNamed
+  scenarios/bugs/dynamodb/reproduction.ts: findCheckByName as checkNamed
 scenarios/systems/dynamodb/bugs/delegated-leases:
-  scenarios/systems/dynamodb/bugs/delegated-leases.ts: delegationReproductions
+  scenarios/bugs/dynamodb/delegated-leases.ts: delegationReproductions
 scenarios/systems/dynamodb/bugs/fleet:
-  scenarios/systems/dynamodb/bugs/fleet.ts: fleetBugCatalog as bugsOfAFleet
+  scenarios/bugs/dynamodb/fleet.ts: fleetBugCatalog as bugsOfAFleet
 scenarios/systems/dynamodb/bugs/global-tables:
-  scenarios/systems/dynamodb/bugs/global-tables.ts: globalTableAndTtlReproductions as worldReproductions
+  scenarios/bugs/dynamodb/global-tables.ts: globalTableAndTtlReproductions as worldReproductions
 scenarios/systems/dynamodb/bugs/group:
-  scenarios/systems/dynamodb/bugs/group.ts: groupBugCatalog as bugsOfAGroup
+  scenarios/bugs/dynamodb/group.ts: groupBugCatalog as bugsOfAGroup
 scenarios/systems/dynamodb/bugs/healing:
-  scenarios/systems/dynamodb/bugs/fleet.ts: healingReproductions
+  scenarios/bugs/dynamodb/fleet.ts: healingReproductions
 scenarios/systems/dynamodb/bugs/indexes:
-  scenarios/systems/dynamodb/bugs/indexes.ts: indexReproductions
+  scenarios/bugs/dynamodb/indexes.ts: indexReproductions
 scenarios/systems/dynamodb/bugs/reproduction:
-  scenarios/systems/dynamodb/bugs/reproduction.ts: type Reproduction
+  scenarios/bugs/dynamodb/reproduction.ts: type Reproduction
 scenarios/systems/dynamodb/bugs/request-path:
-  scenarios/systems/dynamodb/bugs/request-path.ts: pathReproductions
+  scenarios/bugs/dynamodb/request-path.ts: pathReproductions
 scenarios/systems/dynamodb/bugs/splits:
-  scenarios/systems/dynamodb/bugs/splits.ts: splitReproductions
+  scenarios/bugs/dynamodb/splits.ts: splitReproductions
 scenarios/systems/dynamodb/bugs/streams:
-  scenarios/systems/dynamodb/bugs/streams.ts: streamReproductions
+  scenarios/bugs/dynamodb/streams.ts: streamReproductions
 scenarios/systems/dynamodb/bugs/transactions:
-  scenarios/systems/dynamodb/bugs/transactions.ts: transactionReproductions
+  scenarios/bugs/dynamodb/transactions.ts: transactionReproductions
 scenarios/systems/dynamodb/step-scripts/group:
   scenarios/systems/dynamodb/step-scripts/replicas.ts: group
 scenarios/systems/dynamodb/step-scripts/replicas:
@@ -1698,19 +1698,19 @@ scenarios/systems/metadata-2015:
   scenarios/systems/metadata-2015.ts: metadata2015
   sim/systems/metadata-2015/system.ts: metadataMachine
 scenarios/systems/metadata-2015/bugs:
-  scenarios/systems/metadata-2015/bugs.ts: default
+  scenarios/bugs/metadata-2015/catalog.ts: default
 scenarios/systems/mongodb:
   scenarios/systems/mongodb.ts: mongodb
 scenarios/systems/mongodb/bugs:
-  scenarios/systems/mongodb/bugs.ts: default
+  scenarios/bugs/mongodb/catalog.ts: default
 scenarios/systems/relational:
   scenarios/systems/relational.ts: relational
 scenarios/systems/relational/bugs:
-  scenarios/systems/relational/bugs.ts: default
+  scenarios/bugs/relational/catalog.ts: default
 scenarios/systems/single-copy:
   scenarios/systems/single-copy.ts: singleCopy
 scenarios/systems/single-copy/bugs:
-  scenarios/systems/single-copy/bugs.ts: default
+  scenarios/bugs/single-copy/catalog.ts: default
 scenarios/testing/api:
   properties/checks/histories/acknowledged-writes-survive.ts: acknowledgedWritesSurvive
   sim/kernel/role.ts: type Address, type Effects, type Event, type Role, type RecoveredDisk as Survived
@@ -1731,7 +1731,7 @@ scenarios/testing/api:
   sim/client/driver.ts: type Driver
   sim/kernel/time.ts: type Duration, ms, seconds, us
   scenarios/systems/dynamodb.ts: dynamodb, fleet
-  scenarios/inputs/property-tests/every-scenario-holds.ts: everyScenarioHolds, type GeneratedOptions
+  scenarios/property-tests/every-scenario-holds.ts: everyScenarioHolds, type GeneratedOptions
   scenarios/engine/testing/every-seed-holds.ts: everySeedHolds, type SeedOptions
   properties/generators/fault-schedules.ts: faultSchedules
   sim/faults/schedule.ts: type FaultSpec
@@ -1758,7 +1758,7 @@ scenarios/testing/broken-promise:
 scenarios/testing/conformance:
   scenarios/engine/testing/conformance.ts: checkConformance as conformanceOf, type ConformanceOptions, type ConformanceResult
 scenarios/testing/every-scenario-holds:
-  scenarios/inputs/property-tests/every-scenario-holds.ts: everyScenarioHolds, type GeneratedOptions
+  scenarios/property-tests/every-scenario-holds.ts: everyScenarioHolds, type GeneratedOptions
 scenarios/testing/every-seed-holds:
   scenarios/engine/testing/every-seed-holds.ts: everySeedHolds, type SeedOptions, defaultShrinkBudget as usualShrinkBudget
 scenarios/testing/generated-scenarios:
@@ -1779,7 +1779,7 @@ scenarios/the-only-knob-is-the-read:
 scenarios/thinking-inside-a-transaction:
   scenarios/catalog/generated/long-running-transactions.generated.ts: default
 scenarios/topics:
-  scenarios/catalog/topics.ts: type Topic, topics
+  scenarios/engine/topics.ts: type Topic, topics
 scenarios/transaction-contention:
   scenarios/catalog/generated/transaction-contention.generated.ts: default
 scenarios/transaction-cost:

@@ -21,7 +21,7 @@ export {
   adviseOnCapacity,
   type CapacityAdvice,
   type TestedFix,
-} from "../scenarios/capacity/advice.ts";
+} from "../scenarios/advice/advice.ts";
 export { type PlanOptions, planCapacity } from "../scenarios/capacity/plan/plan.ts";
 export type { DescribedTable } from "../scenarios/engine/described-table.ts";
 export { metricsAsLog } from "../scenarios/inputs/metrics/metrics-as-log.ts";
@@ -49,8 +49,8 @@ export type {
 export type { ExportEvent, ExportedOperation } from "../properties/export/export-format.ts";
 export type { Interval } from "../properties/export/shiviz.ts";
 export type { RegionalPrices } from "../properties/results/bills.ts";
-export type { TrialOutcome } from "../scenarios/capacity/advice.ts";
-export type { AdviceOpposite } from "../scenarios/capacity/advice-opposites.ts";
+export type { TrialOutcome } from "../scenarios/advice/advice.ts";
+export type { AdviceOpposite } from "../scenarios/advice/advice-opposites.ts";
 export type { PlanDemand } from "../scenarios/capacity/plan/options.ts";
 export type { DataPoint } from "../scenarios/inputs/metrics/metric-series.ts";
 export type {

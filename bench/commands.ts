@@ -2,7 +2,7 @@
 
 import { execFileSync } from "node:child_process";
 import { pathToFileURL } from "node:url";
-import { coreScenarios } from "../scenarios/catalog/topics.ts";
+import { coreScenarios } from "../scenarios/catalog/core-scenarios.ts";
 import { type Benchmark, type BenchmarkResult, type Effort, scaled } from "./benchmark.ts";
 import { median } from "./measure.ts";
 import { measureEmptyProcess, measureInEmptyFolder, program } from "./process-usage.ts";

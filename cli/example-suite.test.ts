@@ -7,7 +7,7 @@ import test from "ava";
 import { transformSync } from "esbuild";
 import { parse } from "yaml";
 import { consumer } from "../scenarios/engine/testing/consumer.test-helper.ts";
-import { buildScenario } from "../scenarios/inputs/scenario-file/build-scenario.ts";
+import { buildScenario } from "../scenarios/scenario-file/build-scenario.ts";
 import { createTestCli } from "./commands.test-helper.ts";
 
 const read = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), "utf8");

@@ -3,8 +3,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import { study } from "../scenarios/engine/study/study.ts";
 import { simulate } from "../scenarios/engine/testing/simulate.ts";
+import { study } from "../scenarios/study/study.ts";
 import { findScenario } from "./catalog/catalog.ts";
 import { createTestCli } from "./commands.test-helper.ts";
 

@@ -161,7 +161,7 @@ function rowsAfter(text: string, head: string): readonly string[] {
 }
 
 const golden = (name: string): string =>
-  readFileSync(new URL(`../scenarios/golden/${name}`, import.meta.url), "utf8");
+  readFileSync(new URL(`../scenarios/test/golden/${name}`, import.meta.url), "utf8");
 
 function hold(t: ExecutionContext, page: string, head: string, rows: readonly string[]): void {
   const file = new URL(page, root);

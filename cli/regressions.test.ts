@@ -8,7 +8,7 @@ import { parseScenarioFile } from "./commands/shrink/read-scenario-file.ts";
 import { replayScenario } from "./commands/shrink/replay-scenario.ts";
 
 const scenarios = new URL("../scenarios/catalog/", import.meta.url);
-const folder = new URL("../regressions/", scenarios);
+const folder = new URL("../test/regressions/", scenarios);
 const files = readdirSync(folder).filter((name) => name.endsWith(".json"));
 
 test("the corpus covers several bugs, with one file named after each", (t) => {

@@ -14,8 +14,8 @@ import {
 import type { RunResult } from "../properties/results/run-result.ts";
 import { runScenario } from "../scenarios/engine/run.ts";
 import { holds, type Scenario } from "../scenarios/engine/scenario.ts";
-import { runFile } from "../scenarios/inputs/scenario-file/run-file.test-helper.ts";
-import { parseScenario } from "../scenarios/inputs/scenario-file/scenario-file.ts";
+import { runFile } from "../scenarios/scenario-file/run-file.test-helper.ts";
+import { parseScenario } from "../scenarios/scenario-file/scenario-file.ts";
 import { renderCaseDetails } from "./commands/run/case-details.ts";
 import { formatRequestedMetrics } from "./commands/run/run-once.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";

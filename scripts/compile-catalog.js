@@ -38,7 +38,7 @@ function formatScenarioModule(path, text, data) {
   const modules = `{ ${systems.join(", ")} }${usesReader ? ", reader" : ""}`;
   return [
     ...(usesReader
-      ? ['import * as reader from "../../inputs/scenario-file/deployment/dynamodb.ts";']
+      ? ['import * as reader from "../../scenario-file/deployment/dynamodb.ts";']
       : []),
     ...systems.map((system) => `import { ${system} } from "../../systems/${system}.ts";`),
     'import { readCatalogFile } from "../catalog-file.ts";',

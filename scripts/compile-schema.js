@@ -13,7 +13,7 @@ import { root } from "./paths.js";
 
 /** @type {Schema} */
 const file = JSON.parse(readFileSync(new URL("docs/scenario.schema.json", root), "utf8"));
-const target = new URL("scenarios/inputs/scenario-file/schema/schema-types.generated.ts", root);
+const target = new URL("scenarios/scenario-file/schema/schema-types.generated.ts", root);
 
 const sharedDefinitions = ["zone", "index", "tenant", "expect"];
 
@@ -139,7 +139,7 @@ export function compileSchema() {
       `"${action}": ${formatObject(properties, formatType, required)};`,
   );
   const text = `// Generated from docs/scenario.schema.json. Do not edit.
-import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
+import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import type { ExpectedMetrics } from "./expected-bounds.ts";
 
 /** The parts of a scenario file. */

@@ -9,7 +9,7 @@
  */
 
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -28,9 +28,9 @@ const external = ["@cdktn/hcl2json", "bullmq", "ioredis", "piscina"];
 /** The modules that the CLI finds in their folders and imports by URL. */
 const loadedByUrl = [
   ...listScenarioSources(),
-  ...readdirSync(new URL("scenarios/systems/", root))
-    .map((system) => `scenarios/systems/${system}/bugs.ts`)
-    .filter((source) => existsSync(new URL(source, root))),
+  ...readdirSync(new URL("scenarios/bugs/", root)).map(
+    (system) => `scenarios/bugs/${system}/catalog.ts`,
+  ),
 ];
 
 /** The start of each bundle. `module.exports` is the entry module below. */

@@ -15,7 +15,6 @@ import type {
   ComparisonOverSeeds,
 } from "../../properties/results/comparison-result.ts";
 import type { CaseResult } from "../../properties/results/run-result.ts";
-import { applyLevel, type ConsistencyLevel } from "../../scenarios/comparison/consistency-level.ts";
 import { explainLinearizability } from "../../scenarios/comparison/counterexample.ts";
 import { createComparisonStudy } from "../../scenarios/comparison/seed-statistics.ts";
 import {
@@ -29,6 +28,10 @@ import { planTradeOffs } from "../../scenarios/comparison/trade-offs.ts";
 import { checkWholeHistory } from "../../scenarios/engine/runner/evaluate/consistency-facts.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import type { Script } from "../../scenarios/engine/shrinking/script.ts";
+import {
+  applyLevel,
+  type ConsistencyLevel,
+} from "../../scenarios/systems/registry/consistency-level.ts";
 import type { History, Operation } from "../../sim/client/history.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import type { Zone } from "../../sim/kernel/system.ts";

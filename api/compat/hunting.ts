@@ -5,6 +5,10 @@
  * "exhibit" is a bug report.
  */
 
+import dnsBugs from "../../scenarios/bugs/dns-2025/catalog.ts";
+import { fleetBugCatalog } from "../../scenarios/bugs/dynamodb/fleet.ts";
+import { groupBugCatalog } from "../../scenarios/bugs/dynamodb/group.ts";
+import metadataBugs from "../../scenarios/bugs/metadata-2015/catalog.ts";
 import leaderCrash from "../../scenarios/catalog/generated/leader-crash.generated.ts";
 import { type BugReport, buildBugReport } from "../../scenarios/engine/bug-search/bug-report.ts";
 import { modelCheckBug } from "../../scenarios/engine/bug-search/exhaustive-search.ts";
@@ -19,10 +23,6 @@ import {
   runReproduction,
 } from "../../scenarios/engine/bug-search/run-reproduction.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
-import dnsBugs from "../../scenarios/systems/dns-2025/bugs.ts";
-import { fleetBugCatalog } from "../../scenarios/systems/dynamodb/bugs/fleet.ts";
-import { groupBugCatalog } from "../../scenarios/systems/dynamodb/bugs/group.ts";
-import metadataBugs from "../../scenarios/systems/metadata-2015/bugs.ts";
 
 export interface Mistake {
   readonly name: string;

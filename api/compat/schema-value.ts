@@ -1,4 +1,4 @@
-import type { SchemaTypes } from "../../scenarios/inputs/scenario-file/schema/schema-types.generated.ts";
+import type { SchemaTypes } from "../../scenarios/scenario-file/schema/schema-types.generated.ts";
 
 /** @deprecated Use the parts of `ScenarioDescription`. */
 export interface SchemaNames {

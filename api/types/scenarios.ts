@@ -3,8 +3,6 @@
 export type { Arbitrary } from "../../properties/generators/arbitrary.ts";
 export type { RandomFaultKind } from "../../properties/generators/fault-parameters.ts";
 export type { Machine } from "../../properties/generators/fault-targets.ts";
-export type { Topic as ScenarioTopic } from "../../scenarios/catalog/topics.ts";
-export type { ConsistencyLevel } from "../../scenarios/comparison/consistency-level.ts";
 export type { DeployedSystem } from "../../scenarios/comparison/deployments.ts";
 export type {
   DeployedIndex,
@@ -18,6 +16,7 @@ export type {
   StreamView,
 } from "../../scenarios/engine/described-table.ts";
 export type { CustomTarget } from "../../scenarios/engine/fuzz/custom-target.ts";
+export type { ScenarioOrigin } from "../../scenarios/engine/overrides/variants.ts";
 export type { Progress } from "../../scenarios/engine/run.ts";
 export type {
   AnswerPart,
@@ -31,11 +30,11 @@ export type {
   FingerprintParts,
 } from "../../scenarios/engine/runner/simulate/case-fingerprint.ts";
 export type { CaseSetup, MissingFeature, Transport } from "../../scenarios/engine/scenario.ts";
-export type { ScenarioOrigin } from "../../scenarios/engine/study/variants.ts";
 export type { TableNote, TableSetting } from "../../scenarios/engine/table-note.ts";
 export type { FailedCheck, FailedRun } from "../../scenarios/engine/testing/check-failure.ts";
-export type { TableReader } from "../../scenarios/inputs/scenario-file/deployment/table.ts";
-export type { CheckName } from "../../scenarios/inputs/scenario-file/schema/check-name.ts";
+export type { Topic as ScenarioTopic } from "../../scenarios/engine/topics.ts";
+export type { TableReader } from "../../scenarios/scenario-file/deployment/table.ts";
+export type { CheckName } from "../../scenarios/scenario-file/schema/check-name.ts";
 export type {
   CheckedDescription,
   CheckedEntry,
@@ -44,7 +43,7 @@ export type {
   EntryChecks,
   RequireIf,
   UnknownKeys,
-} from "../../scenarios/inputs/scenario-file/schema/checked-literals.ts";
+} from "../../scenarios/scenario-file/schema/checked-literals.ts";
 export type {
   CheckedNames,
   FaultAlias,
@@ -52,10 +51,11 @@ export type {
   KnownNames,
   Spelling,
   Widened,
-} from "../../scenarios/inputs/scenario-file/schema/description-type.ts";
-export type { ExpectedMetrics } from "../../scenarios/inputs/scenario-file/schema/expected-bounds.ts";
-export type { SchemaTypes } from "../../scenarios/inputs/scenario-file/schema/schema-types.generated.ts";
-export type { SystemName } from "../../scenarios/systems/databases.ts";
+} from "../../scenarios/scenario-file/schema/description-type.ts";
+export type { ExpectedMetrics } from "../../scenarios/scenario-file/schema/expected-bounds.ts";
+export type { SchemaTypes } from "../../scenarios/scenario-file/schema/schema-types.generated.ts";
+export type { ConsistencyLevel } from "../../scenarios/systems/registry/consistency-level.ts";
+export type { SystemName } from "../../scenarios/systems/registry/databases.ts";
 export type { RegionRouting } from "../../sim/client/client-state.ts";
 export type { Between as FaultLinks, Place as FaultLocation } from "../../sim/faults/field.ts";
 export type { FaultKindName } from "../../sim/faults/kinds.ts";

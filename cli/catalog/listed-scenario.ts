@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
-import type { Topic } from "../../scenarios/catalog/topics.ts";
+import type { Topic } from "../../scenarios/engine/topics.ts";
 
 export interface ListedScenario {
   readonly name: string;

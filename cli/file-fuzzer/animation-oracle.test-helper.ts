@@ -4,7 +4,7 @@ import type { Animation, AnimationStep } from "../../properties/results/animatio
 import type { Incident } from "../../properties/results/incident.ts";
 import type { CaseRecording } from "../../properties/results/run-result.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
-import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { formatFile } from "./file-data.test-helper.ts";
 import type { FileRun } from "./file-run.test-helper.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import fc from "fast-check";
-import { scenarioFileSchema } from "../../scenarios/inputs/scenario-file/schema/schema.ts";
+import { scenarioFileSchema } from "../../scenarios/scenario-file/schema/schema.ts";
 import { createDraw, type Draw } from "./draw.test-helper.ts";
 import type { FileData } from "./file-data.test-helper.ts";
 import { type KeyRules, keyRules } from "./key-rules.test-helper.ts";

@@ -1,17 +1,17 @@
 import test from "ava";
 import fc from "fast-check";
-import { operationSchemas } from "../../scenarios/inputs/scenario-file/schema/fault-schema.ts";
-import { scenarioFileSchema } from "../../scenarios/inputs/scenario-file/schema/schema.ts";
+import { requestKinds } from "../../scenarios/inputs/workload/request-kinds.ts";
+import { allOptions } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { operationSchemas } from "../../scenarios/scenario-file/schema/fault-schema.ts";
+import { scenarioFileSchema } from "../../scenarios/scenario-file/schema/schema.ts";
 import {
   indexSchema,
   inlineTableSchema,
   tableActionSchemas,
-} from "../../scenarios/inputs/scenario-file/schema/table-schema.ts";
-import { topologySchema } from "../../scenarios/inputs/scenario-file/schema/topology-schema.ts";
-import { workloadSchema } from "../../scenarios/inputs/scenario-file/schema/workload-schema.ts";
-import { requestKinds } from "../../scenarios/inputs/workload/request-kinds.ts";
-import { allOptions } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
-import { systemNames } from "../../scenarios/systems/databases.ts";
+} from "../../scenarios/scenario-file/schema/table-schema.ts";
+import { topologySchema } from "../../scenarios/scenario-file/schema/topology-schema.ts";
+import { workloadSchema } from "../../scenarios/scenario-file/schema/workload-schema.ts";
+import { systemNames } from "../../scenarios/systems/registry/databases.ts";
 import { timelineActions } from "../../sim/faults/timeline-entry.ts";
 import { hasSystem, listPaths } from "./file-data.test-helper.ts";
 import { generateFile, type Schema, scenarioFiles } from "./generator.test-helper.ts";

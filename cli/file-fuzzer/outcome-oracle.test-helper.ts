@@ -2,7 +2,7 @@
 
 import type { LossKind } from "../../properties/results/incident.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
-import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { type FileData, formatFile } from "./file-data.test-helper.ts";
 import type { CaseRun, FileRun } from "./file-run.test-helper.ts";
 

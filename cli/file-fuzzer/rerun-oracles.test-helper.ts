@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { toStandardMetric } from "../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
 import type { StudyPoint } from "../../properties/results/study-result.ts";
-import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { listPreloadedItems } from "../../sim/client/request-log/initial-table-state.ts";
 import { createPersistentTestCli } from "../commands.test-helper.ts";
 import { expandPage } from "../page-text.test-helper.ts";

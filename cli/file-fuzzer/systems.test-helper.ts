@@ -1,6 +1,6 @@
 /** Draws the systems of a generated file, and the keys whose values depend on them. */
 
-import { findListedSystem, listedSystems } from "../../scenarios/systems/databases.ts";
+import { findListedSystem, listedSystems } from "../../scenarios/systems/registry/databases.ts";
 import type { Draw } from "./draw.test-helper.ts";
 import {
   type FileData,

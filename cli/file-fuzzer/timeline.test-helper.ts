@@ -1,6 +1,6 @@
 /** Draws the timeline of a generated file from the definitions that the fault reader uses. */
 
-import type { tableActionSchemas } from "../../scenarios/inputs/scenario-file/schema/table-schema.ts";
+import type { tableActionSchemas } from "../../scenarios/scenario-file/schema/table-schema.ts";
 import type { Field } from "../../sim/faults/field.ts";
 import { type FaultKindName, faultKinds } from "../../sim/faults/kinds.ts";
 import { kindAliases, listEntryFields, timelineActions } from "../../sim/faults/timeline-entry.ts";

@@ -1,12 +1,12 @@
-import { suggestSetting } from "../../scenarios/comparison/setting-hint.ts";
+import { pathListers } from "../../scenarios/engine/overrides/edit-scenario.ts";
 import { topologyPaths } from "../../scenarios/engine/overrides/topology-changes.ts";
+import { isPath, omitEdits, pathRoots } from "../../scenarios/engine/overrides/variants.ts";
 import { estimateRunSize, type RunSize } from "../../scenarios/engine/run-size.ts";
 import { listAllSettings } from "../../scenarios/engine/runner/prepare/client-settings.ts";
 import { prepare } from "../../scenarios/engine/runner/prepare/prepare.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
-import { pathListers } from "../../scenarios/engine/study/edit-scenario.ts";
-import { isPath, omitEdits, pathRoots } from "../../scenarios/engine/study/variants.ts";
 import { optionsByPath, toFlagName } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { suggestSetting } from "../../scenarios/systems/registry/setting-hint.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";

@@ -4,7 +4,7 @@
  */
 
 import { Option } from "commander";
-import { systemNames } from "../../scenarios/systems/databases.ts";
+import { systemNames } from "../../scenarios/systems/registry/databases.ts";
 import { UsageError } from "../usage-error.ts";
 
 export interface SystemFlag {

@@ -4,19 +4,19 @@ import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { type Command, Option } from "commander";
 import type { Variant, Variation } from "../../properties/results/study-result.ts";
-import type { Scenario } from "../../scenarios/engine/scenario.ts";
-import { validatePoint } from "../../scenarios/engine/study/validate-point.ts";
 import {
   formatValues,
   getFileVariation,
   listVariants,
   validateValues,
-} from "../../scenarios/engine/study/variants.ts";
+} from "../../scenarios/engine/overrides/variants.ts";
+import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import {
   allOptions,
   optionsByPath,
   toFlagName,
 } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { validatePoint } from "../../scenarios/study/validate-point.ts";
 import { findScenario } from "../catalog/catalog.ts";
 import { isDataFile } from "../catalog/user-scenario/path.ts";
 import type { Io } from "../io.ts";

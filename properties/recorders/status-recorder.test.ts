@@ -1,7 +1,7 @@
 import test from "ava";
 import minorityCut from "../../scenarios/catalog/generated/network-partition.generated.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
-import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import type { StatusInterval } from "../results/diagram-data.ts";
 
 const record = (changes: Record<string, string>) => {

@@ -6,7 +6,7 @@ import leaderZoneOutage from "../../scenarios/catalog/generated/leader-zone-outa
 import rollback from "../../scenarios/catalog/generated/mongodb-rollback.generated.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
-import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { pause } from "../../sim/faults/pause.ts";
 import { ms } from "../../sim/kernel/time.ts";
 import { escapeMarkup } from "../escape.ts";

@@ -5,7 +5,7 @@ import type { RunRecording } from "../../properties/results/run-result.ts";
 import backPressure from "../../scenarios/catalog/generated/index-back-pressure.generated.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { traceScenario } from "../../scenarios/engine/runner/record/trace-printer.ts";
-import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { createCaseView } from "../case-view.ts";
 import { renderAvailabilityLead } from "../lead/requests/request-charts.ts";

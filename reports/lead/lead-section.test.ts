@@ -1,6 +1,6 @@
 import test from "ava";
 import { runScenario } from "../../scenarios/engine/run.ts";
-import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { createCaseView } from "../case-view.ts";
 import { renderLeadSection } from "./lead-section.ts";
 

@@ -1,9 +1,9 @@
 import test from "ava";
 import type { RunRecording } from "../../properties/results/run-result.ts";
-import { scenarioFiles } from "../../scenarios/baselines/scenario-names.test-helper.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
-import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
+import { scenarioFiles } from "../../scenarios/test/baselines/scenario-names.test-helper.ts";
 import { createCaseView } from "../case-view.ts";
 import { renderReport } from "../page.ts";
 import { listChartData } from "../viewer/chart-csv.ts";

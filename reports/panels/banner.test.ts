@@ -1,7 +1,7 @@
 import test from "ava";
 import leaderCrash from "../../scenarios/catalog/generated/leader-crash.generated.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
-import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { renderReport } from "../page.ts";
 import { sampleDrift, sampleNothing } from "../sample/recording.ts";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import test from "ava";
 import type { FormatReplay, Study, Variation } from "../../properties/results/study-result.ts";
 import { StudyCollector } from "../../properties/study/collector.ts";
-import { listVariants } from "../../scenarios/engine/study/variants.ts";
+import { listVariants } from "../../scenarios/engine/overrides/variants.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { renderStudyFile } from "../readme/study-file.ts";
 import { selectStudyData } from "./study-data.ts";

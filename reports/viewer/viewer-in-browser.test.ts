@@ -4,7 +4,7 @@ import { parse } from "csv-parse/sync";
 import type { Browser, Locator, Page } from "playwright-core";
 import type { RunRecording } from "../../properties/results/run-result.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
-import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { createCaseView } from "../case-view.ts";
 import { renderChartPage } from "../html-page.ts";

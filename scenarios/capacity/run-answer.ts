@@ -11,24 +11,13 @@ import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { describeReasons, groupFailures, sumFailures } from "../../properties/outcome/fact-text.ts";
 import { isNo } from "../../properties/results/capacity-result.ts";
 import type { CaseResult, RunCapacity } from "../../properties/results/run-result.ts";
-import {
-  type CapacityModel,
-  type CapacityOptions,
-  type CaseDemand,
-  capacityModel,
-} from "../engine/case-demand.ts";
+import type { CapacityOptions, CaseDemand } from "../engine/case-demand.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
 import { finishesWithinEventLimit } from "../engine/runner/evaluate/early-stop.ts";
 import { listMissingValues } from "../engine/unresolved-values.ts";
 import { toCaseOptions, tryPlan } from "./case-plan.ts";
 
-/** Returns a table whose runs have a capacity answer. */
-export function withCapacityModel(table: DeployedTable, isHeadline = false): DeployedTable {
-  const model: CapacityModel = { isHeadline, evaluate };
-  return { ...table, ...{ [capacityModel]: model } };
-}
-
-function evaluate(demand: CaseDemand, result: CaseResult, options: CapacityOptions) {
+export function evaluateCapacity(demand: CaseDemand, result: CaseResult, options: CapacityOptions) {
   // A scenario that replays its own requests, such as a shrunk run, has no rate to continue.
   if (!options.workload && !demand.groups.some(({ workload }) => "mix" in workload)) return {};
   const answer = answerCapacity(demand, result, options);

@@ -1,7 +1,7 @@
 import test from "ava";
 import { findScenario } from "../../cli/catalog/catalog.ts";
 import { createTestCli } from "../../cli/commands.test-helper.ts";
-import { scenarioNames } from "../baselines/scenario-names.test-helper.ts";
+import { scenarioNames } from "../test/baselines/scenario-names.test-helper.ts";
 import { scenarioAliases } from "./aliases.ts";
 
 const scenarios = new URL("./", import.meta.url);

@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import { Ajv } from "ajv";
 import test from "ava";
 import { parse } from "yaml";
-import { scenarioFiles } from "../baselines/scenario-names.test-helper.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
-import { parseScenario } from "../inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../scenario-file/scenario-file.ts";
+import { scenarioFiles } from "../test/baselines/scenario-names.test-helper.ts";
 import { table as aliases } from "./generated/tables/case-aliases.generated.ts";
 
 const names = readdirSync(new URL("./", import.meta.url), { recursive: true, encoding: "utf8" })

@@ -5,18 +5,18 @@
 
 import { within } from "../../properties/checks/figures/figures.ts";
 import { omitUndefined } from "../../sim/parts/settings/omit-undefined.ts";
+import { pathListers } from "../engine/overrides/edit-scenario.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
-import { pathListers } from "../engine/study/edit-scenario.ts";
+import type { Topic } from "../engine/topics.ts";
+import { parseShare } from "../inputs/workload/quantities.ts";
 import {
   type SystemFactories,
   type SystemModules,
   toSystemModules,
-} from "../inputs/scenario-file/deployment/systems.ts";
-import { makeEditable } from "../inputs/scenario-file/scenario-file.ts";
-import { openSource, readScenarioSource } from "../inputs/scenario-file/scenario-reader.ts";
-import { parseShare } from "../inputs/workload/quantities.ts";
+} from "../scenario-file/deployment/systems.ts";
+import { makeEditable } from "../scenario-file/scenario-file.ts";
+import { openSource, readScenarioSource } from "../scenario-file/scenario-reader.ts";
 import { catalogScenario } from "./catalog-scenario.ts";
-import type { Topic } from "./topics.ts";
 
 /** The last key of the file. A copy does not have it. */
 interface CatalogEntry {

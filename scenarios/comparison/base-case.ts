@@ -1,13 +1,11 @@
 /** Selects what a comparison uses from a scenario. The base case supplies the workload and faults. */
 
-import { getSettingValues, getSystemTiming } from "../../properties/contracts/system-checks.ts";
+import { getSettingValues } from "../../properties/contracts/system-checks.ts";
 import { type Workload, withDefaultTable } from "../../sim/client/workload/workload.ts";
-import type { System } from "../../sim/kernel/system.ts";
-import type { Duration } from "../../sim/kernel/time.ts";
 import { toStandardSettings } from "../../sim/parts/settings/setting.ts";
 import { isSound } from "../engine/overrides/under-random-faults.ts";
-import { type Case, defaultSettle, type Scenario } from "../engine/scenario.ts";
-import { getComparisonProfile } from "./system-profiles.ts";
+import type { Case, Scenario } from "../engine/scenario.ts";
+import { getComparisonProfile } from "../systems/registry/system-profiles.ts";
 
 /** True if each case is a column with its own workload and faults. */
 export const hasOwnCases = ({ file, isDemonstration }: Scenario): boolean =>
@@ -86,13 +84,6 @@ export function findLeaderZone(scenario: Scenario): string | undefined {
   const zones = scenario.topology.zones.filter(({ machines }) => machines > 0);
   return (zones.find(({ name }) => name === firstLeader) ?? zones[0])?.name;
 }
-
-/** Returns an idle time before the final reads in which each of the systems can recover. */
-export const computeSettleTime = (
-  { settle = defaultSettle }: Pick<Scenario, "settle">,
-  systems: readonly System[],
-): Duration =>
-  Math.max(settle, ...systems.map((system) => getSystemTiming(system).recovery)) as Duration;
 
 /** True if the cases of a file differ in more than their systems, settings and levels. */
 export function hasDifferentLoads(scenario: Scenario): boolean {

@@ -37,14 +37,14 @@ import { type CaseDetails, resultOnly, runCase } from "../engine/runner/run-case
 import type { Case, Scenario } from "../engine/scenario.ts";
 import type { ScriptOperation } from "../engine/shrinking/script.ts";
 import { createRequestObserver } from "../engine/shrinking/script-recorder.ts";
-import { findListedSystem } from "../systems/databases.ts";
+import { findListedSystem } from "../systems/registry/databases.ts";
+import { getComparisonProfile } from "../systems/registry/system-profiles.ts";
 import { listWorkloads } from "./base-case.ts";
 import type { Column } from "./column.ts";
 import { buildColumnScenario, type ComparisonSetup, listColumnFaults } from "./column-scenario.ts";
 import { withExpectations } from "./expectations.ts";
 import { describeShortFault } from "./fault-duration.ts";
 import { identifySentRequests } from "./shared-world.ts";
-import { getComparisonProfile } from "./system-profiles.ts";
 import { createEmptySummary, summarizeSystemRun } from "./system-summary.ts";
 
 /**

@@ -5,13 +5,14 @@ import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { derivePeakSettings } from "../engine/runner/prepare/previous-peak.ts";
 import { hasRandomFaults } from "../engine/runner/prepare/random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
+import { computeSettleTime } from "../engine/settle-time.ts";
 import type { Script } from "../engine/shrinking/script.ts";
-import { computeSettleTime, findBaseCase } from "./base-case.ts";
+import type { FileColumn } from "../scenario-file/system-case.ts";
+import { adaptCall } from "../systems/registry/consistency-level.ts";
+import { findBaseCase } from "./base-case.ts";
 import { getClientLayout, moveRequests } from "./client-layout.ts";
 import { type Column, translateColumnFaults } from "./column.ts";
-import { adaptCall } from "./consistency-level.ts";
 import type { Contender } from "./contenders.ts";
-import type { FileColumn } from "./deployments.ts";
 import type { TranslatedFaults } from "./fault-translation.ts";
 import { createReplay, prepareSharedSetup, type SharedSetup } from "./shared-world.ts";
 

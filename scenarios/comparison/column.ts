@@ -14,13 +14,18 @@ import type { System } from "../../sim/kernel/system.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
+import { adaptWorkload, type ConsistencyLevel } from "../systems/registry/consistency-level.ts";
+import {
+  applyChanges,
+  hasReadSteps,
+  withLevelSettings,
+} from "../systems/registry/level-settings.ts";
+import { getComparisonProfile } from "../systems/registry/system-profiles.ts";
 import { findBaseCase, findLeaderZone, listWorkloads } from "./base-case.ts";
 import { type ClientLayout, getClientLayout, mapLayoutWorkloads } from "./client-layout.ts";
-import { adaptWorkload, type ConsistencyLevel } from "./consistency-level.ts";
 import type { Contender } from "./contenders.ts";
 import { type TranslatedFaults, translateFaults } from "./fault-translation.ts";
 import { findCaseForSystem } from "./shared-world.ts";
-import { getComparisonProfile } from "./system-profiles.ts";
 
 export interface Column {
   /** The system with its final settings. */
@@ -137,9 +142,6 @@ const pickTableSetup = ({ table, lacks, drain, readsBackWrites }: Column["setup"
   ...(readsBackWrites && { readsBackWrites }),
 });
 
-const applyChanges = (system: System, changes: Readonly<Record<string, string>>): System =>
-  Object.keys(changes).length === 0 ? system : system.with(changes);
-
 /** Finds the scenario's case for a system, which replaces a system with default settings. */
 const findCaseIfDefault = (scenario: Scenario, { name, settings }: System) =>
   settings.every(({ isDefault }) => isDefault) ? findCaseForSystem(scenario, name) : undefined;
@@ -152,37 +154,6 @@ function withLeaderZone(system: System, scenario: Scenario): System {
   return isFree && zone !== undefined && zone !== firstZone
     ? system.with({ firstLeader: zone })
     : system;
-}
-
-/**
- * Makes the level the system's default. Final reads also use the default read level, so it is
- * changed only if the workload needs it.
- */
-export function withLevelSettings(
-  system: System,
-  { reads, writes }: ConsistencyLevel,
-  setsReadLevel: boolean,
-): System {
-  const { writeLevelSetting, supportWriteLevel, readLevelSetting } = getComparisonProfile(system);
-  const isNamedLevel = reads !== undefined && reads !== "strong";
-  const settings = getSettingValues(system);
-  const readLevel = (reads === "eventual" ? settings.eventualReadLevel : reads) ?? "";
-  return applyChanges(system, {
-    ...(writes && writeLevelSetting && { [writeLevelSetting]: writes }),
-    ...(writes && supportWriteLevel?.(writes, settings)),
-    ...(setsReadLevel && isNamedLevel && readLevelSetting && { [readLevelSetting]: readLevel }),
-  });
-}
-
-/** True if a request includes a read that the client sends as "strong", such as a transfer. */
-export function hasReadSteps(workload: Workload): boolean {
-  if (isRecorded(workload)) {
-    return (workload.arrivals.log.calls ?? []).some((call) =>
-      ["move", "adds", "change"].some((field) => field in call),
-    );
-  }
-  const { increment, conditionalIncrement, addToSet, move } = workload.mix;
-  return Boolean(increment || conditionalIncrement || addToSet || move);
 }
 
 function explainUnsupported(

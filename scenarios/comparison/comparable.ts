@@ -1,7 +1,7 @@
 /** Decides whether a scenario's requests and faults apply to more than one database. */
 
 import type { Case, Scenario, Tenant } from "../engine/scenario.ts";
-import { listedSystems } from "../systems/databases.ts";
+import { listedSystems } from "../systems/registry/databases.ts";
 
 /**
  * Explains why the scenario cannot be compared across databases, as the end of a sentence that

@@ -13,8 +13,8 @@ import { tool, version } from "../engine/runner/version.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import { readScenario } from "../engine/scenario.ts";
 import { caseKeys } from "../engine/scenario-keys.ts";
+import { computeSettleTime } from "../engine/settle-time.ts";
 import {
-  computeSettleTime,
   describeIgnoredCases,
   findSharedQuestion,
   hasDifferentLoads,

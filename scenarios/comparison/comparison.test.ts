@@ -17,10 +17,10 @@ import { cut } from "../../sim/faults/cut.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import leaderCrash from "../catalog/generated/leader-crash.generated.ts";
 import moneyMovesOnce from "../catalog/generated/money-moves-once.generated.ts";
-import { listedSystems } from "../systems/databases.ts";
+import { parseConsistencyLevel } from "../systems/registry/consistency-level.ts";
+import { listedSystems } from "../systems/registry/databases.ts";
 import { explainNotComparable } from "./comparable.ts";
 import { compare } from "./compare.ts";
-import { parseConsistencyLevel } from "./consistency-level.ts";
 
 const zones = ["a", "b", "c"].map((name) => ({ name, machines: 2 }));
 const apart = findZonePartitions(

@@ -12,22 +12,22 @@ import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { isSound } from "../engine/overrides/under-random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import {
-  findListedSystem,
-  type ListedSystem,
-  listedSystems,
-  singlePartitionName,
-  systemNames,
-} from "../systems/databases.ts";
-import { hasOwnCases, listOwnCases, listWorkloads } from "./base-case.ts";
-import {
   type ConsistencyLevel,
   findIgnoringCase,
   listConsistencyLevels,
   parseConsistencyLevel,
   suggestLevel,
-} from "./consistency-level.ts";
+} from "../systems/registry/consistency-level.ts";
+import {
+  findListedSystem,
+  type ListedSystem,
+  listedSystems,
+  singlePartitionName,
+  systemNames,
+} from "../systems/registry/databases.ts";
+import { getComparisonProfile } from "../systems/registry/system-profiles.ts";
+import { hasOwnCases, listOwnCases, listWorkloads } from "./base-case.ts";
 import { type DeployedSystem, deploySystem } from "./deployments.ts";
-import { getComparisonProfile } from "./system-profiles.ts";
 
 /** A system that takes part in a comparison. */
 export interface Contender extends DeployedSystem {

@@ -9,39 +9,18 @@ import { hasName } from "../../sim/parts/settings/setting.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
 import { resolveClientOverrides } from "../engine/runner/prepare/client-settings.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
-import { fitDefault } from "../inputs/scenario-file/deployment/fitted-default.ts";
+import { assignClients } from "../engine/table-topology.ts";
 import { describeImplicitTable } from "../inputs/tables/implicit-table.ts";
 import { adaptTable, listPortableIndexes } from "../inputs/tables/other-databases.ts";
-import { assignClients } from "../inputs/tables/table-topology.ts";
+import { fitDefault } from "../scenario-file/deployment/fitted-default.ts";
+import type { FileColumn } from "../scenario-file/system-case.ts";
 import {
   findTopologyObstacle,
   type ListedSystem,
   type QueriedIndex,
-} from "../systems/databases.ts";
-import type { TableDeployment } from "../systems/dynamodb/table-deployment.ts";
+} from "../systems/registry/databases.ts";
 import { findBaseCase, listWorkloads } from "./base-case.ts";
 import { getClientLayout } from "./client-layout.ts";
-
-/** A scenario file's column. `forOthers` configures the databases that the file does not list. */
-export type FileColumn = NonNullable<Case["column"]> & {
-  readonly forOthers: {
-    /** The settings that the file's topology implies, each with the systems that it applies to. */
-    readonly layout: readonly {
-      readonly systems: readonly string[];
-      readonly name: string;
-      readonly value: string;
-    }[];
-    /** The file has shared settings, which apply only to the systems that it lists. */
-    readonly hasSettings: boolean;
-    /** The table that the file defines or, if it defines none, one sized for the workload. */
-    readonly table: DeployedTable;
-    readClient(system: SystemUnderTest): Readonly<Record<string, string>>;
-    /** Deploys that table on DynamoDB. It requires three zones, or Regions. */
-    deployTable(): Promise<TableDeployment>;
-    /** Returns the file's shared expectations. One that the system lacks is always unknown. */
-    bindExpectations(deployed: Pick<Case, "system" | "table">, heading: string): Case["expect"];
-  };
-};
 
 export interface DeployedSystem {
   readonly system: SystemUnderTest;

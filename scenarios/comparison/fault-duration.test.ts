@@ -5,7 +5,7 @@ import { seconds } from "../../sim/kernel/time.ts";
 import leaderCrash from "../catalog/generated/leader-crash.generated.ts";
 import networkPartition from "../catalog/generated/network-partition.generated.ts";
 import type { Scenario } from "../engine/scenario.ts";
-import { findListedSystem } from "../systems/databases.ts";
+import { findListedSystem } from "../systems/registry/databases.ts";
 import { listWorkloads } from "./base-case.ts";
 import { extendLeaderFault } from "./fault-duration.ts";
 

@@ -4,19 +4,14 @@
  * "column" is its setup for the scenario. A case has a `column` if a scenario file lists its system.
  */
 
+import { editScenario } from "../engine/overrides/edit-scenario.ts";
 import { type Case, type Scenario, selectCase } from "../engine/scenario.ts";
-import { editScenario } from "../engine/study/edit-scenario.ts";
-import {
-  computeSettleTime,
-  findBaseCase,
-  findSharedQuestion,
-  hasOwnCases,
-  withoutColumnLevels,
-} from "./base-case.ts";
+import { computeSettleTime } from "../engine/settle-time.ts";
+import type { FileColumn } from "../scenario-file/system-case.ts";
+import { findBaseCase, findSharedQuestion, hasOwnCases, withoutColumnLevels } from "./base-case.ts";
 import { setUpColumn, translateColumnFaults } from "./column.ts";
 import { explainNotComparable } from "./comparable.ts";
 import { type Contender, loadContenders } from "./contenders.ts";
-import type { FileColumn } from "./deployments.ts";
 
 /**
  * Returns the scenario with a single case on the system `NAME[:LEVEL]`. The faults keep their times

@@ -3,7 +3,7 @@
 import test, { type ExecutionContext } from "ava";
 import { selectMetrics } from "../../properties/metrics/metric-labels.ts";
 import { runScenario } from "../engine/run.ts";
-import { parseScenario } from "../inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../scenario-file/scenario-file.ts";
 import { compare, planComparison } from "./compare.ts";
 import { loadContenders } from "./contenders.ts";
 import { decideComparison } from "./expectations.ts";

@@ -3,10 +3,10 @@
 import { getSettingValues } from "../../properties/contracts/system-checks.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { listAllSettings } from "../engine/runner/prepare/client-settings.ts";
-import { listedSystems, singlePartitionName, systemNames } from "../systems/databases.ts";
+import { listedSystems, singlePartitionName, systemNames } from "../systems/registry/databases.ts";
+import { suggestSetting } from "../systems/registry/setting-hint.ts";
+import { getComparisonProfile } from "../systems/registry/system-profiles.ts";
 import type { Contender } from "./contenders.ts";
-import { suggestSetting } from "./setting-hint.ts";
-import { getComparisonProfile } from "./system-profiles.ts";
 
 /**
  * Adds each change to the contenders that it names. "cassandra.numTokens" goes to one database, and

@@ -13,7 +13,7 @@ import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { withFixedLeaders } from "../engine/placement.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import type { Script } from "../engine/shrinking/script.ts";
-import { listedSystems } from "../systems/databases.ts";
+import { listedSystems } from "../systems/registry/databases.ts";
 import { singleCopy } from "../systems/single-copy.ts";
 import { findBaseCase, findLeaderZone, mapBaseCase, withoutColumnLevels } from "./base-case.ts";
 import { setUpColumn } from "./column.ts";

@@ -5,7 +5,7 @@ import { uniformKeys } from "../../sim/client/workload/keys.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { countInitialPartitions } from "../../sim/systems/dynamodb/partitions.ts";
 import { withIndexTables } from "../../sim/systems/dynamodb/tables.ts";
-import { buildTableSpec } from "../inputs/tables/dynamodb-table.ts";
+import { buildTableSpec } from "../systems/dynamodb/table-spec.ts";
 import { perSecond, runTable } from "./described-table.test-helper.ts";
 
 const provisioned = (units: number) =>

@@ -226,3 +226,6 @@ export const describedTableKeys: OptionKeys<DescribedTable> = {
   updates: { ...deployedKeys, at: true, onDemand: true, read: true, write: true },
   strong: { witness: true },
 };
+
+export const allRegionsRequirement =
+  "--all-regions requires an eventually consistent global table: use a --table with at least two Regions";

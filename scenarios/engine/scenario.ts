@@ -13,9 +13,9 @@ import type { System } from "../../sim/kernel/system.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { omitUndefined } from "../../sim/parts/settings/omit-undefined.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
-import type { Topic } from "../catalog/topics.ts";
 import type { DeployedTable, DescribedTable } from "./described-table.ts";
 import type { Expectation } from "./expectation.ts";
+import type { ScenarioOrigin } from "./overrides/variants.ts";
 import {
   type AnswerSource,
   makeCallable,
@@ -23,7 +23,7 @@ import {
 } from "./runner/evaluate/answer.ts";
 import { scenarioKeys } from "./scenario-keys.ts";
 import { removeInternalIds } from "./source-text.ts";
-import type { ScenarioOrigin } from "./study/variants.ts";
+import type { Topic } from "./topics.ts";
 import type { Topology } from "./topology.ts";
 
 export { breaks, type Expectation, holds, reached } from "./expectation.ts";

@@ -1,8 +1,8 @@
 import test from "ava";
 import { seconds } from "../../sim/kernel/time.ts";
-import { buildScenario } from "../inputs/scenario-file/build-scenario.ts";
-import type { ScenarioDescription } from "../inputs/scenario-file/schema/description-type.ts";
 import { getReleaseAdapter } from "../releases/adapters.ts";
+import { buildScenario } from "../scenario-file/build-scenario.ts";
+import type { ScenarioDescription } from "../scenario-file/schema/description-type.ts";
 import { shortenScenario } from "./overrides/shorten-scenario.ts";
 import { applyWorkloadOverrides } from "./overrides/workload-overrides.ts";
 import { runWithObservers } from "./run.ts";

@@ -4,13 +4,13 @@ import type { Variant } from "../../properties/results/study-result.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import { isBrokenOnPurpose } from "../engine/overrides/under-random-faults.ts";
+import { isPath, type ScenarioOrigin, selectPaths } from "../engine/overrides/variants.ts";
 import type { Scenario } from "../engine/scenario.ts";
-import { isPath, type ScenarioOrigin, selectPaths } from "../engine/study/variants.ts";
 import { isObject, type JsonObject } from "../inputs/parsing.ts";
-import { splitCases } from "../inputs/scenario-file/cases.ts";
-import { parseScenarioDocument } from "../inputs/scenario-file/document.ts";
-import { applyEdits } from "../inputs/scenario-file/edits.ts";
-import { parseScenarioFile } from "../inputs/scenario-file/scenario-file.ts";
+import { splitCases } from "../scenario-file/cases.ts";
+import { parseScenarioDocument } from "../scenario-file/document.ts";
+import { applyEdits } from "../scenario-file/edits.ts";
+import { parseScenarioFile } from "../scenario-file/scenario-file.ts";
 
 export type FileContent = NonNullable<ScenarioOrigin["content"]>;
 

@@ -10,11 +10,11 @@ import { toDisplayName } from "../../properties/results/display-names.ts";
 import type { Variant, Variation } from "../../properties/results/study-result.ts";
 import { seconds } from "../../sim/kernel/time.ts";
 import { countOf, countText } from "../../sim/parts/text/number-text.ts";
+import { formatValues, listVariants } from "../engine/overrides/variants.ts";
 import { prepare } from "../engine/runner/prepare/prepare.ts";
 import type { Scenario } from "../engine/scenario.ts";
-import { formatValues, listVariants } from "../engine/study/variants.ts";
 import { InputError, type JsonObject } from "../inputs/parsing.ts";
-import { EntryError } from "../inputs/scenario-file/entry.ts";
+import { EntryError } from "../scenario-file/entry.ts";
 import {
   type FileContent,
   listColumns,

@@ -2,8 +2,8 @@ import test from "ava";
 import { summarizeMatrix } from "../../properties/fault-matrix/matrix.ts";
 import { describeOutages } from "../../properties/outcome/fact-text.ts";
 import { runScenario } from "../engine/run.ts";
-import { parseScenario } from "../inputs/scenario-file/scenario-file.ts";
 import { upgradeCellRun } from "../releases/matrix-runs.ts";
+import { parseScenario } from "../scenario-file/scenario-file.ts";
 import { planMatrix } from "./matrix-plan.ts";
 import { runCell } from "./run-matrix.ts";
 

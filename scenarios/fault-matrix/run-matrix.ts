@@ -9,11 +9,11 @@ import { describeCap, standardColumns } from "../../properties/outcome/case-cell
 import { describeCaseOutcome, findEarlyStop } from "../../properties/outcome/case-outcome.ts";
 import { getCheckLabel } from "../../properties/results/lead.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
+import { fileEditors } from "../engine/overrides/edit-scenario.ts";
+import { getFileVariation } from "../engine/overrides/variants.ts";
 import { type RunOptions, runScenario } from "../engine/run.ts";
 import { expectationVerdict } from "../engine/runner/evaluate/case-verdict.ts";
 import type { Scenario } from "../engine/scenario.ts";
-import { fileEditors } from "../engine/study/edit-scenario.ts";
-import { getFileVariation } from "../engine/study/variants.ts";
 import { SeedSearch } from "../engine/testing/seed-search.ts";
 import { type FileContent, parseContent } from "./columns.ts";
 import { planMatrix } from "./matrix-plan.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { parseScenario } from "../inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../scenario-file/scenario-file.ts";
 import { runFaultMatrix } from "./run-matrix.ts";
 
 const none = /^no effect/;

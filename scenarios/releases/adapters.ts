@@ -6,8 +6,8 @@ import { sdks } from "../../sim/systems/dynamodb/driver.ts";
 import { mapWorkloads } from "../engine/overrides/map-workloads.ts";
 import type { RunOptions } from "../engine/run.ts";
 import type { Scenario } from "../engine/scenario.ts";
-import type { ParseScenarioOptions } from "../inputs/scenario-file/scenario-file.ts";
-import { findListedSystem, singlePartitionName } from "../systems/databases.ts";
+import type { ParseScenarioOptions } from "../scenario-file/scenario-file.ts";
+import { findListedSystem, singlePartitionName } from "../systems/registry/databases.ts";
 import type { Fuzzer } from "./fuzzer.ts";
 import { withEarlierProgram } from "./program-0.4.0.ts";
 

@@ -2,7 +2,7 @@ import test from "ava";
 import { seconds } from "../../sim/kernel/time.ts";
 import { prepare } from "../engine/runner/prepare/prepare.ts";
 import type { Scenario } from "../engine/scenario.ts";
-import { parseScenario } from "../inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../scenario-file/scenario-file.ts";
 import { getReleaseAdapter } from "./adapters.ts";
 
 const parse = (client: string) =>

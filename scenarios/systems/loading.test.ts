@@ -5,7 +5,7 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import test from "ava";
-import { scenarioFiles } from "../baselines/scenario-names.test-helper.ts";
+import { scenarioFiles } from "../test/baselines/scenario-names.test-helper.ts";
 
 const scenarios = new URL("../", import.meta.url);
 
@@ -30,7 +30,7 @@ test("the runner loads no system", (t) => {
 });
 
 test("the list of databases loads no system", (t) => {
-  t.deepEqual(systemsIn(loadedWith(new URL("systems/databases.ts", scenarios))), []);
+  t.deepEqual(systemsIn(loadedWith(new URL("systems/registry/databases.ts", scenarios))), []);
 });
 
 for (const name of readdirSync(new URL("systems/", scenarios)).filter((file) =>

@@ -3,11 +3,11 @@ import { crash } from "../../sim/faults/crash.ts";
 import { oneWayPartition } from "../../sim/faults/one-way-cut.ts";
 import type { FaultSpec } from "../../sim/faults/schedule.ts";
 import { seconds } from "../../sim/kernel/time.ts";
-import { fuzzGenerators } from "../engine/fuzz/databases.ts";
 import { fuzzScenario } from "../engine/fuzz/fuzz-scenario.ts";
 import { simulate } from "../engine/testing/simulate.ts";
-import { buildScenario } from "../inputs/scenario-file/build-scenario.ts";
 import { getReleaseAdapter } from "../releases/adapters.ts";
+import { buildScenario } from "../scenario-file/build-scenario.ts";
+import { fuzzGenerators } from "./registry/fuzz-generators.ts";
 
 const name = "progress-during-faults";
 const lasting = { from: seconds(1), until: seconds(20) };

@@ -1,11 +1,11 @@
 import test from "ava";
-import { fuzzGenerators } from "../engine/fuzz/databases.ts";
-import { fuzz } from "../engine/fuzz/fuzz.ts";
 import { fuzzScenario } from "../engine/fuzz/fuzz-scenario.ts";
 import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { simulate } from "../engine/testing/simulate.ts";
-import { buildScenario } from "../inputs/scenario-file/build-scenario.ts";
+import { fuzz } from "../property-tests/fuzz.ts";
 import { getReleaseAdapter } from "../releases/adapters.ts";
+import { buildScenario } from "../scenario-file/build-scenario.ts";
+import { fuzzGenerators } from "./registry/fuzz-generators.ts";
 
 const name = "progress-during-faults";
 const crash = { at: "1s", crash: "storage-a" };

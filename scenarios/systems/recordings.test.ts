@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
 import test from "ava";
 import { createTestCli } from "../../cli/commands.test-helper.ts";
-import { scenarioFiles } from "../baselines/scenario-names.test-helper.ts";
 import { runScenario } from "../engine/run.ts";
 import type { Scenario } from "../engine/scenario.ts";
+import { scenarioFiles } from "../test/baselines/scenario-names.test-helper.ts";
 
 const scenarios = new URL("../catalog/", import.meta.url);
 

@@ -9,18 +9,18 @@ import { logsAgree } from "../../properties/systems/dynamodb/invariants/logs-agr
 import { StepRouter } from "../../sim/kernel/step-router.ts";
 import { subscribe } from "../../sim/kernel/subscription.ts";
 import { replica } from "../../sim/systems/dynamodb/replication-group/replica.ts";
+import cassandraBugs from "../bugs/cassandra/catalog.ts";
+import dynamoBugs from "../bugs/dynamo/catalog.ts";
+import bugCatalog from "../bugs/dynamodb/catalog.ts";
+import { storedCatches } from "../bugs/dynamodb/stored-catches.test-helper.ts";
+import mongodbBugs from "../bugs/mongodb/catalog.ts";
+import relationalBugs from "../bugs/relational/catalog.ts";
 import { buildReproduction } from "../engine/bug-search/injected-bug.ts";
 import { createIndependentRunner, runSearches } from "../engine/bug-search/search.ts";
-import { fuzzGenerators } from "../engine/fuzz/databases.ts";
 import { fuzzScenario } from "../engine/fuzz/fuzz-scenario.ts";
 import { type RunOptions, runScenario } from "../engine/run.ts";
 import type { Scenario } from "../engine/scenario.ts";
-import cassandraBugs from "./cassandra/bugs.ts";
-import dynamoBugs from "./dynamo/bugs.ts";
-import { storedCatches } from "./dynamodb/bugs/stored-catches.test-helper.ts";
-import bugCatalog from "./dynamodb/bugs.ts";
-import mongodbBugs from "./mongodb/bugs.ts";
-import relationalBugs from "./relational/bugs.ts";
+import { fuzzGenerators } from "./registry/fuzz-generators.ts";
 
 /** Lists the parts of the recordings that differ. ava compares such large values very slowly. */
 function listDifferences(scenario: Scenario, seed: number, options: Partial<RunOptions> = {}) {

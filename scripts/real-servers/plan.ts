@@ -2,7 +2,7 @@
 
 import { parse } from "yaml";
 import type { Case, Scenario } from "../../scenarios/engine/scenario.ts";
-import { parseScenario } from "../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { type DrawnWorkload, isRecorded } from "../../sim/client/workload/workload.ts";
 import { describeFault, type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import { toStandardSettings } from "../../sim/parts/settings/setting.ts";

@@ -2,17 +2,21 @@
 
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import {
+  getFileVariation,
+  isPath,
+  selectPaths,
+} from "../../../scenarios/engine/overrides/variants.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { getFileVariation, isPath, selectPaths } from "../../../scenarios/engine/study/variants.ts";
 import { InputError } from "../../../scenarios/inputs/parsing.ts";
-import { EntryError } from "../../../scenarios/inputs/scenario-file/entry.ts";
-import type { FileNote } from "../../../scenarios/inputs/scenario-file/notes.ts";
+import type { ReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
+import { EntryError } from "../../../scenarios/scenario-file/entry.ts";
+import type { FileNote } from "../../../scenarios/scenario-file/notes.ts";
 import {
   finishScenario,
   type ParseScenarioOptions,
   parseScenarioFile,
-} from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
-import type { ReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
+} from "../../../scenarios/scenario-file/scenario-file.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import type { Io } from "../../io.ts";
 import { readText } from "../../reading/text-file.ts";

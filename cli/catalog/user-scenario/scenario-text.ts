@@ -1,7 +1,7 @@
 /** Reads the text of a scenario file, for the command line and the playground. */
 
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
-import { limits } from "../../../scenarios/inputs/scenario-file/limits.ts";
+import { limits } from "../../../scenarios/scenario-file/limits.ts";
 import { readTextChunks } from "../../reading/text-file.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
 import { describeSystemError, UsageError } from "../../usage-error.ts";

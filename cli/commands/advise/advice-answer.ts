@@ -10,13 +10,9 @@ import {
 } from "../../../properties/capacity/capacity-answer.ts";
 import { describeShortfall } from "../../../properties/capacity/capacity-limit-text.ts";
 import { describeCostRange } from "../../../properties/capacity/cost-answer.ts";
-import type {
-  CapacityAdvice,
-  TestedFix,
-  TrialOutcome,
-} from "../../../scenarios/capacity/advice.ts";
-import type { AdviceOpposite } from "../../../scenarios/capacity/advice-opposites.ts";
-import { isCurrent } from "../../../scenarios/capacity/trials.ts";
+import type { CapacityAdvice, TestedFix, TrialOutcome } from "../../../scenarios/advice/advice.ts";
+import type { AdviceOpposite } from "../../../scenarios/advice/advice-opposites.ts";
+import { isCurrent } from "../../../scenarios/advice/trials.ts";
 import { dollarText, shareText } from "../../../sim/parts/text/number-text.ts";
 
 export function formatAdviceAnswer(advice: CapacityAdvice): string {

@@ -2,8 +2,8 @@
 
 import { isDeciding } from "../../../properties/capacity/capacity-answer.ts";
 import { formatLongTime } from "../../../properties/capacity/capacity-limit-text.ts";
-import type { TrialOutcome } from "../../../scenarios/capacity/advice.ts";
-import { formatAssumption } from "../../../scenarios/capacity/advice-notes.ts";
+import type { TrialOutcome } from "../../../scenarios/advice/advice.ts";
+import { formatAssumption } from "../../../scenarios/advice/advice-notes.ts";
 import { listTableWarnings } from "../../../scenarios/capacity/input-warnings.ts";
 import type { DescribedTable } from "../../../scenarios/engine/described-table.ts";
 import { countText, dollarText, shareText } from "../../../sim/parts/text/number-text.ts";

@@ -9,7 +9,7 @@ import {
   adviseOnCapacity,
   type CapacityAdvice,
   type TestedFix,
-} from "../../../scenarios/capacity/advice.ts";
+} from "../../../scenarios/advice/advice.ts";
 import { tryPlan } from "../../../scenarios/capacity/case-plan.ts";
 import { type Planner, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";

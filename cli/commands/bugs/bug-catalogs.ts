@@ -21,9 +21,9 @@ export interface ListedBug {
 /** This system's bug names have no prefix, for compatibility with version 0.1.0. */
 const defaultSystem = "dynamodb";
 
-const folder = new URL("../../../scenarios/systems/", import.meta.url);
+const folder = new URL("../../../scenarios/bugs/", import.meta.url);
 const catalogUrl = (system: string): URL =>
-  new URL(`${system}/bugs${extname(import.meta.url)}`, folder);
+  new URL(`${system}/catalog${extname(import.meta.url)}`, folder);
 
 /** Returns the names of the systems that have a bug catalog, with DynamoDB first. */
 export const listSystemsWithBugs = (): readonly string[] =>

@@ -7,7 +7,7 @@ import { applyTopologyChanges } from "../../../scenarios/engine/overrides/topolo
 import type { WorkloadOverrides } from "../../../scenarios/engine/overrides/workload-overrides.ts";
 import type { Case, Scenario } from "../../../scenarios/engine/scenario.ts";
 import { parseWorkloadFlags } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
-import { databaseNames, listedSystems } from "../../../scenarios/systems/databases.ts";
+import { databaseNames, listedSystems } from "../../../scenarios/systems/registry/databases.ts";
 import { at } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";

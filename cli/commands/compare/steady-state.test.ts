@@ -2,7 +2,7 @@ import test from "ava";
 import { createScorecard } from "../../../reports/comparison/scorecard.ts";
 import { compare } from "../../../scenarios/comparison/compare.ts";
 import { loadContenders } from "../../../scenarios/comparison/contenders.ts";
-import { parseScenario } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
 
 test("the end of a short network partition shows which database gives up availability", async (t) => {
   const scenario = await parseScenario(`systems: [dynamodb]

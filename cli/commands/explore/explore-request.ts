@@ -4,8 +4,8 @@ import {
   type ExplorableGroup,
 } from "../../../scenarios/engine/model-checker/small-group.ts";
 import { isRequiredCase } from "../../../scenarios/engine/overrides/modified-case.ts";
+import { isPath } from "../../../scenarios/engine/overrides/variants.ts";
 import { resolveScenario, type Scenario } from "../../../scenarios/engine/scenario.ts";
-import { isPath } from "../../../scenarios/engine/study/variants.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import type { OutputFlags } from "../../command.ts";
 import { type Changes, checkChanges, parseChanges } from "../../options/settings.ts";

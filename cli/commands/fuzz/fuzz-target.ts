@@ -1,7 +1,7 @@
 import { type FuzzGenerator, fuzzScenario } from "../../../scenarios/engine/fuzz/fuzz-scenario.ts";
 import { withLastingFault } from "../../../scenarios/engine/fuzz/lasting-fault.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { type DatabaseName, databaseNames } from "../../../scenarios/systems/databases.ts";
+import { type DatabaseName, databaseNames } from "../../../scenarios/systems/registry/databases.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import { loadUserScenario } from "../../catalog/user-scenario/load.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";

@@ -1,7 +1,7 @@
 import { Option } from "commander";
 import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { databaseNames } from "../../../scenarios/systems/databases.ts";
+import { databaseNames } from "../../../scenarios/systems/registry/databases.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { loadUserScenario } from "../../catalog/user-scenario/load.ts";
 import { isCodeFile, isFile } from "../../catalog/user-scenario/path.ts";

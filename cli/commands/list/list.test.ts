@@ -1,5 +1,5 @@
 import test from "ava";
-import { scenarioNames } from "../../../scenarios/baselines/scenario-names.test-helper.ts";
+import { scenarioNames } from "../../../scenarios/test/baselines/scenario-names.test-helper.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 test("every scenario is listed with its question, on one line if it fits", async (t) => {

@@ -1,7 +1,8 @@
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
 import { claims as allClaims } from "../../../scenarios/catalog/claims.ts";
-import { coreScenarios, type Topic, topics } from "../../../scenarios/catalog/topics.ts";
+import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
+import { type Topic, topics } from "../../../scenarios/engine/topics.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { listRelatedTerms, normalizeTerm } from "../../../sim/parts/text/synonyms.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";

@@ -1,5 +1,6 @@
 import test from "ava";
-import { coreScenarios, topics } from "../../../scenarios/catalog/topics.ts";
+import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
+import { topics } from "../../../scenarios/engine/topics.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { commands } from "../../commands.ts";
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { parseTable } from "../../../aws/table-definition.ts";
 import type { MonthlyBill } from "../../../properties/results/bills.ts";
-import { adviseOnCapacity } from "../../../scenarios/capacity/advice.ts";
+import { adviseOnCapacity } from "../../../scenarios/advice/advice.ts";
 import { planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
 import { dollarText } from "../../../sim/parts/text/number-text.ts";
 import { createTestCli } from "../../commands.test-helper.ts";

@@ -1,8 +1,8 @@
 /** Builds the page of a plan. It is a separate module, so that `--no-report` does not load it. */
 
 import type { PlanPageOptions } from "../../../reports/plan/page.ts";
-import { searchCapacity } from "../../../scenarios/capacity/search.ts";
-import { createTrialRunner } from "../../../scenarios/capacity/trials.ts";
+import { searchCapacity } from "../../../scenarios/advice/search.ts";
+import { createTrialRunner } from "../../../scenarios/advice/trials.ts";
 import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
 import { shellQuote } from "../../run-store/replay-command.ts";
 import {

@@ -8,8 +8,8 @@ import type { CapacityPlan } from "../../../properties/capacity/capacity-plan.ts
 import { missesTargets } from "../../../properties/capacity/capacity-verdict.ts";
 import type { CapacityTargets } from "../../../properties/results/capacity-result.ts";
 import { rankAnswer } from "../../../properties/results/capacity-result.ts";
+import { testOppositeAssumptions } from "../../../scenarios/advice/opposite-assumptions.ts";
 import { listInputWarnings } from "../../../scenarios/capacity/input-warnings.ts";
-import { testOppositeAssumptions } from "../../../scenarios/capacity/opposite-assumptions.ts";
 import type { PlanOptions } from "../../../scenarios/capacity/plan/plan.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";

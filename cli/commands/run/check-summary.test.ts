@@ -2,7 +2,7 @@ import test from "ava";
 import type { CaseResult, PropertyResult } from "../../../properties/results/run-result.ts";
 import { createSampleCheck } from "../../../reports/sample/case.ts";
 import { simulate } from "../../../scenarios/engine/testing/simulate.ts";
-import { parseScenario } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";
 import { formatReason, renderFailedChecks, summarizeChecks } from "./check-summary.ts";
 import { createResult, plainPaint } from "./sample-result.test-helper.ts";

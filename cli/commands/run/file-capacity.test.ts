@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import { study } from "../../../scenarios/engine/study/study.ts";
 import { simulate } from "../../../scenarios/engine/testing/simulate.ts";
-import { parseScenario } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
+import { study } from "../../../scenarios/study/study.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 function withFile(t: ExecutionContext, text: string) {

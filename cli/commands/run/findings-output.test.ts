@@ -4,7 +4,7 @@ import test from "ava";
 import { createCaseView } from "../../../reports/case-view.ts";
 import { renderLeadSection } from "../../../reports/lead/lead-section.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
-import { parseScenario } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
 import { plainPaint } from "./sample-result.test-helper.ts";
 import { countLines, renderShortResult } from "./short-result.ts";
 

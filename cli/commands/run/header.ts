@@ -1,7 +1,7 @@
 import { formatSeedRange } from "../../../properties/study/study-wording.ts";
+import { getFileVariation } from "../../../scenarios/engine/overrides/variants.ts";
 import { listOverriddenSettings } from "../../../scenarios/engine/runner/evaluate/run-answer.ts";
 import { resolveScenario } from "../../../scenarios/engine/scenario.ts";
-import { getFileVariation } from "../../../scenarios/engine/study/variants.ts";
 import { type DisplayedSetting, hasName } from "../../../sim/parts/settings/setting.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { type CaseSettings, listEffectiveSettings } from "../../options/settings.ts";

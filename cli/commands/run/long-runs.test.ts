@@ -3,7 +3,7 @@ import { join } from "node:path";
 import test from "ava";
 import scenario from "../../../scenarios/catalog/general/my-table.ts";
 import healing from "../../../scenarios/catalog/generated/healing-time-by-size.generated.ts";
-import { parseScenario } from "../../../scenarios/inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
 import { type RunFlags, readRequest } from "./run-request.ts";

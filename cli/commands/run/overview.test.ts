@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import { coreScenarios } from "../../../scenarios/catalog/topics.ts";
+import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 const healthy = "systems: dynamodb\nworkload: { rate: 20/s }\nduration: 1s\n";

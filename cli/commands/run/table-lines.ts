@@ -1,9 +1,9 @@
 /** The header's lines about the table of a scenario file or of another database's scenario. */
 
 import { type Case, resolveScenario, type Scenario } from "../../../scenarios/engine/scenario.ts";
-import { withKeyNames } from "../../../scenarios/inputs/scenario-file/key-names.ts";
-import { countTablePartitions } from "../../../scenarios/inputs/tables/dynamodb-table.ts";
 import { formatTableLines } from "../../../scenarios/inputs/tables/table-text.ts";
+import { withKeyNames } from "../../../scenarios/scenario-file/key-names.ts";
+import { countTablePartitions } from "../../../scenarios/systems/dynamodb/table-spec.ts";
 import { type CaseSettings, listEffectiveSettings } from "../../options/settings.ts";
 import { isAboutTable } from "../../options/workload/file-plan.ts";
 import { describeUserTable } from "../../options/workload/user-table.ts";

@@ -3,7 +3,7 @@ import { join, resolve } from "node:path";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { renderSiteFiles } from "../../../reports/site/site-files.ts";
 import type { Site, SiteBug } from "../../../reports/site/site-model.ts";
-import { topics } from "../../../scenarios/catalog/topics.ts";
+import { topics } from "../../../scenarios/engine/topics.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";

@@ -1,8 +1,8 @@
 /** `--faults each` and `--faults pairs`: a sweep whose variants are the cells of a fault matrix. */
 
 import type { Command } from "commander";
+import { getFileVariation, validateValues } from "../../../scenarios/engine/overrides/variants.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { getFileVariation, validateValues } from "../../../scenarios/engine/study/variants.ts";
 import type { FileContent } from "../../../scenarios/fault-matrix/columns.ts";
 import { planMatrix } from "../../../scenarios/fault-matrix/matrix-plan.ts";
 import {

@@ -6,7 +6,7 @@
 import { createHash } from "node:crypto";
 import type { MatrixPlan, PlannedCell } from "../../../properties/fault-matrix/matrix-types.ts";
 import type { Variant, Variation } from "../../../properties/results/study-result.ts";
-import { listVariants } from "../../../scenarios/engine/study/variants.ts";
+import { listVariants } from "../../../scenarios/engine/overrides/variants.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import type { SeedRange } from "../../options/seed.ts";
 import type { RunFile } from "../../run-store/run-file.ts";

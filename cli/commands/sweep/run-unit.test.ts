@@ -2,7 +2,7 @@ import test from "ava";
 import { defineMetricCheck } from "../../../properties/contracts/property.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { holds } from "../../../scenarios/engine/scenario.ts";
-import { databaseNames } from "../../../scenarios/systems/databases.ts";
+import { databaseNames } from "../../../scenarios/systems/registry/databases.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { loadSystemBugs } from "../bugs/bug-catalogs.ts";
 import { runUnit } from "./run-unit.ts";

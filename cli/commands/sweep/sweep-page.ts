@@ -12,9 +12,9 @@ import type {
   SweepView,
   SweptScenario,
 } from "../../../reports/sweep/sweep-view.ts";
+import { formatValues } from "../../../scenarios/engine/overrides/variants.ts";
 import { decideSearch } from "../../../scenarios/engine/search-verdict.ts";
 import { formatScriptOperation } from "../../../scenarios/engine/shrinking/operation-text.ts";
-import { formatValues } from "../../../scenarios/engine/study/variants.ts";
 import { formatFailureRate, hasBound } from "../../failure-rate.ts";
 import { formatSweepCommand, shellQuote } from "../../run-store/replay-command.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";

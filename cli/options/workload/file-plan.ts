@@ -5,10 +5,10 @@ import { toCaseOptions, tryPlan } from "../../../scenarios/capacity/case-plan.ts
 import type { CaseOptions } from "../../../scenarios/capacity/plan/options.ts";
 import type { Planner } from "../../../scenarios/capacity/plan/plan.ts";
 import { getCapacityModel } from "../../../scenarios/engine/case-demand.ts";
+import { getFileVariation } from "../../../scenarios/engine/overrides/variants.ts";
 import { describeDemand } from "../../../scenarios/engine/runner/evaluate/run-capacity.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
 import type { Case, Scenario } from "../../../scenarios/engine/scenario.ts";
-import { getFileVariation } from "../../../scenarios/engine/study/variants.ts";
 import { listTimeline } from "../../../scenarios/engine/timeline.ts";
 import type { UserTable } from "../../run-store/stored-table.ts";
 import { UsageError } from "../../usage-error.ts";

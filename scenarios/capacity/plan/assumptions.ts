@@ -7,16 +7,16 @@ import { isGeneratedSortKey } from "../../../sim/client/workload/sort-keys.ts";
 import { bytesText, countText, shareText } from "../../../sim/parts/text/number-text.ts";
 import { defaultBatchSize } from "../../../sim/systems/dynamodb/streams/consumer/lanes.ts";
 import { averageItemBytes, type DescribedTable } from "../../engine/described-table.ts";
+import { listKeyAttributes } from "../../engine/index-keys.ts";
 import { hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
-import { listKeyAttributes } from "../../inputs/tables/index-keys.ts";
 import type { WorkloadFlagValues } from "../../inputs/workload/workload-flag-parser.ts";
 import { describeValues } from "./index-entries.ts";
 import type { PlanInput } from "./input.ts";
-import { countRequests } from "./request-costs.ts";
 import type { PlanState } from "./setup.ts";
 import { hasAutoScaling } from "./starting-capacity.ts";
 import { sumBy } from "./timeline.ts";
-import { countKeysWithItems } from "./workload-items.ts";
+import { countRequests } from "./traffic/request-costs.ts";
+import { countKeysWithItems } from "./traffic/workload-items.ts";
 
 /** An assumption is listed if its first element is true. */
 type Candidate = readonly [applies: boolean, flag: string, text: string, summary?: string];

@@ -6,7 +6,7 @@
 
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import type { Bottleneck } from "./limits.ts";
-import type { Contention, TransactionMix } from "./traffic.ts";
+import type { Contention, TransactionMix } from "./traffic/traffic.ts";
 
 export interface TransactionStep {
   readonly bottleneck: Bottleneck;

@@ -7,10 +7,10 @@ import type { Duration, LocalTime } from "../../../sim/kernel/time.ts";
 import type { ClientDemand, Demand } from "../../engine/case-demand.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
 import type { WorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
-import { regionName } from "../../inputs/tables/table-topology.ts";
+import { regionName } from "../../engine/table-topology.ts";
 import { createTableWorkload } from "../../inputs/tables/table-workload.ts";
-import { countRequests } from "./request-costs.ts";
 import { buildRateTimeline, sumBy } from "./timeline.ts";
+import { countRequests } from "./traffic/request-costs.ts";
 
 type PlannedGroup = ClientDemand & {
   readonly workload: DrawnWorkload & { readonly arrivals: OpenArrivals };

@@ -18,7 +18,7 @@ import { measurePartitionOverload, type Resource, splitBusyPartitions } from "./
 import { type RetryQueue, sendAttempts } from "./retries.ts";
 import { recordUtilization, type StepContext } from "./step-context.ts";
 import { recordStep, type Throughput } from "./throughput.ts";
-import type { Costs, LargeRead, TransactionMix } from "./traffic.ts";
+import type { Costs, LargeRead, TransactionMix } from "./traffic/traffic.ts";
 
 export interface Flow {
   readonly resource: Resource;

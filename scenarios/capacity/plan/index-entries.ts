@@ -17,17 +17,17 @@ import {
   type DescribedIndex,
   type DescribedTable,
 } from "../../engine/described-table.ts";
-import { buildTableSpec } from "../../inputs/tables/dynamodb-table.ts";
-import { listKeyAttributes } from "../../inputs/tables/index-keys.ts";
+import { listKeyAttributes } from "../../engine/index-keys.ts";
+import { buildTableSpec } from "../../systems/dynamodb/table-spec.ts";
+import { sumBy } from "./timeline.ts";
 import {
   computeCollisionChance,
   computeKeyShares,
   type KeyClass,
   type KeyShares,
   unboundedCount,
-} from "./key-shares.ts";
-import { sumBy } from "./timeline.ts";
-import type { Costs, PopularKey } from "./traffic.ts";
+} from "./traffic/key-shares.ts";
+import type { Costs, PopularKey } from "./traffic/traffic.ts";
 
 export interface IndexModel {
   readonly index: DescribedIndex;

@@ -9,7 +9,7 @@
 import { exp, ln } from "../../../sim/kernel/random/exact-math.ts";
 import type { RetryQueue } from "./retries.ts";
 import type { Throughput } from "./throughput.ts";
-import type { LargeRead } from "./traffic.ts";
+import type { LargeRead } from "./traffic/traffic.ts";
 
 export interface LargeReadOutcome {
   /** The mean units of a large read. It is less than `units` if some are abandoned. */

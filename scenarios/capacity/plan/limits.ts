@@ -9,7 +9,7 @@ import { findDominantKey } from "./partitions.ts";
 import type { Resource } from "./resource.ts";
 import type { Throughput } from "./throughput.ts";
 import { type TimeStep, toMicroseconds } from "./timeline.ts";
-import type { LargeRead } from "./traffic.ts";
+import type { LargeRead } from "./traffic/traffic.ts";
 
 /** The limit that admits the fewest of a flow's requests in a step. */
 export interface Bottleneck {

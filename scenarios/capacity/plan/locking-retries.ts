@@ -2,8 +2,8 @@
 
 import { maxLockingRounds } from "../../../sim/client/optimistic-locking.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
-import { computeKeyShares } from "./key-shares.ts";
 import { findMax, sumBy } from "./timeline.ts";
+import { computeKeyShares } from "./traffic/key-shares.ts";
 
 /**
  * The time from one write's arrival at the leader until a write that has seen it can arrive. It was

@@ -15,7 +15,11 @@ import { configure } from "../../../sim/systems/dynamodb/config.ts";
 import { parseDynamoDbSettings } from "../../../sim/systems/dynamodb/settings.ts";
 import type { Demand } from "../../engine/case-demand.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
-import { averageItemBytes, describedTableKeys } from "../../engine/described-table.ts";
+import {
+  allRegionsRequirement,
+  averageItemBytes,
+  describedTableKeys,
+} from "../../engine/described-table.ts";
 import { endsSteadily, hasOwnLength } from "../../engine/overrides/rate-schedule.ts";
 import { topologyPaths } from "../../engine/overrides/topology-changes.ts";
 import {
@@ -192,9 +196,6 @@ export function resolveInput(described: Partial<DescribedTable>, options: CaseOp
     changes,
   };
 }
-
-export const allRegionsRequirement =
-  "--all-regions requires an eventually consistent global table: use a --table with at least two Regions";
 
 /** Infers the item size from the write request counts, or else from the table's size. */
 const inferMetricsItemBytes = (metrics: Metrics, table: DescribedTable): number =>

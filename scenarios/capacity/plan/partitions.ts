@@ -9,7 +9,7 @@ import { computeHashSpaceFraction } from "../../../sim/parts/items/key-range.ts"
 import type { Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import { type ByDirection, sumBy } from "./timeline.ts";
-import type { PopularKey } from "./traffic.ts";
+import type { PopularKey } from "./traffic/traffic.ts";
 
 interface PlacedKey extends PopularKey {
   /** The key's hash as a fraction of the hash space. */

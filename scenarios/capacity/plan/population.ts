@@ -5,10 +5,10 @@
 
 import { maxRemembered } from "../../../sim/client/workload/created-items.ts";
 import { exp, ln } from "../../../sim/kernel/random/exact-math.ts";
-import { clientsPerRegion } from "../../inputs/tables/table-topology.ts";
+import { clientsPerRegion } from "../../engine/table-topology.ts";
 import type { PlanInput } from "./input.ts";
-import type { KeyClass } from "./key-shares.ts";
 import { sumBy } from "./timeline.ts";
+import type { KeyClass } from "./traffic/key-shares.ts";
 
 export interface Population {
   readonly items: number;

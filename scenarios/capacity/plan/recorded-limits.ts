@@ -6,7 +6,7 @@ import type { WorkloadFlagValues } from "../../inputs/workload/workload-flag-par
 import { roundRate } from "./limits.ts";
 import type { Moment, PlanState } from "./setup.ts";
 import { findMax, sumBy } from "./timeline.ts";
-import type { Traffic } from "./traffic.ts";
+import type { Traffic } from "./traffic/traffic.ts";
 
 /** Counts the recorded throttling that remains, and reports each hot partition behind it. */
 export function summarizeRecordedThrottling({ recorded }: Traffic) {

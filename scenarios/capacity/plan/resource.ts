@@ -9,7 +9,7 @@ import type { DescribedTable } from "../../engine/described-table.ts";
 import { createPartitionMap, type PartitionMap, splitForHeat } from "./partitions.ts";
 import { createThroughput, type Throughput } from "./throughput.ts";
 import type { TimeStep } from "./timeline.ts";
-import type { PopularKey } from "./traffic.ts";
+import type { PopularKey } from "./traffic/traffic.ts";
 
 export interface Resource {
   readonly spec: TableSpec;

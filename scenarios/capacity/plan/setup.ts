@@ -11,7 +11,7 @@ import {
   buildTableSpec,
   createStreamConsumers,
   listTableChanges,
-} from "../../inputs/tables/dynamodb-table.ts";
+} from "../../systems/dynamodb/table-spec.ts";
 import { type CapacityControl, createCapacityControl } from "./capacity-changes.ts";
 import { createFlow, type Flow } from "./flows.ts";
 import type { PlanInput } from "./input.ts";
@@ -23,7 +23,7 @@ import type { StepContext } from "./step-context.ts";
 import { createStreamState, type StreamState } from "./stream-backlog.ts";
 import { nearLimit } from "./throttle-causes.ts";
 import { type ByDirection, sumBy } from "./timeline.ts";
-import { type Costs, createCosts, type Traffic } from "./traffic.ts";
+import { type Costs, createCosts, type Traffic } from "./traffic/traffic.ts";
 
 export interface PlanState {
   readonly input: PlanInput;

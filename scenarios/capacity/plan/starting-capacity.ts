@@ -3,16 +3,16 @@
 import type { DescribedCapacity, DescribedTable } from "../../engine/described-table.ts";
 import { pickQuotas } from "../../systems/dynamodb/table-deployment.ts";
 import { computeSustainedCapacity } from "./alarms.ts";
-import { buildGeneratedTraffic } from "./generated-traffic.ts";
 import type { PlanInput } from "./input.ts";
-import { buildLogTraffic } from "./log-traffic.ts";
-import { buildMetricsTraffic } from "./metrics-traffic.ts";
 import { type CaseOptions, resolveInput } from "./options.ts";
 import type { ThrottleSource } from "./recorded-demand.ts";
-import { buildTenantTraffic } from "./tenant-traffic.ts";
 import { nearLimit } from "./throttle-causes.ts";
 import { type ByDirection, listTenantRates, sumBy } from "./timeline.ts";
-import { sumLsiUnits, type Traffic } from "./traffic.ts";
+import { buildGeneratedTraffic } from "./traffic/generated-traffic.ts";
+import { buildLogTraffic } from "./traffic/log-traffic.ts";
+import { buildMetricsTraffic } from "./traffic/metrics-traffic.ts";
+import { buildTenantTraffic } from "./traffic/tenant-traffic.ts";
+import { sumLsiUnits, type Traffic } from "./traffic/traffic.ts";
 
 export function buildTraffic(input: PlanInput): Traffic {
   const { log, metrics } = input;

@@ -5,7 +5,7 @@ import type { StepLog } from "./limits.ts";
 import type { Resource } from "./resource.ts";
 import type { RetryQuota } from "./retries.ts";
 import type { Throughput } from "./throughput.ts";
-import type { Costs } from "./traffic.ts";
+import type { Costs } from "./traffic/traffic.ts";
 
 export interface StepContext extends StepLog {
   readonly random: RandomStream;

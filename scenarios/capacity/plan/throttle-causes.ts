@@ -8,8 +8,8 @@ import type { ThrottleCause } from "../../../properties/capacity/capacity-plan.t
 import type { Direction } from "../../../sim/systems/dynamodb/admission/demand.ts";
 import type { Config } from "../../../sim/systems/dynamodb/config.ts";
 import type { DescribedCapacity } from "../../engine/described-table.ts";
-import type { ObservedRates } from "./metric-rates.ts";
 import { findMax } from "./timeline.ts";
+import type { ObservedRates } from "./traffic/metric-rates.ts";
 
 export interface RecordedResource {
   readonly direction: Direction;

@@ -7,7 +7,7 @@ import { deleteUnits } from "../../../sim/parts/items/capacity-units.ts";
 import { storedBytes } from "../../../sim/parts/items/item-size.ts";
 import { countOtherBilledRegions } from "../../../sim/systems/dynamodb/global-tables/regions.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
-import { buildTableSpec } from "../../inputs/tables/dynamodb-table.ts";
+import { buildTableSpec } from "../../systems/dynamodb/table-spec.ts";
 import type { Flow } from "./flows.ts";
 import {
   addIndexWrites,
@@ -20,7 +20,7 @@ import { roundRate } from "./limits.ts";
 import { computeItemLifetime } from "./population.ts";
 import type { PlanState } from "./setup.ts";
 import { sumBy, toMicroseconds } from "./timeline.ts";
-import { type Costs, createCosts, sumLsiUnits } from "./traffic.ts";
+import { type Costs, createCosts, sumLsiUnits } from "./traffic/traffic.ts";
 
 /** @param expiries the result of `computeExpiryRates` */
 export function computeUsage(

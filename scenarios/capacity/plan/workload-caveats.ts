@@ -7,9 +7,9 @@ import { countText } from "../../../sim/parts/text/number-text.ts";
 import { isAscending } from "./index-entries.ts";
 import type { PlanInput } from "./input.ts";
 import { minLargeUnits } from "./large-requests.ts";
-import type { CostModel } from "./request-costs.ts";
 import { findMax, sumBy, type Timeline } from "./timeline.ts";
-import type { Costs, TrafficOutcome } from "./traffic.ts";
+import type { CostModel } from "./traffic/request-costs.ts";
+import type { Costs, TrafficOutcome } from "./traffic/traffic.ts";
 
 interface WorkloadFacts {
   readonly model: CostModel;

@@ -8,9 +8,9 @@ import { toReleasedKeys } from "../../../sim/parts/settings/resolve-aliases.ts";
 import { initialOnDemandPeaks } from "../../../sim/systems/dynamodb/partitions.ts";
 import type { WorkloadFlagValues } from "../../inputs/workload/workload-flag-parser.ts";
 import { buildRecordedMomentFlags } from "./recorded-limits.ts";
-import { countRequests } from "./request-costs.ts";
 import type { Moment, PlanState } from "./setup.ts";
 import { type ByDirection, toMicroseconds } from "./timeline.ts";
+import { countRequests } from "./traffic/request-costs.ts";
 
 export const captureMoment = (
   { context, resources }: PlanState,

@@ -1,12 +1,12 @@
 import { acknowledgedWritesSurvive } from "../../../properties/checks/histories/acknowledged-writes-survive.ts";
 import { replicasConverge } from "../../../properties/systems/dynamodb/finals/replicas-converge.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
-import { allRegionsRequirement } from "../../capacity/plan/options.ts";
-import { withCapacityModel } from "../../capacity/run-answer.ts";
+import { withCapacityModel } from "../../capacity/table-capacity.ts";
 import type { DescribedTable } from "../../engine/described-table.ts";
+import { allRegionsRequirement } from "../../engine/described-table.ts";
 import { about, type WithCallableAnswer } from "../../engine/runner/evaluate/answer.ts";
 import { holds, reached, type Scenario, scenario } from "../../engine/scenario.ts";
-import { assignClients } from "../../inputs/tables/table-topology.ts";
+import { assignClients } from "../../engine/table-topology.ts";
 import { createTableWorkload, defaultTable } from "../../inputs/tables/table-workload.ts";
 import { deployTable } from "../../systems/dynamodb/table-deployment.ts";
 

@@ -1,5 +1,5 @@
 import test from "ava";
-import { groupBugCatalog } from "../../systems/dynamodb/bugs/group.ts";
+import { groupBugCatalog } from "../../bugs/dynamodb/group.ts";
 import { withBug } from "./injected-bug.ts";
 import { createGuidedRunner, createIndependentRunner, type SeedRunner } from "./search.ts";
 

@@ -4,9 +4,9 @@ import { place } from "../../../sim/kernel/topology.ts";
 import { emptyStore, type ItemStore } from "../../../sim/parts/items/item-store.ts";
 import { executeMeteredRequest } from "../../../sim/parts/items/metered-request.ts";
 import type { Request, Response } from "../../../sim/parts/requests/operation.ts";
+import { fuzz } from "../../property-tests/fuzz.ts";
 import { CheckFailure } from "../testing/check-failure.ts";
 import { protocol } from "../testing/protocol.ts";
-import { fuzz } from "./fuzz.ts";
 
 interface State {
   readonly store: ItemStore;

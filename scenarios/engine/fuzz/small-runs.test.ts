@@ -7,6 +7,7 @@ import { place } from "../../../sim/kernel/topology.ts";
 import { emptyStore, type ItemStore } from "../../../sim/parts/items/item-store.ts";
 import { executeMeteredRequest } from "../../../sim/parts/items/metered-request.ts";
 import type { Request, Response } from "../../../sim/parts/requests/operation.ts";
+import { fuzz } from "../../property-tests/fuzz.ts";
 import { runScenario } from "../run.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
 import { holds } from "../scenario.ts";
@@ -15,7 +16,6 @@ import { CheckFailure } from "../testing/check-failure.ts";
 import { protocol } from "../testing/protocol.ts";
 import { simulate } from "../testing/simulate.ts";
 import { customGenerator } from "./custom-target.ts";
-import { fuzz } from "./fuzz.ts";
 import { fuzzScenario } from "./fuzz-scenario.ts";
 import { createPaxos } from "./per-key-paxos.test-helper.ts";
 

@@ -2,10 +2,10 @@
 
 import test from "ava";
 import { underTest } from "../../../properties/contracts/system-checks.ts";
+import { fuzz } from "../../property-tests/fuzz.ts";
 import { CheckFailure } from "../testing/check-failure.ts";
 import { loadRaftExample } from "../testing/raft-example.test-helper.ts";
 import { simulate } from "../testing/simulate.ts";
-import { fuzz } from "./fuzz.ts";
 
 const listSeeds = (first: number) => Array.from({ length: 600 }, (_, index) => first + index);
 

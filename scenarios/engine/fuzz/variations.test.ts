@@ -1,6 +1,6 @@
 import test from "ava";
+import { fuzzGenerators } from "../../systems/registry/fuzz-generators.ts";
 import { prepare } from "../runner/prepare/prepare.ts";
-import { fuzzGenerators } from "./databases.ts";
 import { fuzzScenario } from "./fuzz-scenario.ts";
 
 for (const [name, generator] of fuzzGenerators) {

@@ -1,7 +1,7 @@
 import test from "ava";
+import singleCopyBugs from "../../bugs/single-copy/catalog.ts";
 import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
 import healthyFleet from "../../catalog/operations/updating-a-fleet.ts";
-import singleCopyBugs from "../../systems/single-copy/bugs.ts";
 import { type Exploration, type ExploreOptions, explore } from "./explore.ts";
 import { buildSmallGroup } from "./small-group.ts";
 

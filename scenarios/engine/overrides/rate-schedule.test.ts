@@ -2,8 +2,8 @@ import test from "ava";
 import { countArrivals, rateAt } from "../../../sim/client/workload/arrivals.ts";
 import { type LocalTime, minutes, seconds } from "../../../sim/kernel/time.ts";
 import { planCapacity } from "../../capacity/plan/plan.ts";
-import { runFile } from "../../inputs/scenario-file/run-file.test-helper.ts";
 import { readRate } from "../../inputs/workload/option-values.ts";
+import { runFile } from "../../scenario-file/run-file.test-helper.ts";
 import { buildArrivals } from "./rate-schedule.ts";
 
 const hourlyJob = "100/s:55min,700/s:5min";

@@ -2,7 +2,7 @@
 
 import { suggestNearest } from "../../../sim/parts/text/nearest.ts";
 import { placementModes, type Scenario, type Topology } from "../scenario.ts";
-import { omitEdits } from "../study/variants.ts";
+import { omitEdits } from "./variants.ts";
 
 const choices = new Map<string, readonly (string | boolean)[]>([
   ["topology.placement", placementModes],

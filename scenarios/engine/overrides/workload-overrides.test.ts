@@ -1,8 +1,8 @@
 import test from "ava";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
-import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
 import { readKeys } from "../../inputs/workload/option-values.ts";
 import { getReleaseAdapter } from "../../releases/adapters.ts";
+import { parseScenario } from "../../scenario-file/scenario-file.ts";
 import type { Scenario } from "../scenario.ts";
 import { applyWorkloadOverrides } from "./workload-overrides.ts";
 

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { parse } from "yaml";
 import { describeIncident, rankIncidents } from "../../../properties/outcome/incidents.ts";
 import { describeOutcome, formatHeadline } from "../../../properties/outcome/outcome.ts";
-import { buildScenario } from "../../inputs/scenario-file/build-scenario.ts";
+import { buildScenario } from "../../scenario-file/build-scenario.ts";
 import { runScenario } from "../run.ts";
 import { testCauses } from "./cause-reruns.ts";
 import { prepare } from "./prepare/prepare.ts";

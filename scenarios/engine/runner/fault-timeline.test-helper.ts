@@ -7,12 +7,12 @@ import { readSchedule } from "../../../sim/faults/read-schedule.ts";
 import { listFaultTargets } from "../../../sim/faults/unknown-targets.ts";
 import { seconds } from "../../../sim/kernel/time.ts";
 import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
-import { assignClients } from "../../inputs/tables/table-topology.ts";
 import { createTableWorkload, defaultTable } from "../../inputs/tables/table-workload.ts";
 import { deployTable } from "../../systems/dynamodb/table-deployment.ts";
 import type { DeployedTable } from "../described-table.ts";
 import { runScenario } from "../run.ts";
 import { type Case, type Scenario, scenario } from "../scenario.ts";
+import { assignClients } from "../table-topology.ts";
 import { describeFaultBands } from "./evaluate/fault-bands.ts";
 import { prepare } from "./prepare/prepare.ts";
 

@@ -10,7 +10,7 @@ import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
 import aRecordedDay from "../../catalog/generated/request-log-replay.generated.ts";
 import { readRequestLog } from "../../inputs/request-log/read-log.ts";
-import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenario-file/scenario-file.ts";
 import { runScenario } from "../run.ts";
 import { csvLog, jsonLog, twitterLog } from "./recorded-logs.test-helper.ts";
 

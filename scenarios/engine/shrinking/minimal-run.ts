@@ -15,9 +15,9 @@ import type {
 } from "../../../properties/results/run-result.ts";
 import type { Trace, TraceRecord } from "../../../sim/kernel/trace/trace.ts";
 import { describeTraceEvent } from "../../../sim/kernel/trace/trace-text.ts";
+import { omitEdits } from "../overrides/variants.ts";
 import { type RunOutput, runScenario } from "../run.ts";
 import { resolveScenario, type Scenario } from "../scenario.ts";
-import { omitEdits } from "../study/variants.ts";
 import { formatScriptOperation } from "./operation-text.ts";
 import { listRemovals, type Script } from "./script.ts";
 import { scriptedScenario } from "./scripted-scenario.ts";

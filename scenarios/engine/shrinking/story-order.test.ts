@@ -30,11 +30,11 @@ import {
 } from "../../../api/index.ts";
 import { recoversAfterHealing } from "../../../properties/checks/histories/recovers-after-healing.ts";
 import type { Property } from "../../../properties/contracts/property.ts";
-import cassandraBugs from "../../systems/cassandra/bugs.ts";
-import dynamoBugs from "../../systems/dynamo/bugs.ts";
-import dynamodbBugs from "../../systems/dynamodb/bugs.ts";
-import mongodbBugs from "../../systems/mongodb/bugs.ts";
-import relationalBugs from "../../systems/relational/bugs.ts";
+import cassandraBugs from "../../bugs/cassandra/catalog.ts";
+import dynamoBugs from "../../bugs/dynamo/catalog.ts";
+import dynamodbBugs from "../../bugs/dynamodb/catalog.ts";
+import mongodbBugs from "../../bugs/mongodb/catalog.ts";
+import relationalBugs from "../../bugs/relational/catalog.ts";
 import { buildReproduction } from "../bug-search/injected-bug.ts";
 import { loadRaftExample } from "../testing/raft-example.test-helper.ts";
 import { abd } from "./abd.test-helper.ts";

@@ -18,9 +18,9 @@ import {
 import { getSystemDriver, underTest } from "../../../properties/contracts/system-checks.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { cassandra } from "../../systems/cassandra.ts";
-import { listedSystems } from "../../systems/databases.ts";
 import { fleet } from "../../systems/dynamodb.ts";
 import { mongodb } from "../../systems/mongodb.ts";
+import { listedSystems } from "../../systems/registry/databases.ts";
 import { relational } from "../../systems/relational.ts";
 import { singleCopy } from "../../systems/single-copy.ts";
 import { lockingStore } from "../runner/locking-store.test-helper.ts";

@@ -7,7 +7,7 @@ import type { Step, World } from "../../../sim/kernel/observer.ts";
 import type { Address, AnyMessage, Effects, Event } from "../../../sim/kernel/role.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import type { LocalTime } from "../../../sim/kernel/time.ts";
-import { fuzz } from "../fuzz/fuzz.ts";
+import { fuzz } from "../../property-tests/fuzz.ts";
 import { isSound } from "../overrides/under-random-faults.ts";
 import { checkConformance } from "./conformance.ts";
 import { loadRaftExample } from "./raft-example.test-helper.ts";

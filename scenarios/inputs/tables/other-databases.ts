@@ -11,9 +11,9 @@ import {
 } from "../../../sim/client/workload/value-size.ts";
 import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
+import { listIndexQueries } from "../../engine/index-keys.ts";
 import type { MissingFeature } from "../../engine/scenario.ts";
-import type { ListedSystem, QueriedIndex, TableFeature } from "../../systems/databases.ts";
-import { listIndexQueries } from "./index-keys.ts";
+import type { ListedSystem, QueriedIndex, TableFeature } from "../../systems/registry/databases.ts";
 
 export interface AdaptedTable {
   readonly system: SystemUnderTest;

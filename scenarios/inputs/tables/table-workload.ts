@@ -6,7 +6,7 @@ import { drawnSorts } from "../../../sim/client/workload/sort-keys.ts";
 import { computeKeyAndValueSizes } from "../../../sim/client/workload/value-size.ts";
 import { type DrawnWorkload, openLoop } from "../../../sim/client/workload/workload.ts";
 import { averageItemBytes, type DescribedTable } from "../../engine/described-table.ts";
-import { buildItemAttributes, listIndexQueries } from "./index-keys.ts";
+import { buildItemAttributes, listIndexQueries } from "../../engine/index-keys.ts";
 
 export const defaultTable: DescribedTable = {
   name: "my-table",

@@ -1,8 +1,8 @@
 import test from "ava";
-import { fuzzGenerators } from "../../engine/fuzz/databases.ts";
 import { fuzzScenario } from "../../engine/fuzz/fuzz-scenario.ts";
 import { simulate } from "../../engine/testing/simulate.ts";
-import { buildScenario } from "../../inputs/scenario-file/build-scenario.ts";
+import { buildScenario } from "../../scenario-file/build-scenario.ts";
+import { fuzzGenerators } from "../registry/fuzz-generators.ts";
 
 function run(fault: object, gsiRejectsDelayedWrites: string) {
   const scenario = buildScenario({

@@ -10,7 +10,6 @@ import { oneWayPartition } from "../../../sim/faults/one-way-cut.ts";
 import { ms, seconds } from "../../../sim/kernel/time.ts";
 import { dynamodbDriver } from "../../../sim/systems/dynamodb/driver.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
-import { fuzzGenerators } from "../../engine/fuzz/databases.ts";
 import {
   between,
   createTopology,
@@ -21,6 +20,7 @@ import {
 import { fuzzScenario } from "../../engine/fuzz/fuzz-scenario.ts";
 import { simulate } from "../../engine/testing/simulate.ts";
 import { type FleetOptions, fleet } from "../dynamodb.ts";
+import { fuzzGenerators } from "../registry/fuzz-generators.ts";
 
 const table = { name: "orders", capacity: { mode: "on-demand" }, partitions: 1 } as const;
 

@@ -1,8 +1,8 @@
 import test from "ava";
 import { toCheckId } from "../../../properties/results/check-aliases.ts";
-import { fuzzGenerators } from "../../engine/fuzz/databases.ts";
 import { fuzzScenario } from "../../engine/fuzz/fuzz-scenario.ts";
 import { simulate } from "../../engine/testing/simulate.ts";
+import { fuzzGenerators } from "../registry/fuzz-generators.ts";
 
 for (const [subject, seed, check] of [
   ["a candidate", 9300431, "progress-during-faults"],

@@ -12,14 +12,10 @@ import { describeFirstLeader } from "../../../sim/systems/dynamodb/system.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import { onePartitionPeaks } from "../../engine/runner/prepare/previous-peak.ts";
 import type { Case, CaseSetup, Topology } from "../../engine/scenario.ts";
+import { createTableTopology, nodesPerZone } from "../../engine/table-topology.ts";
 import { omitDisabledChanges, type StepPlan } from "../../engine/timeline.ts";
-import {
-  buildTableSpec,
-  createStreamConsumers,
-  listTableChanges,
-} from "../../inputs/tables/dynamodb-table.ts";
-import { createTableTopology, nodesPerZone } from "../../inputs/tables/table-topology.ts";
 import { type FleetOptions, fleet } from "../dynamodb.ts";
+import { buildTableSpec, createStreamConsumers, listTableChanges } from "./table-spec.ts";
 
 /** The fields of a case that runs the table. `assignClients` gives it its workload. */
 export interface TableDeployment extends Required<CaseSetup & Pick<Case, "client" | "table">> {

@@ -1,6 +1,6 @@
 import test from "ava";
 import { simulate } from "../../engine/testing/simulate.ts";
-import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenario-file/scenario-file.ts";
 
 async function restartAllMembers(settings: object) {
   const scenario = await parseScenario(`

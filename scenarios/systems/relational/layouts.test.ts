@@ -13,7 +13,7 @@ import {
   createWorkload,
   listFailures,
 } from "../../engine/fuzz/explicit-run.test-helper.ts";
-import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenario-file/scenario-file.ts";
 import { runWithHistory } from "../history-run.test-helper.ts";
 import { relational } from "../relational.ts";
 

@@ -1,7 +1,7 @@
 import test from "ava";
 import { simulate } from "../../engine/testing/simulate.ts";
-import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
 import { getReleaseAdapter } from "../../releases/adapters.ts";
+import { parseScenario } from "../../scenario-file/scenario-file.ts";
 
 async function runSeeds(count: number, text: string, mode = "off") {
   const scenario = await parseScenario(`

@@ -2,7 +2,7 @@
 
 import test from "ava";
 import { simulate } from "../../engine/testing/simulate.ts";
-import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenario-file/scenario-file.ts";
 
 interface Run {
   readonly system?: string;

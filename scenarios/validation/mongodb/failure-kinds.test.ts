@@ -3,7 +3,7 @@
 import test from "ava";
 import { seconds } from "../../../sim/kernel/time.ts";
 import { runScenario } from "../../engine/run.ts";
-import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenario-file/scenario-file.ts";
 import { mongodb } from "../../systems/mongodb.ts";
 
 /** Runs a scenario file with one fault. Times in the result are in seconds. */

@@ -12,7 +12,7 @@ import {
 import { expandShorthand } from "../../../scripts/real-servers/configurations.ts";
 import type { Measurement } from "../../../scripts/real-servers/measurements.ts";
 import { planTrials } from "../../../scripts/real-servers/plan.ts";
-import { parseScenario } from "../../inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../scenario-file/scenario-file.ts";
 
 const rows: readonly Measurement[] = JSON.parse(
   readFileSync("scenarios/validation/real-servers/measurements.json", "utf8"),

@@ -9,7 +9,7 @@ import { transactionBugs } from "./transactions/bugs.ts";
 
 /**
  * Injected bugs, all off by default. Each names the check that must catch it;
- * `scenarios/systems/dynamodb/bugs.ts` has their reproduction scenarios.
+ * `scenarios/bugs/dynamodb/catalog.ts` has their reproduction scenarios.
  */
 type BugTable = Record<string, { readonly mistake: string; readonly caughtBy: string }>;
 

@@ -1,13 +1,13 @@
 import test from "ava";
 import { parse, stringify } from "yaml";
-import { EntryError } from "../../../../scenarios/inputs/scenario-file/entry.ts";
+import { EntryError } from "../../../../scenarios/scenario-file/entry.ts";
 import {
   everyKey,
   everyTableKey,
   inconsistentFiles,
   malformedFiles,
-} from "../../../../scenarios/inputs/scenario-file/files.test-helper.ts";
-import { parseScenario } from "../../../../scenarios/inputs/scenario-file/scenario-file.ts";
+} from "../../../../scenarios/scenario-file/files.test-helper.ts";
+import { parseScenario } from "../../../../scenarios/scenario-file/scenario-file.ts";
 import { listAllErrors } from "./all-errors.ts";
 
 const options = { name: "f" };

@@ -3,23 +3,23 @@
  * module corrects or removes that value in a copy of the file, and reads the copy again.
  */
 
-import type { ScenarioOrigin } from "../../../../scenarios/engine/study/variants.ts";
+import type { ScenarioOrigin } from "../../../../scenarios/engine/overrides/variants.ts";
 import { isObject } from "../../../../scenarios/inputs/parsing.ts";
-import { loadSystemModules } from "../../../../scenarios/inputs/scenario-file/deployment/systems.ts";
+import { loadSystemModules } from "../../../../scenarios/scenario-file/deployment/systems.ts";
 import {
   type ParsedDocument,
   parseScenarioDocument,
-} from "../../../../scenarios/inputs/scenario-file/document.ts";
-import { applyEdits } from "../../../../scenarios/inputs/scenario-file/edits.ts";
-import { EntryError } from "../../../../scenarios/inputs/scenario-file/entry.ts";
+} from "../../../../scenarios/scenario-file/document.ts";
+import { applyEdits } from "../../../../scenarios/scenario-file/edits.ts";
+import { EntryError } from "../../../../scenarios/scenario-file/entry.ts";
 import {
   defaultFileName,
   openSource,
   type ParseScenarioOptions,
   readScenarioSource,
   type ScenarioSource,
-} from "../../../../scenarios/inputs/scenario-file/scenario-reader.ts";
-import { databaseNames, systemNames } from "../../../../scenarios/systems/databases.ts";
+} from "../../../../scenarios/scenario-file/scenario-reader.ts";
+import { databaseNames, systemNames } from "../../../../scenarios/systems/registry/databases.ts";
 import { timelineActions } from "../../../../sim/faults/timeline-entry.ts";
 import { findNearestName } from "../../../../sim/parts/text/nearest.ts";
 import { correctFault, correctKey } from "./corrections.ts";

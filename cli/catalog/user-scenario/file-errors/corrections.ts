@@ -2,7 +2,7 @@
 
 import { stringify } from "yaml";
 import type { JsonObject } from "../../../../scenarios/inputs/parsing.ts";
-import { scenarioFileSchema } from "../../../../scenarios/inputs/scenario-file/schema/schema.ts";
+import { scenarioFileSchema } from "../../../../scenarios/scenario-file/schema/schema.ts";
 import { readSchedule } from "../../../../sim/faults/read-schedule.ts";
 import { timelineActions } from "../../../../sim/faults/timeline-entry.ts";
 import { findNearestName, findSynonym } from "../../../../sim/parts/text/nearest.ts";

@@ -1,4 +1,4 @@
-import type { Path } from "../../../../scenarios/inputs/scenario-file/document.ts";
+import type { Path } from "../../../../scenarios/scenario-file/document.ts";
 
 /** An editable copy of a file's value. It keeps its position in the file when it is moved. */
 export class Draft {

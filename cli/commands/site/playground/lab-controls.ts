@@ -7,7 +7,10 @@ import {
 import type { CaseResult } from "../../../../properties/results/run-result.ts";
 import type { LabControl } from "../../../../reports/browser/lab-protocol.ts";
 import { isObject } from "../../../../scenarios/inputs/parsing.ts";
-import { findListedSystem, singlePartitionName } from "../../../../scenarios/systems/databases.ts";
+import {
+  findListedSystem,
+  singlePartitionName,
+} from "../../../../scenarios/systems/registry/databases.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
 import { createHotKeyControl, createIndexControl, listWorkloadValues } from "./lab-features.ts";
 import type { LabFile } from "./lab-file.ts";

@@ -2,7 +2,7 @@
 
 import { type Markup, type MarkupPart, markup } from "../../../../reports/escape.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/prepare/assemble.ts";
-import { findListedSystem } from "../../../../scenarios/systems/databases.ts";
+import { findListedSystem } from "../../../../scenarios/systems/registry/databases.ts";
 import type { ClusterNode } from "./lab-cluster.ts";
 import type { ListedFault } from "./lab-faults.ts";
 import type { NamedPartition } from "./lab-partitions.ts";

@@ -11,7 +11,7 @@ import {
 } from "yaml";
 import type { KeyChange, LabEdit } from "../../../../reports/browser/lab-protocol.ts";
 import { InputError, tryParseJson } from "../../../../scenarios/inputs/parsing.ts";
-import { findListedSystem } from "../../../../scenarios/systems/databases.ts";
+import { findListedSystem } from "../../../../scenarios/systems/registry/databases.ts";
 import { readFaults } from "../../../../sim/faults/read-schedule.ts";
 import type { Duration } from "../../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";

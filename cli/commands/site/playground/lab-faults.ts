@@ -6,7 +6,7 @@ import {
   type Assembled,
   listDerivedFaults,
 } from "../../../../scenarios/engine/runner/prepare/assemble.ts";
-import { tableActionSchemas } from "../../../../scenarios/inputs/scenario-file/schema/table-schema.ts";
+import { tableActionSchemas } from "../../../../scenarios/scenario-file/schema/table-schema.ts";
 import { readTimeline } from "../../../../sim/faults/read-schedule.ts";
 import { describeFault, type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
 import { listFaultTargets } from "../../../../sim/faults/unknown-targets.ts";

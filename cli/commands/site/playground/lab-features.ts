@@ -2,8 +2,8 @@
 
 import type { KeyChange, LabControl, LabEdit } from "../../../../reports/browser/lab-protocol.ts";
 import { isObject } from "../../../../scenarios/inputs/parsing.ts";
-import type { FileSetup } from "../../../../scenarios/inputs/scenario-file/file-setup.ts";
-import { findListedSystem } from "../../../../scenarios/systems/databases.ts";
+import type { FileSetup } from "../../../../scenarios/scenario-file/file-setup.ts";
+import { findListedSystem } from "../../../../scenarios/systems/registry/databases.ts";
 import { computeMaxItemSize } from "../../../../sim/client/workload/value-size.ts";
 import { writeUnits } from "../../../../sim/parts/items/capacity-units.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";

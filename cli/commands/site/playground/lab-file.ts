@@ -3,11 +3,11 @@
 import { labLimits } from "../../../../reports/browser/lab-protocol.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
 import { InputError, isObject } from "../../../../scenarios/inputs/parsing.ts";
-import { parseScenarioDocument } from "../../../../scenarios/inputs/scenario-file/document.ts";
-import { Entry } from "../../../../scenarios/inputs/scenario-file/entry.ts";
-import type { FileSetup } from "../../../../scenarios/inputs/scenario-file/file-setup.ts";
-import { parseScenario } from "../../../../scenarios/inputs/scenario-file/scenario-file.ts";
-import { openSource } from "../../../../scenarios/inputs/scenario-file/scenario-reader.ts";
+import { parseScenarioDocument } from "../../../../scenarios/scenario-file/document.ts";
+import { Entry } from "../../../../scenarios/scenario-file/entry.ts";
+import type { FileSetup } from "../../../../scenarios/scenario-file/file-setup.ts";
+import { parseScenario } from "../../../../scenarios/scenario-file/scenario-file.ts";
+import { openSource } from "../../../../scenarios/scenario-file/scenario-reader.ts";
 import { minutes } from "../../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
 import { countText } from "../../../../sim/parts/text/number-text.ts";

@@ -1,7 +1,7 @@
 /** The static parts of the lab. `reports/browser/playground.ts` fills in the rest. */
 
 import { type Markup, markup } from "../../../../reports/escape.ts";
-import { topics } from "../../../../scenarios/catalog/topics.ts";
+import { topics } from "../../../../scenarios/engine/topics.ts";
 import type { ListedScenario } from "../../../catalog/listed-scenario.ts";
 import { labPresets } from "./lab-presets.ts";
 

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import test from "ava";
 import { describeOutages } from "../../../../properties/outcome/fact-text.ts";
 import type { Animation } from "../../../../properties/results/animation.ts";
-import { parseScenario } from "../../../inputs/scenario-file/scenario-file.ts";
+import { parseScenario } from "../../../scenario-file/scenario-file.ts";
 import { runScenario } from "../../run.ts";
 
 async function record(file: string, seed: number, settings = {}, incident?: string) {

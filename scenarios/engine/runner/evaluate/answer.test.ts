@@ -1,7 +1,7 @@
 import test from "ava";
 import type { RunResult } from "../../../../properties/results/run-result.ts";
-import { scenarioFiles } from "../../../baselines/scenario-names.test-helper.ts";
 import leaderCrash from "../../../catalog/generated/leader-crash.generated.ts";
+import { scenarioFiles } from "../../../test/baselines/scenario-names.test-helper.ts";
 import type { Scenario } from "../../scenario.ts";
 import { type Answer, about, buildAnswer, type Figures } from "./answer.ts";
 import { listUnknownLeadNames, validateAnswer } from "./lead.ts";

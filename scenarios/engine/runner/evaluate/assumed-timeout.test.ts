@@ -1,6 +1,6 @@
 import test from "ava";
 import { listFindingRows } from "../../../../properties/outcome/finding-rows.ts";
-import { runFile } from "../../../inputs/scenario-file/run-file.test-helper.ts";
+import { runFile } from "../../../scenario-file/run-file.test-helper.ts";
 
 const silentBalancer = "faults: [{ at: 500ms, crash: balancer-a, for: 2s }]";
 

@@ -1,6 +1,6 @@
 import test from "ava";
-import { scenarioFiles } from "../../../baselines/scenario-names.test-helper.ts";
 import leaseLength from "../../../catalog/generated/outage-by-lease-length.generated.ts";
+import { scenarioFiles } from "../../../test/baselines/scenario-names.test-helper.ts";
 import type { Scenario } from "../../scenario.ts";
 import { resolveLead, validateLead } from "./lead.ts";
 
@@ -30,7 +30,7 @@ test("a run that lacks one of the lead's cases keeps the picture", (t) => {
   t.deepEqual(resolveLead(lead, cases.slice(0, 1)), { picture: "lag" });
 });
 
-// scenarios/golden.test.ts checks the names of metrics, which are known only after a run.
+// scenarios/test/golden.test.ts checks the names of metrics, which are known only after a run.
 test("the lead of every catalog scenario names an existing picture and existing cases", async (t) => {
   for (const [name, file] of scenarioFiles) {
     const module: { default?: Scenario } = await import(file.href);

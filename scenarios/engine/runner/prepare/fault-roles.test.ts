@@ -2,7 +2,7 @@ import test from "ava";
 import { readSchedule } from "../../../../sim/faults/read-schedule.ts";
 import { seconds } from "../../../../sim/kernel/time.ts";
 import leaderCrash from "../../../catalog/generated/leader-crash.generated.ts";
-import { runFile } from "../../../inputs/scenario-file/run-file.test-helper.ts";
+import { runFile } from "../../../scenario-file/run-file.test-helper.ts";
 import { cassandra } from "../../../systems/cassandra.ts";
 import { dynamodb } from "../../../systems/dynamodb.ts";
 import { runScenario } from "../../run.ts";

@@ -1,8 +1,8 @@
 import test from "ava";
 import type { FaultSpec } from "../../../../sim/faults/schedule.ts";
 import { listFaultTargets } from "../../../../sim/faults/unknown-targets.ts";
-import { parseScenario } from "../../../inputs/scenario-file/scenario-file.ts";
 import { getReleaseAdapter } from "../../../releases/adapters.ts";
+import { parseScenario } from "../../../scenario-file/scenario-file.ts";
 import { underRandomFaults } from "../../overrides/under-random-faults.ts";
 import { type Scenario, selectCase } from "../../scenario.ts";
 import { decideSearch, seedOutcome } from "../../search-verdict.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { fuzz } from "../../../engine/fuzz/fuzz.ts";
+import { fuzz } from "../../../property-tests/fuzz.ts";
 
 test("generated DynamoDB runs pass and include a stream consumer", (t) => {
   const { checks } = fuzz("dynamodb", { seeds: 20, shrinkBudget: 0 });

@@ -1,0 +1,28 @@
+/**
+ * The only file of the capacity model that scenario files and the catalog import.
+ * The runner reaches the model through the table (`engine/case-demand.ts`).
+ */
+
+import type { Demand } from "../engine/case-demand.ts";
+import { type CapacityModel, capacityModel } from "../engine/case-demand.ts";
+import type { DeployedTable, DescribedTable } from "../engine/described-table.ts";
+import { findObstacle } from "./plan/demand.ts";
+import { hasAutoScaling, withStartingCapacity } from "./plan/starting-capacity.ts";
+import { evaluateCapacity } from "./run-answer.ts";
+
+/** Returns a table whose runs have a capacity answer. */
+export function withCapacityModel(table: DeployedTable, isHeadline = false): DeployedTable {
+  const model: CapacityModel = { isHeadline, evaluate: evaluateCapacity };
+  return { ...table, ...{ [capacityModel]: model } };
+}
+
+/** Returns undefined if auto scaling decides the capacity, but a plan cannot model the workload. */
+export function findStartingCapacity(
+  table: DescribedTable,
+  demand: Demand,
+  settings: Readonly<Record<string, string>>,
+): DescribedTable | undefined {
+  if (table.start !== "new" && hasAutoScaling(table) && demand.groups.some(findObstacle))
+    return undefined;
+  return withStartingCapacity(table, { demand }, settings);
+}

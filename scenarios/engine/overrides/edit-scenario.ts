@@ -1,0 +1,24 @@
+import type { Variant } from "../../../properties/results/study-result.ts";
+import type { Scenario } from "../scenario.ts";
+import { topologyPaths } from "./topology-changes.ts";
+import { type ScenarioOrigin, selectPaths } from "./variants.ts";
+
+/** Parses a scenario's file again. A modified copy has no entry, because its changes would be lost. */
+export const fileEditors = new WeakMap<Scenario, (edits: Variant["values"]) => Promise<Scenario>>();
+
+/**
+ * Lists the paths of a file, by the origin that copies of its scenario share. The reader
+ * registers the function, so that a scenario in code does not have to load the reader.
+ */
+export const pathListers = new WeakMap<ScenarioOrigin, () => readonly string[]>();
+
+export async function editScenario(scenario: Scenario, changes: Variant["values"]) {
+  const edits = selectPaths(changes);
+  if (Object.keys(edits).length === 0) return scenario;
+  const edit = fileEditors.get(scenario);
+  if (edit !== undefined) return edit(edits);
+  if (Object.keys(edits).every((path) => topologyPaths.includes(path))) return scenario;
+  throw new RangeError(
+    "a path works only in a scenario as buildScenario or parseScenario returned it",
+  );
+}

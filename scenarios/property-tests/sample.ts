@@ -1,0 +1,140 @@
+/** Runs one drawn value of a property test. */
+
+import type { Property } from "../../properties/contracts/property.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
+import { holds, type Scenario } from "../engine/scenario.ts";
+import { type FailedCheck, findFailedCheck } from "../engine/testing/check-failure.ts";
+import { formatAsFile } from "../engine/testing/printed-file.ts";
+import { simulate } from "../engine/testing/simulate.ts";
+import { asObject, asObjectArray, InputError, isObject } from "../inputs/parsing.ts";
+import {
+  buildDescription,
+  descriptionSources,
+  formatDescription,
+} from "../scenario-file/build-scenario.ts";
+import { fillInDuration, lengthenWorkload, startsAlike } from "./duration.ts";
+import { listUnknownChecks, type UnknownCheck } from "./unknown-checks.ts";
+
+export interface SampleRun {
+  readonly scenario: Scenario;
+  readonly result: RunResult;
+  /** Returns the scenario file that repeats the run, if the scenario came from a description. */
+  formatFile(): string | undefined;
+}
+
+export type Sample =
+  | (SampleRun & { readonly kind: "holds" })
+  | (SampleRun & { readonly kind: "empty" | "undecided"; readonly check: UnknownCheck })
+  | (SampleRun & { readonly kind: "broken"; readonly failed: FailedCheck })
+  | (Pick<SampleRun, "formatFile"> & { readonly kind: "invalid"; readonly error: unknown });
+
+/** How many recovery times the repetitions of a run add to its workload. */
+const extensions = [1, 4, 16];
+
+/** @param checks the caller's own checks, which every case must pass */
+export function runSample(value: unknown, drawnSeed: number, checks: readonly Property[]): Sample {
+  try {
+    const scenario = isScenario(value) ? value : completeDescription(value);
+    const source = isScenario(value)
+      ? descriptionSources.get(value)
+      : { data: asObject(value), options: {} };
+    const seed = scenario.file?.seed ?? drawnSeed;
+    return decide(run(scenario, seed, checks), (recoveries) => {
+      if (source === undefined) return undefined;
+      const { data, options } = source;
+      const longer = tryToBuild(lengthenWorkload(data, options, scenario, recoveries), options);
+      return longer && startsAlike(scenario, longer) ? run(longer, seed, []) : undefined;
+    });
+  } catch (error) {
+    const formatFile = () =>
+      isScenario(value)
+        ? formatAsFile(value, value.file?.seed ?? drawnSeed)
+        : formatInvalid(value, drawnSeed);
+    return { kind: "invalid", error, formatFile };
+  }
+}
+
+const isScenario = (value: unknown): value is Scenario =>
+  asObjectArray(asObject(value).cases).some(({ system }) => "deploy" in asObject(system));
+
+function completeDescription(value: unknown): Scenario {
+  if (!isObject(value))
+    throw new InputError(
+      `the drawn value is ${JSON.stringify(value)}: expected a scenario description, such as { systems: "dynamodb" }`,
+    );
+  const repeats = ["seeds", "vary"].find((key) => value[key] !== undefined);
+  if (repeats)
+    throw new InputError(
+      `${repeats}: a draw is one run: expected an arbitrary that draws these values`,
+    );
+  return buildDescription(fillInDuration(value), {});
+}
+
+/** A longer workload can exceed a limit, or contradict the length of a rate schedule. */
+function tryToBuild(...input: Parameters<typeof buildDescription>): Scenario | undefined {
+  try {
+    return buildDescription(...input);
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+function formatInvalid(value: unknown, drawnSeed: number): string | undefined {
+  try {
+    return isObject(value)
+      ? formatDescription(value, value.seed ?? drawnSeed, "", "lists all errors in the description")
+      : undefined;
+  } catch {
+    // The value is not plain data, as the sample's error says.
+    return undefined;
+  }
+}
+
+function run(built: Scenario, seed: number, checks: readonly Property[]): SampleRun {
+  const added = checks.map((check) => ({ ...holds(check), isRequired: true as const }));
+  const cases = built.cases.map((each) => ({ ...each, expect: [...each.expect, ...added] }));
+  const scenario = checks.length === 0 ? built : { ...built, cases };
+  return {
+    scenario,
+    result: simulate(scenario, { seed }),
+    formatFile: () => formatAsFile(built, seed),
+  };
+}
+
+/** Takes only the unfinished limits from a longer run, because it changes what the others measure. */
+function decide(
+  first: SampleRun,
+  runLonger: (recoveries: number) => SampleRun | undefined,
+): Sample {
+  const failed = findFailedCheck(first.scenario, first.result);
+  if (failed) return { ...first, kind: "broken", failed };
+  let unknown = listUnknownChecks(first.scenario, first.result).map((check) => ({
+    ...first,
+    check,
+  }));
+  for (const recoveries of extensions) {
+    const unfinished = unknown.filter(({ check }) => check.kind === "unfinished");
+    const longer = unfinished.length > 0 && runLonger(recoveries);
+    if (!longer) break;
+    unknown = unknown.filter((each) => !unfinished.includes(each));
+    const remaining = listUnknownChecks(longer.scenario, longer.result);
+    for (const {
+      caseIndex,
+      row: { name },
+    } of unfinished.map(({ check }) => check)) {
+      const row = longer.result.cases[caseIndex]!.properties.find((each) => each.name === name)!;
+      if (row.verdict === "broken")
+        return {
+          ...longer,
+          kind: "broken",
+          failed: { chosen: longer.scenario.cases[caseIndex]!, row },
+        };
+      const check = remaining.find((each) => each.row === row);
+      if (check) unknown.push({ ...longer, check });
+    }
+  }
+  const undecided = unknown.find(({ check }) => check.kind !== "empty");
+  if (undecided) return { ...undecided, kind: "undecided" };
+  return unknown[0] ? { ...unknown[0], kind: "empty" } : { ...first, kind: "holds" };
+}

@@ -1,0 +1,105 @@
+/** Builds a scenario from an object. It is read as YAML, so that the printed file is what ran. */
+
+import { Document, isMap, isSeq, visit } from "yaml";
+import { validateOptions } from "../../sim/parts/settings/options.ts";
+import type { Scenario } from "../engine/scenario.ts";
+import { withShortStack } from "../engine/testing/error-stack.ts";
+import { fileFormatter } from "../engine/testing/printed-file.ts";
+import { InputError, type JsonObject } from "../inputs/parsing.ts";
+import { cassandra } from "../systems/cassandra.ts";
+import { dynamo } from "../systems/dynamo.ts";
+import { dynamodb } from "../systems/dynamodb.ts";
+import { mongodb } from "../systems/mongodb.ts";
+import { relational } from "../systems/relational.ts";
+import * as dynamodbReader from "./deployment/dynamodb.ts";
+import { type SystemFactories, toSystemModules } from "./deployment/systems.ts";
+import { type Path, parseScenarioDocument } from "./document.ts";
+import { finishScenario, parseOptionKeys } from "./scenario-file.ts";
+import { openSource, type ParseScenarioOptions, readScenarioSource } from "./scenario-reader.ts";
+import type { CheckedDescription } from "./schema/checked-literals.ts";
+
+const factories: SystemFactories = { dynamodb, dynamo, cassandra, mongodb, relational };
+
+/**
+ * Builds a scenario from an object with the keys and values of a scenario file. A duration is text
+ * such as "1.5s", and never a number. fast-check prints the scenario as a file for `quorate run`.
+ *
+ * @throws InputError that starts with the path of the invalid value, such as "faults.0.for"
+ */
+export function buildScenario<
+  const Systems = undefined,
+  const Checks = string,
+  const Faults = unknown,
+  const Length = unknown,
+  Settings = unknown,
+  Client = unknown,
+>(
+  description: CheckedDescription<Systems, Checks, Faults, Length, Settings, Client>,
+  options: ParseScenarioOptions = {},
+): Scenario {
+  return withShortStack(() => {
+    validateOptions("buildScenario", options, parseOptionKeys);
+    return buildDescription(description, options);
+  });
+}
+
+/** What each scenario was built from. A modified copy has no entry. */
+export const descriptionSources = new WeakMap<
+  Scenario,
+  { readonly data: JsonObject; readonly options: ParseScenarioOptions }
+>();
+
+export function buildDescription(description: unknown, options: ParseScenarioOptions): Scenario {
+  const { text, data, read } = openDescription(description, options);
+  const scenario = finishScenario(read(), text, options);
+  descriptionSources.set(scenario, { data, options });
+  // It is not enumerable, because a modified copy of the scenario no longer matches the file.
+  return Object.defineProperty(scenario, fileFormatter, {
+    value: (seed = data.seed, flags = "") => formatDescription(data, seed, flags),
+  });
+}
+
+/** Reads the keys that need no system. `read` does the rest, which costs more. */
+export function openDescription(description: unknown, options: ParseScenarioOptions) {
+  const text = toYaml(description);
+  const { data } = parseScenarioDocument(text, "buildScenario()");
+  const locate = (path: Path) => path.join(".") || "buildScenario()";
+  const opened = openSource({ text, document: { data, locate, isFromCode: true }, options });
+  const setups = opened.map(({ setup }) => setup);
+  const modules = setups.map((setup) => toSystemModules(setup, factories, dynamodbReader));
+  return {
+    read: () => readScenarioSource(opened, modules),
+    text,
+    data: data as JsonObject,
+    setups,
+  };
+}
+
+export const formatDescription = (
+  { seed: _, ...file }: JsonObject,
+  seed: unknown,
+  flags = "",
+  effect = "replays the run and writes its HTML report",
+): string => `
+# Save as scenario.yaml, and run: npx quorate run scenario.yaml${flags}
+# That ${effect}.
+${toYaml(file)}seed: ${seed ?? "1 # or the seed that the test passed to simulate()"}
+`;
+
+/** Writes one line for each top-level key, fault and case. */
+function toYaml(value: unknown): string {
+  const document = new Document(value ?? null, rejectCode, { aliasDuplicateObjects: false });
+  visit(document, {
+    Collection(_, node) {
+      node.flow = node !== document.contents && !(isSeq(node) && node.items.some(isMap));
+    },
+  });
+  return document.toString({ lineWidth: 0 });
+}
+
+function rejectCode(key: unknown, value: unknown): unknown {
+  if (typeof value !== "function" && typeof Object(value).generate !== "function") return value;
+  throw new InputError(
+    `buildScenario(): ${key || "the description"} is a function or an arbitrary: expected plain data, as in fc.record({ ... }) or arbitrary.map((value) => ({ ... }))`,
+  );
+}

@@ -1,0 +1,143 @@
+/** Reads `cases`. Each case overrides some of the file's keys, and runs like a file of its own. */
+
+import type { Variant } from "../../properties/results/study-result.ts";
+import { isPath } from "../engine/overrides/variants.ts";
+import { type Case, type Scenario, type Topology, withCaseSetup } from "../engine/scenario.ts";
+import { isObject, type JsonObject } from "../inputs/parsing.ts";
+import { readDemonstration } from "./demonstration.ts";
+import type { ParsedDocument, Path } from "./document.ts";
+import { Entry } from "./entry.ts";
+import { limits } from "./limits.ts";
+import { caseSchema, scenarioFileSchema } from "./schema/schema.ts";
+import { workloadSchema } from "./schema/workload-schema.ts";
+import { isReplaced } from "./tenants.ts";
+
+export interface FileCase {
+  readonly name: string;
+  readonly entry: Entry;
+  /** It adds to the file's `expect`. */
+  readonly expect: Entry | undefined;
+  readonly earlierNames: readonly string[];
+}
+
+/** A case changes single keys of these mappings, and replaces any other value as a whole. */
+const mergedKeys = ["settings", "client", "table", "topology", "workload", "ending"];
+
+/** Returns one document for each case, or only the file's if it has no cases. */
+export function splitCases(
+  document: ParsedDocument,
+  edits: Variant["values"],
+): readonly { readonly document: ParsedDocument; readonly fileCase?: FileCase }[] {
+  const { cases, demonstration } = new Entry(document).fields(scenarioFileSchema);
+  const { compared } = readDemonstration(demonstration) ?? {};
+  if (cases === undefined) return compared?.fail("compared needs cases", "key") ?? [{ document }];
+  const what = "a list such as [{ name: default }, { name: tuned, settings: { … } }]";
+  const entries = cases.items(what, limits.cases);
+  if (entries.length === 0) cases.expected(what);
+  const names: string[] = [];
+  const split = [...entries, ...(isObject(compared?.value) ? [compared] : [])].map((entry) => {
+    const fields = entry.fields(caseSchema);
+    const unused = entry === compared ? (fields.name ?? fields.expect) : undefined;
+    unused?.fail(`${unused.key} does not apply to the compared case: remove it`, "key");
+    const name =
+      entry === compared ? entry.key : (fields.name ?? entry.fail('the case has no "name"')).line();
+    if (names.includes(name)) (fields.name ?? entry).fail(`two cases are named "${name}"`);
+    const fileCase = { name, entry, expect: fields.expect, earlierNames: [...names] };
+    names.push(name);
+    return { document: applyCase(document, entry), fileCase };
+  });
+  for (const path of Object.keys(edits)) {
+    const inCase = findReplacement(entries, path.split("."))?.join(".");
+    if (inCase) cases.fail(`every case replaces ${path}: did you mean ${inCase}?`, "key");
+  }
+  return split;
+}
+
+/** If every case replaces the file's value, returns the position of the first case's value. */
+function findReplacement(cases: readonly Entry[], path: Path): Path | undefined {
+  const found = cases.map((entry) => findInCase(entry, path));
+  return found.includes(undefined) ? undefined : found[0];
+}
+
+/** Lists the paths that can change a value of a valid file. Those that cases share come first. */
+export function listEditablePaths(document: ParsedDocument): readonly string[] {
+  const { cases, workload } = new Entry(document).fields(scenarioFileSchema);
+  const entries = cases?.items("a list", limits.cases) ?? [];
+  const own = listValuePaths(document.data).filter(([root]) => isPath(`${root}`));
+  const inCases = own.filter(([root]) => root === "cases");
+  const shared = [
+    ...own.filter(([root]) => root !== "cases"),
+    // A path can add a key to the file, but no entry to a list.
+    ...inCases
+      .map((path) => path.slice(2))
+      .filter((path) => isPath(`${path[0]}`) && path.every((step) => typeof step === "string")),
+    ...Object.keys(workload ? workloadSchema.properties : {}).map((key) => ["workload", key]),
+  ].filter((path) => findReplacement(entries, path) === undefined);
+  return [...shared, ...inCases].map((path) => path.join("."));
+}
+
+/** A list of single values counts as one value. */
+function listValuePaths(value: unknown): readonly Path[] {
+  const isList = Array.isArray(value) && value.some(isObject);
+  if (!isList && !isObject(value)) return [[]];
+  const children = isList ? [...value.entries()] : Object.entries(value);
+  return children.flatMap(([step, child]) => listValuePaths(child).map((path) => [step, ...path]));
+}
+
+function listChanges({ value }: Entry): JsonObject {
+  const { name: _, expect: __, system, ...changes } = value as JsonObject;
+  return system === undefined ? changes : { ...changes, systems: [system] };
+}
+
+/** A table may be only the path of its file. */
+const toMapping = (key: string, value: unknown): unknown =>
+  key === "table" && typeof value === "string" ? { file: value } : value;
+
+function applyCase(document: ParsedDocument, entry: Entry): ParsedDocument {
+  const { cases: _, ...data } = document.data as Record<string, unknown>;
+  for (const [key, value] of Object.entries(listChanges(entry))) {
+    const shared = toMapping(key, data[key]);
+    const isMerged = mergedKeys.includes(key) && isObject(shared) && isObject(value);
+    const kept = Object.entries(isMerged ? shared : {}).filter(
+      ([name]) => key !== "workload" || !isReplaced(name, value as object),
+    );
+    if (key === "tenants" || key === "phases") delete data[key === "phases" ? "tenants" : "phases"];
+    data[key] = isMerged ? { ...Object.fromEntries(kept), ...value } : value;
+  }
+  return {
+    ...document,
+    data,
+    locate: (path, part) => document.locate(findInCase(entry, path) ?? path, part),
+  };
+}
+
+/** Returns the position of a value in the case, or undefined if the case leaves it as it is. */
+function findInCase(entry: Entry, path: Path): Path | undefined {
+  const [key = "", nested, ...rest] = path;
+  const value = listChanges(entry)[key];
+  if (value === undefined) return undefined;
+  if (key === "systems") return [...entry.path, "system", ...rest];
+  const isMerged = mergedKeys.includes(`${key}`) && isObject(value) && nested !== undefined;
+  return isMerged && !Object.hasOwn(value, nested) ? undefined : [...entry.path, ...path];
+}
+
+/** @param parts the scenario of each case, which has one system */
+export function combineCases(parts: readonly Scenario[], fileCases: readonly FileCase[]): Scenario {
+  const cases = parts.map((part, index): Case => {
+    const own = part.cases[0]!;
+    const { topology, settle, workload, faults, duration } = withCaseSetup(part, own);
+    const { name } = fileCases[index]!;
+    const setup = { faults, duration, ...(workload && { workload }) };
+    return { ...setup, ...own, topology, settle: settle!, name, column: { ...own.column, name } };
+  });
+  // Each case has its own workload or tenants, and must not inherit those of the first.
+  const { tenants: _, ...first } = parts[0]!;
+  // A scenario's options, such as the placement, would override those of its cases.
+  const isShared = ([key, value]: readonly [string, unknown]): boolean =>
+    typeof value === "object" ||
+    cases.every(({ topology }) => topology![key as keyof Topology] === value);
+  const { zones, withinZone, acrossZones } = first.topology;
+  const shared = Object.fromEntries(Object.entries(first.topology).filter(isShared));
+  const topology = { ...shared, zones, withinZone, acrossZones };
+  return { ...first, topology, cases, file: { ...first.file!, hasCases: true } };
+}

@@ -1,0 +1,119 @@
+/**
+ * Applies the key `demonstration`. Such a file has the shape of a scenario in code, so that flags,
+ * `compare` and programs can replace its workload and faults.
+ */
+
+import { modifyCase } from "../engine/overrides/modified-case.ts";
+import { isBrokenOnPurpose } from "../engine/overrides/under-random-faults.ts";
+import { resolveClientSettings } from "../engine/runner/prepare/client-settings.ts";
+import type { Case, Scenario } from "../engine/scenario.ts";
+import { isObject } from "../inputs/parsing.ts";
+import type { Entry } from "./entry.ts";
+import { servesRequests } from "./expect/expectations.ts";
+import { demonstrationSchema } from "./schema/schema.ts";
+
+/** Returns undefined if the file is not a demonstration. */
+export const readDemonstration = (entry: Entry | undefined) =>
+  isObject(entry?.value) ? entry.fields(demonstrationSchema) : entry?.boolean() ? {} : undefined;
+
+/** @param fileCases the file's cases, followed by the one that only `compare` runs */
+export function toDemonstration(
+  read: Scenario,
+  { comparedQuestion, compared }: Partial<Record<"comparedQuestion" | "compared", Entry>>,
+  fileCases: readonly { readonly name: string; readonly entry: Entry }[],
+): Scenario {
+  const { shared, cases } = shareSetup(
+    read.cases.map((each) => toOptionalCase(each, read)),
+    fileCases.map(({ entry }) => Object.keys(entry.value as object)),
+  );
+  const names = fileCases.map(({ name }) => name);
+  const { table: _, ...comparedCase } = isObject(compared?.value)
+    ? { ...cases.pop()!, expect: [] }
+    : cases[compared ? names.indexOf(compared.oneOf(names, "the name of a case")) : 0]!;
+  const { workload: ___, tenants: ____, drain: _____, readsBackWrites: ______, ...rest } = read;
+  return skipEditedExpectations({
+    ...rest,
+    faults: [],
+    ...shared,
+    cases,
+    isDemonstration: true,
+    ...(comparedQuestion && { comparedQuestion: comparedQuestion.line() }),
+    ...(compared && { compared: comparedCase }),
+  });
+}
+
+/** An edit of the workload or the faults has the same effect on expectations as a flag. */
+function skipEditedExpectations(scenario: Scenario): Scenario {
+  const isEdited = (keys: RegExp) => Object.keys(scenario.file!.edits).some((it) => keys.test(it));
+  const hasOtherFaults = isEdited(/\b(faults|randomFaults)\b/);
+  const hasOtherLoad = isEdited(/\b(table|workload|tenants|phases|duration)\b/);
+  if (isEdited(/\bexpect\b/) || !(hasOtherFaults || hasOtherLoad)) return scenario;
+  const { answer: _, cases, ...rest } = scenario;
+  return {
+    ...rest,
+    cases: cases
+      .filter((each) => !isBrokenOnPurpose(each))
+      .map((each) => modifyCase(each, hasOtherFaults ? "faults" : "workload")),
+  };
+}
+
+/** Returns a case with all of its setup except defaults, and with no required expectation. */
+function toOptionalCase({ column: _, client: own = {}, ...fileCase }: Case, read: Scenario): Case {
+  const { topology = read.topology, faults = read.faults, duration = read.duration } = fileCase;
+  const { warmStart, placement, ...layout } = topology;
+  const expect = fileCase.expect
+    .filter(({ property }) => property !== servesRequests)
+    .map(({ isRequired: _, ...each }) => each);
+  const invariants = expect.filter(
+    ({ property, expected }) => property.kind === "invariant" && expected === "broken",
+  );
+  const defaults = new Map(Object.entries(resolveClientSettings(fileCase.system, {}, {})));
+  // An SDK has other defaults, so a value that equals the driver's default still matters.
+  const client = Object.entries(own).filter(
+    ([key, value]) => own.sdk !== undefined || value !== defaults.get(key),
+  );
+  return {
+    ...fileCase,
+    expect: expect.filter((each) => !invariants.includes(each)),
+    ...(invariants.length > 0 && {
+      breaksInvariants: Object.fromEntries(invariants.map((it) => [it.property.name, it.because!])),
+    }),
+    topology: {
+      ...layout,
+      ...(warmStart && { warmStart }),
+      ...(placement && placement !== "fixed" && { placement }),
+    },
+    ...(client.length > 0 && { client: Object.fromEntries(client) }),
+    faults,
+    duration,
+    settle: fileCase.settle ?? read.settle!,
+  };
+}
+
+/** The fields that cases can share, each with the keys by which a case of the file changes it. */
+const sharedFields = {
+  topology: ["topology"],
+  workload: ["workload", "tenants", "phases"],
+  tenants: ["workload", "tenants", "phases"],
+  client: ["client"],
+  faults: ["faults"],
+  duration: ["duration"],
+  settle: [],
+} as const;
+
+/** Moves what the file says for all cases to the scenario, where a program can replace it. */
+function shareSetup(fullCases: readonly Case[], keysByCase: readonly (readonly string[])[]) {
+  const shared: Record<string, unknown> = {};
+  const cases = fullCases.map((each) => ({ ...each }));
+  for (const field of Object.keys(sharedFields) as (keyof typeof sharedFields)[]) {
+    const plain = cases.findIndex((_, index) =>
+      sharedFields[field].every((key) => !keysByCase[index]?.includes(key)),
+    );
+    const value = fullCases[field === "topology" ? Math.max(0, plain) : plain]?.[field];
+    if (value === undefined || fullCases.some((each) => each[field] === undefined)) continue;
+    shared[field] = value;
+    for (const each of cases)
+      if (JSON.stringify(each[field]) === JSON.stringify(value)) delete each[field];
+  }
+  return { shared: shared as Partial<Scenario>, cases };
+}

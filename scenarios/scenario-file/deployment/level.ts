@@ -1,0 +1,58 @@
+/** Gives a system's consistency level the meaning that it has in `compare --systems`. */
+
+import {
+  getSystemDriver,
+  type SystemUnderTest,
+} from "../../../properties/contracts/system-checks.ts";
+import type { Workload } from "../../../sim/client/workload/workload.ts";
+import {
+  type ConsistencyLevel,
+  findIgnoringCase,
+  listConsistencyLevels,
+  parseConsistencyLevel,
+  suggestLevel,
+} from "../../systems/registry/consistency-level.ts";
+import { hasReadSteps, withLevelSettings } from "../../systems/registry/level-settings.ts";
+import { getComparisonProfile } from "../../systems/registry/system-profiles.ts";
+import type { Entry } from "../entry.ts";
+import type { FileSystem } from "./systems.ts";
+
+export function applyLevel(
+  { name, listed, level: written }: FileSystem,
+  system: SystemUnderTest,
+  workload: Workload,
+): { readonly system: SystemUnderTest; readonly level?: ConsistencyLevel } {
+  if (written === undefined) return { system };
+  const { entry, text, parts } = written;
+  const { settings: presets = {} } = listed;
+  const preset = findIgnoringCase(presets, text);
+  if (preset !== undefined && parts === undefined)
+    return { system: entry.attempt(() => system.with(presets[preset]!) as SystemUnderTest) };
+
+  const driver = getSystemDriver(system);
+  const readPart = (part: Entry, levels: object = {}): string => {
+    const [wanted, known] = [part.string(), Object.keys(levels)];
+    if (known.length === 0) part.reject(`${name} has no levels for ${part.key}`, "key");
+    return (
+      findIgnoringCase(levels, wanted) ??
+      part.reject(`${name} has no level "${wanted}" for ${part.key}${suggestLevel(wanted, known)}`)
+    );
+  };
+  const level =
+    parts === undefined
+      ? entry.attempt(() => parseConsistencyLevel(text, driver))
+      : {
+          ...(parts.reads && { reads: readPart(parts.reads, driver.reads) }),
+          ...(parts.writes && { writes: readPart(parts.writes, driver.writes) }),
+        };
+  if (typeof level === "string") {
+    const known = listConsistencyLevels(driver, listed);
+    return entry.reject(`${name} has no consistency level "${level}"${suggestLevel(level, known)}`);
+  }
+  const hasSteps = hasReadSteps(workload);
+  const { reads = "strong" } = level;
+  if (hasSteps && reads !== "strong" && !getComparisonProfile(system).readLevelSetting)
+    entry.fail(`${name} cannot use the level ${reads} for the read of a read-modify-write`);
+  const adjusted = entry.attempt(() => withLevelSettings(system, level, hasSteps));
+  return { system: adjusted as SystemUnderTest, level };
+}

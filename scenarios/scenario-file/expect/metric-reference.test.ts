@@ -1,0 +1,76 @@
+/** Generates `docs/generated/metrics.md`. */
+
+import { readFileSync, writeFileSync } from "node:fs";
+import test from "ava";
+import { capitalize } from "../../../properties/outcome/findings.ts";
+import { metricAliases } from "../../../properties/results/metric-aliases.ts";
+import { statisticSuffix } from "../../../properties/results/metric-records/metric-record.ts";
+import {
+  metricGroups,
+  metricRecords,
+} from "../../../properties/results/metric-records/metric-records.ts";
+import type { TableFeature } from "../../../properties/results/metric-records/metric-scope.ts";
+
+const file = new URL("../../../docs/generated/metrics.md", import.meta.url);
+
+const features: Readonly<Record<TableFeature, string>> = {
+  table: "whole service",
+  gsi: "GSI",
+  "added-gsi": "new GSI",
+  stream: "stream",
+  ttl: "TTL",
+  regions: "global table",
+};
+
+const toFamily = (name: string): string => name.replace(statisticSuffix, "");
+
+/** Formats one metric, or all statistics of one distribution. */
+function formatRow(members: readonly string[]): string {
+  const [first = "", ...others] = members;
+  const { label, description, unit, systems = ["all"], needs } = metricRecords.get(first)!;
+  const sources = [
+    (systems.join(", ") || "some scenarios") + (needs ? ` (${features[needs]})` : ""),
+    ...(members.some((name) => metricRecords.get(name)?.isCompared) ? ["`compare`"] : []),
+  ];
+  const cells = [
+    [first, ...others.map((name) => name.slice(toFamily(name).length))]
+      .map((name) => `\`${name}\``)
+      .join(", "),
+    description ?? `${capitalize(label.replace(/ p50$/, ""))}.`,
+    unit,
+    sources.join("; "),
+  ];
+  return `| ${cells.join(" | ")} |`;
+}
+
+function formatSection(heading: string): string {
+  const members = Object.keys(metricGroups[heading]!);
+  const rows = [...new Set(members.map(toFamily))].map((family) =>
+    formatRow(members.filter((name) => toFamily(name) === family)),
+  );
+  const head = "| Metric | Description | Unit | Reported by |\n| --- | --- | --- | --- |";
+  return `## ${heading}\n\n${head}\n${rows.join("\n")}\n\n`;
+}
+
+const earlierNames = `## Earlier names
+
+Up to release 0.3.0, these metrics had other names, which every command, scenario file and function still accepts. The earlier name
+is still the key in the JSON of \`run\` and \`compare\` and in a case's \`measures\`. A case's \`metrics\` and studies use the present name.
+
+| Earlier name | Name |
+| --- | --- |
+${metricAliases.map(([alias, name]) => `| \`${alias}\` | \`${name}\` |\n`).join("")}`;
+
+test("docs/generated/metrics.md lists every metric", (t) => {
+  const expected = `# List of metrics
+
+[Metrics](../metrics.md) defines outages, lost writes and bounds, and [explains these tables](../metrics.md#all-metrics).
+
+${Object.keys(metricGroups).map(formatSection).join("")}${earlierNames}`;
+  if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, expected);
+  t.is(readFileSync(file, "utf8"), expected, "run `npm run golden`");
+});
+
+test("no metric is declared twice", (t) => {
+  t.deepEqual(Object.values(metricGroups).flatMap(Object.keys), [...metricRecords.keys()]);
+});

@@ -1,0 +1,165 @@
+/** Reads the keys that choose what the output says about a run. */
+
+import { capitalize } from "../../properties/outcome/findings.ts";
+import { getCheckName } from "../../properties/results/check-aliases.ts";
+import { toStandardMetric } from "../../properties/results/metric-aliases.ts";
+import { didYouMean } from "../../sim/parts/text/nearest.ts";
+import { type AnswerPart, about, type CaseFigures } from "../engine/runner/evaluate/answer.ts";
+import type { Case, Scenario } from "../engine/scenario.ts";
+import { isObject } from "../inputs/parsing.ts";
+import type { Entry } from "./entry.ts";
+import { answerMetrics, boundedMetrics, findBoundedMetric } from "./expect/metrics.ts";
+import type { FileSetup } from "./file-setup.ts";
+import { limits } from "./limits.ts";
+import { answerPartSchema, answerSchema } from "./schema/schema.ts";
+
+export function readPresentation(
+  { metrics, answer, headline, labels, source }: FileSetup["fields"],
+  { lead, cases, name, file }: Scenario,
+): Partial<Scenario> {
+  const checks = listCheckNames(cases);
+  const names = metrics?.oneOrMore("a list such as [longestOutage, lost]", limits.shownMetrics, 0);
+  for (const entry of names ?? [])
+    for (const each of entry.string("the name of a metric").split("|"))
+      checkName(entry, each, cases, checks);
+  const shown = names?.map((entry) => entry.string());
+  const ownLabels = labels?.entries("a mapping from metrics or checks to text").map((entry) => {
+    if (findBoundedMetric(entry.key) === undefined)
+      for (const each of entry.key.split("|")) checkName(entry, each, cases, checks);
+    return [entry.key, entry.line()];
+  });
+  const [main, contrast] =
+    headline?.oneOrMore("one or two cases", 2).map((it) => findCase(it, it.line(), cases)) ?? [];
+  const figures =
+    shown?.filter((it) => !checks.includes(it)).flatMap((it) => it.split("|")) ??
+    (file?.hasCases ? [...new Set([...listBoundedMetrics(cases), ...answerMetrics])] : []);
+  const changes = {
+    ...(main && {
+      cases: contrast === undefined ? ([main] as const) : ([main, contrast] as const),
+    }),
+    ...(shown && { metrics: shown }),
+    ...(ownLabels && { labels: Object.fromEntries(ownLabels) }),
+  };
+  return {
+    source: source?.line() ?? name,
+    ...(figures.length > 0 && { figures: { "–": figures } }),
+    ...(Object.keys(changes).length > 0 && { lead: { ...lead, ...changes } }),
+    ...(answer && { answer: readAnswer(answer, cases) }),
+  };
+}
+
+const listBoundedMetrics = (cases: readonly Case[]): readonly string[] =>
+  cases.flatMap(({ expect }) =>
+    expect.flatMap(({ property }) => (property.metric ? toStandardMetric(property.metric) : [])),
+  );
+
+const listCheckNames = (cases: readonly Case[]): readonly string[] =>
+  cases.flatMap(({ expect }) =>
+    expect.flatMap(({ property: { name } }) => [getCheckName(name), name]),
+  );
+
+/** Accepts a metric, which may be that of a tenant or Region, and the other names. */
+function checkName(entry: Entry, name: string, cases: readonly Case[], others: readonly string[]) {
+  if (others.includes(name)) return;
+  const [metric, tenant] = name.split(/\.(?=[^.]*$)/).reverse();
+  const tenants = cases.flatMap((each) => each.tenants?.map((it) => it.name) ?? []);
+  if (tenant !== undefined && !tenants.includes(tenant))
+    entry.fail(
+      `unknown tenant "${tenant}"${tenants.length > 0 ? didYouMean(tenant, tenants) : ""}`,
+    );
+  if (findBoundedMetric(metric!) !== undefined) return;
+  const valid = [...others, ...Object.keys(boundedMetrics)];
+  entry.fail(`unknown metric "${metric}"${didYouMean(metric!, valid)}`);
+}
+
+/** Returns the name by which a scenario refers to the case with this heading. */
+function findCase(entry: Entry, heading: string, cases: readonly Case[]): string {
+  const headings = cases.map(({ column }) => column!.name);
+  const { name, system } =
+    cases[headings.indexOf(heading)] ??
+    entry.fail(`unknown case "${heading}"${didYouMean(heading, headings)}`);
+  if (name === undefined) return system.name;
+  return name === heading ? name : `${system.name}, ${name}`;
+}
+
+function readAnswer(entry: Entry, cases: readonly Case[]) {
+  const fields = isObject(entry.value) ? entry.fields(answerSchema) : { result: entry };
+  const read = (parts: Entry | undefined, isSentence = true) =>
+    (isObject(parts?.value)
+      ? [parts]
+      : parts?.oneOrMore("text, or a list of texts", limits.cases)
+    )?.map((part) => readPart(part, cases, isSentence)) ?? [];
+  if ((fields.outcome ?? fields.result) === undefined) entry.expected("outcome, result or both");
+  return {
+    outcome: read(fields.outcome, false),
+    result: read(fields.result),
+    cause: read(fields.cause),
+  };
+}
+
+/** Placeholders that stand for several words, such as "writes unavailable for 1.5 s". */
+const phrases = ["outage", "loss", "failover", "cap"] as const;
+
+const placeholder = /\{([\w.-]+)( (?:as|of) [^{}]+)?\}/g;
+
+/** Reads `as WORDS` and `of CASE` in either order. Both may contain "as" and "of" themselves. */
+function readQualifiers(text: string, cases: readonly Case[]) {
+  for (const heading of cases
+    .map(({ column }) => column!.name)
+    .sort((a, b) => b.length - a.length)) {
+    const qualifier = ` of ${heading}`;
+    if (text === qualifier) return { heading };
+    if (text.startsWith(`${qualifier} as `))
+      return { heading, words: text.slice(`${qualifier} as `.length) };
+    if (text.startsWith(" as ") && text.endsWith(qualifier))
+      return { heading, words: text.slice(" as ".length, -qualifier.length) };
+  }
+  const [, words, heading] = /^(?: as (.+?))?(?: of (.+))?$/.exec(text)!;
+  return { words, heading };
+}
+
+function readPart(part: Entry, cases: readonly Case[], isSentence: boolean): AnswerPart {
+  const fields = isObject(part.value) ? part.fields(answerPartSchema) : { text: part };
+  const entry = fields.text ?? part.fail('the entry has no "text"');
+  const text = entry.line();
+  if (/[{}]/.test(text.replaceAll(placeholder, "")))
+    entry.expected("placeholders such as {longestOutage} or {longestOutage of CASE}");
+  const subjects = fields.case?.oneOrMore("the name of a case", limits.cases) ?? [];
+  const caseNames = subjects.map((each) => findCase(each, each.line(), cases));
+  const checks = listCheckNames(cases);
+  const values = [...text.matchAll(placeholder)].map(([, name = "", qualifiers = ""]) => {
+    const { words, heading } = readQualifiers(qualifiers, cases);
+    checkName(entry, name, cases, [...phrases, ...checks]);
+    const first = cases[0]!.column!.name;
+    if (heading === undefined && subjects.length === 0 && cases.length > 1)
+      entry.fail(`{${name}} needs a case, as in {${name} of ${first}}`);
+    const caseName = findCase(entry, heading ?? subjects[0]?.line() ?? first, cases);
+    if (!caseNames.includes(caseName)) caseNames.push(caseName);
+    const position = caseNames.indexOf(caseName);
+    const format = createFormatter(entry, name, words, checks);
+    return (results: readonly CaseFigures[]) => format(results[position]!);
+  });
+  if (values.length === 0) return about(caseNames, text);
+  // A part without cases also describes a run on another system.
+  return about(cases.length === 1 ? [] : caseNames, (...results) => {
+    let next = 0;
+    const filled = text.replaceAll(placeholder, () => values[next++]!(results));
+    return isSentence && text.startsWith("{") ? capitalize(filled) : filled;
+  });
+}
+
+function createFormatter(
+  entry: Entry,
+  name: string,
+  words: string | undefined,
+  checks: readonly string[],
+): (result: CaseFigures) => string {
+  const phrase = phrases.find((each) => each === name);
+  if (checks.includes(name)) return (result) => result.finding(name, words ?? name);
+  if (words === undefined) return (result) => (phrase ? result[phrase]!() : result.figure(name));
+  if (phrase !== undefined) entry.fail(`{${name}} has its own words: remove "as ${words}"`);
+  if (findBoundedMetric(name.split(".").at(-1)!)!.unit === "count")
+    return (result) => result.counted(name, words);
+  return (result) =>
+    result.value(name) === 0 ? `no ${words}` : `${result.figure(name)} of ${words}`;
+}

@@ -1,0 +1,86 @@
+/** Builds a scenario from the text of a YAML or JSON file. */
+
+import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
+import { fileEditors } from "../engine/overrides/edit-scenario.ts";
+import type { ScenarioOrigin } from "../engine/overrides/variants.ts";
+import type { Scenario } from "../engine/scenario.ts";
+import { shortenStack } from "../engine/testing/error-stack.ts";
+import { loadSystemModules } from "./deployment/systems.ts";
+import { parseScenarioDocument } from "./document.ts";
+import { formatNotes } from "./notes.ts";
+import {
+  defaultFileName,
+  openSource,
+  type ParsedScenario,
+  type ParseScenarioOptions,
+  readScenarioSource,
+} from "./scenario-reader.ts";
+
+export type { ParseScenarioOptions };
+
+export const parseOptionKeys: OptionKeys<ParseScenarioOptions> = {
+  name: true,
+  onNote: true,
+  readTable: true,
+  singlePartition: true,
+  localTimeouts: true,
+  sharedReadCapacity: true,
+};
+
+/**
+ * Parses a scenario file into a scenario with one case for each listed system. It is asynchronous
+ * because it loads only those systems.
+ *
+ * @throws InputError that starts with the file, line and column
+ */
+export async function parseScenario(
+  text: string,
+  options: ParseScenarioOptions = {},
+): Promise<Scenario> {
+  try {
+    validateOptions("parseScenario", options, parseOptionKeys);
+    return finishScenario(await parseScenarioFile(text, options), text, options);
+  } catch (error) {
+    throw shortenStack(error);
+  }
+}
+
+/** Reports the notes, and lets `study` edit the scenario's file. */
+export function finishScenario(
+  parsed: ParsedScenario,
+  text: string,
+  options: ParseScenarioOptions,
+): Scenario {
+  for (const note of formatNotes(parsed.notes)) options.onNote?.(note);
+  return makeEditable(attachNotes(parsed), text, options);
+}
+
+/** @param adapt is applied to each edited scenario */
+export function makeEditable<Built extends Scenario>(
+  built: Built,
+  text: string,
+  options: ParseScenarioOptions,
+  adapt = (edited: Scenario) => edited,
+): Built {
+  fileEditors.set(built, async (edits) =>
+    adapt(attachNotes(await parseScenarioFile(text, options, edits))),
+  );
+  return built;
+}
+
+const attachNotes = ({ scenario, notes }: ParsedScenario): Scenario => ({
+  ...scenario,
+  source: [scenario.source, ...formatNotes(notes)].join("; "),
+});
+
+/** Like `parseScenario`, for a caller that selects among the notes. */
+export async function parseScenarioFile(
+  text: string,
+  options: Omit<ParseScenarioOptions, "onNote">,
+  edits?: ScenarioOrigin["edits"],
+) {
+  const document = parseScenarioDocument(text, options.name ?? defaultFileName);
+  const opened = openSource({ text, document, options }, edits);
+  const modules = await Promise.all(opened.map(({ setup }) => loadSystemModules(setup)));
+  return { ...readScenarioSource(opened, modules), keys: Object.keys(document.data as object) };
+}

@@ -1,0 +1,318 @@
+/** Builds a scenario from a parsed file or object. See docs/scenario-files.md. */
+
+import { leadPictures } from "../../properties/results/lead.ts";
+import { FaultError } from "../../sim/faults/fault-error.ts";
+import { Fingerprint } from "../../sim/kernel/trace/fingerprint.ts";
+import { pathListers } from "../engine/overrides/edit-scenario.ts";
+import type { ScenarioOrigin } from "../engine/overrides/variants.ts";
+import { prepare } from "../engine/runner/prepare/prepare.ts";
+import { type Case, type Scenario, scenario } from "../engine/scenario.ts";
+import { computeSettleTime } from "../engine/settle-time.ts";
+import { planSteps } from "../engine/timeline.ts";
+import { isObject } from "../inputs/parsing.ts";
+import { combineCases, listEditablePaths, splitCases } from "./cases.ts";
+import { readDemonstration, toDemonstration } from "./demonstration.ts";
+import { assignSettings, readSharedClient } from "./deployment/assignments.ts";
+import { configureSystem } from "./deployment/configure-system.ts";
+import { type LayoutSetting, listDynamoTimeouts, listLayoutSettings } from "./deployment/layout.ts";
+import { type FileSystem, readSystems, type SystemModules } from "./deployment/systems.ts";
+import { readTableFields, type TableReader } from "./deployment/table.ts";
+import type { ParsedDocument } from "./document.ts";
+import { applyEdits, readVary } from "./edits.ts";
+import { Entry } from "./entry.ts";
+import { bindExpectations, readExpectations } from "./expect/expectations.ts";
+import { answerMetrics } from "./expect/metrics.ts";
+import { readFailureRates } from "./failure-rates.ts";
+import { type FileFault, rejectMissingIndexes } from "./faults.ts";
+import { type FileSetup, readFileSetup } from "./file-setup.ts";
+import { limits } from "./limits.ts";
+import type { FileNote } from "./notes.ts";
+import { needsFixedPlacement } from "./placement-fallback.ts";
+import { readPresentation } from "./presentation.ts";
+import { readEnding, readRandomFaults } from "./run-options.ts";
+import { seedCountSchema, seedRangePattern, seedSchema } from "./schema/schema.ts";
+import type { FileColumn } from "./system-case.ts";
+import { createCase, describeAssumption, describeFittedDefault } from "./system-case.ts";
+import { toTenant, withoutClients } from "./tenants.ts";
+import { guardUnmodeledKeys, reportUnusedKeys } from "./unused-keys.ts";
+
+export interface ParseScenarioOptions {
+  /** The name of the scenario, and of the file in error messages. Default "scenario.yaml". */
+  readonly name?: string;
+  /**
+   * Receives a sentence for each key that only some of the listed systems follow, and for each
+   * assumed setting that can decide an expectation. The same sentences are in the scenario's `source`.
+   */
+  readonly onNote?: (sentence: string) => void;
+  /**
+   * Parses the table file that `table` names, such as "template.yaml#Orders". `parseTable` of
+   * `quorate/tools` does that for a text. If omitted, the table must be inline.
+   */
+  readonly readTable?: TableReader;
+  /** Reads `dynamodb` as `dynamodb-partition`, to replay a run of version 0.2.0. */
+  readonly singlePartition?: boolean;
+  /** Keeps Dynamo's default timeouts at any distance, to replay a run of version 0.3.0. */
+  readonly localTimeouts?: boolean;
+  /** Auto scales a strongly consistent table for the reads of all Regions, to replay a run of version 0.4.0. */
+  readonly sharedReadCapacity?: boolean;
+}
+
+/** The text of a scenario, and its parsed form. */
+export interface ScenarioSource {
+  readonly text: string;
+  readonly document: ParsedDocument;
+  readonly options: ParseScenarioOptions;
+  /** Tests have validated the file, so loading it need not simulate its start. */
+  readonly isValid?: boolean;
+}
+
+export const defaultFileName = "scenario.yaml";
+
+const missingSystems = "expected a line such as systems: [mongodb, cassandra:QUORUM]";
+
+/** Reads the parts of the file that need no system's code, once for each of its cases. */
+export function openSource(source: ScenarioSource, edits: ScenarioOrigin["edits"] = {}) {
+  const edited = applyEdits(source.document, edits);
+  if (!isObject(edited.data))
+    new Entry(edited).fail(`the file is not a scenario: ${missingSystems}`);
+  const tables: { from: string; described: ReturnType<TableReader> }[] = [];
+  const readTable: TableReader = (from) => {
+    const known = tables.find((each) => each.from === from);
+    if (known === undefined) tables.push({ from, described: source.options.readTable!(from) });
+    return (known ?? tables.at(-1)!).described;
+  };
+  const readSetup = (document: ParsedDocument) =>
+    readFileSetup(new Entry(document), source.options.readTable && readTable);
+  return splitCases(edited, edits).map((each) => ({
+    ...each,
+    source,
+    edits,
+    tables,
+    readSetup,
+    setup: readSetup(each.document),
+  }));
+}
+
+type OpenedCase = ReturnType<typeof openSource>[number];
+
+export interface ParsedScenario {
+  readonly scenario: Scenario;
+  readonly notes: readonly FileNote[];
+}
+
+/** @param modules the code for each of the opened cases */
+export function readScenarioSource(
+  opened: readonly OpenedCase[],
+  modules: readonly SystemModules[],
+): ParsedScenario {
+  const parts = opened.map((each, index) => readCase(each, modules[index]!));
+  const scenarios = parts.map((part) => part.scenario);
+  const fileCases = opened.flatMap(({ fileCase }) => fileCase ?? []);
+  const built = fileCases.length === 0 ? scenarios[0]! : combineCases(scenarios, fileCases);
+  const { setup, source, edits } = opened[0]!;
+  const { fields } = setup;
+  pathListers.set(built.file!, () => listEditablePaths(applyEdits(source.document, edits)));
+  const notes = parts.flatMap((part) => part.notes);
+  const cases = guardUnmodeledKeys(built.cases, notes);
+  const read = { ...built, ...readPresentation(fields, built), cases };
+  const demonstration = readDemonstration(fields.demonstration);
+  return {
+    scenario: scenario(demonstration ? toDemonstration(read, demonstration, fileCases) : read),
+    notes,
+  };
+}
+
+function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
+  const { source, edits, document, fileCase, tables, setup } = opened;
+  const file = new Entry(document);
+  const { text, options } = source;
+  const { name = defaultFileName } = options;
+  const { fields, faults, layout, load } = setup;
+  const { workload, duration } = load;
+  const { topology } = layout;
+  const { picture } = fields;
+  fields.$schema?.string("a path");
+  const systemList =
+    fields.systems ??
+    fileCase?.entry.fail("the case has no system: expected a key such as system: mongodb") ??
+    file.fail(`the file lists no systems: ${missingSystems}`);
+  const { sharedReadCapacity, singlePartition } = options;
+  const all = readSystems(systemList, { ...setup, sharedReadCapacity }, modules, singlePartition);
+  if (fileCase && all.length > 1)
+    systemList.fail("a case runs one system: list only one here, and give other cases a system");
+  const layoutSettings = [
+    ...listLayoutSettings(layout, file),
+    ...(options.localTimeouts ? [] : listDynamoTimeouts(layout, file)),
+  ];
+  const systems = configureRunnable(all, setup, layoutSettings);
+  for (const { file, system } of setup.table.updates ? systems : [])
+    modules.dynamodb!.validateUpdates(setup, { ...file.deployment, system });
+  const omitted = all.flatMap(({ heading, obstacle }) =>
+    obstacle === undefined ? [] : [{ name: heading, reason: obstacle }],
+  );
+  const runnable = systems.map(({ system }) => system);
+  const context = {
+    systems: runnable,
+    tenants: setup.tenants.map(({ entry }) => entry.key),
+    faultStart: faults.map(({ spec }) => spec.from).sort((one, other) => one - other)[0],
+    hasTimeline: Boolean(fields.randomFaults ?? Object(fields.faults?.value).length),
+    source: fields.source?.line(),
+  };
+  const shared = readExpectations(fields.expect, context);
+  const earlierCases = fileCase?.earlierNames;
+  const expectations = readExpectations(fileCase?.expect, { ...context, earlierCases }, shared);
+  const forOthers: FileColumn["forOthers"] = {
+    layout: layoutSettings.map(({ entry: _, ...setting }) => setting),
+    hasSettings: fields.settings !== undefined,
+    table: setup.table,
+    readClient: (system) => readSharedClient(fields.client, system),
+    bindExpectations: (deployed, heading) =>
+      bindExpectations(expectations, deployed, heading, false),
+    deployTable: async () =>
+      (await import("./deployment/dynamodb.ts")).deployFileTable(setup, systemList, undefined)
+        .deployment!,
+  };
+  const cases = systems.map((each) => {
+    const own = { ...context, systems: [each.system] };
+    const expected = readExpectations(each.file.expect, own, expectations);
+    return createCase(each, setup, expected, forOthers);
+  });
+  const notes = [
+    ...reportUnusedKeys(systems, setup, layoutSettings),
+    ...systems.flatMap((each, index) => describeAssumption(each, cases[index]!)),
+    ...systems.flatMap(describeFittedDefault),
+    ...describeMissingLag(setup),
+  ];
+  const built = scenario({
+    name,
+    question:
+      fields.question?.line() ?? "How do the systems in this file handle its workload and faults?",
+    ...(picture && { lead: { picture: picture.oneOf(leadPictures, "the name of a picture") } }),
+    source: name,
+    file: {
+      vary: readVary(fields.vary),
+      edits,
+      hasSeeds: fields.seeds !== undefined,
+      ...(fields.seed && { seed: fields.seed.number(seedSchema) }),
+      ...(fields.failureRates && { failureRates: readFailureRates(fields.failureRates) }),
+      ...(fields.requireFaultEffects && {
+        requireFaultEffects: fields.requireFaultEffects.boolean(),
+      }),
+      hash: hashDescription(opened),
+      content: { name, text, tables },
+    },
+    figures: { "–": answerMetrics },
+    ...(setup.tenants.length === 0
+      ? { topology, workload }
+      : {
+          topology: withoutClients(topology),
+          tenants: setup.tenants.map((tenant) => toTenant(tenant, tenant.load.workload)),
+        }),
+    ...readRandomFaults(fields.randomFaults),
+    faults: faults.map(({ spec }) => spec),
+    duration,
+    // The checks of convergence and recovery run only if each system gets its recovery time.
+    settle: computeSettleTime({}, runnable),
+    ...readEnding(fields.ending),
+    ...(fields.seeds && { seeds: readSeeds(fields.seeds) }),
+    cases,
+    ...(omitted.length > 0 && { omitted }),
+  });
+  if (source.isValid) return { scenario: built, notes };
+  rejectMissingIndexes(faults, setup.table);
+  for (const [index, each] of cases.entries())
+    validateCase(built, each, faults, fields.workload ?? systems[index]!.file.entry);
+  const timerPhases = edits["topology.timerPhases"] ?? "fixed";
+  const pins = { "topology.placement": "fixed", "topology.timerPhases": timerPhases };
+  const hasPlacement = Object(fields.topology?.value).placement !== undefined;
+  if (hasPlacement || !needsFixedPlacement(built, pins)) return { scenario: built, notes };
+  const pinned = { ...opened, setup: opened.readSetup(applyEdits(document, pins)) };
+  const describe = () => "placement and timerPhases are fixed, or a fault would have no effect";
+  const note = { position: fields.faults!.describe("", "key"), describe };
+  return { scenario: readCase(pinned, modules).scenario, notes: [...notes, note] };
+}
+
+function hashDescription({ source, tables }: OpenedCase): string {
+  const fingerprint = new Fingerprint();
+  // A table's notes can contain paths, which differ between machines.
+  const described = tables.map((each) => ({ ...each.described, notes: undefined }));
+  fingerprint.addText(JSON.stringify([source.document.data, described]));
+  return fingerprint.hex();
+}
+
+function configureRunnable(
+  all: readonly FileSystem[],
+  setup: FileSetup,
+  layoutSettings: readonly LayoutSetting[],
+) {
+  const runnable = selectRunnable(all, setup);
+  const { topology, entry } = setup.layout;
+  const context = {
+    zones: topology.zones,
+    membership: planSteps(topology, undefined).membership,
+    hasOwnNodes: entry !== undefined,
+    topology: setup.fields.topology,
+  };
+  const assignments = assignSettings(all, setup.fields, layoutSettings);
+  return runnable.map((each) => configureSystem(each, assignments[all.indexOf(each)]!, context));
+}
+
+const capacityKeys = /[wr]cu$|^(onDemand|updateTable|partitions|start|tableClass|pitr|consumers)$/i;
+
+/** Leaves out the systems that cannot run the workload, unless none would remain. */
+function selectRunnable(all: readonly FileSystem[], { fields, actions, layout }: FileSetup) {
+  const runnable = all.filter(({ obstacle }) => obstacle === undefined);
+  const blocked = all.find(({ obstacle, expect }) => obstacle && (runnable.length === 0 || expect));
+  blocked?.entry.fail(`${blocked.heading} cannot run this workload: ${blocked.obstacle}`);
+  if (runnable.some(({ deployment }) => deployment !== undefined)) return runnable;
+  const action = actions.find(({ kind }) => kind !== "drain-node");
+  action?.value.fail(`${action.kind} applies only to dynamodb, which systems does not list`, "key");
+  const limit =
+    Object.values(readTableFields(fields.table)).find(({ key }) => capacityKeys.test(key)) ??
+    Object.values(layout.routers).find(Boolean);
+  limit?.fail(`${limit.key} applies only to dynamodb, which systems does not list`, "key");
+  return runnable;
+}
+
+function describeMissingLag({ fields: { picture }, table }: FileSetup): readonly FileNote[] {
+  if (picture?.value !== "lag" || table.indexes.length > 0 || table.stream || table.regions)
+    return [];
+  const describe = () =>
+    "this run has no GSI, stream or second Region, so it has no lag to draw: add one, such as table: {indexes: [{partitionKey: state}]}";
+  return [{ position: picture.describe(""), describe }];
+}
+
+function readSeeds(entry: Entry): Scenario["seeds"] {
+  if (typeof entry.value === "number") return { first: 1, count: entry.number(seedCountSchema) };
+  const what = `a number of seeds up to ${limits.seeds}, or a range such as 1..100`;
+  const [, first, last] = new RegExp(seedRangePattern).exec(entry.string(what)) ?? [];
+  const count = Number(last) - Number(first) + 1;
+  return count >= 1 && count <= limits.seeds
+    ? { first: Number(first), count }
+    : entry.expected(what);
+}
+
+/** Assembles the case, which finds unknown fault targets and unsupported requests. */
+function validateCase(
+  built: Scenario,
+  scenarioCase: Case,
+  faults: readonly FileFault[],
+  fallback: Entry,
+): void {
+  const heading = scenarioCase.column!.name;
+  try {
+    const options = {
+      seed: built.seeds.first,
+      changes: {},
+      roles: "initial",
+      onlyValidates: true,
+    } as const;
+    // Random faults differ by seed, so they cannot make an entry of the timeline invalid.
+    const { swarm: _, ...planned } = built;
+    prepare({ ...planned, cases: [scenarioCase] }, options);
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    const fault = error instanceof FaultError ? faults[error.location?.index ?? -1] : undefined;
+    (fault?.entry ?? fallback).failWith(error, `${heading}: `);
+  }
+}

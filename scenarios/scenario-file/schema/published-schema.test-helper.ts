@@ -1,0 +1,51 @@
+/** Builds docs/scenario.schema.json. It loads every database, which the reader avoids. */
+
+import { listAllSettings } from "../../engine/runner/prepare/client-settings.ts";
+import { listedSystems } from "../../systems/registry/databases.ts";
+import { clientPrefix, removeClientPrefix } from "../deployment/assignments.ts";
+import { scenarioFileSchema, settingsSchema } from "./schema.ts";
+
+/** Adds the names and meanings of all settings, so that they complete in an editor. */
+export async function createPublishedSchema() {
+  const meanings = { settings: new Map<string, string[]>(), client: new Map<string, string[]>() };
+  const aliases = { settings: new Set<string>(), client: new Set<string>() };
+  for (const listed of listedSystems) {
+    const system = await listed.load([]);
+    for (const { name, alias, native = [], meaning, value } of listAllSettings(system)) {
+      const section = name.startsWith(clientPrefix) ? meanings.client : meanings.settings;
+      if (alias?.startsWith(clientPrefix)) aliases.client.add(removeClientPrefix(alias));
+      else if (alias !== undefined) aliases.settings.add(alias);
+      for (const each of new Set([name, ...native])) {
+        const key = each.startsWith(clientPrefix) ? removeClientPrefix(each) : each;
+        section.set(key, [
+          ...(section.get(key) ?? []),
+          `${listed.name}: ${meaning} Default ${value}.`,
+        ]);
+      }
+    }
+  }
+  const toSchema = (section: keyof typeof meanings) => ({
+    ...settingsSchema,
+    properties: Object.fromEntries(
+      [...meanings[section]].map(([name, lines]) => [
+        name,
+        { ...settingsSchema.additionalProperties, description: lines.join("\n") },
+      ]),
+    ),
+    // A pattern describes the released names without offering them for completion.
+    patternProperties: {
+      [`^(${[...aliases[section]].join("|")})$`]: {
+        ...settingsSchema.additionalProperties,
+        description: "A deprecated name.",
+      },
+    },
+  });
+  return {
+    ...scenarioFileSchema,
+    definitions: {
+      ...scenarioFileSchema.definitions,
+      settings: toSchema("settings"),
+      client: toSchema("client"),
+    },
+  };
+}

@@ -1,0 +1,142 @@
+/** Converts a user's table description to a simulated DynamoDB table and its stream consumers. */
+
+import type { TableChange } from "../../../sim/systems/dynamodb/control-plane/table-changes.ts";
+import {
+  applyDefaultPeaks,
+  countInitialPartitions,
+} from "../../../sim/systems/dynamodb/partitions.ts";
+import type { ConsumerSpec } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
+import {
+  type Capacity,
+  type IndexSpec,
+  indexTable,
+  type TableSpec,
+} from "../../../sim/systems/dynamodb/tables.ts";
+import type {
+  DeployedIndex,
+  DeployedTable,
+  DescribedCapacity,
+  DescribedTable,
+} from "../../engine/described-table.ts";
+import { averageItemBytes } from "../../engine/described-table.ts";
+import { describeIndexKeys } from "../../engine/index-keys.ts";
+import { regionName } from "../../engine/table-topology.ts";
+
+/** The assumed size of a projected attribute's name and value, which no description gives. */
+const attributeBytes = 100;
+
+export function buildTableSpec(table: DeployedTable, workloadItemBytes?: number): TableSpec {
+  const { name, sortKey, bytes = 0, indexes, stream, expiry, strong } = table;
+  const regions = table.regions?.map(regionName);
+  const view = regions === undefined || strong !== undefined ? stream : "new-and-old-images";
+  return {
+    name,
+    capacity: toCapacity(table.capacity, table.start),
+    bytes,
+    ...(table.partitions !== undefined && { partitions: table.partitions }),
+    sorted: sortKey !== undefined,
+    ...(indexes.length === 0
+      ? {}
+      : {
+          indexes: indexes.map((index) =>
+            buildIndexSpec(index, table, averageItemBytes(table) ?? workloadItemBytes),
+          ),
+        }),
+    ...(view === undefined ? {} : { stream: { view } }),
+    ...(expiry === undefined ? {} : { expiry: { attribute: expiry } }),
+    ...(strong === undefined
+      ? { ...(regions && { regions }) }
+      : { strong: strong.witness === undefined ? {} : { witness: regionName(strong.witness) } }),
+  };
+}
+
+/** Returns the table's initial number of partitions, in each Region, under DynamoDB's settings. */
+export function countTablePartitions(
+  table: DeployedTable,
+  settings: readonly { readonly name: string; readonly value: string }[],
+): number {
+  const [peakRead = 0, peakWrite = 0, tableQuota = 0] = ["peakRead", "peakWrite", "tableQuota"].map(
+    (name) => Number(settings.find((each) => each.name === name)?.value),
+  );
+  const [spec] = applyDefaultPeaks([buildTableSpec(table)], { peakRead, peakWrite, tableQuota });
+  return countInitialPartitions(spec!);
+}
+
+/**
+ * Lists the UpdateTable requests for the control plane. GSIs follow a change of the table's
+ * capacity mode, but not of its capacity units.
+ */
+export function listTableChanges(table: DeployedTable): readonly TableChange[] {
+  const { name, regions, strong, indexes, updates = [] } = table;
+  const hasTablePerRegion = regions !== undefined && strong === undefined;
+  const names = hasTablePerRegion
+    ? regions.map((region) => `${regionName(region)}:${name}`)
+    : [name];
+  let { mode } = table.capacity;
+  return updates.flatMap(({ index: name, ...update }): readonly TableChange[] => {
+    if (name !== undefined)
+      return names.map((one) => ({ table: indexTable(one, name), ...update }));
+    const next = "onDemand" in update ? "on-demand" : "provisioned";
+    const isSwitched = next !== mode;
+    mode = next;
+    const affectedIndexes = indexes.filter(({ kind }) => kind === "global" && isSwitched);
+    return names.flatMap((one) =>
+      [one, ...affectedIndexes.map((index) => indexTable(one, index.name))].map((each) => ({
+        table: each,
+        ...update,
+      })),
+    );
+  });
+}
+
+/** `savedBurst` starts with burst capacity. By default, only auto scaled reads or writes have it. */
+function toCapacity(
+  { mode, read = 1, write = 1, ...rest }: DescribedCapacity,
+  start: DescribedTable["start"],
+): Capacity {
+  if (mode === "on-demand") return { mode, ...rest };
+  const isInService = (direction: "read" | "write"): boolean =>
+    start === undefined ? rest.scaling?.[direction] !== undefined : start === "in-service";
+  const savedBurst = { read: isInService("read"), write: isInService("write") };
+  return {
+    mode,
+    read,
+    write,
+    ...rest,
+    ...((savedBurst.read || savedBurst.write) && { savedBurst }),
+  };
+}
+
+function buildIndexSpec(
+  index: DeployedIndex,
+  table: DescribedTable,
+  storedItemBytes?: number,
+): IndexSpec {
+  const { name, kind, projection, capacity, coverage = 1, bytes } = index;
+  const { tableKeys, ...keys } = describeIndexKeys(index, table);
+  const start = index.addedAt === undefined ? table.start : "new";
+  return {
+    name,
+    kind,
+    ...keys,
+    projection:
+      typeof projection === "string" ? projection : { bytes: projection.length * attributeBytes },
+    ...(capacity === undefined ? {} : { capacity: toCapacity(capacity, start) }),
+    ...(tableKeys && { tableKeys }),
+    ...(coverage < 1 && { coverage }),
+    ...(kind === "global" && bytes !== undefined && { bytes }),
+    ...(index.partitions !== undefined && { partitions: index.partitions }),
+    ...(index.addedAt !== undefined && {
+      from: index.addedAt,
+      ...(storedItemBytes && { storedItemBytes }),
+    }),
+  };
+}
+
+/** A table with a stream is assumed to have one consumer, such as a Lambda function. */
+export function createStreamConsumers(table: DescribedTable, zone = "a"): readonly ConsumerSpec[] {
+  if (table.stream === undefined || table.regions !== undefined) return [];
+  // A sum can only be maintained from both images of each change.
+  const kind = table.stream === "new-and-old-images" ? "aggregate" : "archive";
+  return [{ name: "reader", table: table.name, zone, kind, ...table.reader }];
+}

@@ -1,0 +1,22 @@
+import { respellOldName, type StandardSetting } from "../../../sim/parts/settings/setting.ts";
+import { findNearestName, findSynonym } from "../../../sim/parts/text/nearest.ts";
+import { getComparisonProfile } from "./system-profiles.ts";
+
+/** Returns the end of an error about an unknown setting. It may also suggest one of the paths. */
+export function suggestSetting(
+  name: string,
+  systems: readonly { readonly name: string }[],
+  settings: readonly StandardSetting[],
+  paths: readonly string[] = [],
+): string {
+  const names = settings.flatMap((each) => [each.name, ...(each.native ?? [])]);
+  const letter = findSynonym(name, ["N", "R", "W"]) ?? "";
+  const [hint] = systems.flatMap((each) => getComparisonProfile(each).quorumHints?.[letter] ?? []);
+  if (hint && !names.includes(letter)) return `: ${hint}`;
+  // The key of a path is not a misspelling of a setting's old name.
+  const word = findSynonym(name, paths) ? name : respellOldName(name, settings);
+  const nearest = findNearestName(word, [...names, "bug", ...paths]);
+  return nearest
+    ? `: did you mean ${nearest}?`
+    : ": it is not modeled; docs/generated/settings.md lists the settings that are";
+}

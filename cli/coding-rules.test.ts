@@ -17,7 +17,7 @@ const filesUnder = (folder: string): string[] =>
     .map((name) => `${folder}/${name}`);
 
 /** They include the search and chart libraries, which simulate nothing. Our sources are checked. */
-const bundledScripts = "reports/page-scripts.generated.ts";
+const bundledScripts = "reports/layout/page-scripts.generated.ts";
 
 const pure = ["sim", "scenarios", "properties", "reports"]
   .flatMap(filesUnder)

@@ -1,4 +1,4 @@
-import { computeWilsonInterval } from "../reports/wilson.ts";
+import { computeWilsonInterval } from "../reports/statistics/wilson.ts";
 import { shareText } from "../sim/parts/text/number-text.ts";
 
 export interface FailureRateInterval {

@@ -3,11 +3,11 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import type { ExecutionContext } from "ava";
 import { patterns } from "./drawing/patterns.ts";
-import type { Markup } from "./escape.ts";
 import { chartStyle } from "./style/chart-style.ts";
 import { theme } from "./style/theme.ts";
+import type { Markup } from "./text/escape.ts";
 
-const folder = new URL("./golden/", import.meta.url);
+const folder = new URL("./test/golden/", import.meta.url);
 
 const fonts = ":root{--sans:system-ui,sans-serif;--mono:monospace}svg{background:var(--paper)}";
 

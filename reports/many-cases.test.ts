@@ -1,6 +1,6 @@
 import test from "ava";
 import { renderReport } from "./page.ts";
-import { sampleOutage } from "./sample/recording.ts";
+import { sampleOutage } from "./test/sample/recording.ts";
 
 const one = sampleOutage(500);
 

@@ -4,7 +4,7 @@ import {
   formatOutcome,
   formatRequest,
 } from "../properties/outcome/operation-text.ts";
-import { createShortHistory } from "./sample/short-history.ts";
+import { createShortHistory } from "./test/sample/short-history.ts";
 
 const only = (entry: Parameters<typeof createShortHistory>[0][number]) =>
   createShortHistory([entry])[0]!;

@@ -11,11 +11,11 @@ import {
 import { isProblem } from "../properties/outcome/scorecard.ts";
 import type { CaseResult, RunResult } from "../properties/results/run-result.ts";
 import { countOf, lengthText } from "../sim/parts/text/number-text.ts";
-import { type Markup, markup } from "./escape.ts";
-import { describeFaultBand } from "./fault-descriptions.ts";
-import { renderPlainPage } from "./html-page.ts";
-import { renderHeaderTag, renderPageHeader } from "./panels/page-header.ts";
+import { renderPlainPage } from "./layout/html-page.ts";
+import { renderHeaderTag, renderPageHeader } from "./layout/page-header.ts";
 import { renderScorecard } from "./panels/scorecard-table.ts";
+import { type Markup, markup } from "./text/escape.ts";
+import { describeFaultBand } from "./text/fault-descriptions.ts";
 
 export interface OverviewRun {
   readonly result: RunResult;

@@ -14,7 +14,7 @@ import { dynamodb } from "../scenarios/systems/dynamodb.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "./browser.test-helper.ts";
 import { renderComparison } from "./comparison/page.ts";
 import { renderReport } from "./page.ts";
-import { sampleDrift, sampleOutage } from "./sample/recording.ts";
+import { sampleDrift, sampleOutage } from "./test/sample/recording.ts";
 
 let sharedBrowser: Promise<Browser> | undefined;
 const getBrowser = (): Promise<Browser> => (sharedBrowser ??= openBrowser({ teardown() {} }));

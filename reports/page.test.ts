@@ -2,10 +2,10 @@ import test from "ava";
 import { explainVerdict } from "../properties/outcome/expectations.ts";
 import { describeOutcome } from "../properties/outcome/outcome.ts";
 import type { CaseRecording, RunRecording } from "../properties/results/run-result.ts";
-import { escapeMarkup } from "./escape.ts";
 import { renderReport } from "./page.ts";
-import { sampleDrift, sampleNothing, sampleOutage } from "./sample/recording.ts";
-import { createShortHistory } from "./sample/short-history.ts";
+import { sampleDrift, sampleNothing, sampleOutage } from "./test/sample/recording.ts";
+import { createShortHistory } from "./test/sample/short-history.ts";
+import { escapeMarkup } from "./text/escape.ts";
 
 const outage = renderReport(sampleOutage(500));
 const drift = renderReport(sampleDrift("broken"));

@@ -12,20 +12,20 @@ import {
 } from "../properties/results/lead.ts";
 import type { CaseRecording, RunRecording } from "../properties/results/run-result.ts";
 import { validateOptions } from "../sim/parts/settings/options.ts";
-import { type CaseView, createCaseView } from "./case-view.ts";
-import { type Markup, markup } from "./escape.ts";
-import { type PageOptions, renderChartPage } from "./html-page.ts";
+import { renderCollapsedPanel } from "./layout/collapsed-panel.ts";
+import { type PageOptions, renderChartPage } from "./layout/html-page.ts";
+import { renderInputsPanel } from "./layout/inputs-panel.ts";
 import { type LeadSection, renderLeadSection } from "./lead/lead-section.ts";
 import { renderBanner, renderReplay, renderRunFacts } from "./panels/banner.ts";
 import { renderBillSection } from "./panels/bill.ts";
 import { renderCaseSection } from "./panels/case-section.ts";
 import { renderCaseSwitcher } from "./panels/case-switcher.ts";
-import { renderCollapsedPanel } from "./panels/collapsed-panel.ts";
 import { renderCaseSummary } from "./panels/comparison.ts";
 import { renderDefaults } from "./panels/configuration.ts";
 import { renderFailureExplanation } from "./panels/failure-panel.ts";
-import { renderInputsPanel } from "./panels/inputs-panel.ts";
 import { renderRawResults } from "./panels/raw-results.ts";
+import { type Markup, markup } from "./text/escape.ts";
+import { type CaseView, createCaseView } from "./viewer/case-view.ts";
 
 /**
  * Renders the report of a run: the answer and its picture first, then the collapsed details of each

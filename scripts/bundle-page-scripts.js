@@ -1,7 +1,7 @@
 /**
  * Usage: node scripts/bundle-page-scripts.js
  *
- * Bundles reports/browser/ into reports/page-scripts.generated.ts. Pages embed each script as text, and
+ * Bundles reports/browser/ into reports/layout/page-scripts.generated.ts. Pages embed each script as text, and
  * their content security policy allows it by its hash.
  */
 
@@ -11,7 +11,7 @@ import { fileURLToPath } from "node:url";
 import { root } from "./paths.js";
 
 const folder = new URL("reports/browser/", root);
-const target = new URL("reports/page-scripts.generated.ts", root);
+const target = new URL("reports/layout/page-scripts.generated.ts", root);
 
 /**
  * Returns the license of each bundled package as a comment.

@@ -68,6 +68,6 @@ export type {
   NeededFile,
   RecordedInputs,
 } from "../../properties/results/run-inputs.ts";
-export type { Markup } from "../../reports/escape.ts";
-export type { PageOptions } from "../../reports/html-page.ts";
+export type { PageOptions } from "../../reports/layout/html-page.ts";
+export type { Markup } from "../../reports/text/escape.ts";
 export type { Trace, TraceKind, TraceRecord } from "../../sim/kernel/trace/trace.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { sampleDrift } from "../../reports/sample/recording.ts";
+import { sampleDrift } from "../../reports/test/sample/recording.ts";
 import { noCause, noIndex, Trace, traceCodes } from "../../sim/kernel/trace/trace.ts";
 import { createRunArtifacts } from "./artifacts.ts";
 import type { RunFile } from "./run-file.ts";

@@ -7,7 +7,7 @@
 
 import { readdirSync, rmdirSync, rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { renderHeaderTag } from "../../reports/panels/page-header.ts";
+import { renderHeaderTag } from "../../reports/layout/page-header.ts";
 import { isObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
 import { toFileNamePart } from "../catalog/user-scenario/path.ts";
 import {

@@ -1,5 +1,5 @@
 import test from "ava";
-import { createShortHistory } from "../../reports/sample/short-history.ts";
+import { createShortHistory } from "../../reports/test/sample/short-history.ts";
 import type { Operation, OutageScopes } from "../../sim/client/history.ts";
 import type { RequestId } from "../../sim/parts/requests/operation.ts";
 import { measureOutages } from "./outages.ts";

@@ -6,8 +6,8 @@
  */
 
 import type { Animation, AnimationRole } from "../../properties/results/animation.ts";
-import { findMax } from "../collections.ts";
 import { labelFont, measureText } from "../drawing/text-fit.ts";
+import { findMax } from "../statistics/collections.ts";
 import { isReplica, listRolePeriods } from "./animation-labels.ts";
 
 export interface AnimationLayout {

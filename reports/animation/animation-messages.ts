@@ -4,7 +4,7 @@ import type { Animation, AnimationStep } from "../../properties/results/animatio
 import type { DrawnMessage } from "../../properties/results/diagram-data.ts";
 import { type Box, createLabelSpace, intersects } from "../drawing/label-space.ts";
 import { measureText } from "../drawing/text-fit.ts";
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 import { getRemainingLease, isReplica, listRolePeriods } from "./animation-labels.ts";
 import {
   type AnimationLayout,

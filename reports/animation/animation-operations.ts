@@ -11,7 +11,7 @@ import {
 import type { Operation } from "../../sim/client/history.ts";
 import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
 import { fitText } from "../drawing/text-fit.ts";
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 
 const left = 150;
 const width = 1120;

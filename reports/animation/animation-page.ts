@@ -1,8 +1,8 @@
 import { applyDisplayNames } from "../../properties/results/display-names.ts";
 import type { RunRecording } from "../../properties/results/run-result.ts";
-import { markup, trusted } from "../escape.ts";
-import { renderPlainPage } from "../html-page.ts";
-import { renderPageHeader } from "../panels/page-header.ts";
+import { renderPlainPage } from "../layout/html-page.ts";
+import { renderPageHeader } from "../layout/page-header.ts";
+import { markup, trusted } from "../text/escape.ts";
 import { type AnimationInput, renderAnimationSection } from "./animation-section.ts";
 
 /**

@@ -3,10 +3,10 @@ import type { Animation } from "../../properties/results/animation.ts";
 import leaderCrash from "../../scenarios/catalog/generated/leader-crash.generated.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
-import { markup } from "../escape.ts";
-import { renderPlainPage } from "../html-page.ts";
 import { findLabelProblems } from "../label-check.test-helper.ts";
+import { renderPlainPage } from "../layout/html-page.ts";
 import { renderReport } from "../page.ts";
+import { markup } from "../text/escape.ts";
 import { animationScript, renderAnimation, renderAnimationSection } from "./animation-section.ts";
 
 const options = { seed: 7, changes: {}, mode: "fast", record: true } as const;

@@ -3,7 +3,7 @@
 import type { Animation, LogChange } from "../../properties/results/animation.ts";
 import { lengthText } from "../../sim/parts/text/number-text.ts";
 import { measureText } from "../drawing/text-fit.ts";
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 import type { RolePeriod } from "./animation-labels.ts";
 import { getHalfHeight, logWidth, type RolePosition, replicaRadius } from "./animation-layout.ts";
 

@@ -9,9 +9,9 @@ import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { pause } from "../../sim/faults/pause.ts";
 import { ms } from "../../sim/kernel/time.ts";
-import { escapeMarkup } from "../escape.ts";
 import { renderReport } from "../page.ts";
 import { renderAnimationFile } from "../readme/animation-file.ts";
+import { escapeMarkup } from "../text/escape.ts";
 import { renderAnimationSection } from "./animation-section.ts";
 import { computeAnimationTimes, findKeyStep } from "./animation-times.ts";
 

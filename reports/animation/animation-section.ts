@@ -3,8 +3,8 @@ import { getCaseLabel, type Lead } from "../../properties/results/lead.ts";
 import type { CaseRecording } from "../../properties/results/run-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { instantText } from "../../sim/parts/text/number-text.ts";
-import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
-import { playerScript } from "../page-scripts.generated.ts";
+import { playerScript } from "../layout/page-scripts.generated.ts";
+import { type Markup, type MarkupPart, markup, trusted } from "../text/escape.ts";
 import { stageWidth } from "./animation-layout.ts";
 import { drawOperationOrder } from "./animation-operations.ts";
 import {

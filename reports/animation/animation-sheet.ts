@@ -3,7 +3,7 @@
  * set its time. With reduced motion or no animation support, it shows one still frame.
  */
 
-import { type Markup, round, trusted } from "../escape.ts";
+import { type Markup, round, trusted } from "../text/escape.ts";
 
 export interface AnimationSheet {
   /** Returns a class for an element that is visible between two times, in seconds. */

@@ -3,7 +3,7 @@
 import type { Animation, AnimationStep } from "../../properties/results/animation.ts";
 import { instantText } from "../../sim/parts/text/number-text.ts";
 import { measureText } from "../drawing/text-fit.ts";
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 import { getRemainingLease, isReplica, listRolePeriods } from "./animation-labels.ts";
 import {
   type AnimationLayout,

@@ -1,7 +1,7 @@
 /** Saves a chart as a standalone SVG, PNG or CSV file. */
 
-import { type CsvCell, formatCsvRow } from "../csv.ts";
 import { wrapText } from "../drawing/text-fit.ts";
+import { type CsvCell, formatCsvRow } from "../text/csv.ts";
 import { appendSvg, saveFile, selectAll, setAttributes } from "./dom.ts";
 
 interface ChartExport {

@@ -1,7 +1,6 @@
 /** Filters the list of requests, and shows the selected one. */
 
 import { countOf, countText, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
-import { markup } from "../escape.ts";
 import { drawMessageRow } from "../inspector/message-row.ts";
 import { linkRequest } from "../inspector/path-text.ts";
 import {
@@ -16,6 +15,7 @@ import {
   type RequestDetails,
   readRow,
 } from "../inspector/request-details.ts";
+import { markup } from "../text/escape.ts";
 import { fromDeltas } from "../viewer/request-table.ts";
 import { findEnclosing, nameFileInCommands, selectAll, splitWords } from "./dom.ts";
 import { readData } from "./page-data.ts";

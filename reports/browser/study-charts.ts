@@ -2,7 +2,7 @@
 
 import * as Plot from "@observablehq/plot";
 import { measureText } from "../../properties/metrics/measure-text.ts";
-import type { ChartMetric, StudyData, VariedSetting } from "./study-protocol.ts";
+import type { ChartMetric, StudyData, VariedSetting } from "../study/study-protocol.ts";
 
 /** A run that the reader can select, in the units of the chart's scales. */
 export interface Target {

@@ -1,7 +1,8 @@
 /** Draws a study's charts, and shows the replay command of the selected run. */
 
 import { measureText } from "../../properties/metrics/measure-text.ts";
-import type { CsvCell } from "../csv.ts";
+import type { StudyData } from "../study/study-protocol.ts";
+import type { CsvCell } from "../text/csv.ts";
 import { createToolbar } from "./chart-export.ts";
 import { appendSvg, enableCopyButtons, getById, readJson } from "./dom.ts";
 import {
@@ -11,7 +12,6 @@ import {
   seriesColors,
   type Target,
 } from "./study-charts.ts";
-import type { StudyData } from "./study-protocol.ts";
 
 const data = readJson<StudyData>("study-data");
 const container = getById("study-charts");

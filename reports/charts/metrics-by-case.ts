@@ -7,7 +7,7 @@ import {
 } from "../../properties/metrics/metric-labels.ts";
 import type { Measure } from "../../properties/results/measure.ts";
 import type { Verdict } from "../../properties/results/verdict.ts";
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 import { type BarScale, createBarScales } from "./bar-scales.ts";
 
 export interface MetricByCase {

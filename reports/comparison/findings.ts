@@ -5,7 +5,7 @@ import { lowerFirst } from "../../properties/outcome/findings.ts";
 import { describeCaseOutcome, formatHeadline } from "../../properties/outcome/outcome.ts";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
-import { groupBy } from "../collections.ts";
+import { groupBy } from "../statistics/collections.ts";
 import { findCheckLabel, listCheckNames } from "./check-names.ts";
 
 /**

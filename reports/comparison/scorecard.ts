@@ -17,8 +17,8 @@ import type { ComparedSystem, Comparison } from "../../properties/results/compar
 import type { FaultBand, MeasuredCase } from "../../properties/results/run-result.ts";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { countOf, countText, instantText } from "../../sim/parts/text/number-text.ts";
-import { groupBy } from "../collections.ts";
-import { describeFaultBand } from "../fault-descriptions.ts";
+import { groupBy } from "../statistics/collections.ts";
+import { describeFaultBand } from "../text/fault-descriptions.ts";
 import { describeMissingFeatures } from "./column-text.ts";
 import { formatSystemMetric } from "./metric-text.ts";
 

@@ -1,4 +1,4 @@
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 
 interface LegendEntry {
   /** Drawn in a 26 by 16 box. */

@@ -1,4 +1,4 @@
-import { type Markup, markup, trusted } from "../escape.ts";
+import { type Markup, markup, trusted } from "../text/escape.ts";
 
 /**
  * Stripes and dots in the background color, laid over colored shapes so that no status or outcome

@@ -2,7 +2,7 @@
 
 import { countOf, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
 import { fitText } from "../drawing/text-fit.ts";
-import { markup } from "../escape.ts";
+import { markup } from "../text/escape.ts";
 import type { Drawing, RowFrame } from "../viewer/chart.ts";
 import { describeStep, isMessage } from "./path-text.ts";
 import {

@@ -5,8 +5,8 @@
 
 import { isConnectionNotice } from "../../properties/results/request-paths.ts";
 import { countOf, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
-import { type MarkupPart, markup } from "../escape.ts";
-import { operationId } from "../links.ts";
+import { type MarkupPart, markup } from "../text/escape.ts";
+import { operationId } from "../text/links.ts";
 import { requestFlags } from "../viewer/request-table.ts";
 import {
   type CaseRequests,

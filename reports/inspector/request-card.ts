@@ -1,7 +1,7 @@
 /** Renders one request: the reason for its result, where its time went, and its attempts. */
 
 import { instantText, lengthText } from "../../sim/parts/text/number-text.ts";
-import { type Markup, type MarkupPart, markup } from "../escape.ts";
+import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 import { fromDeltas, requestFlags } from "../viewer/request-table.ts";
 import {
   describeBlocked,

@@ -5,8 +5,8 @@ import { formatLevel, formatRequest } from "../../properties/outcome/operation-t
 import type { Incident } from "../../properties/results/incident.ts";
 import type { CaseRecording } from "../../properties/results/run-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
-import type { CaseView } from "../case-view.ts";
-import { groupBy } from "../collections.ts";
+import { groupBy } from "../statistics/collections.ts";
+import type { CaseView } from "../viewer/case-view.ts";
 import { requestFlags, toDeltas } from "../viewer/request-table.ts";
 import type { RequestDetails } from "./request-details.ts";
 import { describeResult, listReasons } from "./request-reasons.ts";

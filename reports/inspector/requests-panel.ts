@@ -9,11 +9,11 @@ import type {
   RunResult,
 } from "../../properties/results/run-result.ts";
 import { countOf, countText, instantText } from "../../sim/parts/text/number-text.ts";
-import type { CaseView } from "../case-view.ts";
-import { type Markup, markup } from "../escape.ts";
-import { renderDisclosure } from "../panels/collapsed-panel.ts";
-import { formatReportCommand } from "../panels/inputs-panel.ts";
-import { renderHtmlTable } from "../panels/table.ts";
+import { renderDisclosure } from "../layout/collapsed-panel.ts";
+import { formatReportCommand } from "../layout/inputs-panel.ts";
+import { renderHtmlTable } from "../layout/table.ts";
+import { type Markup, markup } from "../text/escape.ts";
+import type { CaseView } from "../viewer/case-view.ts";
 import { renderData } from "../viewer/page-data.ts";
 import { packRequests } from "../viewer/request-table.ts";
 import { linkRequest } from "./path-text.ts";

@@ -2,8 +2,8 @@ import test from "ava";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
-import { createCaseView } from "../case-view.ts";
 import { renderReport } from "../page.ts";
+import { createCaseView } from "../viewer/case-view.ts";
 import { renderLeadSection } from "./lead-section.ts";
 import { buildTimeline } from "./requests/request-charts.ts";
 

@@ -6,8 +6,8 @@ import type { Incident } from "../../properties/results/incident.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { countOf, instantText } from "../../sim/parts/text/number-text.ts";
-import type { CaseView } from "../case-view.ts";
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
+import type { CaseView } from "../viewer/case-view.ts";
 
 export interface IncidentEntry {
   readonly view: CaseView;

@@ -4,11 +4,15 @@ import type { LagDistribution } from "../../properties/results/lag-distribution.
 import { getMetrics } from "../../properties/results/metric-aliases.ts";
 import type { CaseResult, StalenessCurve } from "../../properties/results/run-result.ts";
 import { countOf, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
-import type { CaseView } from "../case-view.ts";
-import { findMax } from "../collections.ts";
+import { findMax } from "../statistics/collections.ts";
+import {
+  computeVisibilityPoints,
+  findVisibilityTime,
+  type VisiblePoint,
+} from "../statistics/visibility.ts";
+import type { CaseView } from "../viewer/case-view.ts";
 import type { Chart, Marker, SeriesRow } from "../viewer/chart.ts";
 import { type Sample, thinSamples, toSteps } from "../viewer/series.ts";
-import { computeVisibilityPoints, findVisibilityTime, type VisiblePoint } from "../visibility.ts";
 
 const tones = { index: "b0", stream: "b2", region: "b3", replica: "b4", stale: "b1" };
 

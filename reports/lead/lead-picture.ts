@@ -4,10 +4,10 @@ import { isControlRun } from "../../properties/outcome/expectations.ts";
 import type { Incident } from "../../properties/results/incident.ts";
 import { getCaseLabel, type LeadPicture } from "../../properties/results/lead.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
-import type { CaseView } from "../case-view.ts";
 import { chartWidth } from "../drawing/frame.ts";
-import { type Markup, type MarkupPart, markup } from "../escape.ts";
-import { controlRunTag } from "../panels/verdict-badge.ts";
+import { controlRunTag } from "../layout/verdict-badge.ts";
+import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
+import type { CaseView } from "../viewer/case-view.ts";
 
 export interface LeadInput {
   readonly result: RunResult;

@@ -1,7 +1,7 @@
 import test from "ava";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
-import { createCaseView } from "../case-view.ts";
+import { createCaseView } from "../viewer/case-view.ts";
 import { renderLeadSection } from "./lead-section.ts";
 
 const file = `systems:

@@ -9,10 +9,10 @@ import { getCaseLabel, selectLeadCases } from "../../properties/results/lead.ts"
 import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { animationScript, renderAnimation } from "../animation/animation-section.ts";
-import type { CaseView } from "../case-view.ts";
-import type { Markup } from "../escape.ts";
-import { markup } from "../escape.ts";
-import { formatReportCommand } from "../panels/inputs-panel.ts";
+import { formatReportCommand } from "../layout/inputs-panel.ts";
+import type { Markup } from "../text/escape.ts";
+import { markup } from "../text/escape.ts";
+import type { CaseView } from "../viewer/case-view.ts";
 import { renderData } from "../viewer/page-data.ts";
 import { renderTransactionsLead } from "./conflicts/transactions-lead.ts";
 import { renderVersionsLead } from "./conflicts/versions-lead.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
 import type { Lead } from "../../properties/results/lead.ts";
-import { createCaseView } from "../case-view.ts";
-import { sampleNothing } from "../sample/recording.ts";
+import { sampleNothing } from "../test/sample/recording.ts";
+import { createCaseView } from "../viewer/case-view.ts";
 import { renderMetricsLead } from "./metrics-lead.ts";
 
 function render(lead: Lead, figures: readonly string[] = []): string | undefined {

@@ -14,9 +14,9 @@ import { runScenario } from "../../scenarios/engine/run.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
-import { createCaseView } from "../case-view.ts";
 import { findLabelProblems } from "../label-check.test-helper.ts";
 import { renderReport } from "../page.ts";
+import { createCaseView } from "../viewer/case-view.ts";
 import { renderLeadSection } from "./lead-section.ts";
 
 const recordings = new Map<Scenario, RunRecording>();

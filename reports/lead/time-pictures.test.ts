@@ -5,9 +5,10 @@ import { readSample } from "../../properties/checks/samples/read-sample.test-hel
 import type { NetworkSide } from "../../properties/results/client-impact.ts";
 import type { CaseRecording } from "../../properties/results/run-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
-import { createCaseView } from "../case-view.ts";
-import { emptyCase } from "../sample/case.ts";
-import { sampleNothing } from "../sample/recording.ts";
+import { emptyCase } from "../test/sample/case.ts";
+import { sampleNothing } from "../test/sample/recording.ts";
+import { createCaseView } from "../viewer/case-view.ts";
+import { chooseSlowLatency, listClientRequests } from "../viewer/request-outcomes.ts";
 import { renderLagLead } from "./lag-lead.ts";
 import type { LeadRenderer } from "./lead-picture.ts";
 import { listTurningPoints } from "./requests/events.ts";
@@ -16,7 +17,6 @@ import {
   renderAvailabilityLead,
   renderPartitionLead,
 } from "./requests/request-charts.ts";
-import { chooseSlowLatency, listClientRequests } from "./requests/request-outcomes.ts";
 
 // Times are in ms. Client 1 is cut off from 1 s to 3 s.
 const { operations } = readSample(`# a network partition

@@ -1,7 +1,7 @@
 import test from "ava";
-import { createCaseView } from "../case-view.ts";
 import { renderReport } from "../page.ts";
-import { sampleOutage } from "../sample/recording.ts";
+import { sampleOutage } from "../test/sample/recording.ts";
+import { createCaseView } from "../viewer/case-view.ts";
 import type { SeriesRow } from "../viewer/chart.ts";
 import { buildAdmissionChart, buildTokenRow } from "./admission-panel.ts";
 

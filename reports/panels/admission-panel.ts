@@ -4,16 +4,16 @@ import type { TurningPoint } from "../../properties/results/run-result.ts";
 import type { Operation } from "../../sim/client/history.ts";
 import { isThrottled } from "../../sim/client/request-classes.ts";
 import { countOf, countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
-import type { CaseView } from "../case-view.ts";
-import { findMax, groupBy } from "../collections.ts";
-import type { Markup } from "../escape.ts";
+import { renderCollapsedPanel } from "../layout/collapsed-panel.ts";
 import { minHotKeyShare } from "../lead/throttling/row-content.ts";
+import { findMax, groupBy } from "../statistics/collections.ts";
+import type { Markup } from "../text/escape.ts";
+import type { CaseView } from "../viewer/case-view.ts";
 import type { Chart, SeriesRow } from "../viewer/chart.ts";
 import { buildFaultBands, renderChart } from "../viewer/figure.ts";
 import { chooseScaleMax, seriesLooks, thinSamples, toSteps } from "../viewer/series.ts";
 import { roundDuration } from "../viewer/ticks.ts";
 import { renderBusiestKeys } from "./busiest-keys.ts";
-import { renderCollapsedPanel } from "./collapsed-panel.ts";
 
 /** True if the panel is relevant, because a request was throttled or the run has tenants. */
 export const hasAdmission = ({ recording }: CaseView): boolean =>

@@ -1,6 +1,6 @@
 import test from "ava";
 import type { RunResult } from "../../properties/results/run-result.ts";
-import { sampleDrift } from "../sample/recording.ts";
+import { sampleDrift } from "../test/sample/recording.ts";
 import { renderAnnouncements } from "./announcements.ts";
 
 const { result } = sampleDrift("holds");

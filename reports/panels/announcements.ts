@@ -1,8 +1,8 @@
 import { getCaseLabel } from "../../properties/results/lead.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
-import { groupBy } from "../collections.ts";
-import { type Markup, markup } from "../escape.ts";
-import { capitalizeFirst } from "./verdict-badge.ts";
+import { capitalizeFirst } from "../layout/verdict-badge.ts";
+import { groupBy } from "../statistics/collections.ts";
+import { type Markup, markup } from "../text/escape.ts";
 
 /**
  * Lists the injected bugs and overrides that make this run differ from its scenario. The list

@@ -4,7 +4,7 @@ import { runScenario } from "../../scenarios/engine/run.ts";
 import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
 import { renderReport } from "../page.ts";
-import { sampleDrift, sampleNothing } from "../sample/recording.ts";
+import { sampleDrift, sampleNothing } from "../test/sample/recording.ts";
 import { renderBanner, renderReplay } from "./banner.ts";
 
 const recording = sampleDrift("broken");

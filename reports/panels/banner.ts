@@ -11,13 +11,13 @@ import { selectLeadCases } from "../../properties/results/lead.ts";
 import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { countText, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
-import type { CaseView } from "../case-view.ts";
-import { type Markup, type MarkupPart, markup } from "../escape.ts";
-import { timeId } from "../links.ts";
+import { formatReportCommand } from "../layout/inputs-panel.ts";
+import { type PageAnswer, renderPageHeader } from "../layout/page-header.ts";
+import { capitalizeFirst } from "../layout/verdict-badge.ts";
+import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
+import { timeId } from "../text/links.ts";
+import type { CaseView } from "../viewer/case-view.ts";
 import { renderAnnouncements } from "./announcements.ts";
-import { formatReportCommand } from "./inputs-panel.ts";
-import { type PageAnswer, renderPageHeader } from "./page-header.ts";
-import { capitalizeFirst } from "./verdict-badge.ts";
 
 /** Renders the scenario's question, the outcome for the application, and the result of the checks. */
 export function renderBanner(result: RunResult, cases: readonly CaseView[]): Markup {

@@ -5,9 +5,9 @@ import {
   describeBillPrices,
 } from "../../properties/capacity/bill-text.ts";
 import type { Bills, CaseBill } from "../../properties/results/bills.ts";
-import { type Markup, markup } from "../escape.ts";
-import { renderDisclosure } from "./collapsed-panel.ts";
-import { type HtmlColumn, renderHtmlTable } from "./table.ts";
+import { renderDisclosure } from "../layout/collapsed-panel.ts";
+import { type HtmlColumn, renderHtmlTable } from "../layout/table.ts";
+import { type Markup, markup } from "../text/escape.ts";
 
 /** Renders the cost of the workload. Returns undefined if no case is billed by usage. */
 export function renderBillSection(bills: Bills): Markup | undefined {

@@ -1,5 +1,5 @@
 import test from "ava";
-import { createShortHistory } from "../sample/short-history.ts";
+import { createShortHistory } from "../test/sample/short-history.ts";
 import { renderBusiestKeys } from "./busiest-keys.ts";
 
 const asked = (key: string, times: number, refused = 0) =>

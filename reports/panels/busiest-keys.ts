@@ -1,8 +1,8 @@
 import type { Operation } from "../../sim/client/history.ts";
 import { isThrottled } from "../../sim/client/request-classes.ts";
 import { countText, shareText } from "../../sim/parts/text/number-text.ts";
-import { type Markup, markup } from "../escape.ts";
-import { renderHtmlTable } from "./table.ts";
+import { renderHtmlTable } from "../layout/table.ts";
+import { type Markup, markup } from "../text/escape.ts";
 
 interface KeyTraffic {
   readonly key: string;

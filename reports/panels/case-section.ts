@@ -4,23 +4,23 @@ import { getCaseLabel } from "../../properties/results/lead.ts";
 import { getMetrics } from "../../properties/results/metric-aliases.ts";
 import type { CaseResult, RunRecording, RunResult } from "../../properties/results/run-result.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
-import type { CaseView } from "../case-view.ts";
-import { findMax } from "../collections.ts";
-import { type Markup, markup } from "../escape.ts";
 import { renderRequestsPanel } from "../inspector/requests-panel.ts";
+import { renderCollapsedPanel } from "../layout/collapsed-panel.ts";
+import { renderOutcomeBadge } from "../layout/verdict-badge.ts";
 import { buildDistributionChart, buildDistributionRow } from "../lead/lag-rows.ts";
 import { renderCaseTimeline } from "../lead/requests/request-charts.ts";
+import { findMax } from "../statistics/collections.ts";
+import { type Markup, markup } from "../text/escape.ts";
+import type { CaseView } from "../viewer/case-view.ts";
 import type { SeriesRow } from "../viewer/chart.ts";
 import { buildFaultBands, renderChart } from "../viewer/figure.ts";
 import { chooseScaleMax, seriesLooks, thinSamples } from "../viewer/series.ts";
 import { hasAdmission, renderAdmissionPanel } from "./admission-panel.ts";
 import { renderCheckTable } from "./check-table.ts";
-import { renderCollapsedPanel } from "./collapsed-panel.ts";
 import { renderConfiguration } from "./configuration.ts";
 import { renderEvidenceList } from "./evidence-list.ts";
 import { renderNumbers } from "./numbers-table.ts";
 import { renderStalenessPanel } from "./staleness-panel.ts";
-import { renderOutcomeBadge } from "./verdict-badge.ts";
 
 export function renderCaseSection(
   view: CaseView,

@@ -1,4 +1,4 @@
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 
 /**
  * Renders the heading of the collapsed details, with the case switcher and "Expand all". The

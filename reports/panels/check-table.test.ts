@@ -1,5 +1,5 @@
 import test from "ava";
-import { createSampleCheck } from "../sample/case.ts";
+import { createSampleCheck } from "../test/sample/case.ts";
 import { renderCheckTable } from "./check-table.ts";
 
 const broken = { verdict: "broken", at: 12_480_000 } as const;

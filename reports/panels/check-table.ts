@@ -4,10 +4,10 @@ import { getCheckName } from "../../properties/results/check-aliases.ts";
 import { isAllowedFailure } from "../../properties/results/lead.ts";
 import type { PropertyResult } from "../../properties/results/run-result.ts";
 import { countText, instantText } from "../../sim/parts/text/number-text.ts";
-import { type Markup, markup } from "../escape.ts";
 import { linkRequest } from "../inspector/path-text.ts";
-import { timeId } from "../links.ts";
-import { getVerdictGlyph } from "./verdict-badge.ts";
+import { getVerdictGlyph } from "../layout/verdict-badge.ts";
+import { type Markup, markup } from "../text/escape.ts";
+import { timeId } from "../text/links.ts";
 
 const kindLabels: Readonly<Record<PropertyResult["kind"], string>> = {
   invariant: "checked after every event",

@@ -1,7 +1,7 @@
 import { createRunScorecard } from "../../properties/outcome/run-scorecard.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
-import type { CaseView } from "../case-view.ts";
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
+import type { CaseView } from "../viewer/case-view.ts";
 import { renderAnnouncements } from "./announcements.ts";
 import { isAnnouncedInBanner } from "./banner.ts";
 import { renderScorecard } from "./scorecard-table.ts";

@@ -7,9 +7,9 @@ import type {
   SettingUsed,
 } from "../../properties/results/run-result.ts";
 import { countOf, countText, instantText, lengthText } from "../../sim/parts/text/number-text.ts";
-import { type Markup, markup } from "../escape.ts";
-import { describeFaultBand } from "../fault-descriptions.ts";
-import { renderCollapsedPanel } from "./collapsed-panel.ts";
+import { renderCollapsedPanel } from "../layout/collapsed-panel.ts";
+import { type Markup, markup } from "../text/escape.ts";
+import { describeFaultBand } from "../text/fault-descriptions.ts";
 
 /** Renders a case's workload, faults and settings. `renderDefaults` shows the default settings. */
 export function renderConfiguration({ result, inputs }: CaseRecording, caseNumber: number): Markup {

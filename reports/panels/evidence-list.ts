@@ -1,7 +1,7 @@
 import type { EvidenceLines } from "../../properties/outcome/evidence.ts";
-import { type Markup, markup } from "../escape.ts";
-import { renderHtmlTable } from "./table.ts";
-import { capitalizeFirst } from "./verdict-badge.ts";
+import { renderHtmlTable } from "../layout/table.ts";
+import { capitalizeFirst } from "../layout/verdict-badge.ts";
+import { type Markup, markup } from "../text/escape.ts";
 
 export const renderEvidenceList = (rows: EvidenceLines): Markup =>
   renderHtmlTable({

@@ -3,9 +3,9 @@ import type { MinimalRun, NearestPass } from "../../properties/results/minimal-r
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { countOf, instantText } from "../../sim/parts/text/number-text.ts";
 import { drawOperationOrder } from "../animation/animation-operations.ts";
-import { type Markup, markup } from "../escape.ts";
-import { renderCollapsedPanel } from "./collapsed-panel.ts";
-import { renderHtmlTable } from "./table.ts";
+import { renderCollapsedPanel } from "../layout/collapsed-panel.ts";
+import { renderHtmlTable } from "../layout/table.ts";
+import { type Markup, markup } from "../text/escape.ts";
 
 /**
  * Explains a failure with the minimal failing run, its conflicting operations, and the nearest run

@@ -1,4 +1,4 @@
-import { type Markup, type MarkupPart, markup } from "../escape.ts";
+import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 
 /** Renders a section with a heading and the question that its content answers. */
 export const renderPanel = (

@@ -1,6 +1,6 @@
 import test from "ava";
-import { createShortHistory } from "../sample/short-history.ts";
-import { summarizeOperations } from "../summary.ts";
+import { summarizeOperations } from "../statistics/summary.ts";
+import { createShortHistory } from "../test/sample/short-history.ts";
 import { renderNumbers } from "./numbers-table.ts";
 
 const text = (markup: string): string => markup.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ");

@@ -2,10 +2,10 @@ import { formatMetric, getMetricLabel } from "../../properties/metrics/metric-la
 import type { Lead } from "../../properties/results/lead.ts";
 import type { Measure } from "../../properties/results/measure.ts";
 import { countOf, countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
-import { type Markup, markup } from "../escape.ts";
-import type { Quantiles } from "../quantile.ts";
-import type { ClassSummary, ErrorCount, Summary } from "../summary.ts";
-import { type HtmlColumn, renderHtmlTable } from "./table.ts";
+import { type HtmlColumn, renderHtmlTable } from "../layout/table.ts";
+import type { Quantiles } from "../statistics/quantile.ts";
+import type { ClassSummary, ErrorCount, Summary } from "../statistics/summary.ts";
+import { type Markup, markup } from "../text/escape.ts";
 
 const countColumn = (
   head: string,

@@ -5,7 +5,7 @@ import {
   type ScorecardCell,
   type ScorecardRow,
 } from "../../properties/outcome/scorecard.ts";
-import { type Markup, markup, trusted } from "../escape.ts";
+import { type Markup, markup, trusted } from "../text/escape.ts";
 
 /** On a phone, each row becomes a card whose cells repeat their headings. */
 const style = `

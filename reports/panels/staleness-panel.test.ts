@@ -1,7 +1,7 @@
 import test from "ava";
 import type { StalenessCurve } from "../../properties/results/run-result.ts";
 import { renderReport } from "../page.ts";
-import { sampleOutage } from "../sample/recording.ts";
+import { sampleOutage } from "../test/sample/recording.ts";
 
 const plain = sampleOutage(60);
 

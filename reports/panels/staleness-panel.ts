@@ -2,18 +2,18 @@ import type { Measure } from "../../properties/results/measure.ts";
 import { getMetrics } from "../../properties/results/metric-aliases.ts";
 import type { StalenessCurve } from "../../properties/results/run-result.ts";
 import { countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
-import type { CaseView } from "../case-view.ts";
-import { type Markup, markup } from "../escape.ts";
+import { renderCollapsedPanel } from "../layout/collapsed-panel.ts";
+import { type HtmlColumn, renderHtmlTable } from "../layout/table.ts";
 import { buildDistributionChart, buildVisibilityRow, readTypeNames } from "../lead/lag-rows.ts";
-import { renderChart } from "../viewer/figure.ts";
 import {
   computeVisibilityPoints,
   findVisibilityTime,
   minItemsPerInterval,
   type VisiblePoint,
-} from "../visibility.ts";
-import { renderCollapsedPanel } from "./collapsed-panel.ts";
-import { type HtmlColumn, renderHtmlTable } from "./table.ts";
+} from "../statistics/visibility.ts";
+import { type Markup, markup } from "../text/escape.ts";
+import type { CaseView } from "../viewer/case-view.ts";
+import { renderChart } from "../viewer/figure.ts";
 
 interface StalenessRow extends StalenessCurve {
   readonly points: readonly VisiblePoint[];

@@ -2,8 +2,8 @@
 
 import type { CapacityPlan, PlannedResource } from "../../properties/capacity/capacity-plan.ts";
 import { countText, plainText } from "../../sim/parts/text/number-text.ts";
-import { findMax, sum } from "../collections.ts";
-import { type Markup, markup } from "../escape.ts";
+import { findMax, sum } from "../statistics/collections.ts";
+import { type Markup, markup } from "../text/escape.ts";
 import type { Chart, SeriesRow } from "../viewer/chart.ts";
 import { renderChart } from "../viewer/figure.ts";
 import { chooseScaleMax, seriesLooks, toSteps } from "../viewer/series.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
 import { planCapacity } from "../../scenarios/capacity/plan/plan.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
-import { findMax } from "../collections.ts";
+import { findMax } from "../statistics/collections.ts";
 import { renderPlan } from "./page.ts";
 import { formatOffset, groupWindows } from "./windows.ts";
 

@@ -22,14 +22,14 @@ import {
   plainText,
   shareText,
 } from "../../sim/parts/text/number-text.ts";
-import { findMax } from "../collections.ts";
-import { type Markup, markup } from "../escape.ts";
-import { renderChartPage } from "../html-page.ts";
+import { renderChartPage } from "../layout/html-page.ts";
+import { renderPageHeader } from "../layout/page-header.ts";
+import { type HtmlColumn, renderHtmlTable } from "../layout/table.ts";
+import { capitalizeFirst } from "../layout/verdict-badge.ts";
 import { renderBillSection, renderBillTable } from "../panels/bill.ts";
 import { renderPanel } from "../panels/figure.ts";
-import { renderPageHeader } from "../panels/page-header.ts";
-import { type HtmlColumn, renderHtmlTable } from "../panels/table.ts";
-import { capitalizeFirst } from "../panels/verdict-badge.ts";
+import { findMax } from "../statistics/collections.ts";
+import { type Markup, markup } from "../text/escape.ts";
 import type { Chart } from "../viewer/chart.ts";
 import { renderChart } from "../viewer/figure.ts";
 import { seriesLooks, toSteps } from "../viewer/series.ts";

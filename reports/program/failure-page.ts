@@ -1,9 +1,9 @@
 /** The page for a user's program that failed: its error, the faults, and its calls in order. */
 
-import { type Markup, markup, trusted } from "../escape.ts";
-import { renderPlainPage } from "../html-page.ts";
-import { renderPageHeader } from "../panels/page-header.ts";
-import { renderVerdictBadge } from "../panels/verdict-badge.ts";
+import { renderPlainPage } from "../layout/html-page.ts";
+import { renderPageHeader } from "../layout/page-header.ts";
+import { renderVerdictBadge } from "../layout/verdict-badge.ts";
+import { type Markup, markup, trusted } from "../text/escape.ts";
 import type { CallView, FailureView } from "./failure-view.ts";
 
 const style = `

@@ -10,8 +10,8 @@ import { drawAnimationStage, drawClock, listLegendLines } from "../animation/ani
 import { animationPictureStyle } from "../animation/animation-style.ts";
 import type { AnimationTimes } from "../animation/animation-times.ts";
 import { measureText } from "../drawing/text-fit.ts";
-import { type Markup, markup, trusted } from "../escape.ts";
 import { theme } from "../style/theme.ts";
+import { type Markup, markup, trusted } from "../text/escape.ts";
 
 const style = `
 :root{--sans:system-ui,-apple-system,"Segoe UI",Roboto,Arial,sans-serif}

@@ -2,9 +2,9 @@
 
 import { formatPlanAnswer } from "../../properties/capacity/capacity-answer.ts";
 import type { CapacityPlan } from "../../properties/capacity/capacity-plan.ts";
-import { markup } from "../escape.ts";
 import { buildCapacityChart } from "../plan/capacity-panel.ts";
 import { viewerStyle } from "../style/viewer-style.ts";
+import { markup } from "../text/escape.ts";
 import { layOutChart } from "../viewer/draw-chart.ts";
 import { drawParagraph, pictureTop, pictureWidth, renderPictureFile } from "./picture-file.ts";
 

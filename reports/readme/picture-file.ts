@@ -1,8 +1,8 @@
 /** The frame of the README's still pictures: standalone SVG files that follow the color scheme. */
 
 import { type Font, wrapText } from "../drawing/text-fit.ts";
-import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
 import { theme } from "../style/theme.ts";
+import { type Markup, type MarkupPart, markup, trusted } from "../text/escape.ts";
 
 /** With its margins, a picture is about as wide as a README on GitHub, so text keeps its size. */
 export const pictureWidth = 880;

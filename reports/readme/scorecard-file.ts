@@ -3,7 +3,7 @@
 import type { Scorecard, ScorecardRow } from "../../properties/outcome/scorecard.ts";
 import type { Comparison } from "../../properties/results/comparison-result.ts";
 import { createScorecard } from "../comparison/scorecard.ts";
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 import { drawParagraph, pictureTop, pictureWidth, renderPictureFile } from "./picture-file.ts";
 
 const style = `

@@ -9,8 +9,8 @@ import {
   seriesColors,
 } from "../browser/study-charts.ts";
 import { measureText } from "../drawing/text-fit.ts";
-import { markup, round, trusted } from "../escape.ts";
 import { selectStudyData } from "../study/study-data.ts";
+import { markup, round, trusted } from "../text/escape.ts";
 import {
   drawParagraph,
   lineHeight,

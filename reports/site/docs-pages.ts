@@ -1,6 +1,6 @@
 /** The pages of docs/. Its README is their index. */
 
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 import { renderSitePage } from "./layout.ts";
 import { type Article, renderArticle } from "./markdown.ts";
 import { type Site, toFileName } from "./site-model.ts";

@@ -1,5 +1,5 @@
 import test from "ava";
-import { markup } from "../escape.ts";
+import { markup } from "../text/escape.ts";
 import { embedFragment } from "./excerpts.ts";
 
 test("an embedded picture gets its own IDs, and links to the rest of its report", (t) => {

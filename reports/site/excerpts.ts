@@ -5,11 +5,11 @@ import type { Comparison } from "../../properties/results/comparison-result.ts";
 import { selectLeadCases } from "../../properties/results/lead.ts";
 import type { RunRecording, RunResult } from "../../properties/results/run-result.ts";
 import { renderAnimation } from "../animation/animation-section.ts";
-import { createCaseView } from "../case-view.ts";
 import { createScorecard } from "../comparison/scorecard.ts";
-import { type Markup, markup, trusted } from "../escape.ts";
 import { renderLeadSection } from "../lead/lead-section.ts";
 import { renderScorecard } from "../panels/scorecard-table.ts";
+import { type Markup, markup, trusted } from "../text/escape.ts";
+import { createCaseView } from "../viewer/case-view.ts";
 import { type ComparisonExcerpt, type RunExcerpt, toFileName } from "./site-model.ts";
 import { tourStops } from "./tour-stops.ts";
 

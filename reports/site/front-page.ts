@@ -2,7 +2,7 @@
 
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import { animationScript } from "../animation/animation-section.ts";
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 import {
   getPlanLink,
   renderCommand,

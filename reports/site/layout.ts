@@ -1,9 +1,9 @@
 /** The frame and the small parts that the site's own pages share. */
 
 import { patternSheet } from "../drawing/patterns.ts";
-import { join, type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
-import { renderPlainPage } from "../html-page.ts";
-import { renderOutcomeBadge } from "../panels/verdict-badge.ts";
+import { renderPlainPage } from "../layout/html-page.ts";
+import { renderOutcomeBadge } from "../layout/verdict-badge.ts";
+import { join, type Markup, type MarkupPart, markup, trusted } from "../text/escape.ts";
 import { renderSiteNavigation, type SiteSection } from "./navigation.ts";
 import type { Site, SitePage } from "./site-model.ts";
 import { siteStyle } from "./site-style.ts";

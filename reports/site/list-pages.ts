@@ -2,9 +2,9 @@
 
 import { describeVerdict } from "../../properties/outcome/expectations.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
-import { groupBy } from "../collections.ts";
-import { type Markup, type MarkupPart, markup } from "../escape.ts";
-import { capitalizeFirst } from "../panels/verdict-badge.ts";
+import { capitalizeFirst } from "../layout/verdict-badge.ts";
+import { groupBy } from "../statistics/collections.ts";
+import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 import { renderOutcome, renderPageHead, renderSitePage } from "./layout.ts";
 import { toAnchor } from "./markdown.ts";
 import {

@@ -1,7 +1,7 @@
 /** A documentation page rendered as HTML. Raw HTML in the Markdown source is escaped. */
 
 import MarkdownIt from "markdown-it";
-import { type Markup, trusted } from "../escape.ts";
+import { type Markup, trusted } from "../text/escape.ts";
 
 /** A heading and the plain text up to the next heading. */
 export interface ArticleSection {

@@ -1,6 +1,6 @@
 /** The navigation bar of every page of the site. It has its own style and needs no script. */
 
-import { type Markup, markup, trusted } from "../escape.ts";
+import { type Markup, markup, trusted } from "../text/escape.ts";
 
 const sections = [
   ["tour", "Tour", "tour.html"],

@@ -1,7 +1,7 @@
 /** The search page. It contains the text of the whole site, so it needs no server. */
 
-import { escapeScript, markup, trusted } from "../escape.ts";
-import { searchScript } from "../page-scripts.generated.ts";
+import { searchScript } from "../layout/page-scripts.generated.ts";
+import { escapeScript, markup, trusted } from "../text/escape.ts";
 import type { DocsPage } from "./docs-pages.ts";
 import { renderPageHead, renderSearchForm, renderSitePage } from "./layout.ts";
 import { type Site, toFileName } from "./site-model.ts";

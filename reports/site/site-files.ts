@@ -1,5 +1,5 @@
 import { animationScript } from "../animation/animation-section.ts";
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 import { parseDocs, renderDocsPage } from "./docs-pages.ts";
 import { renderFrontPage } from "./front-page.ts";
 import {

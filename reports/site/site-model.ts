@@ -2,7 +2,7 @@
 
 import type { OutcomeTone } from "../../properties/outcome/outcome.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
-import type { Markup } from "../escape.ts";
+import type { Markup } from "../text/escape.ts";
 
 /** The part of a scenario's run that other pages show. It passes between threads. */
 export interface RunExcerpt

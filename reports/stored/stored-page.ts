@@ -2,12 +2,12 @@
 
 import type { Verdict } from "../../properties/results/verdict.ts";
 import { countOf, countText } from "../../sim/parts/text/number-text.ts";
-import { type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
-import { renderPlainPage } from "../html-page.ts";
-import { listScript } from "../page-scripts.generated.ts";
-import { renderHeaderTag, renderPageHeader } from "../panels/page-header.ts";
-import { renderHtmlTable } from "../panels/table.ts";
-import { renderOutcomeBadge, renderVerdictBadge } from "../panels/verdict-badge.ts";
+import { renderPlainPage } from "../layout/html-page.ts";
+import { renderHeaderTag, renderPageHeader } from "../layout/page-header.ts";
+import { listScript } from "../layout/page-scripts.generated.ts";
+import { renderHtmlTable } from "../layout/table.ts";
+import { renderOutcomeBadge, renderVerdictBadge } from "../layout/verdict-badge.ts";
+import { type Markup, type MarkupPart, markup, trusted } from "../text/escape.ts";
 import type { StoredEntry, StoredView } from "./stored-view.ts";
 
 /** Distinguishes a generated index from a user's own file with the same name. */

@@ -1,9 +1,9 @@
 import { createMatrixScorecards } from "../../properties/fault-matrix/matrix-scorecard.ts";
 import type { FaultMatrix, MatrixCell } from "../../properties/fault-matrix/matrix-types.ts";
-import { markup, trusted } from "../escape.ts";
-import { renderPlainPage } from "../html-page.ts";
-import { renderPageHeader } from "../panels/page-header.ts";
+import { renderPlainPage } from "../layout/html-page.ts";
+import { renderPageHeader } from "../layout/page-header.ts";
 import { renderScorecard } from "../panels/scorecard-table.ts";
+import { markup, trusted } from "../text/escape.ts";
 
 const style =
   "table.scorecard{table-layout:fixed}.scorecard :is(details,summary){margin:0;padding:0;border:0;color:inherit;list-style:none}.scorecard summary:hover{text-decoration:underline}table.scorecard b{font-weight:500}.scorecard code{display:block;overflow-wrap:anywhere;color:var(--ink)}";

@@ -1,7 +1,7 @@
 /** `runs.csv`: one row for each point, case and seed. A metric that a run lacks is empty. */
 
 import type { Study } from "../../properties/results/study-result.ts";
-import { formatCsvRow } from "../csv.ts";
+import { formatCsvRow } from "../text/csv.ts";
 
 /** Yields lines that end in a newline. */
 export function* formatRunsCsv({ vary, points, columns }: Study): Iterable<string> {

@@ -13,7 +13,7 @@ import {
   omitRepeatedMetrics,
 } from "../../properties/study/study-wording.ts";
 import { countOf, countText } from "../../sim/parts/text/number-text.ts";
-import type { ChartRun, Spread, StudyData } from "../browser/study-protocol.ts";
+import type { ChartRun, Spread, StudyData } from "./study-protocol.ts";
 
 const limits = { points: 400, runs: 2_000, values: 40_000 };
 /** The statistics and extreme runs of a point take as much space as this many runs. */

@@ -1,8 +1,8 @@
 import type { FormatReplay, Study } from "../../properties/results/study-result.ts";
-import { type Markup, markup, trusted } from "../escape.ts";
-import { renderPlainPage } from "../html-page.ts";
-import { studyScript } from "../page-scripts.generated.ts";
-import { renderPageHeader } from "../panels/page-header.ts";
+import { renderPlainPage } from "../layout/html-page.ts";
+import { renderPageHeader } from "../layout/page-header.ts";
+import { studyScript } from "../layout/page-scripts.generated.ts";
+import { type Markup, markup, trusted } from "../text/escape.ts";
 import { renderStudySection } from "./study-section.ts";
 
 export interface StudyView {

@@ -4,8 +4,8 @@ import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import type { FormatReplay, Study } from "../../properties/results/study-result.ts";
 import { createStudyScorecard } from "../../properties/study/study-scorecard.ts";
 import { omitRepeatedMetrics } from "../../properties/study/study-wording.ts";
-import { escapeScript, type Markup, markup, trusted } from "../escape.ts";
 import { renderScorecard } from "../panels/scorecard-table.ts";
+import { escapeScript, type Markup, markup, trusted } from "../text/escape.ts";
 import { selectStudyData } from "./study-data.ts";
 
 const style = `

@@ -1,8 +1,8 @@
 import { scaleLinear } from "d3-scale";
 import { countOf, countText } from "../../sim/parts/text/number-text.ts";
 import { chartWidth } from "../drawing/frame.ts";
-import { type Markup, markup } from "../escape.ts";
-import { renderHtmlTable } from "../panels/table.ts";
+import { renderHtmlTable } from "../layout/table.ts";
+import { type Markup, markup } from "../text/escape.ts";
 import type { CoverageView } from "./sweep-view.ts";
 
 /**

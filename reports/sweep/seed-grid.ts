@@ -4,7 +4,7 @@ import { countText } from "../../sim/parts/text/number-text.ts";
 import { chartWidth } from "../drawing/frame.ts";
 import { renderLegend } from "../drawing/legend.ts";
 import { fitText } from "../drawing/text-fit.ts";
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 import type { GridShape, GridSquare } from "./grid-squares.ts";
 import type { SeedResult } from "./sweep-view.ts";
 

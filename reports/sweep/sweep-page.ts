@@ -7,14 +7,21 @@ import { describeSearchEvidence } from "../../properties/outcome/evidence.ts";
 import { describeAssumedDelay, formatSeedRange } from "../../properties/study/study-wording.ts";
 import { countOf, instantText } from "../../sim/parts/text/number-text.ts";
 import { patternSheet } from "../drawing/patterns.ts";
-import { escapeScript, join, type Markup, type MarkupPart, markup, trusted } from "../escape.ts";
-import { renderPlainPage } from "../html-page.ts";
-import { studyScript, sweepScript } from "../page-scripts.generated.ts";
-import { renderDisclosure } from "../panels/collapsed-panel.ts";
+import { renderDisclosure } from "../layout/collapsed-panel.ts";
+import { renderPlainPage } from "../layout/html-page.ts";
+import { type PageAnswer, renderHeaderTag, renderPageHeader } from "../layout/page-header.ts";
+import { studyScript, sweepScript } from "../layout/page-scripts.generated.ts";
+import { renderVerdictBadge } from "../layout/verdict-badge.ts";
 import { renderEvidenceList } from "../panels/evidence-list.ts";
-import { type PageAnswer, renderHeaderTag, renderPageHeader } from "../panels/page-header.ts";
-import { renderVerdictBadge } from "../panels/verdict-badge.ts";
 import { renderStudyWithScript } from "../study/study-page.ts";
+import {
+  escapeScript,
+  join,
+  type Markup,
+  type MarkupPart,
+  markup,
+  trusted,
+} from "../text/escape.ts";
 import { renderCoverageSection } from "./coverage-section.ts";
 import { chooseGridShape, type GridSquare, groupIntoGridSquares } from "./grid-squares.ts";
 import { drawSeedGrid, type GridRows, layOutGrid, renderGridLegend } from "./seed-grid.ts";

@@ -1,5 +1,5 @@
 import { linkText } from "../../sim/parts/text/number-text.ts";
-import type { CsvCell } from "../csv.ts";
+import type { CsvCell } from "../text/csv.ts";
 import type { Chart, Interval } from "./chart.ts";
 import { type ChartLayout, selectVisible, toInterval } from "./draw-chart.ts";
 

@@ -1,6 +1,6 @@
 /** A chart over simulated time, as plain data. The same code draws it in Node and in a browser. Times are in µs. */
 
-import type { MarkupPart } from "../escape.ts";
+import type { MarkupPart } from "../text/escape.ts";
 
 export interface Span {
   readonly from: number;

@@ -2,9 +2,9 @@
 
 import { ln } from "../../sim/kernel/random/exact-math.ts";
 import { lengthText, linkText } from "../../sim/parts/text/number-text.ts";
-import { groupBy } from "../collections.ts";
 import { measureText } from "../drawing/text-fit.ts";
-import { type Markup, type MarkupPart, markup } from "../escape.ts";
+import { groupBy } from "../statistics/collections.ts";
+import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 import type {
   Chart,
   Drawing,

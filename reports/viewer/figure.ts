@@ -1,10 +1,10 @@
 /** Embeds a chart's data in a page. `browser/viewer.ts` draws it and adds its buttons. */
 
 import type { FaultBand } from "../../properties/results/run-result.ts";
-import type { CaseView } from "../case-view.ts";
 import { chartWidth } from "../drawing/frame.ts";
-import { type Markup, type MarkupPart, markup } from "../escape.ts";
-import { describeFaultBand, getFaultFamily } from "../fault-descriptions.ts";
+import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
+import { describeFaultBand, getFaultFamily } from "../text/fault-descriptions.ts";
+import type { CaseView } from "./case-view.ts";
 import type { Chart, Interval, Row } from "./chart.ts";
 import { drawChart, layOutChart } from "./draw-chart.ts";
 import { renderData } from "./page-data.ts";

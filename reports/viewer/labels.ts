@@ -2,7 +2,7 @@
 
 import { createLabelSpace } from "../drawing/label-space.ts";
 import { type Font, fitText, labelFont, measureText, wrapText } from "../drawing/text-fit.ts";
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 import type { Drawing, Row, RowFrame, Series, Tone } from "./chart.ts";
 
 const lineHeight = 15;

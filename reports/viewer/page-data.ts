@@ -1,6 +1,6 @@
 import { deflateRaw } from "pako";
 import { applyDisplayNames, type DisplayNames } from "../../properties/results/display-names.ts";
-import { escapeScript, type Markup, markup, trusted } from "../escape.ts";
+import { escapeScript, type Markup, markup, trusted } from "../text/escape.ts";
 
 const maxPlainLength = 4_000;
 

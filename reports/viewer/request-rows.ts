@@ -1,7 +1,7 @@
 /** Turns the requests in a view into bins, or into one shape each if there are few. */
 
 import { lengthText } from "../../sim/parts/text/number-text.ts";
-import { computeQuantiles } from "../quantile.ts";
+import { computeQuantiles } from "../statistics/quantile.ts";
 import type { Chart, LaneRow, RequestRow, Series, SeriesRow, Span } from "./chart.ts";
 import { type RequestTable, requestFlags } from "./request-table.ts";
 import { defaultRowHeight, findIndexAt } from "./series-row.ts";

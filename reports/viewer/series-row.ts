@@ -2,9 +2,9 @@
 
 import { ln } from "../../sim/kernel/random/exact-math.ts";
 import { lengthText, plainText } from "../../sim/parts/text/number-text.ts";
-import { findMax, sum } from "../collections.ts";
 import { fitText, measureText } from "../drawing/text-fit.ts";
-import { join, type Markup, markup } from "../escape.ts";
+import { findMax, sum } from "../statistics/collections.ts";
+import { join, type Markup, markup } from "../text/escape.ts";
 import type { Drawing, RowFrame, Series, SeriesRow, Span } from "./chart.ts";
 import { drawPath, textFont, tracePoint } from "./labels.ts";
 import { formatRoundDuration, listMultiples, roundDuration, roundStep } from "./ticks.ts";

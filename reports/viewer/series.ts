@@ -1,6 +1,6 @@
 /** Helps to build the series of a chart. */
 
-import { findMax, groupBy } from "../collections.ts";
+import { findMax, groupBy } from "../statistics/collections.ts";
 import type { Series } from "./chart.ts";
 
 export type Sample = readonly [time: number, value: number];

@@ -6,15 +6,15 @@ import type { RunRecording } from "../../properties/results/run-result.ts";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { parseScenario } from "../../scenarios/scenario-file/scenario-file.ts";
 import { findAccessibilityViolations, openBrowser, openPage } from "../browser.test-helper.ts";
-import { createCaseView } from "../case-view.ts";
-import { renderChartPage } from "../html-page.ts";
 import { findLabelProblems } from "../label-check.test-helper.ts";
-import { listClientRequests } from "../lead/requests/request-outcomes.ts";
+import { renderCollapsedPanel } from "../layout/collapsed-panel.ts";
+import { renderChartPage } from "../layout/html-page.ts";
 import { renderReport } from "../page.ts";
-import { renderCollapsedPanel } from "../panels/collapsed-panel.ts";
 import { renderRawResults } from "../panels/raw-results.ts";
+import { createCaseView } from "./case-view.ts";
 import type { Chart } from "./chart.ts";
 import { buildFaultBands, renderChart } from "./figure.ts";
+import { listClientRequests } from "./request-outcomes.ts";
 
 const scenario = await parseScenario(`
 question: Does DynamoDB stay consistent when the leader's zone is isolated?

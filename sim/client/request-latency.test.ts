@@ -1,6 +1,6 @@
 import test from "ava";
-import { sampleOutage } from "../../reports/sample/recording.ts";
-import { createShortHistory } from "../../reports/sample/short-history.ts";
+import { sampleOutage } from "../../reports/test/sample/recording.ts";
+import { createShortHistory } from "../../reports/test/sample/short-history.ts";
 import { computeCallerLatencies, groupAttemptsByRequest } from "./request-latency.ts";
 
 test("a retried request lasts from its first attempt to its last response", (t) => {

@@ -1,5 +1,5 @@
 import test from "ava";
-import { sampleDrift } from "../../../reports/sample/recording.ts";
+import { sampleDrift } from "../../../reports/test/sample/recording.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
 import { createPaint } from "../../terminal/terminal.ts";
 import { renderCaseDetails } from "./case-details.ts";

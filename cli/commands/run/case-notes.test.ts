@@ -1,7 +1,7 @@
 import test from "ava";
 import { createRunScorecard } from "../../../properties/outcome/run-scorecard.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
-import { sampleDrift } from "../../../reports/sample/recording.ts";
+import { sampleDrift } from "../../../reports/test/sample/recording.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
 import { renderScorecardText } from "../../terminal/scorecard-text.ts";
 import { createPaint } from "../../terminal/terminal.ts";

@@ -1,7 +1,7 @@
 import test from "ava";
 import type { CaseFacts } from "../../../properties/results/case-facts.ts";
 import type { CaseResult } from "../../../properties/results/run-result.ts";
-import { count, createSampleCheck } from "../../../reports/sample/case.ts";
+import { count, createSampleCheck } from "../../../reports/test/sample/case.ts";
 import { listCaseRows } from "./case-rows.ts";
 import { createResult } from "./sample-result.test-helper.ts";
 import { collapseSpaces } from "./stored-run.test-helper.ts";

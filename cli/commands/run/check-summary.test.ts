@@ -1,6 +1,6 @@
 import test from "ava";
 import type { CaseResult, PropertyResult } from "../../../properties/results/run-result.ts";
-import { createSampleCheck } from "../../../reports/sample/case.ts";
+import { createSampleCheck } from "../../../reports/test/sample/case.ts";
 import { simulate } from "../../../scenarios/engine/testing/simulate.ts";
 import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
 import type { SimTime } from "../../../sim/kernel/time.ts";

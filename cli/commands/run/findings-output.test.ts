@@ -1,8 +1,8 @@
 /** The terminal and the report of scenario files about lag and throttling. */
 
 import test from "ava";
-import { createCaseView } from "../../../reports/case-view.ts";
 import { renderLeadSection } from "../../../reports/lead/lead-section.ts";
+import { createCaseView } from "../../../reports/viewer/case-view.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
 import { plainPaint } from "./sample-result.test-helper.ts";

@@ -1,8 +1,8 @@
 /** Builds results by hand, for tests of the terminal output. */
 
 import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
-import { emptyCase } from "../../../reports/sample/case.ts";
-import { sampleNothing } from "../../../reports/sample/recording.ts";
+import { emptyCase } from "../../../reports/test/sample/case.ts";
+import { sampleNothing } from "../../../reports/test/sample/recording.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
 import { createPaint } from "../../terminal/terminal.ts";
 

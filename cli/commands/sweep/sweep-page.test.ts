@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import type { StudyPoint } from "../../../properties/results/study-result.ts";
-import type { StudyData } from "../../../reports/browser/study-protocol.ts";
+import type { StudyData } from "../../../reports/study/study-protocol.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 
 const file = `systems: [dynamodb]

@@ -2,7 +2,7 @@
 
 import type { TransactionExample } from "../../../properties/results/example-data.ts";
 import { instantText, lengthText } from "../../../sim/parts/text/number-text.ts";
-import { type Markup, type MarkupPart, markup } from "../../escape.ts";
+import { type Markup, type MarkupPart, markup } from "../../text/escape.ts";
 import { hasOtherViolation, type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
 import {
   dependencyNames,

@@ -8,7 +8,7 @@ import type {
 } from "../../../properties/results/example-data.ts";
 import type { Value } from "../../../sim/parts/requests/condition.ts";
 import { countOf, countText, instantText } from "../../../sim/parts/text/number-text.ts";
-import { type Markup, type MarkupPart, markup } from "../../escape.ts";
+import { type Markup, type MarkupPart, markup } from "../../text/escape.ts";
 import { hasOtherViolation, type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
 import { describeError } from "./transaction-text.ts";
 import {

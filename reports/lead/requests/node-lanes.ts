@@ -2,7 +2,7 @@
 
 import type { StatusInterval } from "../../../properties/results/diagram-data.ts";
 import type { CaseRecording } from "../../../properties/results/run-result.ts";
-import { groupBy } from "../../collections.ts";
+import { groupBy } from "../../statistics/collections.ts";
 import type { Interval, LaneRow, Tone } from "../../viewer/chart.ts";
 import { getGroup } from "./events.ts";
 

@@ -6,7 +6,7 @@ import type {
 } from "../../../properties/results/capacity-demand.ts";
 import type { IncidentScope } from "../../../properties/results/incident.ts";
 import type { CaseRecording } from "../../../properties/results/run-result.ts";
-import { findMax, groupBy, sum } from "../../collections.ts";
+import { findMax, groupBy, sum } from "../../statistics/collections.ts";
 
 /** A row that all panes draw on one scale. */
 export interface RowChoice {

@@ -3,8 +3,8 @@
 import type { DemandSeries, ResourceDemand } from "../../../properties/results/capacity-demand.ts";
 import type { CaseRecording } from "../../../properties/results/run-result.ts";
 import { countOf, countText, plainText, shareText } from "../../../sim/parts/text/number-text.ts";
-import { findMax } from "../../collections.ts";
-import { capitalizeFirst } from "../../panels/verdict-badge.ts";
+import { capitalizeFirst } from "../../layout/verdict-badge.ts";
+import { findMax } from "../../statistics/collections.ts";
 import type { Series, SeriesRow } from "../../viewer/chart.ts";
 import { type Sample, seriesLooks, thinSamples, toSteps } from "../../viewer/series.ts";
 import {

@@ -2,8 +2,8 @@ import test from "ava";
 import type { RunRecording } from "../../../properties/results/run-result.ts";
 import { recordTableRun } from "../../../properties/systems/dynamodb/demand/table-run.test-helper.ts";
 import { hotSpot, uniformKeys } from "../../../sim/client/workload/keys.ts";
-import { createCaseView } from "../../case-view.ts";
-import { sampleNothing } from "../../sample/recording.ts";
+import { sampleNothing } from "../../test/sample/recording.ts";
+import { createCaseView } from "../../viewer/case-view.ts";
 import { selectRows, withQueuedDemand } from "./demand-rows.ts";
 import { buildThrottlingCharts, renderThrottlingLead } from "./throttling-lead.ts";
 

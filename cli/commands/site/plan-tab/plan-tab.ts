@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { maxPlanMegabytes } from "../../../../reports/browser/plan-tab-request.ts";
-import { type Markup, markup, trusted } from "../../../../reports/escape.ts";
+import { type Markup, markup, trusted } from "../../../../reports/text/escape.ts";
 
 const style = `
 #plan-form{display:grid;grid-template-columns:1fr 1fr;gap:10px 16px;margin-top:8px;font-size:13px}#plan-form>*{min-width:0}

@@ -1,6 +1,6 @@
 /** Renders the lab's cluster and faults. The page fills in the roles at the selected time. */
 
-import { type Markup, type MarkupPart, markup } from "../../../../reports/escape.ts";
+import { type Markup, type MarkupPart, markup } from "../../../../reports/text/escape.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/prepare/assemble.ts";
 import { findListedSystem } from "../../../../scenarios/systems/registry/databases.ts";
 import type { ClusterNode } from "./lab-cluster.ts";

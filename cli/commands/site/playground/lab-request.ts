@@ -11,17 +11,17 @@ import {
   type LabState,
   type LabView,
 } from "../../../../reports/browser/lab-protocol.ts";
-import { createCaseView } from "../../../../reports/case-view.ts";
-import { type Markup, markup } from "../../../../reports/escape.ts";
 import { renderRequestsPanel } from "../../../../reports/inspector/requests-panel.ts";
+import { renderAnswer } from "../../../../reports/layout/page-header.ts";
 import { renderLeadSection } from "../../../../reports/lead/lead-section.ts";
 import { renderCaseTimeline } from "../../../../reports/lead/requests/request-charts.ts";
 import { renderReport } from "../../../../reports/page.ts";
 import { renderAnnouncements } from "../../../../reports/panels/announcements.ts";
 import { describeRunAnswer } from "../../../../reports/panels/banner.ts";
-import { renderAnswer } from "../../../../reports/panels/page-header.ts";
 import { renderScorecard } from "../../../../reports/panels/scorecard-table.ts";
 import { renderStudySection } from "../../../../reports/study/study-section.ts";
+import { type Markup, markup } from "../../../../reports/text/escape.ts";
+import { createCaseView } from "../../../../reports/viewer/case-view.ts";
 import { formatReplayCommand, runWithObservers } from "../../../../scenarios/engine/run.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/prepare/assemble.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";

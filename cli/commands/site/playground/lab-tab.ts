@@ -1,6 +1,6 @@
 /** The static parts of the lab. `reports/browser/playground.ts` fills in the rest. */
 
-import { type Markup, markup } from "../../../../reports/escape.ts";
+import { type Markup, markup } from "../../../../reports/text/escape.ts";
 import { topics } from "../../../../scenarios/engine/topics.ts";
 import type { ListedScenario } from "../../../catalog/listed-scenario.ts";
 import { labPresets } from "./lab-presets.ts";

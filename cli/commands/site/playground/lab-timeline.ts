@@ -1,7 +1,7 @@
 /** Builds the playground's timeline: node roles, or the leaders of DynamoDB's partitions. */
 
 import type { NodeStatus } from "../../../../reports/browser/lab-protocol.ts";
-import { type Markup, markup } from "../../../../reports/escape.ts";
+import { type Markup, markup } from "../../../../reports/text/escape.ts";
 import type { Chart, Interval, LaneRow } from "../../../../reports/viewer/chart.ts";
 import { countOf } from "../../../../sim/parts/text/number-text.ts";
 import type { ClusterNode } from "./lab-cluster.ts";

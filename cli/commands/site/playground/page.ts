@@ -1,13 +1,13 @@
 import { patternSheet } from "../../../../reports/drawing/patterns.ts";
-import { type Markup, markup, trusted } from "../../../../reports/escape.ts";
-import { renderPlainPage } from "../../../../reports/html-page.ts";
+import { renderPlainPage } from "../../../../reports/layout/html-page.ts";
 import {
   planTabScript,
   playerScript,
   playgroundScript,
   studyScript,
-} from "../../../../reports/page-scripts.generated.ts";
+} from "../../../../reports/layout/page-scripts.generated.ts";
 import { renderSiteNavigation } from "../../../../reports/site/navigation.ts";
+import { type Markup, markup, trusted } from "../../../../reports/text/escape.ts";
 import type { ListedScenario } from "../../../catalog/listed-scenario.ts";
 import { renderPlanTab, renderTerraformParser } from "../plan-tab/plan-tab.ts";
 import { labStyle, renderLabTab } from "./lab-tab.ts";

@@ -7,9 +7,9 @@ import type {
   CaseRecording,
   RunRecording,
   RunResult,
-} from "../../properties/results/run-result.ts";
-import { longestOutage } from "../../sim/client/outage.ts";
-import type { SimTime } from "../../sim/kernel/time.ts";
+} from "../../../properties/results/run-result.ts";
+import { longestOutage } from "../../../sim/client/outage.ts";
+import type { SimTime } from "../../../sim/kernel/time.ts";
 import { count, createLinearizableCheck, createSampleCheck, emptyCase, micros } from "./case.ts";
 import { createStaleCase, createSteadyCase } from "./drift.ts";
 import { createOutageHistory, loadEnds, outage } from "./outage-history.ts";

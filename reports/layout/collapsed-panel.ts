@@ -1,4 +1,4 @@
-import { type Markup, type MarkupPart, markup } from "../escape.ts";
+import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 
 /** Renders a panel whose content is always in the DOM. */
 export const renderDisclosure = (

@@ -1,6 +1,6 @@
-import { addStoredDescription } from "../properties/facts/stored-checks.ts";
-import { getCheckLabel } from "../properties/results/lead.ts";
-import type { PropertyResult } from "../properties/results/run-result.ts";
+import { addStoredDescription } from "../../properties/facts/stored-checks.ts";
+import { getCheckLabel } from "../../properties/results/lead.ts";
+import type { PropertyResult } from "../../properties/results/run-result.ts";
 
 /** The first time at which a check was violated. */
 export interface Violation {

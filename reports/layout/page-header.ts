@@ -1,5 +1,5 @@
 import { type OutcomeTone, toneColors } from "../../properties/outcome/outcome.ts";
-import { type Markup, type MarkupPart, markup } from "../escape.ts";
+import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 import { renderOutcomeBadge } from "./verdict-badge.ts";
 
 export interface PageAnswer {

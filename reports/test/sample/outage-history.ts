@@ -1,4 +1,4 @@
-import type { Operation } from "../../sim/client/history.ts";
+import type { Operation } from "../../../sim/client/history.ts";
 import {
   createHistoryWriter,
   type HistoryWriter,

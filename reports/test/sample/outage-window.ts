@@ -3,7 +3,7 @@ import type {
   DrawnMessage,
   StatusInterval,
   Window,
-} from "../../properties/results/diagram-data.ts";
+} from "../../../properties/results/diagram-data.ts";
 import { outage } from "./outage-history.ts";
 import { createSampleRandom, type SampleRandom } from "./sample-random.ts";
 import { createMessage, createSampleStatus } from "./sample-statuses.ts";

@@ -1,14 +1,14 @@
 /** Data about one case that several report panels need, computed once. */
 
-import { getCaseFacts } from "../properties/facts/stored-facts.ts";
-import type { CaseRecording } from "../properties/results/run-result.ts";
-import type { Operation } from "../sim/client/history.ts";
-import { findMax } from "./collections.ts";
-import { buildRequestRows } from "./inspector/request-rows.ts";
-import { type Summary, summarizeOperations } from "./summary.ts";
-import type { Span } from "./viewer/chart.ts";
-import type { RequestTable } from "./viewer/request-table.ts";
-import { listViolations, type Violation } from "./violations.ts";
+import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
+import type { CaseRecording } from "../../properties/results/run-result.ts";
+import type { Operation } from "../../sim/client/history.ts";
+import { findMax } from "../statistics/collections.ts";
+import { type Summary, summarizeOperations } from "../statistics/summary.ts";
+import { listViolations, type Violation } from "../statistics/violations.ts";
+import type { Span } from "./chart.ts";
+import type { RequestTable } from "./request-table.ts";
+import { buildRequestRows } from "./request-table-builder.ts";
 
 export interface CaseView {
   /** The case number, starting at 1. */

@@ -3,18 +3,18 @@
  * network requests.
  */
 
-import { patternSheet } from "./drawing/patterns.ts";
-import { type Markup, type MarkupPart, markup, trusted } from "./escape.ts";
+import { patternSheet } from "../drawing/patterns.ts";
+import { capacityStyle } from "../style/capacity-style.ts";
+import { chartStyle } from "../style/chart-style.ts";
+import { conflictStyle } from "../style/conflict-style.ts";
+import { inspectorStyle } from "../style/inspector-style.ts";
+import { outcomeStyle } from "../style/outcome-style.ts";
+import { pageStyle } from "../style/page-style.ts";
+import { panelStyle } from "../style/panel-style.ts";
+import { theme } from "../style/theme.ts";
+import { viewerPageStyle, viewerStyle } from "../style/viewer-style.ts";
+import { type Markup, type MarkupPart, markup, trusted } from "../text/escape.ts";
 import { playerScript, reportScript } from "./page-scripts.generated.ts";
-import { capacityStyle } from "./style/capacity-style.ts";
-import { chartStyle } from "./style/chart-style.ts";
-import { conflictStyle } from "./style/conflict-style.ts";
-import { inspectorStyle } from "./style/inspector-style.ts";
-import { outcomeStyle } from "./style/outcome-style.ts";
-import { pageStyle } from "./style/page-style.ts";
-import { panelStyle } from "./style/panel-style.ts";
-import { theme } from "./style/theme.ts";
-import { viewerPageStyle, viewerStyle } from "./style/viewer-style.ts";
 
 /**
  * The content security policy. Even if a value is left unescaped, the browser runs only our scripts

@@ -1,5 +1,5 @@
 import test from "ava";
-import { createShortHistory } from "./sample/short-history.ts";
+import { createShortHistory } from "../test/sample/short-history.ts";
 import { summarizeOperations } from "./summary.ts";
 
 test("requests are classified by whether they need a quorum, the leader, any replica or a coordinator", (t) => {

@@ -1,6 +1,6 @@
 /** Prepares staleness curves for charts and tables. */
 
-import type { StalenessCurve } from "../properties/results/run-result.ts";
+import type { StalenessCurve } from "../../properties/results/run-result.ts";
 
 /** An interval of elapsed time since a write was acknowledged. */
 export interface VisiblePoint {

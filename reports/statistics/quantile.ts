@@ -1,4 +1,4 @@
-import { quantile } from "../properties/metrics/quantile.ts";
+import { quantile } from "../../properties/metrics/quantile.ts";
 
 /**
  * The quantiles that a report prints, in µs. They use the nearest-rank method, so each is an

@@ -1,15 +1,15 @@
 /** Summary statistics of client requests and their outcomes. */
 
-import { listWorkloadOperations } from "../properties/metrics/workload-operations.ts";
-import type { Operation, Outcome } from "../sim/client/history.ts";
+import { listWorkloadOperations } from "../../properties/metrics/workload-operations.ts";
+import type { Operation, Outcome } from "../../sim/client/history.ts";
 import {
   classifyRequest,
   getClientOutcome,
   type RequestClass,
   requestClasses,
   stillWaiting,
-} from "../sim/client/request-classes.ts";
-import { computeCallerLatencies } from "../sim/client/request-latency.ts";
+} from "../../sim/client/request-classes.ts";
+import { computeCallerLatencies } from "../../sim/client/request-latency.ts";
 import { groupBy } from "./collections.ts";
 import { computeQuantiles, type Quantiles } from "./quantile.ts";
 import { computeWilsonInterval, type ProportionInterval } from "./wilson.ts";

@@ -1,8 +1,12 @@
 /** Sample cases in which a leader's clock drifts, within and beyond the bound of its lease. */
 
-import type { DrawnMark, StatusInterval, Window } from "../../properties/results/diagram-data.ts";
-import type { CaseRecording } from "../../properties/results/run-result.ts";
-import type { Operation } from "../../sim/client/history.ts";
+import type {
+  DrawnMark,
+  StatusInterval,
+  Window,
+} from "../../../properties/results/diagram-data.ts";
+import type { CaseRecording } from "../../../properties/results/run-result.ts";
+import type { Operation } from "../../../sim/client/history.ts";
 import { count, createLinearizableCheck, createSampleCheck, emptyCase, micros } from "./case.ts";
 import { createHistoryWriter, type RequestId } from "./history-writer.ts";
 import { createSampleRandom, drawSkewed } from "./sample-random.ts";

@@ -1,5 +1,5 @@
-import type { Operation } from "../../sim/client/history.ts";
-import type { SimTime } from "../../sim/kernel/time.ts";
+import type { Operation } from "../../../sim/client/history.ts";
+import type { SimTime } from "../../../sim/kernel/time.ts";
 
 /** Identifies one attempt. */
 export type RequestId = Operation["request"];

@@ -1,5 +1,5 @@
 import test from "ava";
-import { createSampleCheck } from "./sample/case.ts";
+import { createSampleCheck } from "../test/sample/case.ts";
 import { listViolations } from "./violations.ts";
 
 test("violations are sorted by time and exclude checks that hold", (t) => {

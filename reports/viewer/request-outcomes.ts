@@ -1,11 +1,11 @@
 /** Lists the requests as their callers saw them. */
 
-import { quantile } from "../../../properties/metrics/quantile.ts";
-import { listWorkloadOperations } from "../../../properties/metrics/workload-operations.ts";
-import type { CaseRecording } from "../../../properties/results/run-result.ts";
-import type { Operation } from "../../../sim/client/history.ts";
-import { isServed as isAttemptServed, mayWrite } from "../../../sim/client/request-classes.ts";
-import { groupAttemptsByRequest } from "../../../sim/client/request-latency.ts";
+import { quantile } from "../../properties/metrics/quantile.ts";
+import { listWorkloadOperations } from "../../properties/metrics/workload-operations.ts";
+import type { CaseRecording } from "../../properties/results/run-result.ts";
+import type { Operation } from "../../sim/client/history.ts";
+import { isServed as isAttemptServed, mayWrite } from "../../sim/client/request-classes.ts";
+import { groupAttemptsByRequest } from "../../sim/client/request-latency.ts";
 
 /** One request, including its retries. */
 export interface ClientRequest {

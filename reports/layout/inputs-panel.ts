@@ -1,5 +1,5 @@
 import type { RecordedInputs } from "../../properties/results/run-inputs.ts";
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 import { renderDisclosure } from "./collapsed-panel.ts";
 
 /** Base64 survives display names, other line endings and encodings, and being saved by a browser. */

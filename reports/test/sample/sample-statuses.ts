@@ -7,7 +7,7 @@ import type {
   MessageGroup,
   StatusInterval,
   StatusStyle,
-} from "../../properties/results/diagram-data.ts";
+} from "../../../properties/results/diagram-data.ts";
 
 const statusStyles: Readonly<Record<string, Pick<StatusInterval, "look" | "meaning">>> = {
   leader: { look: "serving", meaning: "leader (one color per ballot)" },

@@ -1,9 +1,9 @@
-import type { Measure } from "../../properties/results/measure.ts";
+import type { Measure } from "../../../properties/results/measure.ts";
 import type {
   CaseResult,
   PropertyResult,
   SettingUsed,
-} from "../../properties/results/run-result.ts";
+} from "../../../properties/results/run-result.ts";
 
 /** Creates a check result that holds unless `rest` overrides it. */
 export function createSampleCheck(

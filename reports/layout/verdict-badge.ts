@@ -1,6 +1,6 @@
 import { type OutcomeTone, toneColors, toneSymbols } from "../../properties/outcome/outcome.ts";
 import type { Verdict } from "../../properties/results/verdict.ts";
-import { type Markup, markup } from "../escape.ts";
+import { type Markup, markup } from "../text/escape.ts";
 
 const glyphs: Readonly<Record<Verdict, string>> = { holds: "✔", unknown: "?", broken: "✖" };
 

@@ -1,5 +1,5 @@
 import test from "ava";
-import type { StalenessCurve } from "../properties/results/run-result.ts";
+import type { StalenessCurve } from "../../properties/results/run-result.ts";
 import { computeVisibilityPoints, findVisibilityTime } from "./visibility.ts";
 
 const curve = (...visibility: StalenessCurve["visibility"]): StalenessCurve => ({

@@ -1,6 +1,6 @@
 /** Reads a fault's wording, with fallbacks for results stored before version 0.3.0. */
 
-import type { FaultBand } from "../properties/results/run-result.ts";
+import type { FaultBand } from "../../properties/results/run-result.ts";
 
 export const getFaultFamily = ({ family }: FaultBand): string => family ?? "other";
 

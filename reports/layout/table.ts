@@ -1,4 +1,4 @@
-import { type Markup, type MarkupPart, markup } from "../escape.ts";
+import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 
 export interface HtmlColumn<Row> {
   readonly head: MarkupPart;

@@ -3,7 +3,7 @@
  * later cases include the case number.
  */
 
-import { linkText } from "../sim/parts/text/number-text.ts";
+import { linkText } from "../../sim/parts/text/number-text.ts";
 
 /** Cases are numbered from 1. The first case has no prefix, which keeps its links short. */
 const casePrefix = (caseNumber: number): string => (caseNumber === 1 ? "" : `case=${caseNumber}&`);

@@ -8,8 +8,8 @@ import {
   mayWrite,
   requestClasses,
 } from "../../sim/client/request-classes.ts";
-import { chooseSlowLatency, listClientRequests } from "../lead/requests/request-outcomes.ts";
-import { type RequestTable, requestFlags } from "../viewer/request-table.ts";
+import { chooseSlowLatency, listClientRequests } from "./request-outcomes.ts";
+import { type RequestTable, requestFlags } from "./request-table.ts";
 
 /** The cases of a page share this limit. An attempt takes about 20 bytes without its path. */
 const maxAttempts = 20_000;

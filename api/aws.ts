@@ -2,14 +2,17 @@
 
 export type { CallFault, ProgramFault } from "../aws/calls/call-fault.ts";
 export type { SeedsSummary } from "../aws/calls/seeds-summary.ts";
-export { everySeedPasses, FailedSeed } from "../aws/clock/every-seed-passes.ts";
-export type { Clock, Program, World } from "../aws/clock/run-program.ts";
 export type { SdkConfiguration } from "../aws/clock/sdk.ts";
-export type { SeedsOptions } from "../aws/clock/seeds-options.ts";
-export { type SimulatedOptions, simulatedDynamoDB } from "../aws/clock/simulated-dynamodb.ts";
 export type { StreamHandlerOptions } from "../aws/lambda/handler-options.ts";
 export type { LambdaContext, StreamEvent, StreamEventRecord } from "../aws/lambda/stream-event.ts";
 export type { StreamHandler, StreamSubscription } from "../aws/lambda/stream-handler.ts";
+export { everySeedPasses, FailedSeed } from "../aws/sdk-programs/every-seed-passes.ts";
+export type { Clock, Program, World } from "../aws/sdk-programs/run-program.ts";
+export type { SeedsOptions } from "../aws/sdk-programs/seeds-options.ts";
+export {
+  type SimulatedOptions,
+  simulatedDynamoDB,
+} from "../aws/sdk-programs/simulated-dynamodb.ts";
 
 // Supporting types of `quorate/aws`
 
@@ -24,10 +27,10 @@ export type {
   ResponseOrder,
 } from "../aws/calls/call-fault.ts";
 export type { RequestAddress } from "../aws/calls/request-counter.ts";
-export type { TestResult } from "../aws/clock/every-seed-passes.ts";
 export type { HttpRequest, HttpResponse } from "../aws/clock/sdk.ts";
 export type { FilterCriteria } from "../aws/lambda/event-filter.ts";
-export type { TableSource } from "../aws/table-files.ts";
+export type { TestResult } from "../aws/sdk-programs/every-seed-passes.ts";
+export type { TableSource } from "../aws/table-files/table-files.ts";
 export type {
   AttributeValue,
   Document as ItemDocument,

@@ -5,7 +5,7 @@ export {
   parseTable,
   parseTables,
   type TableDefinition,
-} from "../aws/table-definition.ts";
+} from "../aws/table-files/table-definition.ts";
 export type { CapacityPlan } from "../properties/capacity/capacity-plan.ts";
 export { elle } from "../properties/export/elle.ts";
 export type { ExportFormat } from "../properties/export/export-format.ts";

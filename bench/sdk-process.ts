@@ -5,7 +5,7 @@
 
 import { DynamoDBClient, GetItemCommand, UpdateItemCommand } from "@aws-sdk/client-dynamodb";
 import { currentProcessContext } from "../aws/clock/process-context.ts";
-import { type Program, runProgram } from "../aws/clock/run-program.ts";
+import { type Program, runProgram } from "../aws/sdk-programs/run-program.ts";
 import type { SdkRates } from "./sdk.ts";
 
 const [calls, rounds] = process.argv.slice(2).map(Number) as [number, number];

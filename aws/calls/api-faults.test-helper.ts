@@ -1,8 +1,8 @@
 /** Tables and calls for the tests of the faults that the API reference allows. */
 
 import { DynamoDB } from "@aws-sdk/client-dynamodb";
-import { type Program, runProgram } from "../clock/run-program.ts";
 import { toConsistencySettings } from "../live/consistency-options.ts";
+import { type Program, runProgram } from "../sdk-programs/run-program.ts";
 import type { ProgramFault } from "./call-fault.ts";
 import { readProgramFaults } from "./read-program-faults.ts";
 

@@ -1,10 +1,10 @@
 /** Finds the queries, scans and listings that only ever returned a single page. */
 
 import { asObject } from "../../scenarios/inputs/parsing.ts";
-import { escapeControls } from "../story/value-text.ts";
 import type { CallRecord } from "./call-record.ts";
 import { getTableName, returnsPages, usesPaging } from "./call-traits.ts";
 import type { SeedRun } from "./seed-search.ts";
+import { escapeControls } from "./value-text.ts";
 
 const maxNames = 3;
 

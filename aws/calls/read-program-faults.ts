@@ -4,7 +4,6 @@ import { isObject } from "../../scenarios/inputs/parsing.ts";
 import { faultKindNames } from "../../sim/faults/kinds.ts";
 import { readFaults } from "../../sim/faults/read-schedule.ts";
 import { findNearestName, oneOf, suggestNearest } from "../../sim/parts/text/nearest.ts";
-import { booleanRule, type OptionRule } from "../option-values.ts";
 import {
   type CallFault,
   callStages,
@@ -14,6 +13,7 @@ import {
   rejectionErrors,
   statementFailureCauses,
 } from "./call-fault.ts";
+import { booleanRule, type OptionRule } from "./option-values.ts";
 
 const isIndex = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) >= 0;
 const isPositive = (value: unknown): boolean => isIndex(value) && value !== 0;

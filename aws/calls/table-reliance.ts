@@ -2,9 +2,9 @@
 
 import { asObject, asObjectArray } from "../../scenarios/inputs/parsing.ts";
 import { defaultDelays } from "../operations/account.ts";
-import { escapeControls } from "../story/value-text.ts";
 import type { CallRecord } from "./call-record.ts";
 import { accessesItems, getTableName, listTableNames } from "./call-traits.ts";
+import { escapeControls } from "./value-text.ts";
 
 interface CrossRegionCall {
   readonly record: CallRecord;

@@ -9,7 +9,7 @@ import net, { type AddressInfo } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { DeleteItemCommand, DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import test, { type ExecutionContext } from "ava";
-import { everySeedPasses } from "./every-seed-passes.ts";
+import { everySeedPasses } from "../sdk-programs/every-seed-passes.ts";
 
 type Send = () => Promise<unknown>;
 

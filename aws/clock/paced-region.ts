@@ -9,8 +9,8 @@ import type { OpenRegion } from "../live/open-region.ts";
 import type { RegionProcess } from "../live/region-process.ts";
 import type { Account } from "../operations/account.ts";
 import { type ApiResponse, call } from "../operations/call.ts";
+import type { Region } from "../operations/region.ts";
 import type { RegionRequest } from "../operations/region-request.ts";
-import type { Region } from "../region.ts";
 import { nextLoopTurn, nextTick, realNow, realSetTimeout } from "./real.ts";
 
 export interface PacedRegion {

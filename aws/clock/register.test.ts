@@ -13,9 +13,9 @@ import test from "ava";
 import { everySeedPasses, FailedSeed } from "../../api/aws.ts";
 import { clockOffset } from "../../sim/faults/clock-offset.ts";
 import { ms } from "../../sim/kernel/time.ts";
+import { type Program, type ProgramOptions, runProgram } from "../sdk-programs/run-program.ts";
 import { setTestRealm } from "./realm.ts";
 import { register } from "./register.ts";
-import { type Program, type ProgramOptions, runProgram } from "./run-program.ts";
 
 const TableName = "orders";
 const Key = { id: { S: "o-1" } };

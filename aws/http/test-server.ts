@@ -12,6 +12,7 @@ import { CallInterceptor, type CallingProcess } from "../calls/call-interceptor.
 import type { SeedRun } from "../calls/seed-search.ts";
 import { noteTableReliance } from "../calls/table-reliance.ts";
 import { realNow } from "../clock/real.ts";
+import { StaleReadDetector } from "../failure-text/stale-reads.ts";
 import { BackgroundFaults } from "../live/background-faults.ts";
 import { toServerSettings } from "../live/consistency-options.ts";
 import { openRegion } from "../live/open-region.ts";
@@ -20,7 +21,6 @@ import { forCaller } from "../operations/account.ts";
 import { call } from "../operations/call.ts";
 import type { Leniency } from "../operations/leniency.ts";
 import { isChangingTables } from "../operations/tables/status.ts";
-import { StaleReadDetector } from "../story/stale-reads.ts";
 import { CallScheduler } from "./call-scheduler.ts";
 import { ClientClock } from "./client-clock.ts";
 import { SleepDetector, type SleepOptions, type SleepReport } from "./client-sleeps.ts";

@@ -1,4 +1,4 @@
-import { booleanRule, type OptionRule, validateOptionValues } from "../option-values.ts";
+import { booleanRule, type OptionRule, validateOptionValues } from "../calls/option-values.ts";
 import type { FilterCriteria } from "./event-filter.ts";
 
 export interface StreamHandlerOptions {

@@ -5,7 +5,7 @@ import { DynamoDBDocument } from "@aws-sdk/lib-dynamodb";
 import test from "ava";
 import { everySeedPasses, FailedSeed, type SeedsOptions, type World } from "../../api/aws.ts";
 import { seconds } from "../../sim/kernel/time.ts";
-import { runProgram } from "../clock/run-program.ts";
+import { runProgram } from "../sdk-programs/run-program.ts";
 
 const TableName = "books";
 const books = {

@@ -14,9 +14,9 @@ import type { OpenRecord } from "../calls/call-interceptor.ts";
 import { type Account, getTableKey } from "../operations/account.ts";
 import type { ApiResponse } from "../operations/call.ts";
 import type { PartialResults } from "../operations/context.ts";
+import type { Region, StreamRequest, StreamResponse } from "../operations/region.ts";
 import type { RegionRequest } from "../operations/region-request.ts";
 import type { ApiIterator } from "../operations/streams/iterator-text.ts";
-import type { Region, StreamRequest, StreamResponse } from "../region.ts";
 import { BackgroundWork, type SplitTarget } from "./background-work.ts";
 import type { OpenRegion } from "./open-region.ts";
 

@@ -17,8 +17,8 @@ import type { Address, Effects, Role } from "../../sim/kernel/role.ts";
 import type { EntryFailover } from "../../sim/kernel/system.ts";
 import { after, between, type Duration, type LocalTime } from "../../sim/kernel/time.ts";
 import type { RequestId, Response } from "../../sim/parts/requests/operation.ts";
+import type { StreamRequest } from "../operations/region.ts";
 import type { RegionRequest } from "../operations/region-request.ts";
-import type { StreamRequest } from "../region.ts";
 import {
   expireStreamRead,
   onReply,

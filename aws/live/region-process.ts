@@ -14,8 +14,8 @@ import { formatScannedMarker } from "../../sim/systems/dynamodb/index-propagatio
 import type { ReplicaState } from "../../sim/systems/dynamodb/replication-group/state.ts";
 import { readerIdleTimeout } from "../../sim/systems/dynamodb/streams/readers.ts";
 import type { IndexSpec } from "../../sim/systems/dynamodb/tables.ts";
+import type { Region, StreamRequest, StreamResponse, TableStats } from "../operations/region.ts";
 import type { RegionRequest } from "../operations/region-request.ts";
-import type { Region, StreamRequest, StreamResponse, TableStats } from "../region.ts";
 import type { CallerCommand } from "./caller.ts";
 import type { CallCallback, PendingCalls } from "./pending-calls.ts";
 import type { RunTimeTables } from "./run-time-tables.ts";

@@ -6,7 +6,7 @@ import { findCoverageError } from "../../sim/parts/items/key-range.ts";
 import type { ReplicaState } from "../../sim/systems/dynamodb/replication-group/state.ts";
 import type { PartitionShards } from "../../sim/systems/dynamodb/streams/shards.ts";
 import { streamServer } from "../../sim/systems/dynamodb/streams/stream-server.ts";
-import type { StreamProgress } from "../region.ts";
+import type { StreamProgress } from "../operations/region.ts";
 
 /** True if every partition of the table has an open shard of the stream with this label. */
 export function hasAllShards(world: World, table: string, label: string): boolean {

@@ -16,7 +16,7 @@ import {
   findShardServer as homeOf,
   parseShardPartition,
 } from "../../sim/systems/dynamodb/streams/shard-placement.ts";
-import type { StreamRequest } from "../region.ts";
+import type { StreamRequest } from "../operations/region.ts";
 
 export type StreamReply = Shards | IteratorResponse | StreamRecords | StreamReadRejected;
 

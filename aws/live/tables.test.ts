@@ -1,5 +1,5 @@
 import test from "ava";
-import { parseTables } from "../table-definition.ts";
+import { parseTables } from "../table-files/table-definition.ts";
 import { createInitialTables } from "./tables.ts";
 
 const template = `

@@ -11,7 +11,7 @@ import type { TableSpec } from "../../sim/systems/dynamodb/tables.ts";
 import { type Account, createAccount, defaultDelays, noDelays } from "../operations/account.ts";
 import { call } from "../operations/call.ts";
 import type { Leniency } from "../operations/leniency.ts";
-import type { Region } from "../region.ts";
+import type { Region } from "../operations/region.ts";
 
 export interface InitialTables {
   readonly account: Account;

@@ -4,7 +4,6 @@ import {
   SerializationError,
   ValidationError,
 } from "../../sim/systems/dynamodb/documents/validation-error.ts";
-import type { Region } from "../region.ts";
 import type { Account } from "./account.ts";
 import { ApiError, internalError, invalid } from "./api-error.ts";
 import { batchGetItem } from "./batches/batch-get-item.ts";
@@ -20,6 +19,7 @@ import { executeStatement } from "./partiql/execute-statement.ts";
 import { executeTransaction } from "./partiql/execute-transaction.ts";
 import { query } from "./reading/query.ts";
 import { scan } from "./reading/scan.ts";
+import type { Region } from "./region.ts";
 import type { RegionRequest } from "./region-request.ts";
 import { NoResponseError, type SocketErrorCode, ThrottledError } from "./response-errors.ts";
 import { validateConstraints } from "./shapes/constraints.ts";

@@ -2,8 +2,8 @@
  * The context of an operation: the caller's interface to the Region, and the account's metadata.
  */
 
-import type { Region } from "../region.ts";
 import type { Account } from "./account.ts";
+import type { Region } from "./region.ts";
 import type { RegionRequest } from "./region-request.ts";
 import type { ApiRequest, Operation } from "./shapes/requests.ts";
 

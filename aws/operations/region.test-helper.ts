@@ -12,9 +12,9 @@ import { documentSize } from "../../sim/systems/dynamodb/documents/item-size.ts"
 import { encodeKeyAttributes } from "../../sim/systems/dynamodb/documents/key-text.ts";
 import type { StreamImage, StreamRecord } from "../../sim/systems/dynamodb/streams/messages.ts";
 import type { IndexSpec, TableSpec } from "../../sim/systems/dynamodb/tables.ts";
-import type { Region, StreamRequest, StreamResponse } from "../region.ts";
 import { type Account, createAccount } from "./account.ts";
 import { type ApiResponse, call } from "./call.ts";
+import type { Region, StreamRequest, StreamResponse } from "./region.ts";
 import type { RegionRequest } from "./region-request.ts";
 
 export interface Api {

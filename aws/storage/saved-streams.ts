@@ -11,7 +11,7 @@ import type {
   GetRecords,
   StreamRecord,
 } from "../../sim/systems/dynamodb/streams/messages.ts";
-import type { StreamRequest, StreamResponse } from "../region.ts";
+import type { StreamRequest, StreamResponse } from "../operations/region.ts";
 
 /** The limits of DynamoDB Streams (API reference, GetShardIterator and GetRecords). */
 const retentionMs = 86_400_000;

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { parseTable, parseTables } from "../../aws/table-definition.ts";
+import { parseTable, parseTables } from "../../aws/table-files/table-definition.ts";
 import { createTestCli } from "../commands.test-helper.ts";
 
 type Values = Record<string, string>;

@@ -1,6 +1,10 @@
 import { resolve } from "node:path";
-import { type ParseTableOptions, parseTable, parseTables } from "../../aws/table-definition.ts";
-import { parseTableFile } from "../../aws/table-files.ts";
+import {
+  type ParseTableOptions,
+  parseTable,
+  parseTables,
+} from "../../aws/table-files/table-definition.ts";
+import { parseTableFile } from "../../aws/table-files/table-files.ts";
 import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
 import type { JsonObject } from "../../scenarios/inputs/parsing.ts";
 import { expected } from "../../scenarios/inputs/tables/find-tables.ts";

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import { type ParseTableOptions, parseTable } from "../../aws/table-definition.ts";
+import { type ParseTableOptions, parseTable } from "../../aws/table-files/table-definition.ts";
 import { createTestCli } from "../commands.test-helper.ts";
 
 const KeySchema = [{ AttributeName: "id", KeyType: "HASH" }];

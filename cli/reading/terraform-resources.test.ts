@@ -1,5 +1,5 @@
 import test from "ava";
-import { parseTable, parseTables } from "../../aws/table-definition.ts";
+import { parseTable, parseTables } from "../../aws/table-files/table-definition.ts";
 import { planCapacity } from "../../scenarios/capacity/plan/plan.ts";
 
 const read = (text: string, name?: string) => parseTable(text, { from: "main.tf", name }).described;

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
-import { parseTable } from "../../aws/table-definition.ts";
+import { parseTable } from "../../aws/table-files/table-definition.ts";
 import { formatPlanAnswer } from "../../properties/capacity/capacity-answer.ts";
 import { type CapacityTargets, getAnswerWord } from "../../properties/results/capacity-result.ts";
 import { planCapacity } from "../../scenarios/capacity/plan/plan.ts";

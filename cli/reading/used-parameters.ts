@@ -3,7 +3,10 @@
  * file gives another table without it, so no format needs its own rule.
  */
 
-import { type ParseTableOptions, parseMaskedTable } from "../../aws/table-definition.ts";
+import {
+  type ParseTableOptions,
+  parseMaskedTable,
+} from "../../aws/table-files/table-definition.ts";
 import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
 import { InputError, isObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
 import { splitList } from "../../scenarios/inputs/tables/parameters.ts";

@@ -1,5 +1,5 @@
 /**
- * Replaces `aws/hcl-parser.ts` in a browser. The library's JavaScript interface needs Node.js, so
+ * Replaces `aws/table-files/hcl-parser.ts` in a browser. The library's JavaScript interface needs Node.js, so
  * this calls its WebAssembly module directly.
  */
 

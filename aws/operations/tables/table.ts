@@ -4,7 +4,7 @@
  */
 
 import type { Decreases } from "../../../sim/systems/dynamodb/control-plane/decreases.ts";
-import type { TableStats } from "../../region.ts";
+import type { TableStats } from "../region.ts";
 import type { ApiRequest } from "../shapes/requests.ts";
 
 type CreateTableRequest = ApiRequest<"CreateTable">;

@@ -1,4 +1,4 @@
-import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
+import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { capitalize } from "../../../properties/outcome/findings.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import type { ComparedSystem, Comparison } from "../../../properties/results/comparison-result.ts";

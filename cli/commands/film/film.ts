@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import type { Command } from "commander";
-import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
+import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { findHeadlineIncident, rankIncidents } from "../../../properties/outcome/incidents.ts";
 import { applyDisplayNames } from "../../../properties/results/display-names.ts";
 import { selectLeadCases } from "../../../properties/results/lead.ts";

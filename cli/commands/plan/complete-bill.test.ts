@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
-import { parseTable } from "../../../aws/table-definition.ts";
+import { parseTable } from "../../../aws/table-files/table-definition.ts";
 import type { MonthlyBill } from "../../../properties/results/bills.ts";
 import { adviseOnCapacity } from "../../../scenarios/advice/advice.ts";
 import { planCapacity } from "../../../scenarios/capacity/plan/plan.ts";

@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { Option } from "commander";
-import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
+import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { formatPlanAnswer } from "../../../properties/capacity/capacity-answer.ts";
 import { missesTargets } from "../../../properties/capacity/capacity-verdict.ts";
 import { hasTargets } from "../../../properties/results/capacity-result.ts";

@@ -1,7 +1,7 @@
 /** `run A B C`: stores each scenario as an ordinary run, and summarizes them in one scorecard. */
 
 import { join } from "node:path";
-import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
+import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import {
   createOverviewScorecard,
   summarizeRuns,

@@ -1,6 +1,6 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
-import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
+import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
 import type { Io } from "../../io.ts";
 import { createReportOnlyArtifacts, createRunArtifacts } from "../../run-store/artifacts.ts";

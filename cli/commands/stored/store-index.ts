@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
+import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { renderStoredPage, storedPageMarker } from "../../../reports/stored/stored-page.ts";
 import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
 import type { Io } from "../../io.ts";

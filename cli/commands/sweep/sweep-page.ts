@@ -1,7 +1,7 @@
 /** Renders a sweep's results and related files as an HTML page. */
 
 import { join } from "node:path";
-import { shortenPaths } from "../../../aws/story/shorten-paths.ts";
+import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
 import { renderMatrixPage } from "../../../reports/study/matrix-page.ts";
 import { splitAtSeed } from "../../../reports/study/study-data.ts";

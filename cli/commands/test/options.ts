@@ -1,9 +1,9 @@
 /** Reads the flags of `quorate test`, and formats the command that replays one seed. */
 
 import { formatMilliseconds } from "../../../aws/calls/call-fault.ts";
+import { formatShellWords } from "../../../aws/failure-text/replay-command.ts";
 import type { Sleeps } from "../../../aws/http/client-sleeps.ts";
 import type { TestServerOptions } from "../../../aws/http/test-server.ts";
-import { formatShellWords } from "../../../aws/story/replay-command.ts";
 import { type Duration, toMs } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";

@@ -4,7 +4,7 @@ import type { CallRecord } from "../../../aws/calls/call-record.ts";
 import { accessesItems, writesItems } from "../../../aws/calls/call-traits.ts";
 import type { SeedFailure, SeedRun } from "../../../aws/calls/seed-search.ts";
 import { findEarlyRejections } from "../../../aws/calls/table-reliance.ts";
-import { formatName } from "../../../aws/story/value-text.ts";
+import { formatName } from "../../../aws/calls/value-text.ts";
 import { asObject } from "../../../scenarios/inputs/parsing.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 

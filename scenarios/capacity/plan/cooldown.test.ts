@@ -1,5 +1,5 @@
 import test from "ava";
-import { parseTable } from "../../../aws/table-definition.ts";
+import { parseTable } from "../../../aws/table-files/table-definition.ts";
 import myTable from "../../catalog/general/my-table.ts";
 import { applyWorkloadOverrides } from "../../engine/overrides/workload-overrides.ts";
 import { runScenario } from "../../engine/run.ts";

@@ -1,6 +1,6 @@
 /** Runs `quorate plan` on the files and options of the playground's second tab. */
 
-import { isModuleFile } from "../../../../aws/table-files.ts";
+import { isModuleFile } from "../../../../aws/table-files/table-files.ts";
 import type {
   DroppedFile,
   PlanTabReply,

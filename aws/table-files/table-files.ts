@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { InputError, isObject } from "../scenarios/inputs/parsing.ts";
+import { InputError, isObject } from "../../scenarios/inputs/parsing.ts";
 import { type ParseTableOptions, parseTables } from "./table-definition.ts";
 
 /**

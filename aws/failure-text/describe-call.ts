@@ -3,7 +3,7 @@
 import type { CallView } from "../../reports/program/failure-view.ts";
 import { asObject, asObjectArray, isObject } from "../../scenarios/inputs/parsing.ts";
 import type { CallRecord } from "../calls/call-record.ts";
-import { escapeControls, formatField, formatName, truncate } from "./value-text.ts";
+import { escapeControls, formatField, formatName, truncate } from "../calls/value-text.ts";
 
 /** Identifies a call in the same way as a fault does: by its process and its position there. */
 export const formatCallLabel = ({ process, call }: Pick<CallRecord, "process" | "call">): string =>

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import test from "ava";
-import { loaderArguments } from "../scripts/node-arguments.ts";
+import { loaderArguments } from "../../scripts/node-arguments.ts";
 import { parseTable } from "./table-definition.ts";
 
 const table = (body: string) => `

@@ -1,37 +1,37 @@
 /** The validation shared by every `--table` flag: the rules of the simulated `CreateTable`. */
 
 import { createRequire } from "node:module";
-import type { DescribedTable } from "../scenarios/engine/described-table.ts";
+import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
 import {
   asObject,
   asObjectArray,
   InputError,
   isObject,
   type JsonObject,
-} from "../scenarios/inputs/parsing.ts";
-import { parseTableDefinition, sanitizeName } from "../scenarios/inputs/tables/api-shape.ts";
+} from "../../scenarios/inputs/parsing.ts";
+import { parseTableDefinition, sanitizeName } from "../../scenarios/inputs/tables/api-shape.ts";
 import {
   findTables,
   listDeployedTables,
   selectTable,
-} from "../scenarios/inputs/tables/find-tables.ts";
-import { createMask, maskTable, type Secrets } from "../scenarios/inputs/tables/secrets.ts";
+} from "../../scenarios/inputs/tables/find-tables.ts";
+import { createMask, maskTable, type Secrets } from "../../scenarios/inputs/tables/secrets.ts";
 import {
   isFalse,
   isUnresolved,
   type TableResource,
-} from "../scenarios/inputs/tables/table-resource.ts";
+} from "../../scenarios/inputs/tables/table-resource.ts";
 import {
   parseWorkloadFlags,
   type WorkloadFlagValues,
-} from "../scenarios/inputs/workload/workload-flag-parser.ts";
-import { type OptionKeys, validateOptions } from "../sim/parts/settings/options.ts";
+} from "../../scenarios/inputs/workload/workload-flag-parser.ts";
+import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
+import { ApiError } from "../operations/api-error.ts";
+import { validateConstraints } from "../operations/shapes/constraints.ts";
+import { readRequest } from "../operations/shapes/read.ts";
+import { type ApiRequest, requests } from "../operations/shapes/requests.ts";
+import { checkKeys } from "../operations/tables/key-schema.ts";
 import { hclParser } from "./hcl-parser.ts";
-import { ApiError } from "./operations/api-error.ts";
-import { validateConstraints } from "./operations/shapes/constraints.ts";
-import { readRequest } from "./operations/shapes/read.ts";
-import { type ApiRequest, requests } from "./operations/shapes/requests.ts";
-import { checkKeys } from "./operations/tables/key-schema.ts";
 
 /** A validated table, in the two forms that the simulator uses. */
 export interface TableDefinition {

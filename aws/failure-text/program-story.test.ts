@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocument } from "@aws-sdk/lib-dynamodb";
 import test from "ava";
-import { everySeedPasses } from "../clock/every-seed-passes.ts";
-import type { Program } from "../clock/run-program.ts";
+import { everySeedPasses } from "../sdk-programs/every-seed-passes.ts";
+import type { Program } from "../sdk-programs/run-program.ts";
 
 const TableName = "orders";
 const KeySchema = [{ AttributeName: "id", KeyType: "HASH" }];

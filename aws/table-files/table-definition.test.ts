@@ -1,6 +1,6 @@
 import test from "ava";
-import { averageItemBytes } from "../scenarios/engine/described-table.ts";
-import { formatTableLines } from "../scenarios/inputs/tables/table-text.ts";
+import { averageItemBytes } from "../../scenarios/engine/described-table.ts";
+import { formatTableLines } from "../../scenarios/inputs/tables/table-text.ts";
 import { parseTable } from "./table-definition.ts";
 
 const read = (content: unknown, name?: string) =>

@@ -5,8 +5,8 @@
 
 import { createRequire } from "node:module";
 import { MessageChannel, receiveMessageOnPort, Worker } from "node:worker_threads";
-import { InputError, type JsonObject } from "../scenarios/inputs/parsing.ts";
-import type { HclExpression, HclParser } from "../scenarios/inputs/tables/hcl-expression.ts";
+import { InputError, type JsonObject } from "../../scenarios/inputs/parsing.ts";
+import type { HclExpression, HclParser } from "../../scenarios/inputs/tables/hcl-expression.ts";
 
 /** The main thread is blocked and receives no events, so the worker reports its own failures. */
 const workerSource = `

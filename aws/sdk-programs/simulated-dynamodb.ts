@@ -1,8 +1,8 @@
 import { validateOptions } from "../../sim/parts/settings/options.ts";
+import { parseDurationOption } from "../calls/option-values.ts";
+import { type SdkConfiguration, sdkConfiguration } from "../clock/sdk.ts";
 import { openServedRegion, type ServedRegion } from "../http/served-region.ts";
-import { parseDurationOption } from "../option-values.ts";
-import { loadTables, type TableSource } from "../table-files.ts";
-import { type SdkConfiguration, sdkConfiguration } from "./sdk.ts";
+import { loadTables, type TableSource } from "../table-files/table-files.ts";
 
 export interface SimulatedOptions {
   /** `CreateTable` inputs or paths of template files. The tables exist from the start. */

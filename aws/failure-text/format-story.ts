@@ -2,9 +2,9 @@
 
 import { counted } from "../../sim/parts/text/counted.ts";
 import type { CallRecord } from "../calls/call-record.ts";
+import { truncate } from "../calls/value-text.ts";
 import { describeCall } from "./describe-call.ts";
 import { selectCalls } from "./select-calls.ts";
-import { truncate } from "./value-text.ts";
 
 const maxFieldLength = 600;
 const maxLineLength = 1_000;

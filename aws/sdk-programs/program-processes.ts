@@ -5,13 +5,13 @@ import { pause } from "../../sim/faults/pause.ts";
 import { createFault } from "../../sim/faults/schedule.ts";
 import { ms, toMs, us } from "../../sim/kernel/time.ts";
 import type { CallInterceptor, CallingProcess } from "../calls/call-interceptor.ts";
+import { type ProcessContext, runInProcessContext } from "../clock/process-context.ts";
+import { StaleReadDetector } from "../failure-text/stale-reads.ts";
 import type { LambdaHost } from "../lambda/stream-handler.ts";
 import type { BackgroundFaults } from "../live/background-faults.ts";
 import type { OpenRegion } from "../live/open-region.ts";
 import { type Account, forCaller } from "../operations/account.ts";
 import { call } from "../operations/call.ts";
-import { StaleReadDetector } from "../story/stale-reads.ts";
-import { type ProcessContext, runInProcessContext } from "./process-context.ts";
 
 /** Later than any real `performance.now()` that a module read when it loaded. */
 const monotonicOrigin = Date.UTC(2026, 0, 1);

@@ -4,14 +4,14 @@ import { inspect } from "node:util";
 import { toMs } from "../../sim/kernel/time.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import type { ProgramFault } from "../calls/call-fault.ts";
-import { readProgramFaults } from "../calls/read-program-faults.ts";
 import {
   booleanRule,
   type OptionRule,
   parseDurationOption,
   validateOptionValues,
-} from "../option-values.ts";
-import { loadTables, type TableSource } from "../table-files.ts";
+} from "../calls/option-values.ts";
+import { readProgramFaults } from "../calls/read-program-faults.ts";
+import { loadTables, type TableSource } from "../table-files/table-files.ts";
 
 const faultModes = ["random", "strict", "hard", "none"] as const;
 

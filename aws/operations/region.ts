@@ -1,7 +1,7 @@
 /** The interface through which the API's operations reach a simulated Region. */
 
-import type { KeyRange } from "../sim/parts/items/key-range.ts";
-import type { Response } from "../sim/parts/requests/operation.ts";
+import type { KeyRange } from "../../sim/parts/items/key-range.ts";
+import type { Response } from "../../sim/parts/requests/operation.ts";
 import type {
   GetIterator,
   GetRecords,
@@ -10,8 +10,8 @@ import type {
   Shards,
   StreamReadRejected,
   StreamRecords,
-} from "../sim/systems/dynamodb/streams/messages.ts";
-import type { TableSpec } from "../sim/systems/dynamodb/tables.ts";
+} from "../../sim/systems/dynamodb/streams/messages.ts";
+import type { TableSpec } from "../../sim/systems/dynamodb/tables.ts";
 
 export type StreamRequest = ListShards | GetIterator | GetRecords;
 

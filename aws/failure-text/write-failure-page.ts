@@ -7,10 +7,10 @@ import { stripVTControlCharacters } from "node:util";
 import { renderFailurePage } from "../../reports/program/failure-page.ts";
 import { tool, version } from "../../scenarios/engine/runner/version.ts";
 import type { CallRecord } from "../calls/call-record.ts";
+import { truncate } from "../calls/value-text.ts";
 import { describeCall } from "./describe-call.ts";
 import { selectCalls } from "./select-calls.ts";
 import { mapStrings, shortenPaths } from "./shorten-paths.ts";
-import { truncate } from "./value-text.ts";
 
 export interface ProgramFailure {
   readonly seed: number;

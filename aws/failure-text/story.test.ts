@@ -8,10 +8,10 @@ import {
   openPage,
 } from "../../reports/browser.test-helper.ts";
 import type { CallRecord } from "../calls/call-record.ts";
+import { formatField } from "../calls/value-text.ts";
 import { findFirstDifference } from "./first-difference.ts";
 import { formatStory } from "./format-story.ts";
 import { formatTestReplay, type TestProcess } from "./replay-command.ts";
-import { formatField } from "./value-text.ts";
 import { type ProgramFailure, writeFailurePage } from "./write-failure-page.ts";
 
 const put = (call: number, id: string, more: Partial<CallRecord> = {}): CallRecord => ({

@@ -1,9 +1,9 @@
 /** Validates the values of the options of `quorate/aws`. */
 
 import { inspect } from "node:util";
-import type { Duration } from "../sim/kernel/time.ts";
-import { acceptKeys, validateOptions } from "../sim/parts/settings/options.ts";
-import { parseDuration } from "../sim/parts/text/duration-text.ts";
+import type { Duration } from "../../sim/kernel/time.ts";
+import { acceptKeys, validateOptions } from "../../sim/parts/settings/options.ts";
+import { parseDuration } from "../../sim/parts/text/duration-text.ts";
 
 export type OptionRule = readonly [expected: string, isValid: (value: unknown) => boolean];
 

@@ -11,6 +11,13 @@ import { isTimedFault, type ProgramFault } from "../calls/call-fault.ts";
 import { CallInterceptor, sumInjectedWaits } from "../calls/call-interceptor.ts";
 import type { SeedRun } from "../calls/seed-search.ts";
 import { noteTableReliance } from "../calls/table-reliance.ts";
+import { startTime } from "../clock/date.ts";
+import { findBlockedOperation, installNetworkBlock } from "../clock/network-block.ts";
+import { type OutsideWork, watchOutsideWork } from "../clock/outside-work.ts";
+import { currentProcessContext, type ProcessContext } from "../clock/process-context.ts";
+import { nextLoopTurn } from "../clock/real.ts";
+import { type SdkConfiguration, sdkConfiguration } from "../clock/sdk.ts";
+import { useVirtualGlobals } from "../clock/virtual-globals.ts";
 import type { StreamHandlerOptions } from "../lambda/handler-options.ts";
 import type { LambdaContext, StreamEvent } from "../lambda/stream-event.ts";
 import {
@@ -21,14 +28,7 @@ import {
 import { BackgroundFaults, placeKeys } from "../live/background-faults.ts";
 import { type OpenRegion, openRegion } from "../live/open-region.ts";
 import { createInitialTables } from "../live/tables.ts";
-import { startTime } from "./date.ts";
-import { findBlockedOperation, installNetworkBlock } from "./network-block.ts";
-import { type OutsideWork, watchOutsideWork } from "./outside-work.ts";
-import { currentProcessContext, type ProcessContext } from "./process-context.ts";
 import { mainProcess, ProgramProcesses } from "./program-processes.ts";
-import { nextLoopTurn } from "./real.ts";
-import { type SdkConfiguration, sdkConfiguration } from "./sdk.ts";
-import { useVirtualGlobals } from "./virtual-globals.ts";
 
 /** The environment that a simulated program receives. */
 export interface World {

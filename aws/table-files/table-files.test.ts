@@ -1,5 +1,5 @@
 import test from "ava";
-import { createInitialTables } from "./live/tables.ts";
+import { createInitialTables } from "../live/tables.ts";
 import { loadTables } from "./table-files.ts";
 
 const sessions = {

@@ -2,8 +2,8 @@
 
 import { isAbsolute, relative } from "node:path";
 import { isMainThread } from "node:worker_threads";
+import { escapeControls } from "../calls/value-text.ts";
 import { getTestRealm } from "../clock/realm.ts";
-import { escapeControls } from "./value-text.ts";
 
 export interface TestProcess {
   readonly env: Readonly<Record<string, string | undefined>>;

@@ -8,9 +8,9 @@ import { requestRouter } from "../../sim/systems/dynamodb/request-path/request-r
 import { storageNode } from "../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import { streamServer } from "../../sim/systems/dynamodb/streams/stream-server.ts";
 import { transactionCoordinator } from "../../sim/systems/dynamodb/transactions/coordinator.ts";
+import { currentProcessContext } from "../clock/process-context.ts";
 import { caller } from "../live/caller.ts";
 import type { OpenRegion } from "../live/open-region.ts";
-import { currentProcessContext } from "./process-context.ts";
 import { type ProgramOptions, runProgram } from "./run-program.ts";
 
 const table = {

@@ -10,10 +10,10 @@ import type { IndexSpec } from "../../sim/systems/dynamodb/tables.ts";
 import type { CallRecord } from "../calls/call-record.ts";
 import type { Account } from "../operations/account.ts";
 import { parseStoredItem } from "../operations/items/document-text.ts";
+import type { Region } from "../operations/region.ts";
 import type { RegionRequest } from "../operations/region-request.ts";
 import { toTableSpec } from "../operations/tables/spec.ts";
 import type { Table } from "../operations/tables/table.ts";
-import type { Region } from "../region.ts";
 import { formatCallLabel } from "./describe-call.ts";
 
 type CallId = Pick<CallRecord, "process" | "call">;

@@ -8,7 +8,7 @@ import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { exitCode } from "../cli/exit-code.ts";
+import { exitCode } from "../cli/process/exit-code.ts";
 import { createStreams } from "../sim/kernel/random/random.ts";
 import { type Benchmark, type BenchmarkResult, type Effort, scaled } from "./benchmark.ts";
 

@@ -11,7 +11,7 @@ import { createTestCli } from "./commands.test-helper.ts";
 import { commands } from "./commands.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { checkChanges } from "./options/settings.ts";
-import { UsageError } from "./usage-error.ts";
+import { UsageError } from "./process/usage-error.ts";
 
 const scenarios = new URL("../scenarios/catalog/", import.meta.url);
 

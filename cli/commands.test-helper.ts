@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { ExecutionContext } from "ava";
-import type { Io } from "./io.ts";
 import { memoryIo } from "./memory-io.test-helper.ts";
 import { main } from "./program.ts";
+import type { Io } from "./terminal/io.ts";
 
 export interface CommandOutput {
   readonly code: number;
@@ -37,7 +37,7 @@ export function createTestCli(t: ExecutionContext, program = main): TestCli {
 export const createPersistentTestCli = (): TestCli =>
   createCli({ directory: mkdtempSync(join(tmpdir(), "quorate-cli-")), scenarios });
 
-const scenarios = new URL("fixtures/", import.meta.url);
+const scenarios = new URL("test/fixtures/", import.meta.url);
 
 function createCli(given: Parameters<typeof memoryIo>[0], program = main): TestCli {
   return {

@@ -1,6 +1,6 @@
 /** Lists every command in help order. Each command's file is loaded on demand. */
 
-import type { CommandFactory } from "./command.ts";
+import type { CommandFactory } from "./commands/command.ts";
 
 export interface ListedCommand {
   readonly name: string;

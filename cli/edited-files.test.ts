@@ -6,7 +6,7 @@ import test from "ava";
 import { createTestCli } from "./commands.test-helper.ts";
 
 const read = (name: string): string =>
-  readFileSync(new URL(`released/${name}`, import.meta.url), "utf8");
+  readFileSync(new URL(`test/released/${name}`, import.meta.url), "utf8");
 
 const least = read("least.json");
 
@@ -112,7 +112,7 @@ for (const [what, content, sentence] of damaged) {
 
 test("results with no final newline, with blank lines or in Windows format are read completely", async (t) => {
   const { type, directory } = createTestCli(t);
-  const whole = await type("merge", join(import.meta.dirname, "released", "one.jsonl"));
+  const whole = await type("merge", join(import.meta.dirname, "test", "released", "one.jsonl"));
   t.regex(whole.out, /in any of 2 runs\. Shard 2\/2 is missing/);
   const saved = [
     results.trimEnd(),

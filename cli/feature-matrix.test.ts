@@ -160,7 +160,7 @@ for (const [name, { shared, keys, flags, refusals = {} }] of Object.entries(feat
     for (const { fingerprint } of result.cases)
       t.true(file.read("compare/results.json").includes(fingerprint), "compare");
     t.is(/capacity\s+answer:\s+No/.test(outputs.compare!.out), name !== "join", "compare");
-    const scenarios = new URL("fixtures/", import.meta.url);
+    const scenarios = new URL("test/fixtures/", import.meta.url);
     const scenario = await findScenario({ scenarios, directory: file.directory }, "f.yaml");
     const simulated = simulate(scenario, { seed: 1 });
     t.is(simulated.fingerprint, result.fingerprint);

@@ -3,10 +3,10 @@
 
 import { randomInt } from "node:crypto";
 import { isUnsupportedError } from "../sim/kernel/assert.ts";
-import { exitCode } from "./exit-code.ts";
+import { exitCode } from "./process/exit-code.ts";
+import { tuneV8 } from "./process/v8-flags.ts";
 import { findCacheKey, isHelpRequest, loadBundledProgram } from "./program-loader.ts";
 import { createScreen } from "./terminal/screen.ts";
-import { tuneV8 } from "./v8-flags.ts";
 
 const args = process.argv.slice(2);
 const key = findCacheKey(args);

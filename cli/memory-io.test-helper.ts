@@ -1,4 +1,4 @@
-import type { Io } from "./io.ts";
+import type { Io } from "./terminal/io.ts";
 
 /**
  * An `Io` that captures output in memory, so that tests can run commands without starting a

@@ -29,6 +29,6 @@ test("the CLI prefers its command's bundle, and a worker saves its cache after a
   }
   t.is<unknown, string>(load("serve")?.main, "serve");
   t.is<unknown, string>(load("run")?.main, "main");
-  t.is(await loadBundledWorker(folder)({} as never), "cli/commands/sweep/worker.ts");
+  t.is(await loadBundledWorker(folder)({} as never), "cli/worker.ts");
   t.regex(readdirSync(join(path, "code-cache")).join(), /^run\.\w+$/);
 });

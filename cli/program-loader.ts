@@ -4,14 +4,14 @@ import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { type CacheKey, loadWithCodeCache } from "./code-cache.ts";
-import type perform from "./commands/sweep/worker.ts";
 import { commands } from "./commands.ts";
 import type { main } from "./program.ts";
+import type perform from "./worker.ts";
 
 /** A bundle evaluates each of its entry points on demand. */
 interface BundleExports {
   load(source: "cli/program.ts"): { readonly main: typeof main };
-  load(source: "cli/commands/sweep/worker.ts"): { readonly default: typeof perform };
+  load(source: "cli/worker.ts"): { readonly default: typeof perform };
 }
 
 const bundles = new URL("../bundles/", import.meta.url);
@@ -47,7 +47,7 @@ export function loadBundledWorker(folder = bundles): typeof perform {
   const { name, variant } = getEnvironmentData(sharedKeyName) as CacheKey;
   const file = fileURLToPath(new URL("main.cjs", folder));
   const { exports, saveCache } = loadWithCodeCache(file, { name, variant: `worker ${variant}` });
-  const worker = (exports as BundleExports).load("cli/commands/sweep/worker.ts");
+  const worker = (exports as BundleExports).load("cli/worker.ts");
   return async (task) => {
     const result = await worker.default(task);
     // An assignment sends its results through its port, so the pool may already be terminating.

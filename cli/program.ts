@@ -6,16 +6,16 @@ import { findNearestName, findSynonym } from "../sim/parts/text/nearest.ts";
 import { readScenarioIndex } from "./catalog/scenario-index.ts";
 import { isFile } from "./catalog/user-scenario/path.ts";
 import { describeUserCodeError } from "./catalog/user-scenario/user-code-error.ts";
-import { createCommand, formatExamples } from "./command.ts";
+import { createCommand, formatExamples } from "./commands/command.ts";
 import { commands } from "./commands.ts";
-import { type ExitCode, exitCode } from "./exit-code.ts";
 import { configureCommandHelp, hasFlag, shortenProgramHelp } from "./help.ts";
-import type { Io } from "./io.ts";
-import { OwnCrash } from "./own-crash.ts";
+import { type ExitCode, exitCode } from "./process/exit-code.ts";
+import { OwnCrash } from "./process/own-crash.ts";
+import { describeSystemError, isSystemError, UsageError } from "./process/usage-error.ts";
+import { formatVersion, readVersion } from "./process/version.ts";
+import type { Io } from "./terminal/io.ts";
 import { printable, withoutPasswords } from "./terminal/printable.ts";
 import { withWordWrap } from "./terminal/word-wrap.ts";
-import { describeSystemError, isSystemError, UsageError } from "./usage-error.ts";
-import { formatVersion, readVersion } from "./version.ts";
 
 /**
  * Runs one command line, given without the program name. Never throws: a failure produces a message

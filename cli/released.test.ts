@@ -21,7 +21,8 @@ function createCli(t: ExecutionContext) {
 const scenarios = installedPackage
   ? pathToFileURL(`${installedPackage}/dist/scenarios/catalog/`)
   : new URL("../scenarios/catalog/", import.meta.url);
-const path = (name: string): string => fileURLToPath(new URL(`released/${name}`, import.meta.url));
+const path = (name: string): string =>
+  fileURLToPath(new URL(`test/released/${name}`, import.meta.url));
 
 test("a run's config.json is read unchanged and can be rerun [check]", async (t) => {
   const { run, edited } = parseRunFile(readFileSync(path("config.json"), "utf8"), "config.json");

@@ -5,8 +5,8 @@ import test from "ava";
 import "./seed-properties.js";
 import { root, toCompiledUrl } from "./paths.js";
 
-/** @type {typeof import("../cli/v8-flags.ts")} */
-const { tuneV8 } = await import(toCompiledUrl(new URL("cli/v8-flags.ts", root).href));
+/** @type {typeof import("../cli/process/v8-flags.ts")} */
+const { tuneV8 } = await import(toCompiledUrl(new URL("cli/process/v8-flags.ts", root).href));
 // Like a short run, tests execute much code briefly.
 tuneV8("run");
 

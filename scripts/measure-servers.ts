@@ -9,9 +9,9 @@ import { fileURLToPath } from "node:url";
 import Table from "cli-table3";
 import { Command, InvalidArgumentError } from "commander";
 import { parse } from "yaml";
-import { exitCode } from "../cli/exit-code.ts";
-import { formatFile } from "../cli/file-fuzzer/file-data.test-helper.ts";
-import { generateServerFile } from "../cli/file-fuzzer/server-files.test-helper.ts";
+import { exitCode } from "../cli/process/exit-code.ts";
+import { formatFile } from "../cli/test/file-fuzzer/file-data.test-helper.ts";
+import { generateServerFile } from "../cli/test/file-fuzzer/server-files.test-helper.ts";
 import { didYouMean } from "../sim/parts/text/nearest.ts";
 import {
   comparisonHeadings,

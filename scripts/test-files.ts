@@ -7,15 +7,15 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { createPersistentTestCli } from "../cli/commands.test-helper.ts";
+import { tuneV8 } from "../cli/process/v8-flags.ts";
 import {
   checkFile,
   classifyFailure,
   oracleNames,
   shrinkFile,
-} from "../cli/file-fuzzer/check-file.test-helper.ts";
-import { formatFile } from "../cli/file-fuzzer/file-data.test-helper.ts";
-import { generateFile } from "../cli/file-fuzzer/generator.test-helper.ts";
-import { tuneV8 } from "../cli/v8-flags.ts";
+} from "../cli/test/file-fuzzer/check-file.test-helper.ts";
+import { formatFile } from "../cli/test/file-fuzzer/file-data.test-helper.ts";
+import { generateFile } from "../cli/test/file-fuzzer/generator.test-helper.ts";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -114,7 +114,7 @@ test("a selection that would run nothing is rejected", (t) => {
     ["scenario/", /did you mean scenarios\?/],
     ["--shard=99", /N from 1 to \d+/],
     ["--match=x", /unknown flag/],
-    ["cli/version.test.ts", /the full tier has no test in/],
+    ["cli/process/version.test.ts", /the full tier has no test in/],
   ] as const) {
     const args = ["scripts/run-tests.js", "full", "--list", argument];
     const { status, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: "utf8" });

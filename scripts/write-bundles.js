@@ -59,7 +59,7 @@ const keepLocations = {
   setup(bundler) {
     bundler.onLoad({ filter: /\.ts$/, namespace: "file" }, async ({ path }) => {
       const source = relative(fileURLToPath(root), path).replaceAll(sep, "/");
-      if (source === "cli/module-url.ts") {
+      if (source === "cli/process/module-url.ts") {
         return { contents: 'export const toLoadableUrl = () => distUrl + "bundles/worker.js";' };
       }
       const text = readFileSync(path, "utf8");
@@ -225,7 +225,7 @@ rmSync(bundles, { recursive: true, force: true });
 mkdirSync(bundles, { recursive: true });
 for (const [name, text] of Object.entries(helperFiles)) writeFileSync(new URL(name, bundles), text);
 writeStubs(dist, exportFromBundle);
-const programEntries = ["cli/program.ts", "cli/commands/sweep/worker.ts", ...loadedByUrl];
+const programEntries = ["cli/program.ts", "cli/worker.ts", ...loadedByUrl];
 const [graph] = await Promise.all([
   writeBundle(
     "main",

@@ -9,10 +9,10 @@ import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { databaseNames } from "../../scenarios/systems/registry/databases.ts";
 import { counted } from "../../sim/parts/text/counted.ts";
 import { findNearestName } from "../../sim/parts/text/nearest.ts";
-import type { Io } from "../io.ts";
-import { splitSystemSuffix } from "../options/system-flag.ts";
-import { rejectAsUsage, UsageError } from "../usage-error.ts";
+import { rejectAsUsage, UsageError } from "../process/usage-error.ts";
+import type { Io } from "../terminal/io.ts";
 import { readBuiltIndex } from "./listed-scenario.ts";
+import { splitSystemSuffix } from "./system-suffix.ts";
 import { loadUserScenario } from "./user-scenario/load.ts";
 import type { LoadOptions } from "./user-scenario/load-data-file.ts";
 import { filePath, isDataFile, isFile } from "./user-scenario/path.ts";
@@ -54,7 +54,7 @@ export async function findScenario(
     const isDatabase = databaseNames.some((database) => database === target);
     if (isDataFile(target) || (!isDatabase && listScenarioFiles(io.scenarios).has(target)))
       return searchFaults(await findScenario(io, target, options));
-    const { findFuzzScenario } = await import("../commands/fuzz/fuzz-target.ts");
+    const { findFuzzScenario } = await import("./fuzz-target.ts");
     return findFuzzScenario(io.directory, target);
   }
   if (isDataFile(name) && (io.directory ?? options.text) !== undefined) {

@@ -4,7 +4,7 @@ import { toReleasedMetric } from "../../properties/results/metric-aliases.ts";
 import { explainNotComparable } from "../../scenarios/comparison/comparable.ts";
 import { formatCaseName } from "../../scenarios/engine/runner/prepare/prepare.ts";
 import { type Case, resolveScenario, type Scenario } from "../../scenarios/engine/scenario.ts";
-import type { Io } from "../io.ts";
+import type { Io } from "../terminal/io.ts";
 import { loadAllScenarios, readCatalogText } from "./catalog.ts";
 import type { ListedScenario } from "./listed-scenario.ts";
 

@@ -3,7 +3,7 @@
  * compiled scenarios, so that listing them does not load any scenario or system.
  */
 
-import type { Io } from "../io.ts";
+import type { Io } from "../terminal/io.ts";
 import { type ListedScenario, readBuiltIndex } from "./listed-scenario.ts";
 
 /** Reads the index. If there is no index, as in a source checkout, loads the scenarios instead. */

@@ -3,7 +3,7 @@
 import { Option } from "commander";
 import type { CapacityTargets } from "../../properties/results/capacity-result.ts";
 import { parseAmount, parseShare } from "../../scenarios/inputs/workload/quantities.ts";
-import { UsageError } from "../usage-error.ts";
+import { UsageError } from "../process/usage-error.ts";
 
 export interface TargetFlags {
   readonly maxThrottled?: string;

@@ -5,7 +5,7 @@
 
 import { claimGroups, claims } from "../../scenarios/catalog/claims.ts";
 import { findNearestName } from "../../sim/parts/text/nearest.ts";
-import { UsageError } from "../usage-error.ts";
+import { UsageError } from "../process/usage-error.ts";
 
 export interface SelectedClaim {
   readonly id: string;

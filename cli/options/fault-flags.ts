@@ -11,11 +11,11 @@ import { isTimelineEntry } from "../../sim/faults/timeline-entry.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { findNearestName } from "../../sim/parts/text/nearest.ts";
 import { lengthText } from "../../sim/parts/text/number-text.ts";
-import type { Io } from "../io.ts";
-import { parseJson } from "../reading/file-schemas.ts";
-import { readText, TextLimitError } from "../reading/text-file.ts";
+import { parseJson } from "../files/file-schemas.ts";
+import { readText, TextLimitError } from "../files/text-file.ts";
+import { describeSystemError, UsageError } from "../process/usage-error.ts";
 import type { RunFile, UserFaultSchedule } from "../run-store/run-file.ts";
-import { describeSystemError, UsageError } from "../usage-error.ts";
+import type { Io } from "../terminal/io.ts";
 import { type Changes, checkChanges } from "./settings.ts";
 
 export interface FaultFlags {

@@ -1,5 +1,6 @@
 import { Option } from "commander";
-import { UsageError } from "../usage-error.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { withheldValue } from "../tables/used-parameters.ts";
 import { collect } from "./settings.ts";
 
 export const parameterOption = (): Option =>
@@ -11,9 +12,6 @@ export const parameterOption = (): Option =>
 export interface ParameterFlag {
   readonly parameter?: readonly string[];
 }
-
-/** Replaces a secret in a printed command if no other value gives the same table. */
-export const withheldValue = "****";
 
 /** Returns undefined without `--parameter`. The last value of a name counts. */
 export function parseParameters({

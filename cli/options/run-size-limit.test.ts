@@ -3,7 +3,7 @@ import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { runScenario } from "../../scenarios/engine/run.ts";
 import { createTestCli } from "../commands.test-helper.ts";
-import allWell from "../fixtures/all-well.ts";
+import allWell from "../test/fixtures/all-well.ts";
 
 function createCli(t: ExecutionContext) {
   const cli = createTestCli(t);

@@ -1,4 +1,4 @@
-import { UsageError } from "../usage-error.ts";
+import { UsageError } from "../process/usage-error.ts";
 
 /** Parses `--scale`, the factor by which the request rate of a workload file is multiplied. */
 export function parseScale({

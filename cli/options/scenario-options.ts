@@ -21,9 +21,9 @@ import {
 } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
+import { UsageError, withRangeErrorsAsUsage, withUsageErrors } from "../process/usage-error.ts";
 import type { RunParameters } from "../run-store/replay-command.ts";
-import type { UserTable } from "../run-store/stored-table.ts";
-import { UsageError, withRangeErrorsAsUsage, withUsageErrors } from "../usage-error.ts";
+import type { UserTable } from "../tables/stored-table.ts";
 import { noFaults } from "./fault-flags.ts";
 
 export type ScenarioOptions = Partial<

@@ -1,5 +1,5 @@
 import test from "ava";
-import { UsageError } from "../usage-error.ts";
+import { UsageError } from "../process/usage-error.ts";
 import { parseSeed, parseSeedRange } from "./seed.ts";
 
 test("a seed is decimal or hexadecimal", (t) => {

@@ -1,5 +1,6 @@
-import type { Io } from "../io.ts";
-import { UsageError } from "../usage-error.ts";
+import { UsageError } from "../process/usage-error.ts";
+import type { SeedRange } from "../run-store/replay-command.ts";
+import type { Io } from "../terminal/io.ts";
 
 const expected =
   "an integer from 0 to 9007199254740991, in decimal or as 0x…, or a commit hash of 40 or 64 hexadecimal digits";
@@ -38,11 +39,6 @@ export function chooseSeed(io: Io, seedFlag: string | undefined, fileSeed?: numb
   const { QUORATE_SEED: text } = io.environment;
   if (text === undefined || text === "") return { seed: io.drawSeed(), seedFrom: "drawn" };
   return { seed: parseSeed(text, "QUORATE_SEED"), seedFrom: "QUORATE_SEED" };
-}
-
-export interface SeedRange {
-  readonly first: number;
-  readonly last: number;
 }
 
 /**

@@ -12,7 +12,7 @@ import type { System } from "../../sim/kernel/system.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { hasName, type StandardSetting } from "../../sim/parts/settings/setting.ts";
 import { findNearestName } from "../../sim/parts/text/nearest.ts";
-import { UsageError, withRangeErrorsAsUsage } from "../usage-error.ts";
+import { UsageError, withRangeErrorsAsUsage } from "../process/usage-error.ts";
 
 /**
  * Setting values as text, keyed by setting name. Client settings have a prefix, as in

@@ -1,6 +1,6 @@
 import type { Duration } from "../../sim/kernel/time.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
-import { UsageError } from "../usage-error.ts";
+import { UsageError } from "../process/usage-error.ts";
 
 /** Parses the simulated time of `--from` or `--until`. */
 export function parseTime(flag: string, text: string | undefined): Duration | undefined {

@@ -1,8 +1,8 @@
 import { checkRunSize } from "../../scenarios/engine/run-size.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
+import { withRangeErrorsAsUsage } from "../process/usage-error.ts";
 import type { RunParameters } from "../run-store/replay-command.ts";
-import { withRangeErrorsAsUsage } from "../usage-error.ts";
 import { validateUserSchedule } from "./fault-flags.ts";
 import { checkChanges, previewCases } from "./settings.ts";
 

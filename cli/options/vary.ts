@@ -18,14 +18,14 @@ import {
 } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { validatePoint } from "../../scenarios/study/validate-point.ts";
 import { findScenario } from "../catalog/catalog.ts";
+import { splitSystemSuffix } from "../catalog/system-suffix.ts";
 import { isDataFile } from "../catalog/user-scenario/path.ts";
-import type { Io } from "../io.ts";
+import { UsageError, withRangeErrorsAsUsage } from "../process/usage-error.ts";
 import type { RunParameters } from "../run-store/replay-command.ts";
-import { UsageError, withRangeErrorsAsUsage } from "../usage-error.ts";
+import type { Io } from "../terminal/io.ts";
 import { type FaultFlags, noFaults } from "./fault-flags.ts";
 import { applyScenarioOptions } from "./scenario-options.ts";
 import { type Changes, collect, parseChanges } from "./settings.ts";
-import { splitSystemSuffix } from "./system-flag.ts";
 import { validateRun } from "./validate-run.ts";
 
 export interface VaryFlags {

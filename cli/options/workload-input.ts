@@ -20,12 +20,12 @@ import { presets } from "../../sim/client/workload/presets.ts";
 import { recorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { bytesText, countText } from "../../sim/parts/text/number-text.ts";
-import type { Io } from "../io.ts";
-import { locateSecrets, readSecrets, type SecretPositions } from "../reading/secret-positions.ts";
-import { readInDetectedMode } from "../reading/text-file.ts";
+import { heldByReader, scratchFile } from "../files/scratch-file.ts";
+import { locateSecrets, readSecrets, type SecretPositions } from "../files/secret-positions.ts";
+import { readInDetectedMode } from "../files/text-file.ts";
+import { describeSystemError, UsageError, withUsageErrors } from "../process/usage-error.ts";
 import type { WorkloadSource } from "../run-store/run-file.ts";
-import { heldByReader, scratchFile } from "../run-store/scratch-file.ts";
-import { describeSystemError, UsageError, withUsageErrors } from "../usage-error.ts";
+import type { Io } from "../terminal/io.ts";
 
 /** A workload from `--workload`, which replaces the scenario's own. */
 export interface WorkloadInput {

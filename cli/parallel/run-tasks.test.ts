@@ -8,16 +8,16 @@ import { readComparison } from "../commands/compare/request.ts";
 import { compareWithSeed } from "../commands/compare/run-comparison.ts";
 import { planClaims } from "../commands/run/claim-evaluation.ts";
 import { listClaimTasks } from "../commands/run/claim-tasks.ts";
-import perform from "../commands/sweep/worker.ts";
 import { createTestCli } from "../commands.test-helper.ts";
-import type { Io } from "../io.ts";
 import { memoryIo } from "../memory-io.test-helper.ts";
 import { readClaimIds } from "../options/claim-ids.ts";
+import type { Io } from "../terminal/io.ts";
 import { createProgress } from "../terminal/progress.ts";
+import perform from "../worker.ts";
 import { runTasks } from "./run-tasks.ts";
 import type { TaskList } from "./task-list.ts";
 
-const fixtures = new URL("../fixtures/", import.meta.url);
+const fixtures = new URL("../test/fixtures/", import.meta.url);
 const catalog = new URL("../../scenarios/catalog/", import.meta.url);
 
 const createSiteInput = (folder: string, names: readonly string[]) => ({

@@ -5,10 +5,10 @@
 
 import { setImmediate } from "node:timers/promises";
 import { MessageChannel } from "node:worker_threads";
-import type { ThreadPool } from "../commands/sweep/pool.ts";
-import { untilInterrupted } from "../interruption.ts";
-import type { Io } from "../io.ts";
 import type { Parallelism } from "../options/jobs.ts";
+import { untilInterrupted } from "../process/interruption.ts";
+import type { Io } from "../terminal/io.ts";
+import type { ThreadPool } from "./pool.ts";
 import { claimTask, type TaskList, type TaskQueue, type TaskReport } from "./task-list.ts";
 import { countWorkers } from "./worker-count.ts";
 
@@ -135,7 +135,7 @@ class TaskScheduler<Result> {
       ? Math.min(this.parallelism.jobs, count)
       : countWorkers(this.parallelism, { count, estimates, done, spentMs });
     if (threads <= 0) return;
-    const { openPool } = await import("../commands/sweep/pool.ts");
+    const { openPool } = await import("./pool.ts");
     const pool = this.pool ?? (await openPool(threads));
     const channels = Array.from({ length: threads }, () => new MessageChannel());
     this.stopWorkers = async () => {

@@ -16,7 +16,7 @@ import {
   readQuorateJson,
   relativeUrl,
   tryReadFile,
-} from "../commands/stored/folders.ts";
+} from "../files/folders.ts";
 
 /** This file is written last, so its presence marks a complete run. */
 export const completionMarker = "config.json";

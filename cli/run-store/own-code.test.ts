@@ -3,9 +3,9 @@ import test, { type ExecutionContext } from "ava";
 import { createUser } from "../user.test-helper.ts";
 
 const readReleased = (name: string) =>
-  JSON.parse(readFileSync(new URL(`../released/0.4.0/${name}`, import.meta.url), "utf8"));
+  JSON.parse(readFileSync(new URL(`../test/released/0.4.0/${name}`, import.meta.url), "utf8"));
 const reexport = (name: string) =>
-  `export { default } from "${new URL(`../fixtures/${name}.ts`, import.meta.url)}";\n`;
+  `export { default } from "${new URL(`../test/fixtures/${name}.ts`, import.meta.url)}";\n`;
 
 function receive(t: ExecutionContext) {
   const user = createUser(t);

@@ -16,8 +16,8 @@ import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { filePath, isCodeFile } from "../catalog/user-scenario/path.ts";
 import { listSourceFiles } from "../catalog/user-scenario/source-files.ts";
-import type { Io } from "../io.ts";
-import { isSystemError } from "../usage-error.ts";
+import { isSystemError } from "../process/usage-error.ts";
+import type { Io } from "../terminal/io.ts";
 
 /** Call this after storing a run of a scenario that the user named. */
 export function recordOwnCode(io: Io, scenario: string, runFile: string): void {

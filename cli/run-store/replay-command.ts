@@ -1,8 +1,10 @@
 import type { Variation } from "../../properties/results/study-result.ts";
+import {
+  toFlagName,
+  type WorkloadFlagValues,
+} from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
-import type { SeedRange } from "../options/seed.ts";
-import { splitSystemSuffix } from "../options/system-flag.ts";
-import { formatTableArgs, formatWorkloadArgs } from "../options/workload/load-flags.ts";
+import { splitSystemSuffix } from "../catalog/system-suffix.ts";
 import type { RunFile } from "./run-file.ts";
 
 /** The parameters that determine what happens in a run. */
@@ -145,4 +147,17 @@ function optionArgs({
   return args;
 }
 
-export { shellQuote };
+export interface SeedRange {
+  readonly first: number;
+  readonly last: number;
+}
+
+export const formatTableArgs = (table: RunFile["table"]): readonly string[] => [
+  ...(table === undefined ? [] : ["--table", table.from]),
+  ...Object.entries(table?.parameters ?? {}).flatMap((entry) => ["--parameter", entry.join("=")]),
+];
+
+export const formatWorkloadArgs = (load: WorkloadFlagValues = {}): readonly string[] =>
+  Object.entries(load).flatMap(([name, text]) =>
+    text === "" ? [toFlagName(name)] : [toFlagName(name), text],
+  );

@@ -1,5 +1,5 @@
 import test from "ava";
-import { UsageError } from "../usage-error.ts";
+import { UsageError } from "../process/usage-error.ts";
 import { formatRunFile, parseRunFile, type RunFile } from "./run-file.ts";
 
 const run: RunFile = {

@@ -23,11 +23,11 @@ import {
   positive,
   text,
   texts,
-} from "../reading/file-schemas.ts";
-import type { SecretPositions } from "../reading/secret-positions.ts";
-import { UsageError } from "../usage-error.ts";
+} from "../files/file-schemas.ts";
+import type { SecretPositions } from "../files/secret-positions.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { type UserTable, userTableSchema } from "../tables/stored-table.ts";
 import { type StoredInputs, storedInputsSchema } from "./stored-inputs.ts";
-import { type UserTable, userTableSchema } from "./stored-table.ts";
 
 export interface WorkloadSource {
   /** The value of `--workload`: a path or "preset:NAME". */

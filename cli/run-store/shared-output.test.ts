@@ -11,7 +11,7 @@ import { parseTable } from "../../aws/table-files/table-definition.ts";
 import { readMetrics } from "../../scenarios/inputs/metrics/metrics-file.ts";
 import { startServer, until } from "../commands/sweep/redis/server.test-helper.ts";
 import { expandPage } from "../page-text.test-helper.ts";
-import { parseUserTable } from "../reading/used-parameters.ts";
+import { parseUserTable } from "../tables/used-parameters.ts";
 import { createUser } from "../user.test-helper.ts";
 
 const readOutputs = (folder: string, names = /./): string =>

@@ -11,10 +11,10 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test from "ava";
+import { currentProcess } from "../files/temp-paths.ts";
 import { memoryIo } from "../memory-io.test-helper.ts";
-import { UsageError } from "../usage-error.ts";
+import { UsageError } from "../process/usage-error.ts";
 import { chooseFolder, displayPath, linkLatest, type RunArtifact, writeFolder } from "./store.ts";
-import { currentProcess } from "./temp-paths.ts";
 
 const made: string[] = [];
 const emptyFolder = (): string => {

@@ -10,11 +10,13 @@ import {
 } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { toFileNamePart } from "../catalog/user-scenario/path.ts";
-import type { Io } from "../io.ts";
-import { readText } from "../reading/text-file.ts";
+import { assertFolderWritable } from "../files/check-writable.ts";
+import { clearLeftovers, createTempPath, findLeftovers } from "../files/temp-paths.ts";
+import { readText } from "../files/text-file.ts";
+import { type FileChunks, writeChunks } from "../files/write-file.ts";
+import { describeSystemError, isSystemError, UsageError } from "../process/usage-error.ts";
+import type { Io } from "../terminal/io.ts";
 import { printable } from "../terminal/printable.ts";
-import { describeSystemError, isSystemError, UsageError } from "../usage-error.ts";
-import { assertFolderWritable } from "./check-writable.ts";
 import {
   type ClearOptions,
   clearEarlierOutput,
@@ -23,8 +25,6 @@ import {
   readMarker,
   runFileNames,
 } from "./earlier-output.ts";
-import { clearLeftovers, createTempPath, findLeftovers } from "./temp-paths.ts";
-import { type FileChunks, writeChunks } from "./write-file.ts";
 
 export interface RunArtifact {
   readonly name: string;

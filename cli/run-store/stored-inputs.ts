@@ -14,8 +14,8 @@ import type { RecordedLog } from "../../sim/client/request-log/recorded-log.ts";
 import { toReleasedKeys } from "../../sim/parts/settings/resolve-aliases.ts";
 import { filePath, isCodeFile } from "../catalog/user-scenario/path.ts";
 import { listSourceFiles } from "../catalog/user-scenario/source-files.ts";
-import { between, count, listOf, objectSchema, oneOfThese, text } from "../reading/file-schemas.ts";
-import { type UserTable, userTableSchema } from "./stored-table.ts";
+import { between, count, listOf, objectSchema, oneOfThese, text } from "../files/file-schemas.ts";
+import { type UserTable, userTableSchema } from "../tables/stored-table.ts";
 
 export interface StoredInputs {
   /** The content of a YAML or JSON scenario. */

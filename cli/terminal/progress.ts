@@ -1,4 +1,4 @@
-import type { Io } from "../io.ts";
+import type { Io } from "./io.ts";
 import { printable } from "./printable.ts";
 
 /** A progress line at the bottom of a terminal. */

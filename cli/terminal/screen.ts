@@ -1,5 +1,5 @@
 import { writeSync } from "node:fs";
-import type { Screen } from "../io.ts";
+import type { Screen } from "./io.ts";
 
 /**
  * Wraps a process stream as a `Screen` with synchronous writes. A stream's own queue would buffer

@@ -1,6 +1,6 @@
 import Table from "cli-table3";
 import type { Verdict } from "../../properties/results/verdict.ts";
-import type { Io, Screen } from "../io.ts";
+import type { Io, Screen } from "./io.ts";
 import { printable } from "./printable.ts";
 
 /** Text styles for one screen. If colors are disabled, each function returns its text unchanged. */

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from "node:util";
-import type { Screen } from "../io.ts";
+import type { Screen } from "./io.ts";
 
 /** Wraps long lines between words on a terminal. Programs that read a pipe get whole lines. */
 export function withWordWrap(screen: Screen): Screen {

@@ -1,4 +1,4 @@
-/** Replaces `cli/run-store/scratch-file.ts` in a browser, which has no temporary files. */
+/** Replaces `cli/files/scratch-file.ts` in a browser, which has no temporary files. */
 
 export const heldByReader = 1 << 15;
 

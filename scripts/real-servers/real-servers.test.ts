@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import test from "ava";
-import { generateServerFile } from "../../cli/file-fuzzer/server-files.test-helper.ts";
+import { generateServerFile } from "../../cli/test/file-fuzzer/server-files.test-helper.ts";
 import type { SimTime } from "../../sim/kernel/time.ts";
 import { listDisagreements } from "./comparison.ts";
 import { expandShorthand } from "./configurations.ts";

@@ -135,7 +135,7 @@ for (const [source, schedule] of [
 for (const name of ["follower", "silent"])
   test(`a run of 0.4.0 keeps its clients and the timing of setImmediate: ${name}`, async (t) => {
     const { directory } = consumer(t);
-    cpSync(new URL("../../released/0.4.0/programs", import.meta.url), directory, {
+    cpSync(new URL("../../test/released/0.4.0/programs", import.meta.url), directory, {
       recursive: true,
     });
     const cli = createTestCli(t).with({ directory });

@@ -18,11 +18,11 @@ import {
   parseScenarioFile,
 } from "../../../scenarios/scenario-file/scenario-file.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
-import type { Io } from "../../io.ts";
-import { readText } from "../../reading/text-file.ts";
-import type { UserTable } from "../../run-store/stored-table.ts";
+import { readText } from "../../files/text-file.ts";
+import { rejectAsUsage, UsageError } from "../../process/usage-error.ts";
+import type { UserTable } from "../../tables/stored-table.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
-import { rejectAsUsage, UsageError } from "../../usage-error.ts";
 import { readScenarioText } from "./scenario-text.ts";
 
 export interface LoadOptions extends Partial<Pick<ReleaseAdapter, "fileOptions" | "renameSystem">> {
@@ -157,7 +157,7 @@ function findStoredTable(tables: readonly UserTable[], reference: string) {
 
 /** The parsers of table files take long to load, and most scenario files need none. */
 async function createTableReader(directory: string, texts: Map<string, string>) {
-  const { readTableFrom } = await import("../../reading/read-table.ts");
+  const { readTableFrom } = await import("../../tables/read-table.ts");
   return (reference: string) => {
     try {
       return readTableFrom(directory, reference, (path, text) => texts.set(path, text));

@@ -17,7 +17,7 @@ import {
 } from "../../../scenarios/engine/scenario.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import { oneOf } from "../../../sim/parts/text/nearest.ts";
-import { UsageError } from "../../usage-error.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import { describeLoadError, describeUserCodeError } from "./user-code-error.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { basename, extname } from "node:path";
 import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
-import { splitSystemSuffix } from "../../options/system-flag.ts";
+import { splitSystemSuffix } from "../system-suffix.ts";
 
 /** True if the name is a file path. The names of built-in scenarios never contain a dot. */
 export const isFile = (name: string): boolean =>

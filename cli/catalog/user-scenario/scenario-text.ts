@@ -2,9 +2,9 @@
 
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { limits } from "../../../scenarios/scenario-file/limits.ts";
-import { readTextChunks } from "../../reading/text-file.ts";
-import { shellQuote } from "../../run-store/replay-command.ts";
-import { describeSystemError, UsageError } from "../../usage-error.ts";
+import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
+import { readTextChunks } from "../../files/text-file.ts";
+import { describeSystemError, UsageError } from "../../process/usage-error.ts";
 
 /** Reads no more than the parser needs to reject an oversized file. */
 export function readScenarioText(file: string, path: string, notes: string[]): string {

@@ -14,15 +14,15 @@ import { tryPlan } from "../../../scenarios/capacity/case-plan.ts";
 import { type Planner, planCapacity } from "../../../scenarios/capacity/plan/plan.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { shareText } from "../../../sim/parts/text/number-text.ts";
+import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { type CasePlan, planCases } from "../../options/workload/file-plan.ts";
-import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
+import { withRangeErrorsAsUsage, withUsageErrors } from "../../process/usage-error.ts";
 import {
   formatRunOptions,
+  formatWorkloadArgs,
   type RunParameters,
-  shellQuote,
 } from "../../run-store/replay-command.ts";
-import type { UserTable } from "../../run-store/stored-table.ts";
-import { withRangeErrorsAsUsage, withUsageErrors } from "../../usage-error.ts";
+import type { UserTable } from "../../tables/stored-table.ts";
 import { formatAdviceAnswer } from "./advice-answer.ts";
 
 export interface FixResult extends Omit<TestedFix, "flags" | "load"> {

@@ -6,9 +6,6 @@ import { tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { findScenario, listScenarioFiles } from "../../catalog/catalog.ts";
 import { isDataFile } from "../../catalog/user-scenario/path.ts";
 import { readScenarioText } from "../../catalog/user-scenario/scenario-text.ts";
-import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
-import { exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
 import { readTargets } from "../../options/capacity-targets.ts";
 import { parseScale } from "../../options/scale-flag.ts";
 import { type SdkFlag, sdkOption, sdkSetting } from "../../options/sdk-flag.ts";
@@ -20,20 +17,23 @@ import {
   withLoadFlags,
 } from "../../options/workload/load-flags.ts";
 import { describeUserTable, resolveUserTable } from "../../options/workload/user-table.ts";
+import { describeSkippedLines, workloadLines } from "../../options/workload/workload-lines.ts";
 import {
   type MetricsInput,
   readWorkloadFile,
   type WorkloadInput,
 } from "../../options/workload-input.ts";
+import { exitCode } from "../../process/exit-code.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import type { RunParameters } from "../../run-store/replay-command.ts";
 import { parseRunFile } from "../../run-store/run-file.ts";
 import { displayPath, type InputFile, isFolder, readInputFile } from "../../run-store/store.ts";
-import { restoreWarnings } from "../../run-store/stored-table.ts";
+import { restoreWarnings } from "../../tables/stored-table.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
-import { describeSkippedLines, workloadLines } from "../../terminal/workload-lines.ts";
-import { UsageError } from "../../usage-error.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import { loadStoredScenario } from "../replay/stored-version.ts";
 import { readPrices } from "../run/price-file.ts";
 import { toPlanOptions } from "../run/run-bill.ts";

@@ -7,7 +7,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { extname } from "node:path";
 import type { BugCatalog, InjectedBug } from "../../../scenarios/engine/bug-search/injected-bug.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
-import { UsageError } from "../../usage-error.ts";
+import { UsageError } from "../../process/usage-error.ts";
 
 export interface ListedBug {
   readonly system: string;

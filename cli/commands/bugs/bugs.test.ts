@@ -1,6 +1,6 @@
 import test from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
-import { exitCode } from "../../exit-code.ts";
+import { exitCode } from "../../process/exit-code.ts";
 
 test("a bug is caught in its reproduction scenario and under random faults, and is shrunk", async (t) => {
   const { code, out } = await createTestCli(t).type("bugs", "--bug", "ack-before-quorum", "--json");

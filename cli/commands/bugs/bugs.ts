@@ -5,21 +5,21 @@ import { toPublicBugReport } from "../../../scenarios/engine/bug-search/released
 import { runReproduction } from "../../../scenarios/engine/bug-search/run-reproduction.ts";
 import { tool, version } from "../../../scenarios/engine/runner/version.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
+import { collect } from "../../options/settings.ts";
+import { runTasks } from "../../parallel/run-tasks.ts";
+import { type ExitCode, exitCode } from "../../process/exit-code.ts";
+import { watchInterruption } from "../../process/interruption.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
+import { printableJson } from "../../terminal/printable.ts";
+import { createProgress } from "../../terminal/progress.ts";
+import { createPaint, getOutputWidth, type Paint, renderVerdict } from "../../terminal/terminal.ts";
 import {
   type CommandFactory,
   createCommand,
   formatExamples,
   type OutputFlags,
-} from "../../command.ts";
-import { type ExitCode, exitCode } from "../../exit-code.ts";
-import { watchInterruption } from "../../interruption.ts";
-import type { Io } from "../../io.ts";
-import { collect } from "../../options/settings.ts";
-import { runTasks } from "../../parallel/run-tasks.ts";
-import { printableJson } from "../../terminal/printable.ts";
-import { createProgress } from "../../terminal/progress.ts";
-import { createPaint, getOutputWidth, type Paint, renderVerdict } from "../../terminal/terminal.ts";
-import { UsageError } from "../../usage-error.ts";
+} from "../command.ts";
 import { type ListedBug, loadSystemBugs, selectBugs } from "./bug-catalogs.ts";
 import { loadBugRunner } from "./bug-tasks.ts";
 import { renderBugsTable } from "./bugs-table.ts";

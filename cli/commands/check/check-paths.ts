@@ -10,10 +10,10 @@ import {
 import { readEtcdReport } from "../../../properties/checks/history-files/etcd-operations.ts";
 import { detectHistoryFormat } from "../../../properties/checks/history-files/format-detection.ts";
 import type { EtcdFile } from "../../../properties/checks/history-files/objects/etcd-stores.ts";
-import type { Io } from "../../io.ts";
-import { heldByReader, scratchFile } from "../../run-store/scratch-file.ts";
+import { heldByReader, scratchFile } from "../../files/scratch-file.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import { displayPath } from "../../run-store/store.ts";
-import { UsageError } from "../../usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
 import { findHistoryPaths, readAnyHistory, withErrorLocation } from "./history-file.ts";
 
 /** The result for one file, or for one case in a file. */

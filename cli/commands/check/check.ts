@@ -14,17 +14,17 @@ import {
 import type { Verdict } from "../../../properties/results/verdict.ts";
 import { worstVerdict } from "../../../scenarios/engine/runner/evaluate/case-verdict.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
+import { exitCode } from "../../process/exit-code.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
+import { printable, printableJson } from "../../terminal/printable.ts";
+import { createPaint, getOutputWidth, type Paint, renderVerdict } from "../../terminal/terminal.ts";
 import {
   type CommandFactory,
   createCommand,
   formatExamples,
   type OutputFlags,
-} from "../../command.ts";
-import { exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
-import { printable, printableJson } from "../../terminal/printable.ts";
-import { createPaint, getOutputWidth, type Paint, renderVerdict } from "../../terminal/terminal.ts";
-import { UsageError } from "../../usage-error.ts";
+} from "../command.ts";
 import { renderCheckedFile, summarizeVerdicts } from "./check-output.ts";
 import { type CheckedFile, checkPaths, isRejectedFile, type RejectedFile } from "./check-paths.ts";
 

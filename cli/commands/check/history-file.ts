@@ -3,12 +3,12 @@ import { basename, dirname, join, resolve } from "node:path";
 import { isDbcop } from "../../../properties/checks/history-files/dbcop-binary.ts";
 import { FormatError } from "../../../properties/checks/history-files/format-error.ts";
 import { isLineDelimitedQuorateHistory } from "../../../properties/checks/history-files/quorate-history.ts";
-import type { Io } from "../../io.ts";
-import { readInDetectedMode } from "../../reading/text-file.ts";
-import { shellQuote } from "../../run-store/replay-command.ts";
+import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
+import { listFolder } from "../../files/temp-paths.ts";
+import { readInDetectedMode } from "../../files/text-file.ts";
+import { describeSystemError, UsageError } from "../../process/usage-error.ts";
 import { displayPath, isFolder, isReplayable } from "../../run-store/store.ts";
-import { listFolder } from "../../run-store/temp-paths.ts";
-import { describeSystemError, UsageError } from "../../usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
 
 export interface HistoryFile<Content = string> {
   /** The path as it is shown to the user. */

@@ -1,12 +1,12 @@
 import { type Command, Option } from "commander";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
-import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
-import { type ExitCode, exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
 import { seedHelp } from "../../options/seed.ts";
 import { collect } from "../../options/settings.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
+import { type ExitCode, exitCode } from "../../process/exit-code.ts";
+import type { Io } from "../../terminal/io.ts";
 import { getOutputWidth, table } from "../../terminal/terminal.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import { comparePacelc } from "./pacelc.ts";
 import { type CompareFlags, readComparison } from "./request.ts";
 import { compareSeeds } from "./seed-range.ts";

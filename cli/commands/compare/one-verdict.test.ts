@@ -8,8 +8,8 @@ import type { Scorecard } from "../../../properties/outcome/scorecard.ts";
 import { renderComparison } from "../../../reports/comparison/page.ts";
 import { createScorecard } from "../../../reports/comparison/scorecard.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
-import { type FileRun, runFile } from "../../file-fuzzer/file-run.test-helper.ts";
-import { checkSameVerdict } from "../../file-fuzzer/same-verdict-oracle.test-helper.ts";
+import { type FileRun, runFile } from "../../test/file-fuzzer/file-run.test-helper.ts";
+import { checkSameVerdict } from "../../test/file-fuzzer/same-verdict-oracle.test-helper.ts";
 
 async function listDisagreements(run: FileRun) {
   const found: string[] = [];
@@ -200,7 +200,7 @@ test("the conclusion of a comparison counts the problems in its cells", async (t
 });
 
 test("a comparison that 0.5.0 saved still renders, with its findings [check]", (t) => {
-  const file = new URL("../../released/0.5.0/comparison.json.gz", import.meta.url);
+  const file = new URL("../../test/released/0.5.0/comparison.json.gz", import.meta.url);
   const comparison = JSON.parse(gunzipSync(readFileSync(file)).toString());
   const scorecard = createScorecard(comparison);
   t.deepEqual(

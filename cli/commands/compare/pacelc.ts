@@ -13,8 +13,8 @@ import { summarizeTradeOff } from "../../../reports/comparison/trade-offs.ts";
 import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
 import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
 import { countOf, lengthText } from "../../../sim/parts/text/number-text.ts";
-import { type ExitCode, exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
+import { type ExitCode, exitCode } from "../../process/exit-code.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import {
   type Cell,

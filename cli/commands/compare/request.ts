@@ -11,27 +11,24 @@ import { databaseNames, listedSystems } from "../../../scenarios/systems/registr
 import { at } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
+import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { findScenario, readFileSeed } from "../../catalog/catalog.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
-import type { Io } from "../../io.ts";
 import { readFaultFlags, rejectLateFaults } from "../../options/fault-flags.ts";
 import { type Parallelism, parseParallelism } from "../../options/jobs.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
-import { type ChosenSeed, chooseSeed, parseSeedRange, type SeedRange } from "../../options/seed.ts";
+import { type ChosenSeed, chooseSeed, parseSeedRange } from "../../options/seed.ts";
 import { parseChanges } from "../../options/settings.ts";
-import {
-  formatTableArgs,
-  formatWorkloadArgs,
-  type LoadFlags,
-  readTableAndWorkload,
-} from "../../options/workload/load-flags.ts";
-import { shellQuote } from "../../run-store/replay-command.ts";
+import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
 import {
   rejectAsUsage,
   UsageError,
   withRangeErrorsAsUsage,
   withUsageErrors,
-} from "../../usage-error.ts";
+} from "../../process/usage-error.ts";
+import type { SeedRange } from "../../run-store/replay-command.ts";
+import { formatTableArgs, formatWorkloadArgs } from "../../run-store/replay-command.ts";
+import type { Io } from "../../terminal/io.ts";
 
 export interface CompareFlags extends LoadFlags {
   readonly systems?: string;

@@ -7,14 +7,14 @@ import { decideComparison } from "../../../scenarios/comparison/expectations.ts"
 import { planTradeOffs } from "../../../scenarios/comparison/trade-offs.ts";
 import type { Progress as RunProgress } from "../../../scenarios/engine/run.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
-import type { Io } from "../../io.ts";
-import type { SeedRange } from "../../options/seed.ts";
 import { parseChanges } from "../../options/settings.ts";
-import { OwnCrash } from "../../own-crash.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
 import type { TaskRunner } from "../../parallel/task-list.ts";
+import { OwnCrash } from "../../process/own-crash.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import type { SeedRange } from "../../run-store/replay-command.ts";
+import type { Io } from "../../terminal/io.ts";
 import { createProgress, type Progress } from "../../terminal/progress.ts";
-import { UsageError } from "../../usage-error.ts";
 import type { SweepUnit } from "../sweep/plan.ts";
 import { scheduleRuns } from "../sweep/scheduler.ts";
 import { createEmptyLine, type SeedLine } from "../sweep/seed-line.ts";

@@ -18,10 +18,11 @@ import { planComparison } from "../../../scenarios/comparison/compare.ts";
 import { decideComparison } from "../../../scenarios/comparison/expectations.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
-import { type ExitCode, exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
+import { type ExitCode, exitCode } from "../../process/exit-code.ts";
+import { readVersionFields } from "../../process/version.ts";
 import { chooseFolder, displayPath, linkLatest, writeFolder } from "../../run-store/store.ts";
 import { collectInputs, listInputPaths } from "../../run-store/stored-inputs.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { renderScorecardText } from "../../terminal/scorecard-text.ts";
 import {
@@ -32,7 +33,6 @@ import {
   renderFields,
   renderParagraph,
 } from "../../terminal/terminal.ts";
-import { readVersionFields } from "../../version.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import { comparisonToJson } from "./comparison-json.ts";
 import { type CompareRequest, formatCompareReplay } from "./request.ts";

@@ -1,9 +1,9 @@
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
-import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
-import { exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
-import { UsageError } from "../../usage-error.ts";
+import { exitCode } from "../../process/exit-code.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 
 interface Command {
   readonly name: string;

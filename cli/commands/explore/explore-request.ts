@@ -7,10 +7,10 @@ import { isRequiredCase } from "../../../scenarios/engine/overrides/modified-cas
 import { isPath } from "../../../scenarios/engine/overrides/variants.ts";
 import { resolveScenario, type Scenario } from "../../../scenarios/engine/scenario.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
-import type { OutputFlags } from "../../command.ts";
+import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { type Changes, checkChanges, parseChanges } from "../../options/settings.ts";
-import { shellQuote } from "../../run-store/replay-command.ts";
-import { UsageError, withRangeErrorsAsUsage } from "../../usage-error.ts";
+import { UsageError, withRangeErrorsAsUsage } from "../../process/usage-error.ts";
+import type { OutputFlags } from "../command.ts";
 
 export interface ExploreFlags extends OutputFlags {
   readonly machines?: string;

@@ -4,11 +4,10 @@ import type { Verdict } from "../../../properties/results/verdict.ts";
 import { type Exploration, explore } from "../../../scenarios/engine/model-checker/explore.ts";
 import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
 import { findScenario } from "../../catalog/catalog.ts";
-import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
-import { type ExitCode, exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
 import { collect } from "../../options/settings.ts";
-import { OwnCrash } from "../../own-crash.ts";
+import { type ExitCode, exitCode } from "../../process/exit-code.ts";
+import { OwnCrash } from "../../process/own-crash.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import {
@@ -18,6 +17,7 @@ import {
   renderFields,
   renderVerdict,
 } from "../../terminal/terminal.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import {
   countMachines,
   type ExploreFlags,

@@ -4,7 +4,7 @@ import { findLeadLabel, type Lead } from "../../../properties/results/lead.ts";
 import type { Case } from "../../../scenarios/engine/scenario.ts";
 import { tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
-import { UsageError } from "../../usage-error.ts";
+import { UsageError } from "../../process/usage-error.ts";
 
 export interface ExportContent {
   readonly lines: Iterable<string>;

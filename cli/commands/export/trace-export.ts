@@ -2,12 +2,12 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { formatShivizLines } from "../../../properties/export/shiviz.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
-import type { Io } from "../../io.ts";
 import { parseTime } from "../../options/time-flag.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import { displayPath } from "../../run-store/store.ts";
 import { decodeTraceFile, type NamedTraces } from "../../run-store/trace-file.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
-import { UsageError } from "../../usage-error.ts";
 import { type ExportContent, readStoredLabels, selectCase } from "./content.ts";
 
 interface Flags {

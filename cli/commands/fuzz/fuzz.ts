@@ -5,11 +5,11 @@ import { databaseNames } from "../../../scenarios/systems/registry/databases.ts"
 import { findScenario } from "../../catalog/catalog.ts";
 import { loadUserScenario } from "../../catalog/user-scenario/load.ts";
 import { isCodeFile, isFile } from "../../catalog/user-scenario/path.ts";
-import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { parseSeed } from "../../options/seed.ts";
 import { parseChanges } from "../../options/settings.ts";
-import { UsageError } from "../../usage-error.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import { runSweep } from "../sweep/run-sweep.ts";
 import { withAdvancedSearchFlags, withSearchFlags } from "../sweep/search-flags.ts";
 import { sweepExitCode } from "../sweep/summary.ts";

@@ -7,9 +7,9 @@ import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { listRelatedTerms, normalizeTerm } from "../../../sim/parts/text/synonyms.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
-import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
-import { exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
+import { exitCode } from "../../process/exit-code.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import {
   type Cell,
@@ -21,7 +21,7 @@ import {
   table,
   widestCell,
 } from "../../terminal/terminal.ts";
-import { UsageError } from "../../usage-error.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import { listClaims, renderClaimsList } from "./list-claims.ts";
 
 interface Flags {

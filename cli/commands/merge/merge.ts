@@ -1,16 +1,16 @@
 import { mkdirSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
 import { countText } from "../../../sim/parts/text/number-text.ts";
+import { describeSystemError, UsageError } from "../../process/usage-error.ts";
+import { listSweepSummaries, removeFiles } from "../../run-store/earlier-output.ts";
+import { printableJson } from "../../terminal/printable.ts";
+import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
 import {
   type CommandFactory,
   createCommand,
   formatExamples,
   type OutputFlags,
-} from "../../command.ts";
-import { listSweepSummaries, removeFiles } from "../../run-store/earlier-output.ts";
-import { printableJson } from "../../terminal/printable.ts";
-import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
-import { describeSystemError, UsageError } from "../../usage-error.ts";
+} from "../command.ts";
 import { renderMatrixText } from "../sweep/matrix-output.ts";
 import { mergeResults, type NamedResults } from "../sweep/merge-results.ts";
 import { readResults, writeResults } from "../sweep/results-file.ts";

@@ -1,13 +1,13 @@
 import { writeFileSync } from "node:fs";
 import { basename, extname, resolve } from "node:path";
 import { didYouMean, oneOf } from "../../../sim/parts/text/nearest.ts";
+import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { findScenario, readCatalogText } from "../../catalog/catalog.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
-import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
-import { exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
-import { shellQuote } from "../../run-store/replay-command.ts";
-import { describeSystemError, UsageError } from "../../usage-error.ts";
+import { exitCode } from "../../process/exit-code.ts";
+import { describeSystemError, UsageError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import { jsonTemplate, yamlTemplate } from "./data-file-template.ts";
 import { protocolTemplate } from "./protocol-template.ts";
 import { scenarioTemplate } from "./scenario-template.ts";

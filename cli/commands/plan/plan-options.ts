@@ -1,10 +1,10 @@
 import type { Command, Option } from "commander";
-import { createCommand } from "../../command.ts";
-import type { Io } from "../../io.ts";
 import { maxCostOption, maxThrottledOption } from "../../options/capacity-targets.ts";
 import { sdkOption } from "../../options/sdk-flag.ts";
 import { collect } from "../../options/settings.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
+import type { Io } from "../../terminal/io.ts";
+import { createCommand } from "../command.ts";
 
 /** Declares the options that determine a plan. The playground accepts the same ones. */
 export const createPlanCommand = (io: Io, outputOptions: readonly Option[] = []): Command => {

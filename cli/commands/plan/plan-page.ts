@@ -3,8 +3,8 @@
 import type { PlanPageOptions } from "../../../reports/plan/page.ts";
 import { searchCapacity } from "../../../scenarios/advice/search.ts";
 import { createTrialRunner } from "../../../scenarios/advice/trials.ts";
-import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
-import { shellQuote } from "../../run-store/replay-command.ts";
+import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
+import { formatWorkloadArgs } from "../../run-store/replay-command.ts";
 import {
   formatPlanCommand,
   formatWorstMomentCommand,

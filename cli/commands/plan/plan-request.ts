@@ -14,8 +14,7 @@ import type { PlanOptions } from "../../../scenarios/capacity/plan/plan.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
 import { resolveAliases } from "../../../sim/parts/settings/resolve-aliases.ts";
 import { shareText } from "../../../sim/parts/text/number-text.ts";
-import type { OutputFlags } from "../../command.ts";
-import type { Io } from "../../io.ts";
+import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { readTargets, type TargetFlags } from "../../options/capacity-targets.ts";
 import { parseScale } from "../../options/scale-flag.ts";
 import { type SdkFlag, sdkSetting } from "../../options/sdk-flag.ts";
@@ -23,14 +22,15 @@ import { chooseSeed } from "../../options/seed.ts";
 import { parseChanges } from "../../options/settings.ts";
 import { type CasePlan, planCases } from "../../options/workload/file-plan.ts";
 import { type LoadFlags, readTableAndWorkload } from "../../options/workload/load-flags.ts";
+import { describeSkippedLines, workloadLines } from "../../options/workload/workload-lines.ts";
 import { readWorkloadFile } from "../../options/workload-input.ts";
 import {
   formatRunOptions,
   type RunParameters,
   replayCommand,
-  shellQuote,
 } from "../../run-store/replay-command.ts";
-import { describeSkippedLines, workloadLines } from "../../terminal/workload-lines.ts";
+import type { Io } from "../../terminal/io.ts";
+import type { OutputFlags } from "../command.ts";
 import { readPrices } from "../run/price-file.ts";
 
 export interface PlanFlags extends LoadFlags, SdkFlag, TargetFlags, OutputFlags {

@@ -7,15 +7,15 @@ import { missesTargets } from "../../../properties/capacity/capacity-verdict.ts"
 import { hasTargets } from "../../../properties/results/capacity-result.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { isDataFile } from "../../catalog/user-scenario/path.ts";
-import { type CommandFactory, formatExamples } from "../../command.ts";
-import { type ExitCode, exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
+import { replaceFile } from "../../files/write-file.ts";
 import { parseChanges } from "../../options/settings.ts";
+import { type ExitCode, exitCode } from "../../process/exit-code.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import { checkFolder, displayPath, withFolderWriteError } from "../../run-store/store.ts";
-import { replaceFile } from "../../run-store/write-file.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
-import { UsageError } from "../../usage-error.ts";
+import { type CommandFactory, formatExamples } from "../command.ts";
 import { createPlanCommand } from "./plan-options.ts";
 import {
   formatPlanCommand,

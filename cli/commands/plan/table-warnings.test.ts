@@ -3,8 +3,8 @@ import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { listTableWarnings } from "../../../scenarios/capacity/input-warnings.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
-import { readTableFrom } from "../../reading/read-table.ts";
-import { restoreWarnings } from "../../run-store/stored-table.ts";
+import { readTableFrom } from "../../tables/read-table.ts";
+import { restoreWarnings } from "../../tables/stored-table.ts";
 
 const defineTable = (body: string) => `resource "aws_dynamodb_table" "orders" {\n${body}\n}\n`;
 const settings = 'name = "orders"\nhash_key = "id"\nread_capacity = 100\nwrite_capacity = 100';

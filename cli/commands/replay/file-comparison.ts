@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
-import { describeSystemError } from "../../usage-error.ts";
+import { describeSystemError } from "../../process/usage-error.ts";
 import type { TraceDivergence } from "./difference.ts";
 
 export type FileComparison =

@@ -1,7 +1,7 @@
 import { historyLines } from "../../../properties/export/history-lines.ts";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { splitIntoLines } from "../../../sim/parts/text/lines.ts";
-import { readTextChunks } from "../../reading/text-file.ts";
+import { readTextChunks } from "../../files/text-file.ts";
 import type { CasePair } from "./case-pairs.ts";
 import { compareFile, type FileComparison } from "./file-comparison.ts";
 

@@ -110,7 +110,7 @@ test("no command opens a path that a report names", async (t) => {
 });
 
 test("the user names the code of a report, and its hash is checked", async (t) => {
-  const code = `export { default } from "${new URL("../../fixtures/all-well.ts", import.meta.url)}";\n`;
+  const code = `export { default } from "${new URL("../../test/fixtures/all-well.ts", import.meta.url)}";\n`;
   const { type, read } = createUser(t, { "a.mjs": code, "copy.mjs": code, "b.mjs": `${code};` });
   t.like(await type("run a.mjs --seed 1 --out one"), { code: 0, err: "" });
   t.true(read("one/report.html").includes("replay report.html --scenario FILE"));

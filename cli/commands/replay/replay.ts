@@ -2,14 +2,9 @@ import { existsSync, lstatSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { linkEventFiles } from "../../../reports/panels/banner.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import {
-  type CommandFactory,
-  createCommand,
-  formatExamples,
-  type OutputFlags,
-} from "../../command.ts";
-import { type ExitCode, exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
+import { replaceFile } from "../../files/write-file.ts";
+import { type ExitCode, exitCode } from "../../process/exit-code.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import { createEventArtifacts } from "../../run-store/artifacts.ts";
 import { type ParsedRunFile, parseRunFile } from "../../run-store/run-file.ts";
 import {
@@ -19,10 +14,15 @@ import {
   readInputFile,
   withFolderWriteError,
 } from "../../run-store/store.ts";
-import { replaceFile } from "../../run-store/write-file.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, type Field, getOutputWidth, renderFields } from "../../terminal/terminal.ts";
-import { UsageError } from "../../usage-error.ts";
+import {
+  type CommandFactory,
+  createCommand,
+  formatExamples,
+  type OutputFlags,
+} from "../command.ts";
 import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.ts";
 import {
   describeFileTimeline,

@@ -14,7 +14,7 @@ import {
 import type { ReplayOutcome } from "./replay-run.ts";
 
 const released = (name: string): string =>
-  fileURLToPath(new URL(`../../released/${name}`, import.meta.url));
+  fileURLToPath(new URL(`../../test/released/${name}`, import.meta.url));
 const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
 const bothVersions = /recorded by quorate 0\.1\.0.* and replayed by quorate \d+\.\d+\.\d+/;
 const otherHash = "0123456789abcdef";

@@ -8,8 +8,8 @@
 import { join } from "node:path";
 import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import { combineFingerprints } from "../../../sim/kernel/trace/fingerprint.ts";
+import { readVersion } from "../../process/version.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
-import { readVersion } from "../../version.ts";
 import type { CasePair, PairedCases } from "./case-pairs.ts";
 import { formatDivergence, type TraceDivergence } from "./difference.ts";
 import type { FileComparison } from "./file-comparison.ts";

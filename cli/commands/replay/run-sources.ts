@@ -7,17 +7,17 @@ import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { fuzzPrefix } from "../../../scenarios/engine/fuzz/prefix.ts";
 import { filePath, isCodeFile, isDataFile, isFile } from "../../catalog/user-scenario/path.ts";
-import type { Io } from "../../io.ts";
 import {
   chooseWorkload,
   toWorkloadInput,
   type WorkloadInput,
 } from "../../options/workload-input.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import { isReceivedCode } from "../../run-store/own-code.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
 import { hashCode, restoreLog, type StoredInputs } from "../../run-store/stored-inputs.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
-import { UsageError } from "../../usage-error.ts";
 
 /** A problem that the right `--scenario` or `--workload` solves. */
 export class SourceError extends UsageError {}

@@ -7,10 +7,10 @@ import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { listScenarioFiles } from "../../catalog/catalog.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
-import type { Io } from "../../io.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import { type ParsedRunFile, parseRunFile } from "../../run-store/run-file.ts";
 import { displayPath, readInputFile } from "../../run-store/store.ts";
-import { UsageError } from "../../usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
 import type { RunSources } from "./run-sources.ts";
 
 export type StoredArgument = ParsedRunFile & RunSources;

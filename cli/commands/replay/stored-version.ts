@@ -8,11 +8,11 @@ import {
   validateUserScenario,
 } from "../../catalog/user-scenario/load.ts";
 import { filePath, isCodeFile } from "../../catalog/user-scenario/path.ts";
-import type { Io } from "../../io.ts";
-import { OwnCrash } from "../../own-crash.ts";
+import { OwnCrash } from "../../process/own-crash.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import { formatVersion, readVersion } from "../../process/version.ts";
 import type { StoredInputs } from "../../run-store/stored-inputs.ts";
-import { UsageError } from "../../usage-error.ts";
-import { formatVersion, readVersion } from "../../version.ts";
+import type { Io } from "../../terminal/io.ts";
 import { locateScenario, type RunSources, SourceError } from "./run-sources.ts";
 
 interface StoredVersion {

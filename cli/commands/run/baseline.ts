@@ -7,8 +7,8 @@ import { getCaseLabel } from "../../../properties/results/lead.ts";
 import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
-import type { Io } from "../../io.ts";
 import { applyVariant, loadVariant } from "../../options/vary.ts";
+import type { Io } from "../../terminal/io.ts";
 import type { RunRequest } from "./run-request.ts";
 import { runSeedInParallel } from "./run-seed.ts";
 

@@ -2,10 +2,11 @@ import { describeSearchEvidence } from "../../../properties/outcome/evidence.ts"
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
-import { type ExitCode, exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
 import { parseJobs } from "../../options/jobs.ts";
-import type { SeedRange } from "../../options/seed.ts";
+import { renderLogSummary } from "../../options/workload/workload-lines.ts";
+import { type ExitCode, exitCode } from "../../process/exit-code.ts";
+import type { SeedRange } from "../../run-store/replay-command.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { renderStudyOutcome } from "../../terminal/study-text.ts";
 import {
@@ -17,7 +18,6 @@ import {
   table,
   verdictSymbols,
 } from "../../terminal/terminal.ts";
-import { renderLogSummary } from "../../terminal/workload-lines.ts";
 import { runSweep } from "../sweep/run-sweep.ts";
 import type { SweepFormatter, SweepReport } from "../sweep/sweep-output.ts";
 import { addVariants, type SweepRequest } from "../sweep/sweep-request.ts";

@@ -11,9 +11,9 @@ import { consumer } from "../../../scenarios/engine/testing/consumer.test-helper
 import { dynamodb } from "../../../scenarios/systems/dynamodb.ts";
 import { cliArguments, loaderArguments } from "../../../scripts/node-arguments.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
-import twoCases from "../../fixtures/two-cases.ts";
-import { withCases } from "../../fixtures/world.test-helper.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
+import twoCases from "../../test/fixtures/two-cases.ts";
+import { withCases } from "../../test/fixtures/world.test-helper.ts";
 import { listCaseTasks, loadCaseRunner } from "./case-tasks.ts";
 
 const options = { seed: 1, changes: {}, mode: "fast", record: false } as const;
@@ -41,7 +41,10 @@ test("a case that is simulated first releases its thread until the earlier case 
 });
 
 test("a worker runs a case only if it loads the same scenario", async (t) => {
-  const io = memoryIo({ directory: ".", scenarios: new URL("../../fixtures/", import.meta.url) });
+  const io = memoryIo({
+    directory: ".",
+    scenarios: new URL("../../test/fixtures/", import.meta.url),
+  });
   const load = (scenario: typeof twoCases) => {
     const { input } = listCaseTasks(parameters, planRun(scenario, options), options);
     return loadCaseRunner(io, structuredClone(input) as never);

@@ -12,14 +12,14 @@ import type { CaseRun } from "../../../scenarios/engine/runner/run-case.ts";
 import { decodeTrace, encodeTrace } from "../../../sim/kernel/trace/trace-codec.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { isCodeFile } from "../../catalog/user-scenario/path.ts";
-import type { Io } from "../../io.ts";
+import { scratchFile } from "../../files/scratch-file.ts";
 import { parseParallelism } from "../../options/jobs.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
 import type { TaskList, TaskRunner, TaskThread } from "../../parallel/task-list.ts";
-import { runAndAwaitTimers } from "../../real-timers.ts";
+import { runAndAwaitTimers } from "../../process/real-timers.ts";
 import type { RunParameters } from "../../run-store/replay-command.ts";
-import { scratchFile } from "../../run-store/scratch-file.ts";
+import type { Io } from "../../terminal/io.ts";
 import { canCopyWorkload, type RunRequest, warnAboutUnusedJobs } from "./run-request.ts";
 import {
   createMetricsSlot,

@@ -9,12 +9,12 @@ import type { Verdict } from "../../../properties/results/verdict.ts";
 import { claims as statements } from "../../../scenarios/catalog/claims.ts";
 import { worstVerdict } from "../../../scenarios/engine/runner/evaluate/case-verdict.ts";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import type { Io } from "../../io.ts";
 import type { SelectedClaim } from "../../options/claim-ids.ts";
 import type { Parallelism } from "../../options/jobs.ts";
-import type { SeedRange } from "../../options/seed.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
+import type { SeedRange } from "../../run-store/replay-command.ts";
 import { chooseFolder, displayPath } from "../../run-store/store.ts";
+import type { Io } from "../../terminal/io.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import {
   type ClaimEvidence,

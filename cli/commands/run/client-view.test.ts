@@ -1,7 +1,7 @@
 /** The outcome of a user's own workload or scenario file must describe what its clients saw. */
 
 import test, { type ExecutionContext } from "ava";
-import type { Attempt } from "../../file-fuzzer/recount.test-helper.ts";
+import type { Attempt } from "../../test/file-fuzzer/recount.test-helper.ts";
 import {
   countAcknowledged,
   countRequests,

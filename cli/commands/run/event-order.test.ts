@@ -4,8 +4,8 @@ import test from "ava";
 import { readQuorateHistory } from "../../../properties/checks/history-files/quorate-history.ts";
 import { withStandardNames } from "../../../properties/results/metric-aliases.ts";
 import { createTestCli, type TestCli } from "../../commands.test-helper.ts";
-import { type FileRun, runFile } from "../../file-fuzzer/file-run.test-helper.ts";
-import { type Attempt, selectWorkload } from "../../file-fuzzer/recount.test-helper.ts";
+import { type FileRun, runFile } from "../../test/file-fuzzer/file-run.test-helper.ts";
+import { type Attempt, selectWorkload } from "../../test/file-fuzzer/recount.test-helper.ts";
 import type { CasePair } from "../replay/case-pairs.ts";
 import { compareHistories } from "../replay/history-comparison.ts";
 

@@ -5,7 +5,9 @@ import { resolveScenario } from "../../../scenarios/engine/scenario.ts";
 import { type DisplayedSetting, hasName } from "../../../sim/parts/settings/setting.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { type CaseSettings, listEffectiveSettings } from "../../options/settings.ts";
-import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
+import { workloadLines } from "../../options/workload/workload-lines.ts";
+import { formatVersion, readVersion } from "../../process/version.ts";
+import { formatWorkloadArgs } from "../../run-store/replay-command.ts";
 import {
   type Field,
   indented,
@@ -14,8 +16,6 @@ import {
   renderFields,
   renderParagraph,
 } from "../../terminal/terminal.ts";
-import { workloadLines } from "../../terminal/workload-lines.ts";
-import { formatVersion, readVersion } from "../../version.ts";
 import { describeRunChanges } from "./run-changes.ts";
 import type { RunRequest } from "./run-request.ts";
 import { findLoadEnd } from "./run-request.ts";

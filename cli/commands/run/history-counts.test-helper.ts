@@ -4,7 +4,11 @@
  */
 
 import { readFileSync } from "node:fs";
-import { type Attempt, listRequests, parseHistory } from "../../file-fuzzer/recount.test-helper.ts";
+import {
+  type Attempt,
+  listRequests,
+  parseHistory,
+} from "../../test/file-fuzzer/recount.test-helper.ts";
 
 /** Returns the attempts of a case, by default the first, in the order of invocation. */
 export function readAttempts(folder: string, caseName?: string): readonly Attempt[] {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import fc from "fast-check";
 import type { CaseResult } from "../../../properties/results/run-result.ts";
-import type { Attempt } from "../../file-fuzzer/recount.test-helper.ts";
+import type { Attempt } from "../../test/file-fuzzer/recount.test-helper.ts";
 import {
   countAcknowledged,
   countMissing,

@@ -12,11 +12,14 @@ import {
   overviewMarker,
   renderOverview,
 } from "../../../reports/overview-page.ts";
+import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
-import { type ExitCode, exitCode } from "../../exit-code.ts";
-import { type Io, withoutOutput } from "../../io.ts";
+import { relativeUrl, tryReadFile } from "../../files/folders.ts";
+import { replaceFile } from "../../files/write-file.ts";
+import { type ExitCode, exitCode } from "../../process/exit-code.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import { clearEarlierOutput } from "../../run-store/earlier-output.ts";
-import { formatRunOptions, shellQuote } from "../../run-store/replay-command.ts";
+import { formatRunOptions } from "../../run-store/replay-command.ts";
 import {
   chooseFolder,
   displayPath,
@@ -24,7 +27,7 @@ import {
   withFolderWriteError,
 } from "../../run-store/store.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";
-import { replaceFile } from "../../run-store/write-file.ts";
+import { type Io, withoutOutput } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { renderScorecardText } from "../../terminal/scorecard-text.ts";
 import {
@@ -33,8 +36,6 @@ import {
   renderParagraph,
   renderVerdict,
 } from "../../terminal/terminal.ts";
-import { UsageError } from "../../usage-error.ts";
-import { relativeUrl, tryReadFile } from "../stored/folders.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import { summarizeChecks } from "./check-summary.ts";
 import { formatRequestedMetrics, runOnce } from "./run-once.ts";

@@ -7,10 +7,10 @@ import { isObject } from "../../../scenarios/inputs/parsing.ts";
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { type Chargeable, northVirginia, type PriceList } from "../../../sim/parts/items/prices.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
-import type { Io } from "../../io.ts";
-import { parseJson } from "../../reading/file-schemas.ts";
-import { readText } from "../../reading/text-file.ts";
-import { describeSystemError, UsageError } from "../../usage-error.ts";
+import { parseJson } from "../../files/file-schemas.ts";
+import { readText } from "../../files/text-file.ts";
+import { describeSystemError, UsageError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
 
 /** A price file must contain all of these, because a bill is incomplete without them. */
 const requiredPrices = [

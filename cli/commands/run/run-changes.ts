@@ -2,9 +2,9 @@ import type { RunChange } from "../../../properties/results/run-result.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../sim/parts/text/duration-text.ts";
 import { parseLength } from "../../options/scenario-options.ts";
-import { formatWorkloadArgs } from "../../options/workload/load-flags.ts";
 import { describeUserTable } from "../../options/workload/user-table.ts";
 import type { RunParameters } from "../../run-store/replay-command.ts";
+import { formatWorkloadArgs } from "../../run-store/replay-command.ts";
 
 /**
  * Describes how flags other than settings changed the scenario, for readers of the report who did

@@ -1,11 +1,12 @@
 import { basename, dirname, join } from "node:path";
 import type { Scenario } from "../../../scenarios/engine/scenario.ts";
-import { type ExitCode, exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
 import { readClaimIds, type SelectedClaim } from "../../options/claim-ids.ts";
 import { parseParallelism } from "../../options/jobs.ts";
+import { type ExitCode, exitCode } from "../../process/exit-code.ts";
+import { formatVersion, readVersion, readVersionFields } from "../../process/version.ts";
 import { clearEarlierOutput } from "../../run-store/earlier-output.ts";
 import { notePageInFolder, withFolderWriteError } from "../../run-store/store.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import {
   createPaint,
@@ -16,7 +17,6 @@ import {
   renderFields,
   renderVerdict,
 } from "../../terminal/terminal.ts";
-import { formatVersion, readVersion, readVersionFields } from "../../version.ts";
 import {
   type ClaimResult,
   type ClaimsEvaluation,

@@ -23,12 +23,14 @@ import {
   plainText,
 } from "../../../sim/parts/text/number-text.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
-import { type ExitCode, exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
+import { scratchFile } from "../../files/scratch-file.ts";
 import { hasCapacityAnswer, isAboutTable, planCases } from "../../options/workload/file-plan.ts";
+import { describeSkippedLines, renderLogSummary } from "../../options/workload/workload-lines.ts";
 import { getLogParseStats } from "../../options/workload-input.ts";
-import { scratchFile } from "../../run-store/scratch-file.ts";
+import { type ExitCode, exitCode } from "../../process/exit-code.ts";
+import { limitGrowthOfLargeHeap } from "../../process/v8-flags.ts";
 import { chooseFolder, displayPath } from "../../run-store/store.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import {
@@ -44,8 +46,6 @@ import {
   table,
   widestCell,
 } from "../../terminal/terminal.ts";
-import { describeSkippedLines, renderLogSummary } from "../../terminal/workload-lines.ts";
-import { limitGrowthOfLargeHeap } from "../../v8-flags.ts";
 import { renderAnswerLine } from "../plan/plan-summary.ts";
 import { addBaseline } from "./baseline.ts";
 import { renderCaseDetails } from "./case-details.ts";

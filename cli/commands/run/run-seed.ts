@@ -2,9 +2,9 @@ import type { RunRecording, RunResult } from "../../../properties/results/run-re
 import { type Progress, type RunOutput, runScenario } from "../../../scenarios/engine/run.ts";
 import type { Scratch } from "../../../sim/kernel/scratch.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
-import type { Io } from "../../io.ts";
-import { OwnCrash } from "../../own-crash.ts";
-import { UsageError } from "../../usage-error.ts";
+import { OwnCrash } from "../../process/own-crash.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
 import { runCases } from "./case-tasks.ts";
 import { findDifference } from "./determinism.ts";
 import { describeRunChanges } from "./run-changes.ts";

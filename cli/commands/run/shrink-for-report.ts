@@ -2,7 +2,7 @@ import type { MinimalRun } from "../../../properties/results/minimal-run.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { findMinimalRun } from "../../../scenarios/engine/shrinking/minimal-run.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
-import type { Io } from "../../io.ts";
+import type { Io } from "../../terminal/io.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import type { RunRequest } from "./run-request.ts";
 

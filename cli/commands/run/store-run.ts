@@ -2,14 +2,14 @@ import { statSync } from "node:fs";
 import { join } from "node:path";
 import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import type { RunOutput } from "../../../scenarios/engine/run.ts";
-import type { Io } from "../../io.ts";
+import { readVersionFields } from "../../process/version.ts";
 import { createReportOnlyArtifacts, createRunArtifacts } from "../../run-store/artifacts.ts";
 import { recordOwnCode } from "../../run-store/own-code.ts";
 import { formatRunFile } from "../../run-store/run-file.ts";
 import { createRunFile } from "../../run-store/run-record.ts";
 import { linkLatest, writeFolder } from "../../run-store/store.ts";
 import { collectInputs, listInputPaths, listNeededFiles } from "../../run-store/stored-inputs.ts";
-import { readVersionFields } from "../../version.ts";
+import type { Io } from "../../terminal/io.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import type { RunRequest } from "./run-request.ts";
 

@@ -8,10 +8,10 @@ import {
 } from "../../../sim/systems/relational/isolation.ts";
 import { parseRows, parseSchedule } from "../../../sim/systems/relational/schedules/notation.ts";
 import { playSchedule } from "../../../sim/systems/relational/schedules/player.ts";
-import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
-import { exitCode } from "../../exit-code.ts";
+import { exitCode } from "../../process/exit-code.ts";
+import { UsageError, withRangeErrorsAsUsage } from "../../process/usage-error.ts";
 import { printableJson } from "../../terminal/printable.ts";
-import { UsageError, withRangeErrorsAsUsage } from "../../usage-error.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import { renderLevels, renderTimeline, runToJson, type ScheduleRun } from "./schedule-output.ts";
 
 interface Flags {

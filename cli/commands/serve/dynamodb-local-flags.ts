@@ -1,7 +1,7 @@
 /** Accepts the command line of DynamoDB Local, whose long flags begin with a single hyphen. */
 
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
-import { UsageError } from "../../usage-error.ts";
+import { UsageError } from "../../process/usage-error.ts";
 
 /** The equivalent of each flag. An empty list means that `serve` behaves that way by default. */
 const equivalents: Readonly<Record<string, readonly string[]>> = {

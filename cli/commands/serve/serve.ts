@@ -9,19 +9,19 @@ import { Leniency } from "../../../aws/operations/leniency.ts";
 import { describeLateHeal } from "../../../sim/faults/heal.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
-import { type CommandFactory, createCommand } from "../../command.ts";
-import { exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
+import { parseJson } from "../../files/file-schemas.ts";
+import { readText } from "../../files/text-file.ts";
 import { calmOption, lagOption, lenientOption } from "../../options/consistency-flags.ts";
 import { readFaultFlags } from "../../options/fault-flags.ts";
 import { parameterOption, parseParameters } from "../../options/parameter-flag.ts";
 import { parsePort } from "../../options/port.ts";
 import { chooseSeed } from "../../options/seed.ts";
 import { collect } from "../../options/settings.ts";
-import { parseJson } from "../../reading/file-schemas.ts";
-import { readText } from "../../reading/text-file.ts";
+import { exitCode } from "../../process/exit-code.ts";
+import { describeSystemError, toUsageError, UsageError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
-import { describeSystemError, toUsageError, UsageError } from "../../usage-error.ts";
+import { type CommandFactory, createCommand } from "../command.ts";
 import { type Lock, lockFolder } from "../sweep/folder-lock.ts";
 
 interface Flags {
@@ -179,7 +179,7 @@ async function readTableFiles(io: Io, flags: Flags): Promise<readonly object[]> 
   const parameters = parseParameters(flags);
   if (flags.table === undefined) return [];
   // The readers of templates are a large part of the startup time.
-  const { readTableShapes } = await import("../../reading/read-table.ts");
+  const { readTableShapes } = await import("../../tables/read-table.ts");
   return flags.table.flatMap((file) => readTableShapes(io, file, { parameters }));
 }
 

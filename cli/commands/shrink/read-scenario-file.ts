@@ -11,10 +11,10 @@ import {
   parseWithSchema,
   text,
   texts,
-} from "../../reading/file-schemas.ts";
+} from "../../files/file-schemas.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import { storedInputsSchema } from "../../run-store/stored-inputs.ts";
-import { userTableSchema } from "../../run-store/stored-table.ts";
-import { UsageError } from "../../usage-error.ts";
+import { userTableSchema } from "../../tables/stored-table.ts";
 import type { FaultLine, ScenarioFile } from "./scenario-file.ts";
 import { operation, pinnedDraw, tenant, zone } from "./script-schemas.ts";
 

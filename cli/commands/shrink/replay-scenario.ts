@@ -16,7 +16,7 @@ import { getReleaseAdapter } from "../../../scenarios/releases/adapters.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { applyScenarioOptions } from "../../options/scenario-options.ts";
 import { checkChanges } from "../../options/settings.ts";
-import { UsageError, withRangeErrorsAsUsage } from "../../usage-error.ts";
+import { UsageError, withRangeErrorsAsUsage } from "../../process/usage-error.ts";
 import { compareShrunkRun, type ShrunkComparison } from "../replay/shrunk-comparison.ts";
 import {
   describeGeneratorChange,

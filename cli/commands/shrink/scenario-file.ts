@@ -19,14 +19,14 @@ import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { describeFault } from "../../../sim/faults/schedule.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
-import type { Io } from "../../io.ts";
-import { assertFileWritable } from "../../run-store/check-writable.ts";
+import { assertFileWritable } from "../../files/check-writable.ts";
+import { replaceFile } from "../../files/write-file.ts";
+import { describeSystemError, UsageError } from "../../process/usage-error.ts";
+import { readVersion } from "../../process/version.ts";
 import { displayPath } from "../../run-store/store.ts";
 import type { StoredInputs } from "../../run-store/stored-inputs.ts";
-import type { UserTable } from "../../run-store/stored-table.ts";
-import { replaceFile } from "../../run-store/write-file.ts";
-import { describeSystemError, UsageError } from "../../usage-error.ts";
-import { readVersion } from "../../version.ts";
+import type { UserTable } from "../../tables/stored-table.ts";
+import type { Io } from "../../terminal/io.ts";
 
 /** All times are simulated times in microseconds. */
 export interface ScenarioFile {

@@ -11,7 +11,7 @@ import {
   looseObjectSchema,
   oneOfThese,
   text,
-} from "../../reading/file-schemas.ts";
+} from "../../files/file-schemas.ts";
 
 const value = v.union([v.string(), v.number()], "a string or a number");
 /** Any string is accepted here, because each system validates its own consistency levels. */

@@ -4,40 +4,41 @@ import { logOrderIsLinearizable } from "../../../properties/checks/histories/log
 import { getCheckName, isSameCheck } from "../../../properties/results/check-aliases.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
+import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { findScenario, readFileSeed } from "../../catalog/catalog.ts";
+import { type SystemFlag, withSystemSuffix } from "../../catalog/system-suffix.ts";
 import { isCodeFile } from "../../catalog/user-scenario/path.ts";
+import { applyScenarioOptions } from "../../options/scenario-options.ts";
+import { sdkOption } from "../../options/sdk-flag.ts";
+import { chooseSeed } from "../../options/seed.ts";
+import { collect } from "../../options/settings.ts";
+import { systemOption } from "../../options/system-flag.ts";
+import { validateRun } from "../../options/validate-run.ts";
+import { withLoadFlags } from "../../options/workload/load-flags.ts";
+import { openPool } from "../../parallel/pool.ts";
+import { type ExitCode, exitCode } from "../../process/exit-code.ts";
+import { watchInterruption } from "../../process/interruption.ts";
+import { OwnCrash } from "../../process/own-crash.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import { readVersion } from "../../process/version.ts";
+import { recordOwnCode } from "../../run-store/own-code.ts";
+import { displayPath } from "../../run-store/store.ts";
+import type { Io } from "../../terminal/io.ts";
+import { printable, printableJson } from "../../terminal/printable.ts";
+import { createPaint, type Paint, renderVerdict } from "../../terminal/terminal.ts";
 import {
   type CommandFactory,
   createCommand,
   formatExamples,
   type OutputFlags,
-} from "../../command.ts";
-import { type ExitCode, exitCode } from "../../exit-code.ts";
-import { watchInterruption } from "../../interruption.ts";
-import type { Io } from "../../io.ts";
-import { applyScenarioOptions } from "../../options/scenario-options.ts";
-import { sdkOption } from "../../options/sdk-flag.ts";
-import { chooseSeed } from "../../options/seed.ts";
-import { collect } from "../../options/settings.ts";
-import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
-import { validateRun } from "../../options/validate-run.ts";
-import { withLoadFlags } from "../../options/workload/load-flags.ts";
-import { OwnCrash } from "../../own-crash.ts";
-import { recordOwnCode } from "../../run-store/own-code.ts";
-import { shellQuote } from "../../run-store/replay-command.ts";
-import { displayPath } from "../../run-store/store.ts";
-import { printable, printableJson } from "../../terminal/printable.ts";
-import { createPaint, type Paint, renderVerdict } from "../../terminal/terminal.ts";
-import { UsageError } from "../../usage-error.ts";
-import { readVersion } from "../../version.ts";
+} from "../command.ts";
 import { listCaseNames } from "../export/content.ts";
 import { locateScenario } from "../replay/run-sources.ts";
 import { readStoredArgument, scenarioOption } from "../replay/stored-argument.ts";
 import { formatUnitReplay } from "../sweep/failure-groups.ts";
-import { openPool } from "../sweep/pool.ts";
 import { runUnit, type WorkerTask } from "../sweep/run-unit.ts";
 import type { Failure, SeedLine } from "../sweep/seed-line.ts";
-import { shrinkUnit } from "../sweep/shrink-unit.ts";
+import { shrinkOn } from "../sweep/shrink-unit.ts";
 import { readSharedOptions, type SharedFlags } from "../sweep/sweep-request.ts";
 import {
   checkScenarioPath,
@@ -214,7 +215,7 @@ async function shrinkFirstPossible(
   try {
     for (const each of failures) {
       const failure = { ...each, seed: unit.seed, includesLimits: true as const };
-      const file = await (pool?.shrink ?? shrinkUnit)({ ...task, failure });
+      const file = await shrinkOn(pool, { ...task, failure });
       if (file !== undefined || signal.aborted) return file;
     }
     return undefined;

@@ -5,7 +5,7 @@ import { tourStops } from "../../../reports/site/tour-stops.ts";
 import { resolveScenarioAlias } from "../../../scenarios/catalog/aliases.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
-import { UsageError } from "../../usage-error.ts";
+import { UsageError } from "../../process/usage-error.ts";
 
 /** One simulation, and the page that it produces. */
 export interface PlannedPage {

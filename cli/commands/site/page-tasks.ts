@@ -15,11 +15,11 @@ import {
 import { runScenario } from "../../../scenarios/engine/run.ts";
 import { InputError } from "../../../scenarios/inputs/parsing.ts";
 import { findScenario, readCatalogText } from "../../catalog/catalog.ts";
-import type { Io } from "../../io.ts";
-import { OwnCrash } from "../../own-crash.ts";
+import { scratchFile } from "../../files/scratch-file.ts";
+import { replaceFile } from "../../files/write-file.ts";
 import type { TaskRunner } from "../../parallel/task-list.ts";
-import { scratchFile } from "../../run-store/scratch-file.ts";
-import { replaceFile } from "../../run-store/write-file.ts";
+import { OwnCrash } from "../../process/own-crash.ts";
+import type { Io } from "../../terminal/io.ts";
 import type { Progress } from "../../terminal/progress.ts";
 import { formatCompareReplay, readComparison } from "../compare/request.ts";
 import { compareWithSeed } from "../compare/run-comparison.ts";

@@ -6,12 +6,11 @@ import type { Site, SiteBug } from "../../../reports/site/site-model.ts";
 import { topics } from "../../../scenarios/engine/topics.ts";
 import type { ListedScenario } from "../../catalog/listed-scenario.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
-import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
-import { exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
+import { replaceFile } from "../../files/write-file.ts";
 import { type Parallelism, parseParallelism } from "../../options/jobs.ts";
 import { parseSeed } from "../../options/seed.ts";
 import { runTasks } from "../../parallel/run-tasks.ts";
+import { exitCode } from "../../process/exit-code.ts";
 import { clearEarlierSite } from "../../run-store/earlier-output.ts";
 import {
   checkFolder,
@@ -19,9 +18,10 @@ import {
   notePageInFolder,
   withFolderWriteError,
 } from "../../run-store/store.ts";
-import { replaceFile } from "../../run-store/write-file.ts";
+import type { Io } from "../../terminal/io.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { selectBugs } from "../bugs/bug-catalogs.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import { listClaims } from "../list/list-claims.ts";
 import { type PlannedPage, planPages } from "./page-plan.ts";
 import { createPageRunner, type PageTasks, type WrittenPage } from "./page-tasks.ts";

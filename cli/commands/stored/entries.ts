@@ -5,13 +5,13 @@ import { join, relative } from "node:path";
 import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
+import { readFileStart, relativeUrl, tryReadFile, walkFolders } from "../../files/folders.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import { formatRunOptions } from "../../run-store/replay-command.ts";
 import { parseRunFile } from "../../run-store/run-file.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";
-import { UsageError } from "../../usage-error.ts";
 import { compare, parseResultsHeader, readResults } from "../sweep/results-file.ts";
 import { summarizeSweep } from "../sweep/summary.ts";
-import { readFileStart, relativeUrl, tryReadFile, walkFolders } from "./folders.ts";
 import { readOutcome } from "./stored-outcome.ts";
 
 /** Returns all entries under `folder`: first the sweeps by name, then the runs, newest first. */

@@ -3,12 +3,12 @@ import { join } from "node:path";
 import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { renderStoredPage, storedPageMarker } from "../../../reports/stored/stored-page.ts";
 import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
-import type { Io } from "../../io.ts";
+import { tryReadFile } from "../../files/folders.ts";
+import { replaceFile } from "../../files/write-file.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import { displayPath, withFolderWriteError } from "../../run-store/store.ts";
-import { replaceFile } from "../../run-store/write-file.ts";
-import { UsageError } from "../../usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
 import { listStoredEntries } from "./entries.ts";
-import { tryReadFile } from "./folders.ts";
 
 const listFile = "index.html";
 

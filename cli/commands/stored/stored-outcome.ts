@@ -2,7 +2,7 @@ import { type OutcomeTone, toneSymbols } from "../../../properties/outcome/outco
 import type { Verdict } from "../../../properties/results/verdict.ts";
 import type { StoredEntry } from "../../../reports/stored/stored-view.ts";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
-import { readFileStart } from "./folders.ts";
+import { readFileStart } from "../../files/folders.ts";
 
 export type StoredOutcome = Pick<StoredEntry, "verdict" | "sentence" | "outcome">;
 

@@ -10,7 +10,7 @@ import {
 import { createTestCli } from "../../commands.test-helper.ts";
 
 const released = (name: string): string =>
-  fileURLToPath(new URL(`../../released/${name}`, import.meta.url));
+  fileURLToPath(new URL(`../../test/released/${name}`, import.meta.url));
 const sweep = ["sweep", "all-well", "--seeds", "1..2", "--jobs", "1", "--quiet"];
 
 test("runs and sweeps of all versions are listed, and later results are added", async (t) => {

@@ -1,13 +1,13 @@
 import { join, resolve } from "node:path";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
-import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
-import { exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
+import { walkFolders } from "../../files/folders.ts";
+import { exitCode } from "../../process/exit-code.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import { displayPath } from "../../run-store/store.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
-import { UsageError } from "../../usage-error.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import { isSweepFolder, writeSweepPage } from "../sweep/sweep-folder.ts";
-import { walkFolders } from "./folders.ts";
 import { writeStoreIndex } from "./store-index.ts";
 
 /** `quorate stored`: writes pages for the results of earlier runs and sweeps. */

@@ -11,14 +11,14 @@ import {
 } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { findScenario, readCatalogText } from "../../catalog/catalog.ts";
-import type { ExitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
+import type { SystemFlag } from "../../catalog/system-suffix.ts";
 import { parseChanges } from "../../options/settings.ts";
-import type { SystemFlag } from "../../options/system-flag.ts";
 import { parseVaryFlags, type VaryFlags } from "../../options/vary.ts";
+import type { ExitCode } from "../../process/exit-code.ts";
+import { rejectAsUsage, UsageError, withRangeErrorsAsUsage } from "../../process/usage-error.ts";
 import { displayPath } from "../../run-store/store.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
-import { rejectAsUsage, UsageError, withRangeErrorsAsUsage } from "../../usage-error.ts";
 import { formatCellReplay } from "./matrix-output.ts";
 import type { SharedOptions } from "./plan.ts";
 import { runSweep } from "./run-sweep.ts";

@@ -9,13 +9,13 @@ import { dirname, join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
+import { tryReadFile } from "../../files/folders.ts";
 import {
   createTempPath,
   currentProcess,
   hasEnded,
   type WriterProcess,
-} from "../../run-store/temp-paths.ts";
-import { tryReadFile } from "../stored/folders.ts";
+} from "../../files/temp-paths.ts";
 
 export interface Lock {
   release(): void;

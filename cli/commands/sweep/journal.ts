@@ -14,7 +14,7 @@ import {
 } from "node:fs";
 import type { Verdict } from "../../../properties/results/verdict.ts";
 import { isObject, type JsonObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
-import { UsageError } from "../../usage-error.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import { parseLine, type SeedLine } from "./seed-line.ts";
 
 /**

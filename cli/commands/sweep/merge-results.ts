@@ -1,4 +1,4 @@
-import { UsageError } from "../../usage-error.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import { formatStoredVersion } from "../replay/stored-version.ts";
 import { keepNewFeatures } from "./finished-runs.ts";
 import { countPlannedRuns, type SweepPlan, unitName } from "./plan.ts";

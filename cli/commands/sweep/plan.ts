@@ -8,9 +8,9 @@ import type { MatrixPlan, PlannedCell } from "../../../properties/fault-matrix/m
 import type { Variant, Variation } from "../../../properties/results/study-result.ts";
 import { listVariants } from "../../../scenarios/engine/overrides/variants.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
-import type { SeedRange } from "../../options/seed.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import type { SeedRange } from "../../run-store/replay-command.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
-import { UsageError } from "../../usage-error.ts";
 
 /** The options that determine a run, apart from its scenario and seed. */
 export type SharedOptions = Pick<

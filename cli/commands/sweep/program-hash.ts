@@ -4,7 +4,7 @@ import { extname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { filePath } from "../../catalog/user-scenario/path.ts";
 import { listSourceFiles } from "../../catalog/user-scenario/source-files.ts";
-import { toLoadableUrl } from "../../module-url.ts";
+import { toLoadableUrl } from "../../process/module-url.ts";
 
 /**
  * Hashes all code that determines a run's result: the simulator, properties, scenarios and the CLI
@@ -45,11 +45,11 @@ export async function hashScenarioInputs(directory: string, names: readonly stri
 
 /** A bundle is one folder that has the whole program in far fewer files. */
 function listProgramFolders(locate: (url: URL) => string): readonly string[] {
-  const worker = new URL("worker.js", import.meta.url);
+  const worker = new URL("../../worker.js", import.meta.url);
   const loaded = locate(worker);
   const folders =
     loaded === worker.href
-      ? ["sim", "properties", "scenarios", "cli"].map((name) => new URL(`../../../${name}`, worker))
+      ? ["sim", "properties", "scenarios", "cli"].map((name) => new URL(`../${name}`, worker))
       : [new URL(".", loaded)];
   return folders.map((folder) => fileURLToPath(folder));
 }

@@ -5,7 +5,7 @@ import test, { type ExecutionContext } from "ava";
 import { createUser } from "../../user.test-helper.ts";
 
 const journal = readFileSync(
-  new URL("../../released/0.5.0/journal.jsonl", import.meta.url),
+  new URL("../../test/released/0.5.0/journal.jsonl", import.meta.url),
   "utf8",
 );
 const [[study, table]] = JSON.parse(journal.split("\n")[0]!).texts;

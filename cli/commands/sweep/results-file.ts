@@ -14,12 +14,12 @@ import {
   looseObjectSchema,
   parseWithSchema,
   text,
-} from "../../reading/file-schemas.ts";
-import { readTextChunks } from "../../reading/text-file.ts";
+} from "../../files/file-schemas.ts";
+import { readTextChunks } from "../../files/text-file.ts";
+import { replaceFile } from "../../files/write-file.ts";
+import { describeSystemError, UsageError } from "../../process/usage-error.ts";
+import { readVersionFields } from "../../process/version.ts";
 import { runOptionSchemas } from "../../run-store/run-file.ts";
-import { replaceFile } from "../../run-store/write-file.ts";
-import { describeSystemError, UsageError } from "../../usage-error.ts";
-import { readVersionFields } from "../../version.ts";
 import { comparePoints, type SweepPlan } from "./plan.ts";
 import { parseLine, type SeedLine } from "./seed-line.ts";
 

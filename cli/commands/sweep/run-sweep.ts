@@ -1,10 +1,10 @@
 import { basename } from "node:path";
 import { countText } from "../../../sim/parts/text/number-text.ts";
-import { watchInterruption } from "../../interruption.ts";
-import type { Io } from "../../io.ts";
+import { watchInterruption } from "../../process/interruption.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, getOutputWidth } from "../../terminal/terminal.ts";
-import { UsageError } from "../../usage-error.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import { formatReproCommand } from "./failure-groups.ts";
 import { renderMatrixText } from "./matrix-output.ts";

@@ -1,6 +1,6 @@
 import { createCoverageGuide } from "../../../scenarios/engine/guided-search/guide.ts";
 import { countOf, countText, plainText } from "../../../sim/parts/text/number-text.ts";
-import type { Io } from "../../io.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { type FinishedRuns, trackFinishedRuns } from "./finished-runs.ts";

@@ -25,7 +25,7 @@ import {
   parseWithSchema,
   text,
   texts,
-} from "../../reading/file-schemas.ts";
+} from "../../files/file-schemas.ts";
 import { faultListSchema } from "../../run-store/run-file.ts";
 import type { CaseVerdicts } from "../run/tally.ts";
 import type { SweepUnit } from "./plan.ts";

@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
-import { untilInterrupted } from "../../interruption.ts";
-import type { Io } from "../../io.ts";
+import { untilInterrupted } from "../../process/interruption.ts";
 import { recordOwnCode } from "../../run-store/own-code.ts";
+import type { Io } from "../../terminal/io.ts";
 import { createProgress } from "../../terminal/progress.ts";
 import { type ScenarioFile, scenarioFileName, writeScenarioFile } from "../shrink/scenario-file.ts";
 import type { FailureGroup } from "./failure-groups.ts";

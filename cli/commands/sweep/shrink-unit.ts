@@ -1,6 +1,7 @@
 import type { Variant } from "../../../properties/results/study-result.ts";
 import { findScenario } from "../../catalog/catalog.ts";
 import { applyVariant } from "../../options/vary.ts";
+import type { ThreadPool } from "../../parallel/pool.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
 import type { CheckFailure } from "../shrink/shrink-failure.ts";
 import type { WorkerTask } from "./run-unit.ts";
@@ -47,3 +48,7 @@ export async function shrinkUnit(task: ShrinkTask): Promise<ScenarioFile | undef
     interruption && (() => Atomics.load(interruption, 0) === 1),
   );
 }
+
+/** A worker thread leaves the main thread free to handle signals. */
+export const shrinkOn = (pool: ThreadPool | undefined, task: ShrinkTask) =>
+  pool === undefined ? shrinkUnit(task) : pool.run<ScenarioFile | undefined>(task);

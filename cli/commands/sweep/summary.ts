@@ -10,8 +10,8 @@ import { decideSearch, type SearchVerdict } from "../../../scenarios/engine/sear
 import { upgradeCellRun } from "../../../scenarios/releases/matrix-runs.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
-import { type ExitCode, exitCode } from "../../exit-code.ts";
-import { estimateFailureRate, type FailureRateInterval } from "../../failure-rate.ts";
+import { type ExitCode, exitCode } from "../../process/exit-code.ts";
+import { estimateFailureRate, type FailureRateInterval } from "../../terminal/failure-rate.ts";
 import { type Coverage, computeCoverage } from "./coverage.ts";
 import { type FailureGroup, groupFailures } from "./failure-groups.ts";
 import {

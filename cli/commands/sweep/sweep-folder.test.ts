@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join } from "node:path";
 import test from "ava";
 import { createTestCli } from "../../commands.test-helper.ts";
-import { currentProcess } from "../../run-store/temp-paths.ts";
+import { currentProcess } from "../../files/temp-paths.ts";
 import { lockFolder } from "./folder-lock.ts";
 
 const words = ["sweep", "all-well", "--seeds", "1..2", "--jobs", "1", "--quiet", "--out", "mine"];

@@ -9,7 +9,10 @@ import type { Study } from "../../../properties/results/study-result.ts";
 import { formatRunsCsv } from "../../../reports/study/runs-csv.ts";
 import { sweepPageMarker } from "../../../reports/sweep/sweep-page.ts";
 import { filePath, isDataFile, isFile, toFileNamePart } from "../../catalog/user-scenario/path.ts";
-import type { Io } from "../../io.ts";
+import { listSubfolders, readQuorateJson, relativeUrl, tryReadFile } from "../../files/folders.ts";
+import { clearLeftovers } from "../../files/temp-paths.ts";
+import { replaceFile } from "../../files/write-file.ts";
+import { UsageError } from "../../process/usage-error.ts";
 import {
   clearEarlierOutput,
   isStudyCsv,
@@ -23,12 +26,9 @@ import {
   withFolderWriteError,
 } from "../../run-store/store.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";
-import { clearLeftovers } from "../../run-store/temp-paths.ts";
-import { replaceFile } from "../../run-store/write-file.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
-import { UsageError } from "../../usage-error.ts";
 import { isScenarioFile, parseScenarioFile } from "../shrink/read-scenario-file.ts";
-import { listSubfolders, readQuorateJson, relativeUrl, tryReadFile } from "../stored/folders.ts";
 import { lockFolder } from "./folder-lock.ts";
 import { isJournal, type Journal, openJournal } from "./journal.ts";
 import { listCellFiles, nameCasesByColumn, writeCellFiles } from "./matrix-output.ts";

@@ -3,9 +3,10 @@
 import { join } from "node:path";
 import type { Study } from "../../../properties/results/study-result.ts";
 import { countOf, countText, plainText } from "../../../sim/parts/text/number-text.ts";
-import type { Io } from "../../io.ts";
-import { shellQuote } from "../../run-store/replay-command.ts";
+import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
+import { formatVersion, readVersion } from "../../process/version.ts";
 import { displayPath } from "../../run-store/store.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import {
   createPaint,
@@ -14,7 +15,6 @@ import {
   type Paint,
   renderFields,
 } from "../../terminal/terminal.ts";
-import { formatVersion, readVersion } from "../../version.ts";
 import { formatShrunkScenario } from "../shrink/shrink-failure.ts";
 import type { Coverage } from "./coverage.ts";
 import { countPlannedRuns, type SweepPlan } from "./plan.ts";

@@ -15,9 +15,10 @@ import type {
 import { formatValues } from "../../../scenarios/engine/overrides/variants.ts";
 import { decideSearch } from "../../../scenarios/engine/search-verdict.ts";
 import { formatScriptOperation } from "../../../scenarios/engine/shrinking/operation-text.ts";
-import { formatFailureRate, hasBound } from "../../failure-rate.ts";
-import { formatSweepCommand, shellQuote } from "../../run-store/replay-command.ts";
+import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
+import { formatSweepCommand } from "../../run-store/replay-command.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";
+import { formatFailureRate, hasBound } from "../../terminal/failure-rate.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
 import {
   type FailureGroup,

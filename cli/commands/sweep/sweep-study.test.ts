@@ -286,7 +286,7 @@ test("results of an earlier release get no metrics", async (t) => {
   const { json, path } = createProject(t);
   writeFileSync(
     path("old"),
-    readFileSync(new URL("../../released/0.3.0/one.jsonl", import.meta.url)),
+    readFileSync(new URL("../../test/released/0.3.0/one.jsonl", import.meta.url)),
   );
   const { runs, points, outcome } = await json("merge old");
   t.true(runs > 0);

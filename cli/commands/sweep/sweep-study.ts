@@ -3,7 +3,7 @@
 import type { FormatReplay, Study } from "../../../properties/results/study-result.ts";
 import { StudyCollector } from "../../../properties/study/collector.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
-import type { Io } from "../../io.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { renderStudy } from "../../terminal/study-text.ts";
 import { formatReproCommand } from "./failure-groups.ts";

@@ -1,10 +1,11 @@
+import { openPool } from "../../parallel/pool.ts";
 import { runTasks, type TaskIo } from "../../parallel/run-tasks.ts";
 import type { ScenarioFile } from "../shrink/scenario-file.ts";
 import type { SweepUnit } from "./plan.ts";
-import { openPool } from "./pool.ts";
 import { createUnitRunner, type RunOrder, type SweepInputs } from "./run-unit.ts";
 import type { SeedLine } from "./seed-line.ts";
-import { type ShrinkOrder, shrinkUnit } from "./shrink-unit.ts";
+import type { ShrinkOrder } from "./shrink-unit.ts";
+import { shrinkOn } from "./shrink-unit.ts";
 
 export interface SweepCallbacks {
   onResult(line: SeedLine): void;
@@ -58,7 +59,7 @@ export async function openLocalWorkers(
     },
     async shrink(order) {
       if (receivesSignals) pool ??= await openPool(jobs);
-      return (pool?.shrink ?? shrinkUnit)({ ...order, ...shared });
+      return shrinkOn(pool, { ...order, ...shared });
     },
     close: async () => pool?.destroy(),
   };

@@ -1,10 +1,11 @@
 import { findScenario, loadAllScenarios } from "../../catalog/catalog.ts";
-import { type CommandFactory, createCommand, formatExamples } from "../../command.ts";
+import { type SystemFlag, withSystemSuffix } from "../../catalog/system-suffix.ts";
 import { parseChanges } from "../../options/settings.ts";
-import { type SystemFlag, systemOption, withSystemSuffix } from "../../options/system-flag.ts";
+import { systemOption } from "../../options/system-flag.ts";
 import { isFaultMatrix, type VaryFlags, withVaryFlags } from "../../options/vary.ts";
 import { withLoadFlags } from "../../options/workload/load-flags.ts";
-import { UsageError } from "../../usage-error.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import { type CommandFactory, createCommand, formatExamples } from "../command.ts";
 import { runSweep } from "./run-sweep.ts";
 import { withAdvancedSearchFlags, withSearchFlags } from "./search-flags.ts";
 import { sweepExitCode } from "./summary.ts";

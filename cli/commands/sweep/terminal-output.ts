@@ -5,7 +5,7 @@ import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import type { Study } from "../../../properties/results/study-result.ts";
 import { countOf, countText, instantText } from "../../../sim/parts/text/number-text.ts";
-import { describeFailureRate, formatFailureRate } from "../../failure-rate.ts";
+import { describeFailureRate, formatFailureRate } from "../../terminal/failure-rate.ts";
 import { printable } from "../../terminal/printable.ts";
 import { renderStudyOutcome } from "../../terminal/study-text.ts";
 import {

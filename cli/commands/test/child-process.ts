@@ -3,8 +3,8 @@
 import { spawnSync } from "node:child_process";
 import { stripVTControlCharacters } from "node:util";
 import { exec } from "tinyexec";
-import type { Io } from "../../io.ts";
-import { describeSystemError, UsageError } from "../../usage-error.ts";
+import { describeSystemError, UsageError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
 
 export interface ChildOptions extends Pick<Io, "directory" | "environment"> {
   readonly timeoutMs: number;

@@ -7,11 +7,12 @@ import type { TestServerOptions } from "../../../aws/http/test-server.ts";
 import { type Duration, toMs } from "../../../sim/kernel/time.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
-import type { Io } from "../../io.ts";
 import { parsePort } from "../../options/port.ts";
-import { chooseSeed, parseSeedRange, type SeedRange } from "../../options/seed.ts";
-import { readTableShapes } from "../../reading/read-table.ts";
-import { UsageError } from "../../usage-error.ts";
+import { chooseSeed, parseSeedRange } from "../../options/seed.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import type { SeedRange } from "../../run-store/replay-command.ts";
+import { readTableShapes } from "../../tables/read-table.ts";
+import type { Io } from "../../terminal/io.ts";
 import type { Timing, TimingPlan } from "./run-timing.ts";
 
 export interface TestFlags {

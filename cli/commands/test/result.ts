@@ -15,10 +15,10 @@ import { formatStory } from "../../../aws/failure-text/format-story.ts";
 import { writeFailurePage } from "../../../aws/failure-text/write-failure-page.ts";
 import type { Verdict } from "../../../properties/results/verdict.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
-import type { Io } from "../../io.ts";
+import { describeSystemError, isSystemError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { type Paint, renderVerdict } from "../../terminal/terminal.ts";
-import { describeSystemError, isSystemError } from "../../usage-error.ts";
 import { formatReplayCommand, type TestFlags, type TestPlan } from "./options.ts";
 import {
   type CalmDiagnosis,

@@ -10,9 +10,14 @@ import {
   searchSeeds,
 } from "../../../aws/calls/seed-search.ts";
 import { type ServedCalls, startTestServer } from "../../../aws/http/test-server.ts";
-import type { Io } from "../../io.ts";
+import {
+  describeSystemError,
+  isSystemError,
+  toUsageError,
+  UsageError,
+} from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
 import { createProgress } from "../../terminal/progress.ts";
-import { describeSystemError, isSystemError, toUsageError, UsageError } from "../../usage-error.ts";
 import { type ChildResult, runChild } from "./child-process.ts";
 import type { TestPlan } from "./options.ts";
 import { mayComeFromStaleReads } from "./own-writes.ts";

@@ -1,12 +1,12 @@
 import { Option } from "commander";
 import { Leniency } from "../../../aws/operations/leniency.ts";
 import { createMask, maskedTexts } from "../../../scenarios/inputs/tables/secrets.ts";
-import { type CommandFactory, createCommand } from "../../command.ts";
-import { exitCode } from "../../exit-code.ts";
 import { calmOption, lagOption, lenientOption } from "../../options/consistency-flags.ts";
 import { collect } from "../../options/settings.ts";
+import { exitCode } from "../../process/exit-code.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import { createPaint } from "../../terminal/terminal.ts";
+import { type CommandFactory, createCommand } from "../command.ts";
 import { readTestPlan, type TestFlags } from "./options.ts";
 import { renderTestResult, toTestResult, withPage } from "./result.ts";
 import { runSeeds } from "./run-seeds.ts";

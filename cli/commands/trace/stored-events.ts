@@ -5,9 +5,9 @@ import { basename, dirname, join } from "node:path";
 import { isObject, tryParseJson } from "../../../scenarios/inputs/parsing.ts";
 import type { TraceRecord } from "../../../sim/kernel/trace/trace.ts";
 import { splitIntoLines } from "../../../sim/parts/text/lines.ts";
-import type { Io } from "../../io.ts";
-import { readTextChunks } from "../../reading/text-file.ts";
-import { UsageError } from "../../usage-error.ts";
+import { readTextChunks } from "../../files/text-file.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
 import { selectCase } from "../export/content.ts";
 import { readTraces } from "../export/trace-export.ts";
 

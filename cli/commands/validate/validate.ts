@@ -8,18 +8,18 @@ import { expandRows, validationTables } from "../../../scenarios/validation/tabl
 import { type ValidationOptions, validate } from "../../../scenarios/validation/validate.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
+import { type ExitCode, exitCode } from "../../process/exit-code.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
+import { printable, printableJson } from "../../terminal/printable.ts";
+import { createProgress } from "../../terminal/progress.ts";
+import { createPaint, getOutputWidth, type Paint, renderVerdict } from "../../terminal/terminal.ts";
 import {
   type CommandFactory,
   createCommand,
   formatExamples,
   type OutputFlags,
-} from "../../command.ts";
-import { type ExitCode, exitCode } from "../../exit-code.ts";
-import type { Io } from "../../io.ts";
-import { printable, printableJson } from "../../terminal/printable.ts";
-import { createProgress } from "../../terminal/progress.ts";
-import { createPaint, getOutputWidth, type Paint, renderVerdict } from "../../terminal/terminal.ts";
-import { UsageError } from "../../usage-error.ts";
+} from "../command.ts";
 import { readParameters } from "./validation-file.ts";
 import { renderValidationTable } from "./validation-table.ts";
 

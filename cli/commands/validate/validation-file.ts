@@ -11,7 +11,6 @@ import {
   type ValidationOptions,
 } from "../../../scenarios/validation/validate.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
-import type { Io } from "../../io.ts";
 import {
   count,
   integerInRange,
@@ -21,9 +20,10 @@ import {
   parseJson,
   parseWithSchema,
   text,
-} from "../../reading/file-schemas.ts";
-import { readText } from "../../reading/text-file.ts";
-import { describeSystemError, UsageError } from "../../usage-error.ts";
+} from "../../files/file-schemas.ts";
+import { readText } from "../../files/text-file.ts";
+import { describeSystemError, UsageError } from "../../process/usage-error.ts";
+import type { Io } from "../../terminal/io.ts";
 
 const finite = v.custom<number>((value) => Number.isFinite(value), "a number");
 const nonNegative = v.custom<number>((value) => Number(value) >= 0, "a number of at least 0");

@@ -1,9 +1,9 @@
 import { countOf } from "../../../sim/parts/text/number-text.ts";
-import { type CommandFactory, createCommand } from "../../command.ts";
-import { exitCode } from "../../exit-code.ts";
 import { parseJobs } from "../../options/jobs.ts";
+import { exitCode } from "../../process/exit-code.ts";
+import { formatVersion, readVersion } from "../../process/version.ts";
 import { printable } from "../../terminal/printable.ts";
-import { formatVersion, readVersion } from "../../version.ts";
+import { type CommandFactory, createCommand } from "../command.ts";
 import { formatRedisAddress, parseRedisUrl } from "../sweep/redis/address.ts";
 import { connectToRedis } from "../sweep/redis/connect.ts";
 import { runRedisWorker } from "../sweep/redis/work.ts";

@@ -10,8 +10,8 @@ import { describeDemand } from "../../../scenarios/engine/runner/evaluate/run-ca
 import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
 import type { Case, Scenario } from "../../../scenarios/engine/scenario.ts";
 import { listTimeline } from "../../../scenarios/engine/timeline.ts";
-import type { UserTable } from "../../run-store/stored-table.ts";
-import { UsageError } from "../../usage-error.ts";
+import { UsageError } from "../../process/usage-error.ts";
+import type { UserTable } from "../../tables/stored-table.ts";
 import { checkChanges } from "../settings.ts";
 
 export interface CasePlan {

@@ -3,12 +3,11 @@ import {
   allOptions,
   type FlagName,
   toFlagName,
-  type WorkloadFlagValues,
   workloadFlagNames,
 } from "../../../scenarios/inputs/workload/workload-flag-parser.ts";
-import type { Io } from "../../io.ts";
-import { readUserTable } from "../../reading/read-table.ts";
 import type { RunFile } from "../../run-store/run-file.ts";
+import { readUserTable } from "../../tables/read-table.ts";
+import type { Io } from "../../terminal/io.ts";
 import { type ParameterFlag, parameterOption, parseParameters } from "../parameter-flag.ts";
 
 export type LoadFlags = { readonly table?: string } & ParameterFlag & {
@@ -50,11 +49,6 @@ export function readTableAndWorkload(
   };
 }
 
-export const formatTableArgs = (table: RunFile["table"]): readonly string[] => [
-  ...(table === undefined ? [] : ["--table", table.from]),
-  ...Object.entries(table?.parameters ?? {}).flatMap((entry) => ["--parameter", entry.join("=")]),
-];
-
 export function readWorkloadFlags(flags: LoadFlags): Pick<RunFile, "load"> {
   const specified = workloadFlagNames.flatMap((name) => {
     const text = flags[name];
@@ -63,8 +57,3 @@ export function readWorkloadFlags(flags: LoadFlags): Pick<RunFile, "load"> {
   });
   return specified.length === 0 ? {} : { load: Object.fromEntries(specified) };
 }
-
-export const formatWorkloadArgs = (load: WorkloadFlagValues = {}): readonly string[] =>
-  Object.entries(load).flatMap(([name, text]) =>
-    text === "" ? [toFlagName(name)] : [toFlagName(name), text],
-  );

@@ -7,11 +7,11 @@ import type {
   PlanTabRequest,
 } from "../../../../reports/browser/plan-tab-request.ts";
 import { renderPlan, renderPlanContent } from "../../../../reports/plan/page.ts";
-import type { Io, Screen } from "../../../io.ts";
+import { readText } from "../../../files/text-file.ts";
 import { readWorkloadFile } from "../../../options/workload-input.ts";
-import { readTable } from "../../../reading/read-table.ts";
-import { readText } from "../../../reading/text-file.ts";
-import { UsageError } from "../../../usage-error.ts";
+import { UsageError } from "../../../process/usage-error.ts";
+import { readTable } from "../../../tables/read-table.ts";
+import type { Io, Screen } from "../../../terminal/io.ts";
 import { createPlanCommand } from "../../plan/plan-options.ts";
 import { createPageOptions } from "../../plan/plan-page.ts";
 import { type PlanFlags, readPlanRequest, runPlan } from "../../plan/plan-request.ts";

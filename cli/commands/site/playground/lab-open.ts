@@ -1,5 +1,5 @@
 import { readScenarioText } from "../../../catalog/user-scenario/scenario-text.ts";
-import { UsageError } from "../../../usage-error.ts";
+import { UsageError } from "../../../process/usage-error.ts";
 import { withFiles } from "../plan-tab/memory-files.ts";
 
 /** Decodes a file that the user has opened or dropped, as the command line does. */

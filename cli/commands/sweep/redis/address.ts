@@ -1,5 +1,5 @@
-import type { Io } from "../../../io.ts";
-import { UsageError } from "../../../usage-error.ts";
+import { UsageError } from "../../../process/usage-error.ts";
+import type { Io } from "../../../terminal/io.ts";
 
 export interface RedisAddress {
   readonly host: string;

@@ -1,5 +1,5 @@
 import type { Redis } from "ioredis";
-import { UsageError } from "../../../usage-error.ts";
+import { UsageError } from "../../../process/usage-error.ts";
 import { formatRedisAddress, type RedisAddress } from "./address.ts";
 
 /** The timeout for the first response in ms, which allows for a busy machine. */

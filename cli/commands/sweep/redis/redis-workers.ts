@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { isDataFile } from "../../../catalog/user-scenario/path.ts";
-import type { Io } from "../../../io.ts";
+import { UsageError } from "../../../process/usage-error.ts";
+import { formatVersion, readVersion } from "../../../process/version.ts";
+import type { Io } from "../../../terminal/io.ts";
 import { printable } from "../../../terminal/printable.ts";
-import { UsageError } from "../../../usage-error.ts";
-import { formatVersion, readVersion } from "../../../version.ts";
 import type { SweepPlan } from "../plan.ts";
 import { getScenarioInputs, hashProgram } from "../program-hash.ts";
 import { openLocalWorkers, type SweepWorkers } from "../sweep-workers.ts";

@@ -1,10 +1,11 @@
 import { setTimeout as wait } from "node:timers/promises";
 import type { Worker } from "bullmq";
 import type { Redis } from "ioredis";
-import type { Io } from "../../../io.ts";
-import { formatVersion, readVersion } from "../../../version.ts";
-import { openPool, type ThreadPool } from "../pool.ts";
+import { openPool, type ThreadPool } from "../../../parallel/pool.ts";
+import { formatVersion, readVersion } from "../../../process/version.ts";
+import type { Io } from "../../../terminal/io.ts";
 import { hashProgram } from "../program-hash.ts";
+import type { WorkerTask } from "../run-unit.ts";
 import type { SeedLine } from "../seed-line.ts";
 import { type Batch, type BatchResults, prefix } from "./batch.ts";
 import { listOpenSweeps, type OpenSweep } from "./open-sweeps.ts";
@@ -150,7 +151,8 @@ function createBatchRunner(
       if (stop.aborted) break;
       // Without a directory, a batch cannot name a file or code on this machine.
       const source = { texts, scenarios: io.scenarios.href, directory: undefined };
-      lines.push(await pool.runUnit({ ...unit, sharedOptions, ...source }));
+      const task: WorkerTask = { ...unit, sharedOptions, ...source };
+      lines.push(await pool.run<SeedLine>(task));
       runs += 1;
     }
     return lines;

@@ -1,0 +1,100 @@
+import {
+  accessSync,
+  closeSync,
+  constants,
+  copyFileSync,
+  existsSync,
+  fsyncSync,
+  openSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeSync,
+} from "node:fs";
+import { dirname } from "node:path";
+import { isSystemError } from "../process/usage-error.ts";
+import { clearLeftovers, createTempPath } from "./temp-paths.ts";
+
+/** A chunk may share its buffer with the next one, so it must be used before that is requested. */
+export type FileChunks = Iterable<string | Uint8Array>;
+
+interface WriteOptions {
+  /** With "wx", the file must not exist yet. */
+  readonly flag: "wx" | "w";
+  /** Whether to fsync the file, so that it survives a power failure. */
+  readonly synced?: true;
+}
+
+export function writeChunks(
+  path: string,
+  chunks: FileChunks,
+  { flag, synced }: WriteOptions,
+): void {
+  const file = openSync(path, flag);
+  try {
+    for (const bytes of bufferChunks(chunks)) {
+      // A single write call may write only part of the buffer.
+      for (let done = 0; done < bytes.length; ) done += writeSync(file, bytes, done);
+    }
+    if (synced) fsyncSync(file);
+  } finally {
+    closeSync(file);
+  }
+}
+
+/**
+ * Replaces a file atomically, so that readers see either the old or the new contents.
+ *
+ * @throws the operating system's error if writing fails, in which case the file is unchanged
+ */
+export function replaceFile(path: string, chunks: FileChunks): void {
+  const target = existsSync(path) ? realpathSync(path) : path;
+  const folder = dirname(target);
+  // Devices, pipes and files in a read-only folder cannot be replaced, so they are written in
+  // place.
+  if (existsSync(target) && !(statSync(target).isFile() && isWritable(folder))) {
+    return writeChunks(target, chunks, { flag: "w" });
+  }
+  const tempPath = createTempPath(folder);
+  try {
+    clearLeftovers(folder);
+    writeChunks(tempPath, chunks, { flag: "wx", synced: true });
+    moveOver(tempPath, target);
+  } finally {
+    rmSync(tempPath, { force: true });
+  }
+}
+
+function isWritable(folder: string): boolean {
+  try {
+    accessSync(folder, constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function moveOver(tempPath: string, target: string): void {
+  try {
+    renameSync(tempPath, target);
+  } catch (error) {
+    // A file that is bind-mounted into a container cannot be replaced by a rename.
+    if (!isSystemError(error) || error.code !== "EBUSY") throw error;
+    copyFileSync(tempPath, target);
+  }
+}
+
+/** Buffers small strings into chunks that are large enough to justify a system call. */
+function* bufferChunks(contents: FileChunks): Generator<Uint8Array> {
+  let text = "";
+  for (const chunk of contents) {
+    if (typeof chunk === "string") text += chunk;
+    if (text !== "" && (typeof chunk !== "string" || text.length > 1 << 16)) {
+      yield Buffer.from(text);
+      text = "";
+    }
+    if (typeof chunk !== "string") yield chunk;
+  }
+  if (text !== "") yield Buffer.from(text);
+}

@@ -1,0 +1,36 @@
+/** A pool of worker threads that perform the runs of a sweep or the tasks of another command. */
+
+import { extname } from "node:path";
+import { toLoadableUrl } from "../process/module-url.ts";
+import type { TaskAssignment } from "./task-list.ts";
+
+export interface ThreadPool {
+  /** Performs one task, such as a run of a sweep, on any free thread. */
+  run<Result>(task: object): Promise<Result>;
+  /** Stops all threads at once, including those that are still loading or running. */
+  destroy(): Promise<void>;
+  /** Occupies one thread until the assignment has no tasks left. */
+  assign(assignment: TaskAssignment): Promise<unknown>;
+  close(): Promise<void>;
+}
+
+/** Half of V8's default. A larger young generation costs each thread memory and saves little time. */
+const youngGenerationMb = 24;
+
+/** Starts worker threads, which keep the main thread free. */
+export async function openPool(threads: number): Promise<ThreadPool> {
+  const { Piscina } = await import("piscina");
+  const file = extname(import.meta.url) === ".ts" ? "../worker-from-sources.js" : "../worker.js";
+  const pool = new Piscina<object, unknown>({
+    filename: toLoadableUrl(new URL(file, import.meta.url)),
+    minThreads: threads,
+    maxThreads: threads,
+    resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMb },
+  });
+  return {
+    run: <Result>(task: object) => pool.run(task) as Promise<Result>,
+    assign: (assignment) => pool.run(assignment, { transferList: [assignment.port] }),
+    close: () => pool.close({ force: true }),
+    destroy: () => pool.destroy(),
+  };
+}

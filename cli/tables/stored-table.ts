@@ -1,0 +1,139 @@
+/**
+ * The schema of a table definition in a run file. The run stores it so that a replay does not need
+ * the original table file.
+ */
+
+import * as v from "valibot";
+import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
+import { tableSettings } from "../../scenarios/engine/table-note.ts";
+import { isObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
+import { warnIgnored } from "../../scenarios/inputs/tables/notes.ts";
+import type { Duration } from "../../sim/kernel/time.ts";
+import {
+  listOf,
+  objectSchema,
+  oneOfThese,
+  parseWithSchema,
+  positive,
+  text,
+} from "../files/file-schemas.ts";
+
+const units = v.exactOptional(positive);
+const amount = v.exactOptional(v.pipe(v.number("a number"), v.minValue(0, "at least 0")));
+
+/**
+ * An auto scaling policy: the min (`least`) and max (`most`) capacity, and the target utilization.
+ */
+const policy = v.exactOptional(
+  objectSchema({
+    least: positive,
+    most: positive,
+    target: v.exactOptional(positive),
+    scaleInCooldown: v.exactOptional(
+      v.pipe(
+        positive,
+        v.transform((micros) => micros as Duration),
+      ),
+    ),
+  }),
+);
+
+const capacity = objectSchema({
+  mode: oneOfThese(["provisioned", "on-demand"]),
+  read: units,
+  write: units,
+  scaling: v.exactOptional(objectSchema({ read: policy, write: policy })),
+  warmRead: units,
+  warmWrite: units,
+  maxRead: units,
+  maxWrite: units,
+});
+
+const index = objectSchema({
+  name: text,
+  kind: oneOfThese(["global", "local"]),
+  partitionKey: v.exactOptional(text),
+  sortKey: v.exactOptional(text),
+  projection: v.union(
+    [v.picklist(["all", "keys-only"]), listOf(text)],
+    "all, keys-only or a list of attributes",
+  ),
+  capacity: v.exactOptional(capacity),
+  bytes: amount,
+  coverage: v.exactOptional(
+    v.pipe(v.number("a number"), v.minValue(0, "at least 0"), v.maxValue(1, "at most 1")),
+  ),
+});
+
+const note = objectSchema({
+  kind: oneOfThese(["ignored", "not-billed", "assumed"]),
+  subject: text,
+  affectsAnswer: v.boolean("true or false"),
+  text,
+  flags: v.exactOptional(text),
+  missing: v.exactOptional(text),
+  decides: v.exactOptional(listOf(oneOfThese(tableSettings))),
+  indexes: v.exactOptional(listOf(text)),
+});
+
+const described = objectSchema({
+  name: text,
+  partitionKey: text,
+  sortKey: v.exactOptional(text),
+  capacity,
+  indexes: listOf(index),
+  bytes: amount,
+  itemCount: amount,
+  tableClass: v.exactOptional(oneOfThese(["standard-ia"])),
+  pitrRegions: units,
+  requestsPrewarming: v.exactOptional(v.literal(true)),
+  region: v.exactOptional(text),
+  notes: v.exactOptional(listOf(text)),
+  noteDetails: v.exactOptional(listOf(note)),
+  stream: v.exactOptional(
+    oneOfThese(["keys-only", "new-image", "old-image", "new-and-old-images"]),
+  ),
+  expiry: v.exactOptional(text),
+  regions: v.exactOptional(listOf(text)),
+  strong: v.exactOptional(objectSchema({ witness: v.exactOptional(text) })),
+});
+
+export interface UserTable {
+  readonly from: string;
+  /** The values of `--parameter` that the table depends on, without secrets. 0.4.0 stored all. */
+  readonly parameters?: Readonly<Record<string, string>>;
+  readonly described: DescribedTable;
+}
+
+export const userTableSchema = objectSchema({
+  from: text,
+  parameters: v.exactOptional(v.record(text, v.string("text"))),
+  described,
+});
+
+/** A table file with a parsed, masked table. Only scenario files can refer to it. */
+export const formatParsedTable = ({ described: table }: UserTable): string =>
+  `${JSON.stringify({ tool: "quorate", is: "table", table }, undefined, 2)}\n`;
+
+/**
+ * Returns undefined for any other kind of table file.
+ *
+ * @throws UsageError if the table is invalid
+ */
+export function readParsedTable(content: string, name: string): DescribedTable | undefined {
+  const data = tryParseJson(content);
+  if (!isObject(data) || data.tool !== "quorate" || data.is !== "table") return undefined;
+  return parseWithSchema(objectSchema({ tool: text, is: text, table: described }), data, name)
+    .table;
+}
+
+/** Releases up to 0.3.0 stored only the sentences, and warned about those with this wording. */
+const storedWarning = /^Ignored .*(?:auto scaling|resource|module|\.tf)|legacy global table/;
+
+/** Restores the warnings of a table that an earlier release stored. */
+export function restoreWarnings({ described: table, ...source }: UserTable): UserTable {
+  const noteDetails = (table.notes ?? [])
+    .filter((sentence) => storedWarning.test(sentence))
+    .map((sentence) => warnIgnored(source.from, sentence));
+  return { ...source, described: { noteDetails, ...table } };
+}

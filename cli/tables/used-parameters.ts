@@ -1,0 +1,91 @@
+/**
+ * Reduces the values of `--parameter` to what a run may store and print. A value is used if the
+ * file gives another table without it, so no format needs its own rule.
+ */
+
+import {
+  type ParseTableOptions,
+  parseMaskedTable,
+} from "../../aws/table-files/table-definition.ts";
+import type { DescribedTable } from "../../scenarios/engine/described-table.ts";
+import { InputError, isObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
+import { splitList } from "../../scenarios/inputs/tables/parameters.ts";
+import {
+  createMask,
+  listScalars,
+  readWithRealNames,
+  type Secrets,
+} from "../../scenarios/inputs/tables/secrets.ts";
+import type { UserTable } from "./stored-table.ts";
+
+/** A missing value stays, because a parameter that supplies it changes the answer. */
+const omitNotes = ({ notes, noteDetails = [], ...table }: DescribedTable) => ({
+  ...table,
+  missing: noteDetails.flatMap(({ missing }) => missing ?? []),
+});
+
+export function parseUserTable(
+  text: string,
+  options: ParseTableOptions,
+  needsRealNames = false,
+): UserTable {
+  const secrets: Secrets = new Set();
+  const { described, request } = parseMaskedTable(text, options, secrets);
+  const name = options.name && createMask(secrets)(options.name);
+  const used = new Map(Object.entries(options.parameters ?? {}));
+  const serialize = (table: DescribedTable) =>
+    JSON.stringify(needsRealNames ? readWithRealNames(table, omitNotes, []) : omitNotes(table));
+
+  /** Changes or removes a parameter, unless that changes the table. */
+  function tryValue(key: string, value?: string): boolean {
+    const { [key]: _, ...parameters } = Object.fromEntries(used);
+    if (value !== undefined) parameters[key] = value;
+    try {
+      const other = parseMaskedTable(text, { ...options, name, parameters }).described;
+      if (serialize(other) !== serialize(described)) return false;
+    } catch (error) {
+      if (error instanceof InputError) return false;
+      throw error;
+    }
+    if (value === undefined) used.delete(key);
+    else used.set(key, value);
+    return true;
+  }
+
+  const shown = listScalars([omitNotes(described), request.BillingMode, ""]);
+  const hidden = listScalars([...secrets]).filter((each) => !shown.includes(each));
+  const hide = <Value>(value: Value) =>
+    typeof value !== "object" && hidden.includes(String(value))
+      ? `secret-${hidden.indexOf(String(value)) + 1}`
+      : value;
+  const withheld: Record<string, string> = {};
+  for (const [key, value] of used) {
+    if (tryValue(key)) continue;
+    const json = hidden.includes(value) ? undefined : tryParseJson(value);
+    removeUnusedFields(json, () => tryValue(key, JSON.stringify(json)));
+    const list = json === undefined && !hidden.includes(value) ? [...splitList(value)] : [];
+    removeUnusedFields(list, () => tryValue(key, list.join()));
+    const parts = hidden.includes(value) ? [value] : listScalars(json ?? list);
+    if (!parts.some((part) => hidden.includes(part))) continue;
+    const standIn = json ? JSON.stringify(json, (_, each) => hide(each)) : parts.map(hide).join();
+    if (!tryValue(key, standIn)) withheld[key] = withheldValue;
+  }
+  return {
+    from: options.from + (name ? `#${name}` : ""),
+    ...(used.size > 0 && { parameters: { ...Object.fromEntries(used), ...withheld } }),
+    described,
+  };
+}
+
+function removeUnusedFields(value: unknown, isSameTable: () => boolean): void {
+  if (!isObject(value) && !Array.isArray(value)) return;
+  for (const [field, child] of Object.entries(value)) {
+    Reflect.set(value, field, undefined);
+    if (isSameTable()) continue;
+    Reflect.set(value, field, child);
+    removeUnusedFields(child, isSameTable);
+  }
+}
+
+/** Replaces a secret in a printed command if no other value gives the same table. */
+export const withheldValue = "****";

@@ -1,0 +1,74 @@
+/** Oracles that rerun a file in ways that must not hide or change its outages. */
+
+import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
+import type { FileRun } from "./file-run.test-helper.ts";
+
+const listOutages = ({ measures, facts }: CaseResult) =>
+  JSON.stringify([
+    measures.longestOutage,
+    measures.minorityOutage,
+    measures.ninesPerMonth,
+    facts!.incidents?.flatMap(({ scope, outage }) => (outage ? [scope, outage] : [])) ?? [],
+  ]);
+
+/** Adds a fault that usually changes no request, in the middle of an outage if there is one. */
+export async function* checkEqualHistories({
+  file,
+  cases,
+  runVariant,
+}: FileRun): AsyncGenerator<string, void, void> {
+  const { facts, loadEnds } = cases[0]!;
+  const { from = 0, until = loadEnds } = facts.incidents?.find(({ outage }) => outage) ?? {};
+  const fault = { at: `${Math.round((from + until) / 2e3)}ms`, "packet-loss": "0.1%", for: "1ms" };
+  const other = await runVariant({ ...file, faults: [...(file.faults ?? []), fault] });
+  if (!("cases" in other)) return yield `exit code ${other.code}: ${other.err}`;
+  for (const [index, own] of cases.entries()) {
+    const changed = other.cases[index]!;
+    const isEqual = JSON.stringify(own.attempts) === JSON.stringify(changed.attempts);
+    if (isEqual && listOutages(own) !== listOutages(changed))
+      yield `other outages: ${listOutages(changed)} instead of ${listOutages(own)} (${own.name})`;
+  }
+}
+
+const lagMetrics = { index: "indexLagMax", region: "replicationLagMax", stream: "streamLagMax" };
+
+/** Ends the run halfway through its longest outage or lag, with a limit of three quarters of it. */
+export async function* checkCutOff({
+  file,
+  cases,
+  rerun,
+}: FileRun): AsyncGenerator<string, void, void> {
+  const incidents = cases.flatMap(({ facts, loadEnds }, index) =>
+    [
+      { metric: "longestOutage", ...(facts.localOutage ?? facts.outage) },
+      { metric: "minorityOutage", ...facts.minorityOutage },
+      ...(facts.lags ?? [])
+        .filter((lag) => facts.incidents?.some(({ scope }) => scope.lag?.max === lag.max))
+        // The backlog of a throttled GSI grows with the workload, so a shorter one has less lag.
+        .filter(
+          ({ kind }) =>
+            kind !== "index" || !facts.throttling?.some((it) => it.affects === "index-updates"),
+        )
+        .map(({ kind, maxFrom: from, max }) => ({
+          metric: lagMetrics[kind],
+          from,
+          until: from + max,
+        })),
+    ].flatMap(({ metric, from, until }) =>
+      from === undefined || from >= loadEnds
+        ? []
+        : { index, metric, length: until! - from, end: (from + Math.min(until!, loadEnds)) / 2 },
+    ),
+  );
+  const [longest] = incidents.sort((one, other) => other.length - one.length);
+  if (longest === undefined) return;
+  const { index, metric, length, end } = longest;
+  const expect = { metrics: { [metric]: { max: `${Math.floor(0.75e-3 * length)}ms` } } };
+  const flag = `--for=${Math.round(end / 1e3)}ms`;
+  const { code, out, err } = await rerun("run", { ...file, expect }, "--json", flag);
+  if (code > 2) return yield `exit code ${code}: ${flag} ${err}`;
+  const { properties } = (JSON.parse(out) as RunResult).cases[index]!;
+  const check = properties.find(({ name }) => name.startsWith(`${metric} at most`));
+  if (check?.verdict !== "broken" && check?.verdict !== "unknown")
+    yield `${metric} passes when cut off: with ${flag}, ${check?.reason}`;
+}

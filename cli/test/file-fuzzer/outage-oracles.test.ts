@@ -1,0 +1,23 @@
+import test from "ava";
+import { createTestCli } from "../../commands.test-helper.ts";
+import { type FileRun, runFile } from "./file-run.test-helper.ts";
+import { checkCutOff, checkEqualHistories } from "./outage-oracles.test-helper.ts";
+
+for (const system of ["dynamodb", "cassandra:ALL", "mongodb", "postgres:on"])
+  test(`the outage oracles accept ${system}, and notice a wrong outage`, async (t) => {
+    const file = {
+      systems: [system],
+      workload: { rate: "10/s" },
+      faults: [{ at: "4s", crash: ["storage-a", "storage-b", "storage-c"], for: "4s" }],
+      duration: "10s",
+    };
+    const run = (await runFile(createTestCli(t), file, 1)) as FileRun;
+    const complain = async (oracle: typeof checkCutOff) => (await oracle(run).next()).value ?? "";
+    t.is(await complain(checkEqualHistories), "");
+    t.is(await complain(checkCutOff), "");
+    const { facts, measures } = run.cases[0]!;
+    Object.assign(measures.longestOutage!, { value: 1 });
+    t.regex(await complain(checkEqualHistories), /^other outages/);
+    Object.assign(facts, { localOutage: { from: 0, until: 4e6 } });
+    t.regex(await complain(checkCutOff), /^longestOutage passes when cut off/);
+  });

@@ -1,0 +1,254 @@
+/** Oracles that run the file again with another command, a flag or one key less. */
+
+import { copyFileSync, readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { toStandardMetric } from "../../../properties/results/metric-aliases.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
+import type { StudyPoint } from "../../../properties/results/study-result.ts";
+import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
+import { listPreloadedItems } from "../../../sim/client/request-log/initial-table-state.ts";
+import { createPersistentTestCli } from "../../commands.test-helper.ts";
+import { expandPage } from "../../page-text.test-helper.ts";
+import { checkAnimations } from "./animation-oracle.test-helper.ts";
+import { checkClients } from "./client-oracle.test-helper.ts";
+import {
+  type FileData,
+  formatFile,
+  getValue,
+  listPaths,
+  listRequests,
+  listSystems,
+  removePath,
+} from "./file-data.test-helper.ts";
+import type { FileRun } from "./file-run.test-helper.ts";
+import { checkMatrixCell } from "./matrix-oracle.test-helper.ts";
+import { checkCutOff, checkEqualHistories } from "./outage-oracles.test-helper.ts";
+import { checkOutcome } from "./outcome-oracle.test-helper.ts";
+import { checkSameVerdict } from "./same-verdict-oracle.test-helper.ts";
+
+type Complaints = AsyncGenerator<string, void, void>;
+
+const pickBySeed = <Value>(values: readonly Value[], seed: number): Value | undefined =>
+  values[(Math.imul(seed, 0x9e3779b1) >>> 8) % values.length];
+
+/** An expectation that the run does not meet still fails with a flag that changes nothing. */
+async function* checkExpectation({ file, seed, cases, rerun }: FileRun): Complaints {
+  const shared = Object.entries(cases[0]!.measures).filter(([name]) =>
+    cases.every(({ measures }) => name in measures),
+  );
+  const [metric, { value, unit, lower = value, upper = value }] = pickBySeed(shared, seed)!;
+  const above = Math.ceil(2 * Math.abs(upper ?? lower)) + 1;
+  const bounds = unit.startsWith("share")
+    ? { [value > 0.5 ? "max" : "min"]: value > 0.5 ? "25%" : "75%" }
+    : { min: /^[mµ]?s$/.test(unit) ? `${above}${unit}` : above };
+  const [system, other] = listSystems(file);
+  const flags = pickBySeed(
+    [
+      ["--rate", `${file.workload.rate}`],
+      ["--keys", `${file.workload.keys}`],
+      ["--length", file.duration ?? file.workload.length],
+      other === undefined ? ["--system", system!] : [],
+    ],
+    seed + 1,
+  )!;
+  const expect = { metrics: { [metric]: bounds } };
+  const { code, out, err } = await rerun("run", { ...file, expect }, "--json", ...flags);
+  // Without an upper bound, no minimum is certainly missed.
+  if (code !== 1 && !(code === 2 && upper === null))
+    return yield `exit code ${code}: ${JSON.stringify(expect)} ${flags.join(" ")} ${err}`;
+  if (summarize(JSON.parse(out)) !== summarize({ cases }))
+    yield `${flags[0]} changed the run: its value is the file's own`;
+}
+
+const summarize = ({ cases }: Pick<RunResult, "cases">) =>
+  JSON.stringify(cases.map(({ fingerprint, measures }) => [fingerprint, measures]));
+
+/** Removing a key changes the run or what is printed about it, such as a note. */
+async function* checkKeyEffect(run: FileRun): Complaints {
+  const { file, seed, rerun } = run;
+  const paths = listPaths({ table: file.table, workload: file.workload }).filter(
+    (path) => path.length === (path[1] === "indexes" ? 4 : 2) && !mayHaveNoEffect(file, path),
+  );
+  const path = pickBySeed(paths, seed);
+  if (path === undefined || new RegExp(`note: .*\\b${path.at(-1)}\\b`).test(run.err)) return;
+  // Reads of random sort keys find no item unless the workload writes some.
+  const hasWrites = run.cases.some(({ facts }) => facts.writes.acknowledged > 0);
+  if (
+    path.at(-1) === "itemBytes" &&
+    !hasWrites &&
+    (file.workload.items === 0 ||
+      typeof file.workload.sortKeys === "string" ||
+      (!file.table && !file.workload.items) ||
+      run.cases.every(({ facts }) => !facts.requests?.served))
+  )
+    return;
+  const changed = removePath(file, path);
+  const { code, out, err } = await rerun("run", changed, "--json");
+  // Another key needs this one.
+  if (code === 254) return;
+  if (code > 2) return yield `crash: without ${path.join(".")}, ${err}`;
+  if (summarize(JSON.parse(out)) !== summarize(run.result)) return;
+  if (
+    path.at(-1) === "items" &&
+    listRequests(file).join() === "add-one" &&
+    (await incrementsEveryCounter(file, run)) &&
+    (await incrementsEveryCounter(changed, run))
+  )
+    return;
+  const printed = await rerun("run", changed);
+  const normalize = (text: string) => text.replace(/^report .*\n|:\d+:\d+/gm, "");
+  if (normalize(printed.out + printed.err) === normalize(run.out + run.err))
+    yield `${path.filter((step) => typeof step === "string").join(".")}: the key changes nothing`;
+}
+
+/** An increment treats a missing counter as 0, which is also the value of a preloaded one. */
+async function incrementsEveryCounter(file: FileData, { cases }: FileRun): Promise<boolean> {
+  const scenario = await parseScenario(formatFile(file));
+  const getName = ({ key, sort }: { key: unknown; sort?: unknown }) => `${key}/${sort}`;
+  return cases.every(({ attempts }, index) => {
+    const increments = attempts.filter(
+      ({ kind, outcome }) => kind === "update" && outcome === "ok",
+    );
+    const names = new Set(increments.map((each) => getName(each.item ?? each)));
+    const preloaded = listPreloadedItems(scenario.cases[index]!.workload ?? scenario.workload);
+    return preloaded.every((each) => names.has(getName(each)));
+  });
+}
+
+function mayHaveNoEffect(file: FileData, path: readonly (string | number)[]): boolean {
+  const value: unknown = getValue(file, path);
+  switch (path.at(-1)) {
+    // Without these, a run is many times longer. `checkExpectation` passes them as flags.
+    case "rate":
+    case "keys":
+    case "length":
+    // These are only names.
+    case "name":
+    case "partitionKey":
+    // The rest can repeat a default.
+    case "onDemand":
+    case "retries":
+    case "writeLevel":
+    case "start":
+      return true;
+    case "wcu":
+    case "rcu":
+      if (path.length > 2) return value === (file.table[path.at(-1)!] ?? file.table.wcu);
+      return value === file.table[path[1] === "rcu" ? "wcu" : "rcu"];
+    case "partitions":
+      return value === 1 || value === 4;
+    case "requests":
+      return (
+        file.workload.requests.put === file.workload.requests.get &&
+        Object.keys(value!).sort().join() === "get,put"
+      );
+    case "items":
+      return value === (file.table ? 100 : 0);
+    default:
+      return ["all", "standard", "off"].includes(`${value}`);
+  }
+}
+
+/** A study that restores a changed rate and a removed key has the metrics of the file's own run. */
+async function* checkStudy({ file, seed, cases, rerun }: FileRun): Complaints {
+  const paths = listPaths(file).filter(
+    (path) =>
+      /^(table|workload|topology|faults|settings)\.(?!rate)/.test(path.join(".")) &&
+      typeof path.at(-1) === "string",
+  );
+  const path = pickBySeed(paths, seed)!;
+  // The last key of a mapping is restored in its place, and the order of zones or requests matters.
+  const last = [...path.slice(0, -1), Object.keys(getValue(file, path.slice(0, -1))).at(-1)!];
+  const vary = { "workload.rate": [file.workload.rate], [last.join(".")]: [getValue(file, last)] };
+  const flags = Object.entries(vary).map(
+    ([name, [value]]) => `--vary=${name}=${JSON.stringify(value)}`,
+  );
+  const runStudy = (base: FileData) => {
+    const changed = base === file ? file : { ...base, workload: { ...base.workload, rate: "7/s" } };
+    return pickBySeed([true, false], seed + 1)
+      ? rerun("run", { ...changed, vary }, "--json")
+      : rerun("run", changed, "--json", ...flags);
+  };
+  const first = await runStudy(removePath(file, last));
+  // Another key may need the removed one, and a fault may need the original rate.
+  const { code, out, err } = first.code === 254 ? await runStudy(file) : first;
+  if (code > 2) return yield `exit code ${code}: ${flags.join(" ")} ${err}`;
+  const points: readonly StudyPoint[] = JSON.parse(out).points;
+  for (const { name, measures } of cases) {
+    const metrics = points.find((point) => point.case === name)?.metrics ?? {};
+    for (const [metric, measure] of Object.entries(measures)) {
+      const { p50: studied, lowerBounds } = metrics[toStandardMetric(metric)] ?? {};
+      const value = (lowerBounds && measure.lower) ?? measure.value;
+      if (studied !== value) return yield `${metric}: ${studied} in the study, ${value} in run`;
+    }
+  }
+}
+
+/** A later case that restores the rate and the faults is the file's own run. */
+async function* checkCases({ file, cases, rerun }: FileRun): Complaints {
+  const { systems, faults = [], ...shared } = file;
+  if (systems.length > 1) return;
+  const [system] = systems;
+  const own = { name: "own", system, faults, workload: { rate: file.workload.rate } };
+  const withCases = {
+    ...shared,
+    workload: { ...file.workload, rate: "7/s" },
+    cases: [{ name: "first", system }, own],
+    metrics: ["requests"],
+    headline: "own",
+    labels: { requests: "sent" },
+    answer: "It sent {requests of own} requests.",
+  };
+  const { code, out, err } = await rerun("run", withCases, "--json");
+  // A setting or a query may need the timeline, which the first case lacks.
+  if (code === 254 && faults.some((each: FileData) => each["add-index"] ?? each["update-table"]))
+    return;
+  if (code > 2) return yield `exit code ${code}: ${err}`;
+  const { verdict, sentence, cases: results }: RunResult = JSON.parse(out);
+  const { fingerprint, measures } = cases[0]!;
+  if (results[1]!.fingerprint !== fingerprint) yield "another fingerprint: as a case";
+  const answer = `It sent ${measures.requests?.value.toLocaleString("en-US")} requests.`;
+  if (verdict === "holds" && sentence !== answer) yield `wrong answer: ${sentence}`;
+}
+
+/** The file's relative path counts as a second scenario. */
+async function* checkOverview({ file, cases, code, rerun }: FileRun): Complaints {
+  const overview = await rerun("run", file, "file.yaml");
+  if (overview.code !== code) return yield `exit code ${overview.code}: ${overview.err}`;
+  const harmed = cases.filter(
+    ({ facts: { requests, outage, writes, staleness } }) =>
+      requests?.failures.length || outage || writes.losses.length || staleness?.share,
+  );
+  const marked = overview.out.match(/^[▲✖] /gm)?.length ?? 0;
+  if (marked < 2 * harmed.length) yield `a row hides a problem: ${overview.out}`;
+}
+
+async function* checkReportReplay({ reportPath }: FileRun): Complaints {
+  const origin = join(reportPath, "../..");
+  if (expandPage(readFileSync(reportPath, "utf8")).includes(origin))
+    yield `the page contains the absolute path ${origin}`;
+  const { directory, type } = createPersistentTestCli();
+  try {
+    copyFileSync(reportPath, join(directory, "report.html"));
+    const { code, out, err } = await type("replay", "report.html");
+    if (code !== 0) yield `exit code ${code}: ${out}${err}`;
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
+}
+
+export const rerunOracles: Readonly<Record<string, (run: FileRun) => Complaints>> = {
+  compare: checkSameVerdict,
+  expectation: checkExpectation,
+  "key-effect": checkKeyEffect,
+  study: checkStudy,
+  cases: checkCases,
+  clients: checkClients,
+  replay: checkReportReplay,
+  animations: checkAnimations,
+  outcome: checkOutcome,
+  "equal-histories": checkEqualHistories,
+  "cut-off": checkCutOff,
+  overview: checkOverview,
+  matrix: checkMatrixCell,
+};

@@ -1505,7 +1505,7 @@ scenarios/runner/under-told-load:
 scenarios/runner/unknown-consistency:
   scenarios/engine/runner/prepare/workload-support.ts: validateWorkloadSupport as refuseUnknownConsistency
 scenarios/runner/unknown-promises:
-  scenarios/engine/runner/prepare/assemble.ts: validateExpectations as refuseUnknownPromises
+  scenarios/engine/runner/prepare/validate-expectations.ts: validateExpectations as refuseUnknownPromises
 scenarios/runner/version:
   scenarios/engine/runner/version.ts: tool, version
 scenarios/runner/watch-again:

@@ -13,13 +13,13 @@ import { createIndependentRunner, runSearches } from "./search.ts";
 type Switches = Readonly<Record<string, { readonly mistake: string; readonly caughtBy: string }>>;
 
 const protocols = new URL("../../../sim/systems/", import.meta.url);
-const catalogues = new URL("../../systems/", import.meta.url);
+const catalogues = new URL("../../bugs/", import.meta.url);
 const systems = readdirSync(protocols).filter((name) =>
   existsSync(new URL(`${name}/bugs.ts`, protocols)),
 );
 
 const catalogueOf = async (system: string): Promise<BugCatalog> =>
-  (await import(new URL(`${system}/bugs.ts`, catalogues).href)).default;
+  (await import(new URL(`${system}/catalog.ts`, catalogues).href)).default;
 
 for (const system of systems) {
   test(`the catalog of ${system} lists every injectable bug`, async (t) => {

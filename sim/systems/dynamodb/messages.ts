@@ -1,6 +1,6 @@
 /**
  * The message types of all DynamoDB roles. Client requests and responses pass through unchanged
- * (`client/operation.ts`).
+ * (`parts/requests/operation.ts`).
  */
 
 import type { HealthMessage } from "../../client/driver.ts";

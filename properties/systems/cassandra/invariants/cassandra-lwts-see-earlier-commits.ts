@@ -14,12 +14,9 @@ import { toCheckId } from "../../../results/check-aliases.ts";
 import { listReplicaCounts } from "../copies.ts";
 import { findLatestProposal, getCommitted } from "../rules/ballots.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
-import {
-  type ClusterTracker,
-  getTracker,
-  type TrackedRequest,
-} from "../tracking/cluster-tracker.ts";
+import { type ClusterTracker, getTracker } from "../tracking/cluster-tracker.ts";
 import type { BallotRow, KeyBallots, Round } from "../tracking/paxos-rounds.ts";
+import type { TrackedRequest } from "../tracking/tracked-request.ts";
 
 /**
  * Follows the Paxos rounds of each key. A commit needs a majority of acceptors, and a row read

@@ -5,13 +5,10 @@ import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
 import type { RoleView } from "../../../contracts/property.ts";
 import { findIndexKey } from "../../../history-analysis/rules/expected-page.ts";
-import {
-  type ClusterTracker,
-  getTracker,
-  type TrackedRequest,
-} from "../tracking/cluster-tracker.ts";
+import { type ClusterTracker, getTracker } from "../tracking/cluster-tracker.ts";
 import type { Mutation } from "../tracking/key-log.ts";
 import { checkResult, findRequired, satisfiesLevel } from "../tracking/read-rules.ts";
+import type { TrackedRequest } from "../tracking/tracked-request.ts";
 
 export const cassandraQueriesSeeAcknowledged = defineInvariant({
   name: "cassandra-queries-see-acknowledged",

@@ -3,12 +3,9 @@ import { node } from "../../../../sim/systems/cassandra/node.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
-import {
-  type ClusterTracker,
-  getTracker,
-  type TrackedRequest,
-} from "../tracking/cluster-tracker.ts";
+import { type ClusterTracker, getTracker } from "../tracking/cluster-tracker.ts";
 import { checkResult, findRequired, satisfiesLevel } from "../tracking/read-rules.ts";
+import type { TrackedRequest } from "../tracking/tracked-request.ts";
 
 /**
  * Checks that a read returns the latest acknowledged or previously read value whose quorum overlaps

@@ -4,9 +4,10 @@ import { getReplicas } from "../../../../sim/systems/cassandra/placement.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
 import { defineInvariant } from "../../../contracts/invariant.ts";
 import { toCheckId } from "../../../results/check-aliases.ts";
-import { getTracker, type TrackedRequest } from "../tracking/cluster-tracker.ts";
+import { getTracker } from "../tracking/cluster-tracker.ts";
 import type { KeyLog, Mutation } from "../tracking/key-log.ts";
 import { satisfiesLevel } from "../tracking/read-rules.ts";
+import type { TrackedRequest } from "../tracking/tracked-request.ts";
 
 /** Checks what nodes have flushed, not what they reported to the coordinator. */
 export const cassandraWritesMeetConsistencyLevel = defineInvariant({

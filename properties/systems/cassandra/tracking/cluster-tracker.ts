@@ -5,12 +5,7 @@
  */
 
 import type { Address } from "../../../../sim/kernel/role.ts";
-import type {
-  Done,
-  Request,
-  RequestId,
-  Response,
-} from "../../../../sim/parts/requests/operation.ts";
+import type { RequestId, Response } from "../../../../sim/parts/requests/operation.ts";
 import type { WriteLevel } from "../../../../sim/systems/cassandra/levels.ts";
 import type {
   CassandraMessage,
@@ -22,26 +17,15 @@ import type { Proposal } from "../../../../sim/systems/cassandra/paxos/proposal.
 import { getReplicas } from "../../../../sim/systems/cassandra/placement.ts";
 import { listReplicationFactors } from "../../../../sim/systems/cassandra/replication-factors.ts";
 import type { Config } from "../../../../sim/systems/cassandra/settings.ts";
-import type {
-  NodeSetup,
-  NodeState,
-  PaxosCall,
-  ReadCall,
-} from "../../../../sim/systems/cassandra/state.ts";
+import type { NodeSetup, NodeState, PaxosCall } from "../../../../sim/systems/cassandra/state.ts";
 import { listDurableRecords } from "../../../checks/durable-records.ts";
 import type { RoleStep, Step, World } from "../../../contracts/property.ts";
 import { getLatestTimestamp } from "../rules/last-write-wins.ts";
 import { computeQuorum, countOverlap, type Quorum } from "../rules/quorums.ts";
 import { DataLosses } from "./data-losses.ts";
-import {
-  type Confirmation,
-  isWrittenBy,
-  KeyLog,
-  type LossCounts,
-  type Mutation,
-} from "./key-log.ts";
+import { type Confirmation, isWrittenBy, KeyLog, type Mutation } from "./key-log.ts";
 import { listMutations, qualifyKey, resolveLevel, toPlainLevel } from "./request-terms.ts";
-import { RingTracker, type RingView } from "./ring-tracker.ts";
+import { RingTracker } from "./ring-tracker.ts";
 import {
   confirmInitialItem,
   listInitialMutations,
@@ -49,33 +33,12 @@ import {
   recordReceived,
   recordStored,
 } from "./stored-rows.ts";
+import type { CompletedRequest, TrackedRequest } from "./tracked-request.ts";
 
 type NodeStep = RoleStep<NodeState, CassandraMessage, CassandraRecord>;
 
-/** A request as of the step in which its coordinator received it. */
-export interface TrackedRequest extends LossCounts, RingView {
-  readonly request: Request;
-  readonly key: string;
-  readonly level: WriteLevel;
-  /** Whether the request uses Paxos: a conditional write or a SERIAL read. */
-  readonly isSerial: boolean;
-  readonly quorum: Quorum;
-  readonly step: number;
-  /** Whether the coordinator's view of the ring was the true ring. */
-  readonly knowsRing: boolean;
-  /** The key's confirmations when the request began. */
-  readonly confirmations: readonly Confirmation[];
-  /** The coordinator's state for a plain read that needs other nodes. */
-  readonly read: ReadCall | undefined;
-  mutations: readonly Mutation[];
-}
-
-interface CompletedRequest {
-  readonly tracked: TrackedRequest;
-  readonly response: Done;
-}
-
 const none: readonly never[] = [];
+
 const trackers = new WeakMap<World, ClusterTracker>();
 
 export function getTracker(world: World): ClusterTracker {

@@ -6,8 +6,9 @@ import type { WriteLevel } from "../../../../sim/systems/cassandra/levels.ts";
 import type { NodeState } from "../../../../sim/systems/cassandra/state.ts";
 import type { RoleView } from "../../../contracts/property.ts";
 import { hasEnoughReplicas } from "../rules/quorums.ts";
-import type { ClusterTracker, TrackedRequest } from "./cluster-tracker.ts";
+import type { ClusterTracker } from "./cluster-tracker.ts";
 import type { Confirmation, Mutation } from "./key-log.ts";
+import type { TrackedRequest } from "./tracked-request.ts";
 
 /**
  * Returns the latest confirmation (a write that a client already saw acknowledged or read) that the

@@ -2,7 +2,6 @@
  * Turns a scenario into the inputs of a simulation: machines, role placements, clients and faults.
  */
 
-import type { Property } from "../../../../properties/contracts/property.ts";
 import {
   getSystemChecks,
   getSystemDriver,
@@ -22,11 +21,9 @@ import type { SimulationOptions } from "../../../../sim/kernel/simulation-option
 import type { Deployment, System } from "../../../../sim/kernel/system.ts";
 import type { NetworkSpec, Placement } from "../../../../sim/kernel/topology.ts";
 import { itemName } from "../../../../sim/parts/requests/item-key.ts";
-import { suggestNearest } from "../../../../sim/parts/text/nearest.ts";
 import { drawPlacement } from "../../placement.ts";
 import {
   type Case,
-  type Expectation,
   type Scenario,
   type Tenant,
   type Topology,
@@ -53,32 +50,8 @@ import { type Phases, planPhases } from "./phases.ts";
 import { addRandomFaults, hasRandomFaults, listRandomFaultWarnings } from "./random-faults.ts";
 import type { FaultPeer } from "./shared-faults.ts";
 import { toSimulationOptions } from "./simulation-options.ts";
+import { validateExpectations } from "./validate-expectations.ts";
 import { validateWorkloadSupport } from "./workload-support.ts";
-
-/** @throws RangeError if an expectation has no check, or has a check of an unknown kind */
-export function validateExpectations(expect: readonly Expectation[]): void {
-  for (const [index, expectation] of expect.entries()) {
-    const property: Partial<Property> | undefined = expectation?.property;
-    if (property === undefined) {
-      throw new RangeError(
-        `Expectation ${index + 1} has no property. Create expectations with holds(…) or breaks(…).`,
-      );
-    }
-    const { kind, name } = property;
-    if (kind !== undefined && kind in propertyKinds) continue;
-    throw new RangeError(
-      `The property "${name}" has the kind "${kind}"; ${suggestNearest(String(kind), Object.keys(propertyKinds))}.`,
-    );
-  }
-}
-
-const propertyKinds: Readonly<Record<Property["kind"], true>> = {
-  invariant: true,
-  history: true,
-  final: true,
-  figure: true,
-  sometimes: true,
-};
 
 /** Everything that determines a run, except the seed and the mode. */
 export interface Assembled {

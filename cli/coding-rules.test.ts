@@ -3,11 +3,13 @@
  */
 
 import { readdirSync, readFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import test from "ava";
 import { messagesConserved } from "../properties/checks/invariants/messages-conserved.ts";
 import type { SystemChecks } from "../properties/contracts/system-checks.ts";
 import { getCheckName } from "../properties/results/check-aliases.ts";
+import { groupBy } from "../sim/parts/collections/group-by.ts";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
 
@@ -140,6 +142,18 @@ test("no file in the deterministic folders exceeds its size limit", (t) => {
     .map((file) => ({ file, lines: readFileSync(root + file, "utf8").split("\n").length - 1 }))
     .filter(({ lines }) => lines > 330);
   t.deepEqual(long, []);
+});
+
+test("no folder has over 40 source files", (t) => {
+  const sources = [...pure, ...["aws", "api", "cli"].flatMap(filesUnder)];
+  const folders = groupBy(
+    sources.filter((file) => !file.endsWith(".generated.ts")),
+    dirname,
+  );
+  t.deepEqual(
+    [...folders].flatMap(([folder, files]) => (files.length > 40 ? folder : [])),
+    [],
+  );
 });
 
 const compare = (left: string, right: string): number => (left < right ? -1 : left > right ? 1 : 0);

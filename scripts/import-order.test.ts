@@ -1,0 +1,76 @@
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import test from "ava";
+import { root } from "./paths.js";
+
+const resolve = (path: string) => fileURLToPath(new URL(path, root));
+const importOrder: Record<string, Record<string, string>> = createRequire(import.meta.url)(
+  resolve("scripts/import-order.cjs"),
+);
+
+function drawLayers(): string {
+  const layers = Object.entries(importOrder).map(([layer, folders]) => ({
+    layer,
+    rows: Object.entries(folders).map(([name, text]) => `${name.padEnd(18)}${text}`),
+  }));
+  return layers
+    .flatMap(({ layer, rows }, index) => [
+      ...(index === 0 ? [] : ["▲"]),
+      `┌─ ${layer}/`,
+      ...rows.map((row, at) => `${at < rows.length - 1 ? "│" : "└"}  ${row.replaceAll("`", "")}`),
+    ])
+    .join("\n");
+}
+
+test("the picture in docs/architecture.md shows the import rules", (t) => {
+  const page = resolve("docs/architecture.md");
+  const expected = readFileSync(page, "utf8").replace(
+    /```\n┌─[^`]*```/,
+    `\`\`\`\n${drawLayers()}\n\`\`\``,
+  );
+  if (process.env.UPDATE_GOLDEN === "1") writeFileSync(page, expected);
+  t.true(expected.includes(drawLayers()));
+  t.is(readFileSync(page, "utf8"), expected, "run `npm run golden`");
+});
+
+test("the import check fails on a cycle between any two folders of a layer", (t) => {
+  const project = mkdtempSync(join(tmpdir(), "quorate-imports-"));
+  t.teardown(() => rmSync(project, { recursive: true }));
+  const write = (path: string, text: string) => {
+    mkdirSync(dirname(join(project, path)), { recursive: true });
+    writeFileSync(join(project, path), text);
+  };
+  // Each folder imports a type from every other. No file is part of a cycle.
+  const pairs = Object.entries(importOrder).flatMap(([layer, contents]) => {
+    const folders = [...Object.keys(contents), "new-a", "new-b"];
+    return folders.flatMap((from) => {
+      const others = folders.filter((to) => to !== from);
+      const imports = others.map(
+        (to, at) => `import type { T as T${at} } from "../${to}/type.ts";`,
+      );
+      write(`${layer}/${from}/type.ts`, "export type T = string;");
+      write(`${layer}/${from}/user.ts`, imports.join("\n"));
+      return others.map((to) => [`${layer}/${from}`, `${layer}/${to}`] as const);
+    });
+  });
+  const { status, stdout } = spawnSync(
+    process.execPath,
+    [
+      resolve("node_modules/.bin/depcruise"),
+      ...["--config", resolve(".dependency-cruiser.cjs"), ...Object.keys(importOrder)],
+    ],
+    { cwd: project, encoding: "utf8", env: { ...process.env, NO_COLOR: "1" } },
+  );
+  const isRejected = (from: string, to: string) =>
+    stdout.includes(`${from}/user.ts → ${to}/type.ts`);
+  t.not(status, 0);
+  t.deepEqual(
+    pairs.filter(([one, other]) => !isRejected(one, other) && !isRejected(other, one)),
+    [],
+  );
+  t.false(isRejected("cli/commands", "cli/options"));
+});

@@ -23,7 +23,7 @@ import type { Scenario } from "../engine/scenario.ts";
 import { formatChecks, omitAddedChecks } from "./baselines/checks.test-helper.ts";
 import { scenarioFiles, scenarioNames } from "./baselines/scenario-names.test-helper.ts";
 
-const here = new URL("../", import.meta.url);
+const here = new URL("./", import.meta.url);
 
 /** A second seed runs only if the first has fewer events than this, to limit test time. */
 const fewEvents = 300_000;

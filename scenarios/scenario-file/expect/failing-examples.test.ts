@@ -35,7 +35,7 @@ function runExample([keys, mutate = (run) => run()]: Example, expect: string) {
 }
 
 const loadBugs = async (system: string): Promise<BugCatalog> =>
-  (await import(new URL(`../../systems/${system}/bugs.ts`, import.meta.url).href)).default;
+  (await import(new URL(`../../bugs/${system}/catalog.ts`, import.meta.url).href)).default;
 
 test("every check has a run in which it fails", async (t) => {
   // The tests of the bug catalogs and the golden runs require these checks to fail.

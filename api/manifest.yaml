@@ -1192,7 +1192,8 @@ scenarios/comparison/shared-world:
   scenarios/comparison/shared-world.ts: findCaseForSystem as ownCase
   api/compat/comparison.ts: buildSharedWorld as sharedWorld, type SharedWorld
 scenarios/comparison/systems:
-  scenarios/systems/registry/databases.ts: type QueriedIndex as AskedIndex, type ListedSystem, listedSystems
+  scenarios/systems/registry/databases.ts: listedSystems
+  scenarios/systems/registry/database-entry.ts: type QueriedIndex as AskedIndex, type ListedSystem
 scenarios/comparison/trade-offs:
   api/compat/comparison.ts: measureTradeOffs as tradeOffs
 scenarios/comparison/watch:

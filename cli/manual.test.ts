@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import test from "ava";
 import { renderArticle } from "../reports/site/markdown.ts";
+import { databaseNames } from "../scenarios/systems/registry/databases.ts";
 
 const docs = new URL("../docs/", import.meta.url);
 const pages = ["", "generated/"]
@@ -115,7 +116,7 @@ function extractLimits(system: string): string {
 }
 
 test("docs/generated/limits.md matches the systems' READMEs; UPDATE_GOLDEN=1 rewrites it", (t) => {
-  const systems = "dynamodb dynamo cassandra mongodb relational metadata-2015 dns-2025".split(" ");
+  const systems = [...databaseNames, "metadata-2015", "dns-2025"];
   const folder = new URL("../sim/systems/", docs);
   const documented = readdirSync(folder).filter((name) =>
     existsSync(new URL(`${name}/README.md`, folder)),

@@ -11,29 +11,50 @@ import { root, toScenarioName } from "./paths.js";
 
 const folder = new URL("scenarios/catalog/", root);
 
-const systemModules = {
-  dynamodb: /^dynamodb/,
-  dynamo: /^dynamo$/,
-  cassandra: /^cassandra$/,
-  mongodb: /^mongodb$/,
-  relational: /^(relational|postgres|postgresql|mysql)$/,
+const databaseList = "scenarios/systems/registry/databases.ts";
+
+/** @type {import("esbuild").Plugin} */
+const omitDynamicImports = {
+  name: "omit-dynamic-imports",
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /./ }, ({ kind }) =>
+      kind === "dynamic-import" ? { external: true } : undefined,
+    ),
 };
+
+/**
+ * Compiles the list on its own, because this script runs before the build.
+ *
+ * @returns {Promise<readonly { name: string, aliases?: object }[]>}
+ */
+async function loadDatabases() {
+  const { outputFiles } = await (await import("esbuild")).build({
+    entryPoints: [fileURLToPath(new URL(databaseList, root))],
+    bundle: true,
+    format: "esm",
+    plugins: [omitDynamicImports],
+    write: false,
+  });
+  const code = encodeURIComponent(outputFiles.map(({ text }) => text).join(""));
+  return (await import(`data:text/javascript,${code}`)).listedSystems;
+}
 
 /**
  * @param {string} path
  * @param {string} text
  * @param {any} data
+ * @param {Awaited<ReturnType<typeof loadDatabases>>} databases
  */
-function formatScenarioModule(path, text, data) {
+function formatScenarioModule(path, text, data, databases) {
   const names = [
     data.systems,
     [data.cases, data.demonstration?.compared].flat().map((it) => it?.system),
   ]
     .flat()
     .flatMap((entry) => (entry?.system ?? entry)?.split(":")[0] ?? []);
-  const systems = Object.entries(systemModules)
-    .filter(([, pattern]) => names.some((name) => pattern.test(name)))
-    .map(([system]) => system);
+  const systems = databases
+    .filter(({ name, aliases = {} }) => names.some((each) => each === name || each in aliases))
+    .map(({ name }) => name);
   const usesReader = names.includes("dynamodb") || text.includes("drain-node");
   const modules = `{ ${systems.join(", ")} }${usesReader ? ", reader" : ""}`;
   return [
@@ -63,13 +84,14 @@ export async function compileCatalog() {
     if (!targets.includes(path)) rmSync(new URL(path, folder));
   mkdirSync(new URL("generated/tables/", folder), { recursive: true });
   const ownTime = getChangeTime(new URL(import.meta.url));
+  let databases;
   for (const [index, path] of sources.entries()) {
     const [source, target] = [new URL(path, folder), new URL(targets[index] ?? "", folder)];
     if (getChangeTime(target) > Math.max(getChangeTime(source), ownTime)) continue;
     const text = readFileSync(source, "utf8");
     const data = (await import("yaml")).parse(text);
     const code = path.includes("/")
-      ? formatScenarioModule(path, text, data)
+      ? formatScenarioModule(path, text, data, (databases ??= await loadDatabases()))
       : `export const table: Record<string, Record<string, string>> = ${JSON.stringify(data)};`;
     writeFileSync(target, `// Generated from ${path}. Do not edit.\n${code}\n`);
   }

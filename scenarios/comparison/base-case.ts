@@ -5,7 +5,7 @@ import { type Workload, withDefaultTable } from "../../sim/client/workload/workl
 import { toStandardSettings } from "../../sim/parts/settings/setting.ts";
 import { isSound } from "../engine/overrides/under-random-faults.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
-import { getComparisonProfile } from "../systems/registry/system-profiles.ts";
+import { getComparisonProfile } from "../systems/registry/databases.ts";
 
 /** True if each case is a column with its own workload and faults. */
 export const hasOwnCases = ({ file, isDemonstration }: Scenario): boolean =>

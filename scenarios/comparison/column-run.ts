@@ -37,8 +37,7 @@ import { type CaseDetails, resultOnly, runCase } from "../engine/runner/run-case
 import type { Case, Scenario } from "../engine/scenario.ts";
 import type { ScriptOperation } from "../engine/shrinking/script.ts";
 import { createRequestObserver } from "../engine/shrinking/script-recorder.ts";
-import { findListedSystem } from "../systems/registry/databases.ts";
-import { getComparisonProfile } from "../systems/registry/system-profiles.ts";
+import { findListedSystem, getComparisonProfile } from "../systems/registry/databases.ts";
 import { listWorkloads } from "./base-case.ts";
 import type { Column } from "./column.ts";
 import { buildColumnScenario, type ComparisonSetup, listColumnFaults } from "./column-scenario.ts";

@@ -15,12 +15,12 @@ import { hasName } from "../../sim/parts/settings/setting.ts";
 import type { DeployedTable } from "../engine/described-table.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { adaptWorkload, type ConsistencyLevel } from "../systems/registry/consistency-level.ts";
+import { getComparisonProfile } from "../systems/registry/databases.ts";
 import {
   applyChanges,
   hasReadSteps,
   withLevelSettings,
 } from "../systems/registry/level-settings.ts";
-import { getComparisonProfile } from "../systems/registry/system-profiles.ts";
 import { findBaseCase, findLeaderZone, listWorkloads } from "./base-case.ts";
 import { type ClientLayout, getClientLayout, mapLayoutWorkloads } from "./client-layout.ts";
 import type { Contender } from "./contenders.ts";

@@ -18,14 +18,14 @@ import {
   parseConsistencyLevel,
   suggestLevel,
 } from "../systems/registry/consistency-level.ts";
+import type { ListedSystem } from "../systems/registry/database-entry.ts";
 import {
   findListedSystem,
-  type ListedSystem,
+  getComparisonProfile,
   listedSystems,
   singlePartitionName,
   systemNames,
 } from "../systems/registry/databases.ts";
-import { getComparisonProfile } from "../systems/registry/system-profiles.ts";
 import { hasOwnCases, listOwnCases, listWorkloads } from "./base-case.ts";
 import { type DeployedSystem, deploySystem } from "./deployments.ts";
 

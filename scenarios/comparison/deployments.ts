@@ -14,11 +14,8 @@ import { describeImplicitTable } from "../inputs/tables/implicit-table.ts";
 import { adaptTable, listPortableIndexes } from "../inputs/tables/other-databases.ts";
 import { fitDefault } from "../scenario-file/deployment/fitted-default.ts";
 import type { FileColumn } from "../scenario-file/system-case.ts";
-import {
-  findTopologyObstacle,
-  type ListedSystem,
-  type QueriedIndex,
-} from "../systems/registry/databases.ts";
+import type { ListedSystem, QueriedIndex } from "../systems/registry/database-entry.ts";
+import { findTopologyObstacle } from "../systems/registry/databases.ts";
 import { findBaseCase, listWorkloads } from "./base-case.ts";
 import { getClientLayout } from "./client-layout.ts";
 

@@ -3,9 +3,13 @@
 import { getSettingValues } from "../../properties/contracts/system-checks.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
 import { listAllSettings } from "../engine/runner/prepare/client-settings.ts";
-import { listedSystems, singlePartitionName, systemNames } from "../systems/registry/databases.ts";
+import {
+  getComparisonProfile,
+  listedSystems,
+  singlePartitionName,
+  systemNames,
+} from "../systems/registry/databases.ts";
 import { suggestSetting } from "../systems/registry/setting-hint.ts";
-import { getComparisonProfile } from "../systems/registry/system-profiles.ts";
 import type { Contender } from "./contenders.ts";
 
 /**

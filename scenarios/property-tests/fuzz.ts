@@ -6,7 +6,7 @@ import { type FuzzGenerator, fuzzScenario } from "../engine/fuzz/fuzz-scenario.t
 import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { checkSeed, type SeedOptions, seedKeys } from "../engine/testing/every-seed-holds.ts";
 import { SeedSearch } from "../engine/testing/seed-search.ts";
-import { fuzzGenerators } from "../systems/registry/fuzz-generators.ts";
+import { fuzzGenerators } from "../systems/registry/loaded-databases.ts";
 
 export interface FuzzOptions extends SeedOptions {
   /** The number of runs, starting at seed 1, or a list of seeds. Default 100. */

@@ -6,19 +6,13 @@ import type { Scenario } from "../engine/scenario.ts";
 import { withShortStack } from "../engine/testing/error-stack.ts";
 import { fileFormatter } from "../engine/testing/printed-file.ts";
 import { InputError, type JsonObject } from "../inputs/parsing.ts";
-import { cassandra } from "../systems/cassandra.ts";
-import { dynamo } from "../systems/dynamo.ts";
-import { dynamodb } from "../systems/dynamodb.ts";
-import { mongodb } from "../systems/mongodb.ts";
-import { relational } from "../systems/relational.ts";
+import { systemFactories } from "../systems/registry/loaded-databases.ts";
 import * as dynamodbReader from "./deployment/dynamodb.ts";
-import { type SystemFactories, toSystemModules } from "./deployment/systems.ts";
+import { toSystemModules } from "./deployment/systems.ts";
 import { type Path, parseScenarioDocument } from "./document.ts";
 import { finishScenario, parseOptionKeys } from "./scenario-file.ts";
 import { openSource, type ParseScenarioOptions, readScenarioSource } from "./scenario-reader.ts";
 import type { CheckedDescription } from "./schema/checked-literals.ts";
-
-const factories: SystemFactories = { dynamodb, dynamo, cassandra, mongodb, relational };
 
 /**
  * Builds a scenario from an object with the keys and values of a scenario file. A duration is text
@@ -66,7 +60,7 @@ export function openDescription(description: unknown, options: ParseScenarioOpti
   const locate = (path: Path) => path.join(".") || "buildScenario()";
   const opened = openSource({ text, document: { data, locate, isFromCode: true }, options });
   const setups = opened.map(({ setup }) => setup);
-  const modules = setups.map((setup) => toSystemModules(setup, factories, dynamodbReader));
+  const modules = setups.map((setup) => toSystemModules(setup, systemFactories, dynamodbReader));
   return {
     read: () => readScenarioSource(opened, modules),
     text,

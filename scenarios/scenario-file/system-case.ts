@@ -9,7 +9,7 @@ import type { Case } from "../engine/scenario.ts";
 import { assignClients } from "../engine/table-topology.ts";
 import type { TableDeployment } from "../systems/dynamodb/table-deployment.ts";
 import { adaptWorkload } from "../systems/registry/consistency-level.ts";
-import { getComparisonProfile } from "../systems/registry/system-profiles.ts";
+import { getComparisonProfile } from "../systems/registry/databases.ts";
 import type { ConfiguredSystem } from "./deployment/configure-system.ts";
 import { bindExpectations } from "./expect/expectations.ts";
 import type { FileExpectation } from "./expect/metric-bounds.ts";

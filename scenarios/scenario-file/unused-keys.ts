@@ -5,7 +5,7 @@ import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
 import { createUndecided } from "../engine/runner/evaluate/required-expectations.ts";
 import type { Case } from "../engine/scenario.ts";
-import { attributeFeatures, type TableFeature } from "../systems/registry/databases.ts";
+import { attributeFeatures, type TableFeature } from "../systems/registry/database-entry.ts";
 import type { ConfiguredSystem } from "./deployment/configure-system.ts";
 import type { LayoutSetting } from "./deployment/layout.ts";
 import { readTableFields } from "./deployment/table.ts";

@@ -17,6 +17,7 @@ import {
   time,
   zeroIfAbsent,
 } from "./metric-record.ts";
+import { databasesWith } from "./metric-scope.ts";
 
 /** A shorter pause between writes is normal in a healthy system. */
 const outage = { states: "outage", harmfulAbove: minOutage / 1_000 } as const;
@@ -111,7 +112,7 @@ export const availability = {
   majorityReadsServed: share("reads served while partitioned, majority side", side),
   minorityWritesServed: share("writes served while partitioned, minority side", side),
   minorityReadsServed: share("reads served while partitioned, minority side", side),
-  failovers: count("failovers", only("dynamodb", "mongodb", "relational"), compared, {
+  failovers: count("failovers", only(...databasesWith.failover), compared, {
     topic: "outcome",
     shown: "if-nonzero",
     description:

@@ -5,3 +5,12 @@ export interface MetricScope {
   readonly system: string;
   readonly features: readonly TableFeature[];
 }
+
+/** The groups of databases that report the same metrics. */
+export const databasesWith = {
+  replicas: ["dynamodb", "dynamo", "cassandra", "mongodb", "relational"],
+  failover: ["dynamodb", "mongodb", "relational"],
+  elections: ["dynamodb", "mongodb"],
+  rollback: ["mongodb", "relational"],
+  noLeader: ["cassandra", "dynamo"],
+} as const;

@@ -15,6 +15,7 @@ import {
   time,
   zeroIfAbsent,
 } from "./metric-record.ts";
+import { databasesWith } from "./metric-scope.ts";
 
 const lag = { topic: "lags", states: "lag" } as const;
 
@@ -33,7 +34,7 @@ export const replication = {
   ...createStatistics(
     "replicaLag",
     ["P50", "P99", "Max"],
-    time("replica lag", only("dynamodb", "dynamo", "cassandra", "mongodb", "relational"), {
+    time("replica lag", only(...databasesWith.replicas), {
       description:
         "Time from the first replica applying a write until the last one has it or a later write.",
     }),
@@ -81,14 +82,14 @@ export const replication = {
       "Share of the items read from an index that do not reflect the reader's own last write.",
   }),
   hintsDropped: count("hints dropped", only("cassandra"), harmful),
-  elections: count("elections", only("dynamodb", "mongodb")),
+  elections: count("elections", only(...databasesWith.elections)),
   electionsStarted: count("elections started", dynamodb),
   electionsAbandoned: count("elections abandoned", dynamodb),
   leaderTerms: count("leader terms", dynamodb),
   promotions: count("primary terms", only("relational")),
-  hintsStored: count("hints stored", only("cassandra", "dynamo")),
+  hintsStored: count("hints stored", only(...databasesWith.noLeader)),
   hintedHandoffs: count("hinted handoffs", only("dynamo")),
-  readRepairs: count("read repairs", only("cassandra", "dynamo")),
+  readRepairs: count("read repairs", only(...databasesWith.noLeader)),
   replicatedChangesMerged: count("changes merged in replication", needs("regions")),
   groupsNeedingRepair: count("replication groups to repair", needs("table"), zeroIfAbsent),
   groupsRepaired: count("replication groups repaired", needs("table"), zeroIfAbsent),

@@ -3,7 +3,7 @@ import test from "ava";
 import { getSystemChecks } from "../../../properties/contracts/system-checks.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { createStreams } from "../../../sim/kernel/random/random.ts";
-import { fuzzGenerators } from "../../systems/registry/fuzz-generators.ts";
+import { fuzzGenerators } from "../../systems/registry/loaded-databases.ts";
 
 const page = new URL("../../../docs/generated/guarantees.md", import.meta.url);
 const introduction = `# What each database guarantees

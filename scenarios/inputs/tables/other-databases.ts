@@ -13,7 +13,11 @@ import type { DrawnWorkload } from "../../../sim/client/workload/workload.ts";
 import type { DeployedTable } from "../../engine/described-table.ts";
 import { listIndexQueries } from "../../engine/index-keys.ts";
 import type { MissingFeature } from "../../engine/scenario.ts";
-import type { ListedSystem, QueriedIndex, TableFeature } from "../../systems/registry/databases.ts";
+import type {
+  ListedSystem,
+  QueriedIndex,
+  TableFeature,
+} from "../../systems/registry/database-entry.ts";
 
 export interface AdaptedTable {
   readonly system: SystemUnderTest;

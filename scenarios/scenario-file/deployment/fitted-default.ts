@@ -6,13 +6,7 @@ import {
 } from "../../../properties/contracts/system-checks.ts";
 import type { Plan } from "../../../sim/kernel/system.ts";
 import { InputError } from "../../inputs/parsing.ts";
-
-const replicaCountSettings: Readonly<Record<string, string>> = {
-  dynamo: "replicationFactor",
-  cassandra: "replicationFactor",
-  mongodb: "membersPerShard",
-  relational: "synchronousStandbys",
-};
+import { findDatabase } from "../../systems/registry/databases.ts";
 
 export interface FittedDefault {
   readonly name: string;
@@ -30,7 +24,7 @@ export function fitDefault(
   { zones, membership }: Pick<Plan, "zones" | "membership">,
   configure: (texts: Readonly<Record<string, string>>) => Pick<SystemUnderTest, "deploy">,
 ): FittedDefault | undefined {
-  const name = replicaCountSettings[system.name];
+  const name = findDatabase(system.name)?.replicaCountSetting;
   const canDeploy = (texts: Readonly<Record<string, string>>): boolean => {
     try {
       configure(texts).deploy({ zones, membership, clients: 1 });

@@ -1,7 +1,11 @@
 /** Translates the layout keys of `topology` into each system's settings. */
 
+import { listedSystems } from "../../systems/registry/databases.ts";
 import type { Entry } from "../entry.ts";
 import type { FileTopology } from "./topology.ts";
+
+const withLeader = listedSystems.filter((each) => !each.isLeaderless).map(({ name }) => name);
+const leaderless = listedSystems.filter((each) => each.isLeaderless).map(({ name }) => name);
 
 export interface LayoutSetting {
   /** The key that the setting comes from. */
@@ -29,7 +33,7 @@ export function listLayoutSettings(topology: FileTopology, file: Entry): readonl
   return [
     ...listReplicationSettings(topology),
     ...listRelationalSettings(topology, file),
-    ...ifPresent(leader, ["dynamodb", "mongodb", "relational"], "firstLeader", `${leader?.value}`),
+    ...ifPresent(leader, withLeader, "firstLeader", `${leader?.value}`),
     ...ranked.flatMap((it) =>
       ifPresent(it.priority ?? it.nofailover, ["mongodb"], "priorities", priorities.join(",")),
     ),
@@ -65,12 +69,7 @@ function listReplicationSettings({
   hasDataCenters,
   replicationFactor: shared,
 }: FileTopology): readonly LayoutSetting[] {
-  const copies = ifPresent(
-    shared,
-    ["cassandra", "dynamo"],
-    "replicationFactor",
-    `${shared?.value}`,
-  );
+  const copies = ifPresent(shared, leaderless, "replicationFactor", `${shared?.value}`);
   if (!hasDataCenters) return copies;
   const factors = zones
     .filter(({ machines, replicationFactor }) => machines > 0 || replicationFactor?.value)

@@ -12,8 +12,8 @@ import {
   parseConsistencyLevel,
   suggestLevel,
 } from "../../systems/registry/consistency-level.ts";
+import { getComparisonProfile } from "../../systems/registry/databases.ts";
 import { hasReadSteps, withLevelSettings } from "../../systems/registry/level-settings.ts";
-import { getComparisonProfile } from "../../systems/registry/system-profiles.ts";
 import type { Entry } from "../entry.ts";
 import type { FileSystem } from "./systems.ts";
 

@@ -10,14 +10,15 @@ import type { MissingFeature } from "../../engine/scenario.ts";
 import { isObject } from "../../inputs/parsing.ts";
 import { adaptTable, listPortableIndexes } from "../../inputs/tables/other-databases.ts";
 import type { TableDeployment } from "../../systems/dynamodb/table-deployment.ts";
+import type { ListedSystem } from "../../systems/registry/database-entry.ts";
 import {
   applyAlias,
   type DatabaseName,
   findListedSystem,
   findTopologyObstacle,
-  type ListedSystem,
   systemNames,
 } from "../../systems/registry/databases.ts";
+import type { systemFactories } from "../../systems/registry/loaded-databases.ts";
 import type { Entry } from "../entry.ts";
 import type { FileSetup } from "../file-setup.ts";
 import { limits } from "../limits.ts";
@@ -64,9 +65,7 @@ export interface SystemModules {
   readonly dynamodb: typeof import("./dynamodb.ts") | undefined;
 }
 
-export type SystemFactories = {
-  readonly [Name in DatabaseName]?: (options?: object) => SystemUnderTest;
-};
+export type SystemFactories = Partial<typeof systemFactories>;
 
 /** Like `loadSystemModules`, for a caller that has already imported the systems. */
 export const toSystemModules = (

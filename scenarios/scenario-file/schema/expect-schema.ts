@@ -1,6 +1,7 @@
 /** The JSON Schema of `expect`. */
 
 import { matrixFaultKinds } from "../../../properties/fault-matrix/matrix-types.ts";
+import { listedSystems } from "../../systems/registry/databases.ts";
 import { metricsSchema } from "./metric-schema.ts";
 import { duration, integer, mapping, oneOrMore, text } from "./schema-parts.ts";
 
@@ -12,30 +13,10 @@ const parseEvents = (list: string): ReadonlyMap<string, string> =>
     }),
   );
 
-/** Maps each event to its coverage mark, which follows "=" if results use another name. */
-export const eventsBySystem = {
-  dynamodb: parseEvents(`write-acknowledged election-started election-won
-    pre-vote-rejected=election-dropped leader-serving=leader-serves leadership-transferred=handed-over
-    duplicate-ignored=copy-ignored replica-recovered=recovery-done replica-replacement-started=join-begun
-    replica-replaced=replica-healed route-cache-miss=cache-miss request-redirected=second-hop
-    split-started=split-begun split-applied hot-item-split-requested=split-wanted-for-hot-item
-    split-skipped-for-hot-item=split-refused-one-hot-key
-    split-skipped-for-sequential-keys=split-refused-moving-front throttled-by-partition
-    throttled-by-gsi=throttled-by-index adaptive-capacity-adjusted=allocations-set
-    partition-backfilled=index-partition-scanned item-collection-full=collection-full
-    transaction-committed transaction-canceled transaction-recovered expired-item-removed
-    consumer-resumed batch-failed records-discarded=records-put-aside shard-finished=shard-read-out`),
-  dynamo: parseEvents("hint-stored=hint-kept peer-failed siblings-read"),
-  cassandra: parseEvents(`write-acknowledged hint-delivered hint-dropped node-joining node-left
-    paxos-committed=paxos-agreed index-queried=index-asked index-results-compared=index-compared`),
-  mongodb: parseEvents(`election-won leadership-transferred=handed-over stepped-down rolled-back
-    range-migrated=range-moved causal-read-waited=read-waits-for-its-session write-conflict
-    transaction-retry-detected=transaction-known write-delayed-by-flow-control=write-slowed`),
-  relational: parseEvents(`promoted rewound promotion-rejected-for-lag=lags-too-far-behind
-    commit-wait-canceled semi-sync-disabled=semi-sync-off deadlock lock-wait=lock-waited-for
-    lock-timeout=lock-time-out serialization-failure=not-serializable vacuum-started=vacuum-begins
-    transaction-ids-exhausted=out-of-transaction-numbers`),
-};
+/** For each database, maps each event to its coverage mark. */
+export const eventsBySystem = Object.fromEntries(
+  listedSystems.map(({ name, events }) => [name, parseEvents(events)]),
+);
 
 export const eventCountSchema = integer("The minimum count.", 1, 1e9);
 

@@ -4,7 +4,7 @@ import type { AnyCall } from "../../../sim/client/call.ts";
 import type { Driver } from "../../../sim/client/driver.ts";
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
-import type { ListedSystem } from "./databases.ts";
+import type { ListedSystem } from "./database-entry.ts";
 
 /** Consistency levels for reads and writes. An omitted level defaults to the scenario's. */
 export interface ConsistencyLevel {

@@ -1,71 +1,57 @@
-/** The registry of systems that can be compared. Each system is loaded on demand. */
+/**
+ * Describes each database. Every list of them is derived from these entries. A database's code is
+ * loaded on demand.
+ */
 
+import type { SettingValues } from "../../../properties/contracts/guarantee.ts";
 import type { SystemUnderTest } from "../../../properties/contracts/system-checks.ts";
+import type { Zone } from "../../../sim/kernel/system.ts";
 import type { Topology } from "../../engine/topology.ts";
+import type { ComparisonProfile, DatabaseEntry } from "./database-entry.ts";
+import { attributeFeatures, type ListedSystem } from "./database-entry.ts";
 
-export interface QueriedIndex {
-  readonly name: string;
-  /** The attribute that is the index key. */
-  readonly key: string;
-  readonly table?: string;
-}
+/** The name of DynamoDB as one replication group, without tables, limits or replica replacement. */
+export const singlePartitionName = "dynamodb-partition";
 
-export const attributeFeatures = "conditions, updates or filters on attributes";
+const resizeZones = (zones: readonly Zone[], resize: (machines: number) => number) =>
+  zones.map((zone) => (zone.machines === 0 ? zone : { ...zone, machines: resize(zone.machines) }));
 
-export type TableFeature =
-  | "indexes"
-  | "sort keys"
-  | "queries and scans"
-  | "transactions"
-  | "puts to an atomic counter"
-  | typeof attributeFeatures;
-
-export interface ListedSystem {
-  readonly name: string;
-  /**
-   * Consistency levels to compare when the user names none, in the syntax of `--systems
-   * NAME:LEVEL`. Defaults to the scenario's.
-   */
-  readonly levels?: readonly string[];
-  /** The product's default read level. It gets a column of its own if the user lists no systems. */
-  readonly defaultReads?: string;
-  /** Consistency levels for the PACELC table. Defaults to `levels`. */
-  readonly allLevels?: readonly string[];
-  /** Levels that are system-wide settings and cannot be chosen per request. */
-  readonly settings?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** Other names for the system, each with the settings that it selects. */
-  readonly aliases?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** Settings that every alias starts with. Unlike those in `aliases`, users may replace them. */
-  readonly aliasDefaults?: Readonly<Record<string, string>>;
-  /** The table and workload features that the model does not support. */
-  readonly unsupported?: readonly TableFeature[];
-  /** An increment cannot set other attributes, such as an index key. */
-  readonly hasUnindexedCounters?: true;
-  /** No node is elected, so none can step down. */
-  readonly isLeaderless?: true;
-  /** The published PACELC class and its source. Omitted if none is known. */
-  readonly classified?: string;
-  /**
-   * @param indexes the indexes that the scenario's clients query, for systems that must declare
-   * them
-   */
-  load(indexes: readonly QueriedIndex[]): Promise<SystemUnderTest>;
-}
+const everyNodeHint = "every node is a replica, so change topology.zones";
 
 const quorumSizes = [..."123456789"];
 
 const databases = [
   {
     name: "dynamodb",
+    titles: { dynamodb: "DynamoDB", [singlePartitionName]: "DynamoDB, one group" },
     defaultReads: "eventual",
     allLevels: ["strong", "eventual"],
-    aliases: { "dynamodb-partition": {} },
+    aliases: { [singlePartitionName]: {} },
     // These apply to the single replication group. `deployTable` builds the whole service.
     unsupported: ["indexes", "sort keys", "transactions"],
+    events: `write-acknowledged election-started election-won
+      pre-vote-rejected=election-dropped leader-serving=leader-serves leadership-transferred=handed-over
+      duplicate-ignored=copy-ignored replica-recovered=recovery-done replica-replacement-started=join-begun
+      replica-replaced=replica-healed route-cache-miss=cache-miss request-redirected=second-hop
+      split-started=split-begun split-applied hot-item-split-requested=split-wanted-for-hot-item
+      split-skipped-for-hot-item=split-refused-one-hot-key
+      split-skipped-for-sequential-keys=split-refused-moving-front throttled-by-partition
+      throttled-by-gsi=throttled-by-index adaptive-capacity-adjusted=allocations-set
+      partition-backfilled=index-partition-scanned item-collection-full=collection-full
+      transaction-committed transaction-canceled transaction-recovered expired-item-removed
+      consumer-resumed batch-failed records-discarded=records-put-aside shard-finished=shard-read-out`,
+    profile: {
+      quorumHints: {
+        N: "DynamoDB has three replicas of each partition; dynamo and cassandra can change N",
+        R: "DynamoDB reads one replica; set the workload's reads to strong or eventual",
+      },
+    },
     load: () => import("../dynamodb.ts").then(({ dynamodb }) => dynamodb()),
+    loadFuzzGenerator: async () => (await import("../dynamodb/fuzz.ts")).drawDynamodbRun,
   },
   {
     name: "dynamo",
+    titles: { dynamo: "Dynamo" },
     isLeaderless: true,
     allLevels: ["R1W1", "R2W2"],
     settings: Object.fromEntries(
@@ -78,28 +64,73 @@ const databases = [
     ),
     unsupported: ["indexes", "sort keys", "queries and scans", "transactions", attributeFeatures],
     classified: "PA/EL (Abadi 2012)",
+    replicaCountSetting: "replicationFactor",
+    events: "hint-stored=hint-kept peer-failed siblings-read",
+    profile: {
+      fitZones: (zones) =>
+        zones.some(({ machines }) => machines === 1)
+          ? {
+              zones: resizeZones(zones, (machines) => Math.max(2, machines)),
+              reason: "two nodes per zone, because a sloppy quorum needs spare nodes",
+            }
+          : undefined,
+    },
     load: () => import("../dynamo.ts").then(({ dynamo }) => dynamo()),
+    loadFuzzGenerator: async () => (await import("../dynamo/fuzz.ts")).drawDynamoRun,
   },
   {
     name: "cassandra",
+    titles: { cassandra: "Cassandra" },
     hasUnindexedCounters: true,
     isLeaderless: true,
     levels: ["ONE", "QUORUM"],
     allLevels: ["ONE", "QUORUM", "ALL"],
     unsupported: ["sort keys", "queries and scans", "puts to an atomic counter", attributeFeatures],
     classified: "PA/EL (Abadi 2012)",
+    replicaCountSetting: "replicationFactor",
+    events: `write-acknowledged hint-delivered hint-dropped node-joining node-left
+      paxos-committed=paxos-agreed index-queried=index-asked index-results-compared=index-compared`,
+    profile: {
+      writeLevelSetting: "writeConsistency",
+      readLevelSetting: "strongReadLevel",
+      assumption: { setting: "clockError", control: "0s" },
+    },
     load: (indexes) => import("../cassandra.ts").then(({ cassandra }) => cassandra({ indexes })),
+    loadFuzzGenerator: async () => (await import("../cassandra/fuzz.ts")).drawCassandraRun,
   },
   {
     name: "mongodb",
+    titles: { mongodb: "MongoDB" },
     levels: ["w:1+local", "majority+local", "majority+linearizable"],
     allLevels: ["w:1+local", "majority", "majority+linearizable"],
     unsupported: [attributeFeatures],
     classified: "PA/EC (Abadi 2012, for the defaults at that time)",
+    replicaCountSetting: "membersPerShard",
+    events: `election-won leadership-transferred=handed-over stepped-down rolled-back
+      range-migrated=range-moved causal-read-waited=read-waits-for-its-session write-conflict
+      transaction-retry-detected=transaction-known write-delayed-by-flow-control=write-slowed`,
+    profile: {
+      quorumHints: { N: everyNodeHint, R: "did you mean strongReadLevel?" },
+      writeLevelSetting: "writeConcern",
+      readLevelSetting: "strongReadLevel",
+      fitZones(zones, { shards }) {
+        const members = zones.reduce((sum, { machines }) => sum + machines, 0);
+        const isValidReplicaSet = members <= 7 && members % 2 === 1;
+        if (shards !== "0" || isValidReplicaSet || zones.every(({ machines }) => machines <= 1))
+          return undefined;
+        return {
+          zones: resizeZones(zones, () => 1),
+          reason:
+            "one member per zone, because a replica set has an odd number of voters, at most 7",
+        };
+      },
+    },
     load: (indexes) => import("../mongodb.ts").then(({ mongodb }) => mongodb({ indexes })),
+    loadFuzzGenerator: async () => (await import("../mongodb/fuzz.ts")).drawMongodbRun,
   },
   {
     name: "relational",
+    titles: { postgres: "PostgreSQL", mysql: "MySQL" },
     levels: ["local", "on"],
     aliases: {
       postgres: { engine: "postgresql" },
@@ -108,12 +139,39 @@ const databases = [
     },
     unsupported: [attributeFeatures],
     aliasDefaults: { lockService: "dedicated" },
+    replicaCountSetting: "synchronousStandbys",
+    events: `promoted rewound promotion-rejected-for-lag=lags-too-far-behind
+      commit-wait-canceled semi-sync-disabled=semi-sync-off deadlock lock-wait=lock-waited-for
+      lock-timeout=lock-time-out serialization-failure=not-serializable vacuum-started=vacuum-begins
+      transaction-ids-exhausted=out-of-transaction-numbers`,
+    profile: {
+      quorumHints: {
+        N: everyNodeHint,
+        R: "did you mean standbyReads?",
+        W: "did you mean synchronousStandbys?",
+      },
+      writeLevelSetting: "synchronousCommit",
+      supportWriteLevel(level, { synchronousStandbys, replicationMode }): SettingValues {
+        // A level does not override the synchronous_mode that the user has chosen.
+        if (replicationMode !== "fixed-quorum") return {};
+        const waitsForStandby = level !== "off" && level !== "local";
+        if (waitsForStandby) return synchronousStandbys === "0" ? { synchronousStandbys: "1" } : {};
+        return synchronousStandbys === "1" ? { synchronousStandbys: "0" } : {};
+      },
+      productSetting: "engine",
+    },
     load: (indexes) => import("../relational.ts").then(({ relational }) => relational({ indexes })),
+    loadFuzzGenerator: async () => (await import("../relational/fuzz.ts")).drawRelationalRun,
   },
-] as const satisfies readonly ListedSystem[];
+] as const satisfies readonly DatabaseEntry[];
 
-/** The only list of databases. `compare`, `fuzz`, their help and the conformance test derive from it. */
-export const listedSystems: readonly ListedSystem[] = databases;
+export const listedSystems: readonly DatabaseEntry[] = databases;
+
+/** Returns undefined for an alias, and for a user's own system. */
+export const findDatabase = (name: string) => listedSystems.find((each) => each.name === name);
+
+export const getComparisonProfile = ({ name }: { readonly name: string }): ComparisonProfile =>
+  findDatabase(name)?.profile ?? {};
 
 export type DatabaseName = (typeof databases)[number]["name"];
 
@@ -125,9 +183,6 @@ export type SystemName = (typeof databases)[number] extends infer Each
   : never;
 
 export const databaseNames: readonly DatabaseName[] = databases.map(({ name }) => name);
-
-/** The name of DynamoDB as one replication group, without tables, limits or replica replacement. */
-export const singlePartitionName = "dynamodb-partition";
 
 /** Every name that `findListedSystem` accepts. */
 export const systemNames: readonly string[] = listedSystems.flatMap(({ name, aliases = {} }) => [

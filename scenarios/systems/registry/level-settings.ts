@@ -4,7 +4,7 @@ import { getSettingValues } from "../../../properties/contracts/system-checks.ts
 import { isRecorded, type Workload } from "../../../sim/client/workload/workload.ts";
 import type { System } from "../../../sim/kernel/system.ts";
 import type { ConsistencyLevel } from "./consistency-level.ts";
-import { getComparisonProfile } from "./system-profiles.ts";
+import { getComparisonProfile } from "./databases.ts";
 
 export const applyChanges = (system: System, changes: Readonly<Record<string, string>>): System =>
   Object.keys(changes).length === 0 ? system : system.with(changes);

@@ -1,6 +1,6 @@
 import { respellOldName, type StandardSetting } from "../../../sim/parts/settings/setting.ts";
 import { findNearestName, findSynonym } from "../../../sim/parts/text/nearest.ts";
-import { getComparisonProfile } from "./system-profiles.ts";
+import { getComparisonProfile } from "./databases.ts";
 
 /** Returns the end of an error about an unknown setting. It may also suggest one of the paths. */
 export function suggestSetting(

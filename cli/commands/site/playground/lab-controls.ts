@@ -9,7 +9,7 @@ import type { LabControl } from "../../../../reports/browser/lab-protocol.ts";
 import { isObject } from "../../../../scenarios/inputs/parsing.ts";
 import {
   findListedSystem,
-  singlePartitionName,
+  listedSystems,
 } from "../../../../scenarios/systems/registry/databases.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
 import { createHotKeyControl, createIndexControl, listWorkloadValues } from "./lab-features.ts";
@@ -24,15 +24,9 @@ function createControl(value: string, choices: readonly string[], labels = choic
   return { value, options: choices.includes(value) ? options : [customOption, ...options] };
 }
 
-const databaseTitles = {
-  dynamodb: "DynamoDB",
-  [singlePartitionName]: "DynamoDB, one group",
-  dynamo: "Dynamo",
-  cassandra: "Cassandra",
-  mongodb: "MongoDB",
-  postgres: "PostgreSQL",
-  mysql: "MySQL",
-};
+const databaseTitles = Object.fromEntries(
+  listedSystems.flatMap(({ titles }) => Object.entries(titles)),
+);
 
 export function listFileControls(file: LabFile, nodes: number): Controls {
   const { setup } = file;

@@ -4,8 +4,14 @@ import { listedSystems } from "../../systems/registry/databases.ts";
 import type { Entry } from "../entry.ts";
 import type { FileTopology } from "./topology.ts";
 
-const withLeader = listedSystems.filter((each) => !each.isLeaderless).map(({ name }) => name);
-const leaderless = listedSystems.filter((each) => each.isLeaderless).map(({ name }) => name);
+const listDatabases = (areLeaderless: boolean): readonly string[] =>
+  listedSystems
+    .filter(({ isLeaderless = false }) => isLeaderless === areLeaderless)
+    .map(({ name }) => name)
+    .sort((one, other) => (one < other ? -1 : 1));
+
+const withLeader = listDatabases(false);
+const leaderless = listDatabases(true);
 
 export interface LayoutSetting {
   /** The key that the setting comes from. */

@@ -1,7 +1,7 @@
 // The import rules. Tests are exempt. Each rule's comment says what to do instead.
 const importOrder = require("./scripts/import-order.cjs");
 
-const tests = "\\.(test|test-helper)\\.ts$|/test/";
+const tests = "\\.(test|test-helper)\\.ts$|^[a-z]+/test/";
 const sources = "^(sim|scenarios|properties|reports|aws|api|cli|bench)/";
 
 /** Forbids the imports of `to` from `from`. Each is a pattern, followed by its exceptions. */
@@ -20,7 +20,7 @@ const layerRules = Object.keys(importOrder).map((layer, index, layers) =>
     "layer-order",
     [`^${layer}/`],
     [sources, `^${anyOf(layers.slice(0, index + 1))}/`],
-    "A layer may import only the layers above it in scripts/import-order.cjs.",
+    "A layer may import only the layers before it in scripts/import-order.cjs.",
   ),
 );
 
@@ -32,7 +32,7 @@ const folderRules = Object.entries(importOrder).flatMap(([layer, contents]) => {
         "folder-order",
         [`^${layer}/${folder}/`],
         [`^${layer}/`, `^${layer}/${anyOf(folders.slice(0, index + 1))}/`],
-        "A folder may import only those above it in scripts/import-order.cjs. Move the code.",
+        "A folder may import only those before it in scripts/import-order.cjs. Move the code.",
       ),
     ),
     forbid(

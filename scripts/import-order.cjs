@@ -1,5 +1,5 @@
 /**
- * The layers, and the folders of each layer. A folder may import only those above it in its list.
+ * The layers, and the folders of each layer. A folder may import only those before it.
  * `.dependency-cruiser.cjs` enforces this, and docs/architecture.md shows it.
  *
  * @type {Record<string, Record<string, string>>}
@@ -34,7 +34,8 @@ module.exports = {
   scenarios: {
     engine: "the runner, overrides, fuzzing, shrinking and model checking",
     systems: "joins each protocol to its checks and fuzzer; `registry` lists the databases",
-    inputs: "parsers of table definitions, request logs, CloudWatch metrics and workload options",
+    inputs:
+      "parsers of CloudFormation, Terraform, request logs, CloudWatch metrics and workload options",
     capacity: "the count-based model behind `plan`",
     "scenario-file": "the schema and reader of YAML and JSON scenarios",
     study: "validates the variants of a study",
@@ -43,7 +44,7 @@ module.exports = {
     bugs: "the scenario that reproduces each injected bug",
     comparison: "runs one scenario on several databases",
     "fault-matrix": "writes and runs a scenario for each fault of a deployment",
-    advice: "the search behind `advise`",
+    advice: "the search for a capacity that `advise` recommends",
     validation: "compares the models with published figures",
     releases: "adapters that replay the runs of earlier releases",
   },
@@ -54,7 +55,7 @@ module.exports = {
     drawing: "text fitting, legends and patterns in SVG",
     layout: "the page frame, header, tables and badges",
     viewer: "time charts, and the data of a case that they draw",
-    charts: "bar charts of metrics by case",
+    "bar-charts": "bar charts of metrics by case",
     animation: "the animation of a run",
     inspector: "the details and path of one request",
     lead: "the picture that opens a run's report",
@@ -86,7 +87,7 @@ module.exports = {
     terminal: "input and output, tables and progress",
     process: "exit codes, errors, signals and the version",
     files: "reads text in any encoding, and writes files atomically",
-    tables: "reads a table file, and masks its secrets",
+    tables: "opens a user's table definition, and masks its secrets",
     catalog: "finds a scenario by name, or loads the user's file",
     "run-store": "the files of a stored run",
     options: "the flags that commands share",

@@ -5,7 +5,7 @@ import { isControlRun } from "../../properties/outcome/expectations.ts";
 import { getCaseLabel, getCheckLabel } from "../../properties/results/lead.ts";
 import { getMetrics, toStandardMetric } from "../../properties/results/metric-aliases.ts";
 import type { CaseResult } from "../../properties/results/run-result.ts";
-import { drawMetricsByCase, type MetricByCase } from "../charts/metrics-by-case.ts";
+import { drawMetricsByCase, type MetricByCase } from "../bar-charts/metrics-by-case.ts";
 import { markup } from "../text/escape.ts";
 import type { LeadInput, LeadRenderer } from "./lead-picture.ts";
 

@@ -183,10 +183,10 @@ function findStalls(gaps: readonly Gap[], excluded: ReadonlySet<Attempt>) {
     for (const stall of splitIntoStalls(gap, excluded)) {
       const length = stall.until - stall.from;
       if (!longest || length > longest.until - longest.from) longest = stall;
-      if (length >= minOutage && isOneSlowAttempt(gap, excluded)) continue;
-      if (stall.troubled.length > 0) stalls.add(stall);
-      if (!longestProven || length > longestProven.until - longestProven.from)
-        longestProven = stall;
+      const slow = length >= minOutage && findOneSlowAttempt(gap, excluded);
+      if (!slow && stall.troubled.length > 0) stalls.add(stall);
+      for (const proven of slow ? splitWithout(gap, slow, excluded) : [stall])
+        if (!longestProven || getLength(proven) > getLength(longestProven)) longestProven = proven;
     }
   }
   if (longestProven) stalls.add(longestProven);
@@ -212,11 +212,18 @@ function splitIntoStalls(gap: Gap, excluded: ReadonlySet<Attempt>): readonly Sta
 }
 
 /** An attempt that waited alone while others were served may only have met a dead server. */
-function isOneSlowAttempt({ attempts }: Gap, excluded: ReadonlySet<Attempt>): boolean {
+function findOneSlowAttempt({ attempts }: Gap, excluded: ReadonlySet<Attempt>) {
   const isDelayed = (it: Attempt) =>
     it.isWaiting && (it.isTroubled || getLength(it) >= minOutage) && !excluded.has(it);
   const first = attempts.find(isDelayed);
-  return first?.isOvertaken === true && first.operation === attempts.findLast(isDelayed)!.operation;
+  const isAlone = first?.isOvertaken && first.operation === attempts.findLast(isDelayed)!.operation;
+  return isAlone ? first.operation : undefined;
+}
+
+/** The waits of the other attempts count, even if they overlap the slow one. */
+function splitWithout(gap: Gap, slow: Operation, excluded: ReadonlySet<Attempt>) {
+  const attempts = gap.attempts.filter((it) => it.isWaiting && it.operation !== slow);
+  return splitIntoStalls({ ...gap, attempts }, excluded);
 }
 
 /** A rarely written pair has long gaps, so pairs that were down together bound each other. */

@@ -2,6 +2,7 @@
 
 import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
 import type { FileRun } from "./file-run.test-helper.ts";
+import { isServed, isWrite, selectWorkload } from "./recount.test-helper.ts";
 
 const listOutages = ({ measures, facts }: CaseResult) =>
   JSON.stringify([
@@ -32,6 +33,23 @@ export async function* checkEqualHistories({
 
 const lagMetrics = { index: "indexLagMax", region: "replicationLagMax", stream: "streamLagMax" };
 
+/**
+ * An outage joins troubled attempts that are up to 5 s apart. A run that ends between them, after
+ * a served write, has seen a recovery and nothing of the relapse, so it must end before that.
+ */
+function moveBeforeRecovery({ attempts }: FileRun["cases"][number], from: number, end: number) {
+  const sent = selectWorkload(attempts).filter((it) => it.invoked >= from && it.invoked < end);
+  const troubleEnds = sent
+    .filter((it) => (isServed(it) ? it.completed - it.invoked >= 1e6 : it.error !== undefined))
+    .reduce((last, { completed }) => Math.max(last, completed), from);
+  const hasRecovered =
+    troubleEnds > from &&
+    sent.some(
+      (it) => isWrite(it) && isServed(it) && it.completed > troubleEnds && it.completed < end,
+    );
+  return hasRecovered ? (from + troubleEnds) / 2 : end;
+}
+
 /** Ends the run halfway through its longest outage or lag, with a limit of three quarters of it. */
 export async function* checkCutOff({
   file,
@@ -57,12 +75,19 @@ export async function* checkCutOff({
     ].flatMap(({ metric, from, until }) =>
       from === undefined || from >= loadEnds
         ? []
-        : { index, metric, length: until! - from, end: (from + Math.min(until!, loadEnds)) / 2 },
+        : {
+            index,
+            metric,
+            from,
+            length: until! - from,
+            end: (from + Math.min(until!, loadEnds)) / 2,
+          },
     ),
   );
   const [longest] = incidents.sort((one, other) => other.length - one.length);
   if (longest === undefined) return;
-  const { index, metric, length, end } = longest;
+  const { index, metric, from, length, end: middle } = longest;
+  const end = metric.endsWith("Outage") ? moveBeforeRecovery(cases[index]!, from, middle) : middle;
   const expect = { metrics: { [metric]: { max: `${Math.floor(0.75e-3 * length)}ms` } } };
   const flag = `--for=${Math.round(end / 1e3)}ms`;
   const { code, out, err } = await rerun("run", { ...file, expect }, "--json", flag);

@@ -19,7 +19,10 @@ export function parseParameters({
   table,
 }: ParameterFlag & { readonly table?: unknown }) {
   if (parameter === undefined) return undefined;
-  if (table === undefined) throw new UsageError("--parameter requires --table");
+  if (table === undefined)
+    throw new UsageError(
+      "--parameter requires --table and does not apply to a scenario file: set a default in its table file, or a value in terraform.tfvars",
+    );
   const entries = parameter.map((text) => {
     const [, name, value] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
     if (value === withheldValue)

@@ -156,3 +156,44 @@ test("a parameter sets the Terraform workspace", (t) => {
   t.is(readUnits(text, { workspace: "test" }), 5);
   t.throws(() => readUnits(createModule("5"), { workspace: "a" }), { message: /no parameter/ });
 });
+
+test("the hints for a scenario file's table name only what works there", async (t) => {
+  const { directory, type } = createTestCli(t);
+  const write = (name: string, text: string) => writeFileSync(join(directory, name), text);
+  const run = (table: string, ...flags: string[]) => {
+    write("f.yaml", `systems: [dynamodb]\ntable: ${table}\nworkload: {rate: 5/s}\nduration: 1s`);
+    return type("run", "f.yaml", "--no-report", "--jobs", "1", ...flags);
+  };
+  const createSource = (units: string) => `variable "base" {}
+resource "aws_dynamodb_table" "t" {
+  name = "orders"
+  hash_key = "id"
+  read_capacity = 5
+  write_capacity = ${units}
+}`;
+  for (const [name, text, hint] of [
+    ["a.tf", createSource('terraform.workspace == "a" ? 1 : 2'), /workspace: use the output/],
+    ["a.tf", createSource("var.base"), /terraform\.tfvars next to this file, or use/],
+    ["a.json", createTemplate({ T: createTable({ Ref: "Stage" }) }), /with a default\n/],
+    [
+      "a.json",
+      createTemplate({ T: createTable(5, "IsLive") }, "test"),
+      /default Stage=live.*table: a\.json#T/,
+    ],
+  ] as const) {
+    write(name, text);
+    const { err } = await run(name);
+    t.regex(err, hint);
+    t.notRegex(err, /--parameter|--table/);
+    const rejected = await run(name, "--parameter", "base=30");
+    t.regex(rejected.err, /--parameter .* does not apply to a scenario file/);
+    t.is(rejected.code, 254);
+  }
+  write("s.yml", createService("ssm:/wcu, 20"));
+  t.regex((await run("s.yml")).out, /Unknown\..*ssm:\/wcu \(write it in the table file\)/);
+  write(
+    "s.yml",
+    JSON.stringify({ service: "shop", resources: { Resources: { T: createTable(20) } } }),
+  );
+  t.regex((await run("s.yml")).out, /answer: Yes/);
+});

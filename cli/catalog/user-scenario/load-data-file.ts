@@ -20,6 +20,7 @@ import {
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { readText } from "../../files/text-file.ts";
 import { rejectAsUsage, UsageError } from "../../process/usage-error.ts";
+import { adaptHints, adaptNoteHints } from "../../tables/scenario-table-hints.ts";
 import type { UserTable } from "../../tables/stored-table.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
@@ -160,9 +161,11 @@ async function createTableReader(directory: string, texts: Map<string, string>) 
   const { readTableFrom } = await import("../../tables/read-table.ts");
   return (reference: string) => {
     try {
-      return readTableFrom(directory, reference, (path, text) => texts.set(path, text));
+      return adaptNoteHints(
+        readTableFrom(directory, reference, (path, text) => texts.set(path, text)),
+      );
     } catch (error) {
-      throw error instanceof UsageError ? new InputError(error.message) : error;
+      throw error instanceof UsageError ? new InputError(adaptHints(error.message)) : error;
     }
   };
 }

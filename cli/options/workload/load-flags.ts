@@ -21,6 +21,8 @@ export function withLoadFlags(command: Command): Command {
     "your table: describe-table output, CloudFormation, serverless.yml or Terraform",
   );
   command.addOption(parameterOption());
+  // Otherwise, a scenario file would first fail for lack of the value that the flag seems to give.
+  command.hook("preAction", () => void parseParameters(command.opts()));
   for (const [name, { value, summary, suitsMetrics }] of Object.entries(allOptions)) {
     const flag = value === undefined ? toFlagName(name) : `${toFlagName(name)} <${value}>`;
     const conflicting = suitsMetrics ? ["claims"] : ["claims", "workload"];

@@ -80,3 +80,21 @@ test("a file with one invalid key or value has one error", async (t) => {
   }
   t.deepEqual(several, []);
 });
+
+test("a misplaced setting gets the section that accepts it", async (t) => {
+  for (const [key, section] of [
+    ["leaderLease", "settings"],
+    ["timeout", "client"],
+  ]) {
+    for (const place of [
+      (entry: string) => `systems: dynamodb\n${entry}`,
+      (entry: string) => `systems: dynamodb\ncases: [{name: a, ${entry}}]`,
+      (entry: string) => `systems: dynamo\ncases: [{name: a, system: dynamodb, ${entry}}]`,
+    ]) {
+      const errors = await listErrors(place(`${key}: 2s`));
+      t.regex(errors.join("\n"), new RegExp(`^.*did you mean ${section}: \\{ ${key}: … \\}\\?$`));
+      t.deepEqual(await listErrors(place(`${section}: {${key}: 2s}`)), []);
+    }
+  }
+  t.notRegex(`${await listErrors("systems: dynamo\nleaderLease: 2s")}`, /did you mean/);
+});

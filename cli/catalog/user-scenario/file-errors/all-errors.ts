@@ -44,7 +44,8 @@ export async function listAllErrors(
     if (found === undefined) break;
     const isConsequence = mayFollowFrom(removed, found);
     const isLast = found.draft === file && (!isObject(file.value) || file.get("systems"));
-    const reason = repair(file, found, removed, Object.keys(edits)) ?? found.error.reason;
+    const section = await findSettingSection(file, found);
+    const reason = repair(file, found, removed, Object.keys(edits), section) ?? found.error.reason;
     // A corrected key may turn out to need another value too.
     const earlier = messages.get(found.draft);
     const start = earlier ? `${earlier} With that key` : found.error.position;
@@ -77,6 +78,20 @@ async function findError(file: Draft, source: ScenarioSource): Promise<FoundErro
     readScenarioSource(opened, await Promise.all(opened.map((it) => loadSystemModules(it.setup))));
   } catch (error) {
     if (error instanceof EntryError) return { error, ...located.get(error.position)! };
+  }
+  return undefined;
+}
+
+/** The schema does not list settings, so the reader tries an unknown key in each section. */
+async function findSettingSection(file: Draft, { error, draft }: FoundError) {
+  const keys: object = Object(error.schema).properties ?? {};
+  for (const section of ["settings", "client"].filter((each) => each in keys)) {
+    const own = draft.parent!.get("system");
+    const systems = own ? [own.value] : file.get("systems")?.value;
+    const data = { systems, workload: { rate: "1/s" }, [section]: { [draft.key]: 1 } };
+    const document: ParsedDocument = { data, locate: (path, part) => `${path} ${part}` };
+    const found = await findError(new Draft(data), { text: "", document, options: {} });
+    if (!found || (found.error.path[0] === section && found.part !== "key")) return section;
   }
   return undefined;
 }
@@ -120,6 +135,7 @@ function repair(
   { error, draft }: FoundError,
   removed: string[],
   editedPaths: readonly string[],
+  section: string | undefined,
 ): string | undefined {
   if (draft === file) {
     // The reader needs some system in order to reach the remaining keys.
@@ -129,7 +145,7 @@ function repair(
   }
   if (correctSystem(draft)) return undefined;
   const isInPath = editedPaths.some((path) => `${path}.`.startsWith(`${draft.source.join(".")}.`));
-  const correction = error.schema && correctKey(draft.key, error.schema, isInPath);
+  const correction = error.schema && correctKey(draft.key, error.schema, isInPath, section);
   let reason = correction && `unknown key "${draft.key}": ${correction.hint}`;
   if (correction?.steps) {
     // A path replaces the file's value, but a second key of the same name would be an error.

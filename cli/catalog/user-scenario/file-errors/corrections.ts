@@ -46,8 +46,9 @@ const formatNestedKeys = ([first, ...rest]: readonly string[]): string =>
  * The key may be misspelled, a synonym, one level too high, a path, or the value of another key.
  *
  * @param isInPath the key is a step of a path, as in `--set`, where dots stand for nesting
+ * @param section "settings" or "client", if the key is valid there
  */
-export function correctKey(key: string, schema: object, isInPath: boolean) {
+export function correctKey(key: string, schema: object, isInPath: boolean, section?: string) {
   const own = listKeys(schema);
   const nested = own.flatMap(([parent, child]) =>
     listKeys(child).map(([name, each]) => [`${parent}.${name}`, each] as const),
@@ -58,6 +59,7 @@ export function correctKey(key: string, schema: object, isInPath: boolean) {
     findSynonym(key, names) ??
     findSynonym(key, [...schemas.keys()]) ??
     (/^\w+(\.\w+)+$/.test(key) ? splitDottedKey(key.split("."), schema)?.join(".") : undefined) ??
+    (section && `${section}.${key}`) ??
     findNearestName(key, names);
   if (path === undefined) {
     const owner = own.find(([, each]) => listForms(each).some((it) => it.examples?.includes(key)));

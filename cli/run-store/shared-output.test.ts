@@ -399,6 +399,22 @@ async function interrupt({ cli, path, read }: ReturnType<typeof createUser>, lin
 
 const journal = "o/journal.jsonl";
 const tableFiles = {
+  "serverless.yml": JSON.stringify({
+    service: "shop",
+    custom: "${file(values.yml)}",
+    resources: {
+      Resources: {
+        orders: table({
+          ProvisionedThroughput: {
+            ReadCapacityUnits: "${self:custom.rcu}",
+            WriteCapacityUnits: 50,
+          },
+        }),
+      },
+    },
+  }),
+  "values.yml": `rcu: 40\npassword: ${mark}`,
+  "include-study.yaml": `systems: [dynamodb]\n${small}table: serverless.yml`,
   "stack.yaml": JSON.stringify(createStack(mark)),
   ...(formats["main.tf"]!(mark) as Record<string, string>),
   "stack-study.yaml": `systems: [dynamodb]\n${small}table: stack.yaml#orders`,
@@ -408,6 +424,7 @@ const tableFiles = {
 for (const line of [
   "run tf-study.yaml --seeds 1..50",
   "sweep stack-study.yaml --seeds 1..50",
+  "sweep include-study.yaml --seeds 1..50",
   "run tf-study.yaml --faults each --rate 1/s",
   "sweep tf-study.yaml --vary workload.keys=2,3 --baseline --weather 50 --seeds 1..50",
   `run my-table --table stack.yaml#orders --parameter Suffix=${mark} --rate 1/s --faults each --max-events 500`,
@@ -430,6 +447,30 @@ test("a study resumes unless its table has changed", async (t) => {
   t.regex(await interrupt(user, line), resumed);
   user.write("main.tf", user.read("main.tf").replace("rcu = 40", "rcu = 41"));
   t.notRegex(await interrupt(user, line), resumed);
+});
+
+test("a study resumes unless an include has changed its table", async (t) => {
+  const user = createUser(t, tableFiles);
+  const line = "sweep include-study.yaml --seeds 1..50";
+  const resumed = /resumed +\d+ run/;
+  await interrupt(user, line);
+  user.write("values.yml", "rcu: 40\npassword: rotated");
+  t.regex(await interrupt(user, line), resumed);
+  user.write("values.yml", "rcu: 41");
+  t.notRegex(await interrupt(user, line), resumed);
+});
+
+test("a stored run has no unused value of an include, and replays without reading it", async (t) => {
+  for (const source of ["include-study.yaml", "my-table --table serverless.yml --rate 9/s:1s"]) {
+    const { type, write, path } = createUser(t, tableFiles);
+    const { code, out, err } = await type(`run ${source} --jobs 1 --out o`);
+    t.is(code, 0, err);
+    t.regex(out, /40 RCU/);
+    t.is(findContext(out + err + readOutputs(path("o")), mark), undefined);
+    write("values.yml", "rcu: 0");
+    for (const stored of ["o", "o/report.html"])
+      t.regex((await type(`replay ${stored} --quiet`)).out, /^identical/);
+  }
 });
 
 test("the journal of a comparison has no secret", async (t) => {

@@ -1,17 +1,15 @@
 import test from "ava";
-import seedrandom from "seedrandom";
 import { createStreams } from "./random.ts";
 
-test("a stream produces the same values as seedrandom's generator", (t) => {
-  for (const purpose of ["", "net/a>b", "timer/replica-1", "pick/router-a-1"]) {
-    const stream = createStreams(7)(purpose);
-    const generator = seedrandom.tychei(`7/${purpose}`);
-    for (let draw = 0; draw < 20_000; draw += 1) {
-      const expected = generator.int32() >>> 0;
-      if (stream.u32() !== expected) t.fail(`draw ${draw} of "${purpose}" is not ${expected}`);
-    }
-  }
-  t.pass();
+// A stored run can be replayed only while these values stay the same.
+test("a seed and a purpose determine a stream's values", (t) => {
+  const drawThree = (seed: number, purpose: string): number[] => {
+    const stream = createStreams(seed)(purpose);
+    return [stream.u32(), stream.u32(), stream.u32()];
+  };
+  t.deepEqual(drawThree(7, "net/a>b"), [506679317, 2866384793, 865000835]);
+  t.deepEqual(drawThree(8, "net/a>b"), [1960951326, 3076546487, 3365106118]);
+  t.deepEqual(drawThree(7, "timer/replica-1"), [2587812544, 2718044439, 3839249812]);
 });
 
 test("below(count) returns an integer in [0, count)", (t) => {

@@ -28,40 +28,20 @@ export type Streams = (purpose: string) => RandomStream;
 export const createStreams =
   (seed: number): Streams =>
   (purpose) =>
-    new TycheI(seedrandom.tychei(`${seed}/${purpose}`, { state: true }).state());
+    new SeededStream(`${seed}/${purpose}`);
 
 const u32Range = 0x1_0000_0000;
 
-/**
- * Continues from a state of seedrandom's generator and produces the same values (S. Neves, F.
- * Araujo, "Fast and small nonlinear pseudorandom number generators for computer simulation", PPAM
- * 2011). A run has thousands of streams. Class instances share their code, whereas each closure
- * would have its own.
- */
-class TycheI implements RandomStream {
-  private a: number;
-  private b: number;
-  private c: number;
-  private d: number;
+/** A class, because a run has thousands of streams and instances share their methods. */
+class SeededStream implements RandomStream {
+  private readonly nextInt32: () => number;
 
-  constructor({ a, b, c, d }: seedrandom.State.Tychei) {
-    this.a = a;
-    this.b = b;
-    this.c = c;
-    this.d = d;
+  constructor(seed: string) {
+    this.nextInt32 = seedrandom.tychei(seed).int32;
   }
 
   u32(): number {
-    const rotated = (this.b << 25) ^ (this.b >>> 7) ^ this.c;
-    const difference = (this.c - this.d) | 0;
-    const mixed = (this.d << 24) ^ (this.d >>> 8) ^ this.a;
-    const rest = (this.a - rotated) | 0;
-    this.b = (rotated << 20) ^ (rotated >>> 12) ^ difference;
-    this.c = (difference - mixed) | 0;
-    // seedrandom shifts the new c here, whereas the paper rotates d.
-    this.d = (mixed << 16) ^ (this.c >>> 16) ^ rest;
-    this.a = (rest - this.b) | 0;
-    return this.a >>> 0;
+    return this.nextInt32() >>> 0;
   }
 
   below(count: number): number {

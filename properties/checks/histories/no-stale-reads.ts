@@ -18,10 +18,11 @@ import {
   indexAcknowledgedWrites,
 } from "../../history-analysis/staleness/acknowledged-writes.ts";
 import { indexFreshness } from "../../history-analysis/staleness/freshness-by-value.ts";
-import { indexWrittenItems, mayHold } from "../../history-analysis/staleness/item-states.ts";
+import { mayHold } from "../../history-analysis/staleness/item-states.ts";
 import { checkQueries } from "../../history-analysis/staleness/stale-queries.ts";
 import { listStaleReads } from "../../history-analysis/staleness/stale-reads.ts";
 import { findConflictingReads } from "../../history-analysis/staleness/write-order.ts";
+import { indexWrittenItems } from "../../history-analysis/staleness/written-items.ts";
 import { searchLinearization } from "./linearizable.ts";
 
 /**

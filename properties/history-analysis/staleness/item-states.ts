@@ -1,4 +1,11 @@
-/** The states that an item had, and the period in which a read may return each without being stale. */
+/**
+ * The states that one item had, and the period in which a read may return each without being stale.
+ *
+ * A state is the result of one write, or the absence of the item before the first write or after an
+ * expiry. It is replaced when a write that is certainly newer is acknowledged. A read is stale if
+ * only states that were replaced before it started can explain its result.
+ * An instant is a time with a fraction that orders the events of one microsecond (event-order.ts).
+ */
 
 import {
   getEnd,
@@ -7,95 +14,102 @@ import {
   precedes,
   toTime,
 } from "../../../sim/client/event-order.ts";
-import { type History, isWrite, type Operation } from "../../../sim/client/history.ts";
+import type { Operation } from "../../../sim/client/history.ts";
 import { countBefore, countUpTo } from "../../../sim/parts/collections/count-before.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import type { Value } from "../../../sim/parts/requests/condition.ts";
-import { getRegionlessItemName } from "../global-item-name.ts";
 import { getEffectDeadline, mayProduce } from "../possible-writes.ts";
-import { splitTransactions } from "../single-item-operations.ts";
 
 export interface ItemState {
   /** Undefined if the item has not been written yet, or has expired. */
   readonly write: Operation | undefined;
   /** The earliest instant at which the state can exist. */
   readonly at: number;
-  /** The first acknowledged write that is certainly newer, and the instant of that acknowledgment. */
+  /** Of the writes that are certainly newer, the one that was acknowledged first. */
   replacedBy: Operation | undefined;
+  /** The instant at which `replacedBy` was acknowledged, or infinity if there is no such write. */
   until: number;
 }
 
-export class ItemStates {
-  /** In order of time. */
-  readonly all: readonly ItemState[];
-  /** A write with an unknown outcome is never replaced, and would make every search linear. */
-  private readonly open: readonly ItemState[];
-  /** For each state, the latest finite `until` up to it. */
-  private readonly horizons: readonly number[];
+type StatePredicate = (state: ItemState) => boolean;
 
+const beforeFirstInstant = -1;
+
+export class ItemStates {
+  /** Sorted by `at`. */
+  readonly all: readonly ItemState[];
+  /**
+   * A write with an unknown outcome can take effect at any later time, so it is never replaced.
+   * These states have their own list, because a search of `all` could never stop before them.
+   */
+  private readonly neverReplaced: readonly ItemState[];
+  /** At each index, the latest instant at which that state or an earlier one was replaced. */
+  private readonly latestReplacementUpTo: readonly number[];
+
+  /** @param timeToLive the shortest time for which a write is visible, if every write expires */
   constructor(writes: readonly Operation[], timeToLive?: number) {
     const written = writes.map((write) => createState(write, getStart(write)));
-    const states = [createState(undefined, -1), ...written];
-    markReplaced(
-      states,
-      ({ write }) => (write ? getEffectDeadline(write) : -1),
-      ({ at }) => at,
-    );
-    // Log positions order overlapping writes too, but only within one Region.
-    const logs = groupBy(written, (state) =>
-      getPosition(state) > 0 ? state.write!.key : undefined,
-    );
-    for (const log of logs.values()) markReplaced(log, getPosition, getPosition);
+    const states = [createState(undefined, beforeFirstInstant), ...written];
+    markReplaced(states, realTimeOrder);
+    for (const log of groupByLog(written)) markReplaced(log, logOrder);
     if (timeToLive !== undefined)
-      for (const state of written)
-        states.push({ ...state, write: undefined, at: toTime(state.at) + timeToLive });
+      for (const state of written) states.push(createExpiredState(state, timeToLive));
     this.all = states.sort((one, other) => one.at - other.at);
-    this.open = states.filter(({ replacedBy }) => replacedBy === undefined);
-    let horizon = -1;
-    this.horizons = states.map(({ replacedBy, until }) => {
-      if (replacedBy !== undefined) horizon = Math.max(horizon, until);
-      return horizon;
-    });
+    this.neverReplaced = this.all.filter(({ replacedBy }) => replacedBy === undefined);
+    this.latestReplacementUpTo = listLatestReplacements(this.all);
   }
 
   /** Lists the states that may have been current at some time during the read. */
   listCurrent(read: OperationSpan): ItemState[] {
     const start = getStart(read);
     const end = getEnd(read);
-    const current = this.open.slice(0, countUpTo(this.open, end));
+    const current = this.neverReplaced.slice(0, countUpTo(this.neverReplaced, end));
     let index = countUpTo(this.all, end) - 1;
-    for (; index >= 0 && this.horizons[index]! >= start; index -= 1) {
+    for (; index >= 0 && this.latestReplacementUpTo[index]! >= start; index -= 1) {
       const state = this.all[index]!;
       if (state.replacedBy !== undefined && state.until >= start) current.push(state);
     }
     return current;
   }
 
-  private findLastBefore(time: number, test: (state: ItemState) => boolean): ItemState | undefined {
-    let index = countBefore(this.all, time) - 1;
-    while (index >= 0 && !test(this.all[index]!)) index -= 1;
+  /**
+   * Returns the state that a stale read saw. Returns undefined if the read was not stale, or if no
+   * state explains its result.
+   */
+  findOutdated(read: OperationSpan, explainsResult: StatePredicate): ItemState | undefined {
+    if (this.listCurrent(read).some(explainsResult)) return undefined;
+    return this.findLastBefore(getStart(read), explainsResult);
+  }
+
+  /**
+   * For a read that omitted the item, returns true if the same client wrote the item after the last
+   * state that justifies the omission.
+   */
+  hasOwnWrite(read: Operation, justifiesOmission: StatePredicate): boolean {
+    const isOwnWrite = ({ write }: ItemState): boolean =>
+      write?.client === read.client && write.outcome === "ok" && precedes(write, read);
+    // The initial state justifies every omission, so the search always finds a state.
+    const latest = this.findLastBefore(
+      getStart(read),
+      (state) => justifiesOmission(state) || isOwnWrite(state),
+    )!;
+    return !justifiesOmission(latest);
+  }
+
+  private findLastBefore(instant: number, matches: StatePredicate): ItemState | undefined {
+    let index = countBefore(this.all, instant) - 1;
+    while (index >= 0 && !matches(this.all[index]!)) index -= 1;
     return this.all[index];
   }
-
-  /** Returns the state that a stale read saw, or undefined if no state or a current one explains it. */
-  findOutdated(
-    read: OperationSpan,
-    explains: (state: ItemState) => boolean,
-  ): ItemState | undefined {
-    return this.listCurrent(read).some(explains)
-      ? undefined
-      : this.findLastBefore(getStart(read), explains);
-  }
-
-  /** Whether the reader's client had written the item since it was last absent from such a result. */
-  hasOwnWrite(read: Operation, isAbsent: (state: ItemState) => boolean): boolean {
-    const isOwn = ({ write }: ItemState): boolean =>
-      write?.client === read.client && write.outcome === "ok" && precedes(write, read);
-    return !isAbsent(
-      this.findLastBefore(getStart(read), (state) => isAbsent(state) || isOwn(state))!,
-    );
-  }
 }
+
+/** The position of the state's write in the replication log, or 0 if it is unknown. */
+export const getLogPosition = ({ write }: ItemState): number =>
+  write?.version || write?.position || 0;
+
+/** Whether the item may have this value in this state. Undefined means that there is no item. */
+export const mayHold = ({ write }: ItemState, value: Value | undefined): boolean =>
+  write === undefined ? value === undefined : mayProduce(write, value);
 
 const createState = (write: Operation | undefined, at: number): ItemState => ({
   write,
@@ -104,54 +118,75 @@ const createState = (write: Operation | undefined, at: number): ItemState => ({
   until: Number.POSITIVE_INFINITY,
 });
 
-/** Returns 0 if the position is unknown. */
-export const getPosition = ({ write }: ItemState): number => write?.version || write?.position || 0;
+/** The write that replaces a state also replaces the absence that follows its expiry. */
+const createExpiredState = (state: ItemState, timeToLive: number): ItemState => ({
+  ...state,
+  write: undefined,
+  at: toTime(state.at) + timeToLive,
+});
 
-/** @param value undefined means no item */
-export const mayHold = ({ write }: ItemState, value: Value | undefined): boolean =>
-  write === undefined ? value === undefined : mayProduce(write, value);
+function listLatestReplacements(states: readonly ItemState[]): readonly number[] {
+  let latest = beforeFirstInstant;
+  return states.map(({ replacedBy, until }) => {
+    if (replacedBy !== undefined) latest = Math.max(latest, until);
+    return latest;
+  });
+}
 
-/** A state is replaced by the acknowledged writes that start after its end, on the given scale. */
-function markReplaced(
-  states: readonly ItemState[],
-  getUpper: (state: ItemState) => number,
-  getLower: (state: ItemState) => number,
-): void {
-  const acknowledged = states
-    .filter(({ write }) => write?.outcome === "ok")
-    .map((state) => ({ at: getLower(state), first: state.write! }))
-    .sort((one, other) => one.at - other.at);
-  for (let index = acknowledged.length - 2; index >= 0; index -= 1) {
-    const [entry, { first }] = [acknowledged[index]!, acknowledged[index + 1]!];
-    if (getEnd(first) < getEnd(entry.first)) entry.first = first;
-  }
+/**
+ * Bounds the point at which a write took effect. A write is certainly newer than another if its
+ * earliest point is after the other's latest point.
+ */
+interface WriteOrder {
+  getEarliest(state: ItemState): number;
+  getLatest(state: ItemState): number;
+}
+
+const realTimeOrder: WriteOrder = {
+  getEarliest: ({ at }) => at,
+  getLatest: ({ write }) => (write ? getEffectDeadline(write) : beforeFirstInstant),
+};
+
+/** Unlike real time, a log also orders writes that overlap. */
+const logOrder: WriteOrder = { getEarliest: getLogPosition, getLatest: getLogPosition };
+
+/** Each Region has its own log, and its own key for the item. */
+const groupByLog = (written: readonly ItemState[]): Iterable<readonly ItemState[]> =>
+  groupBy(written, (state) => (getLogPosition(state) > 0 ? state.write!.key : undefined)).values();
+
+/** Sets `replacedBy` and `until`, unless another order has shown an earlier replacement. */
+function markReplaced(states: readonly ItemState[], order: WriteOrder): void {
+  const candidates = listReplacementCandidates(states, order);
   for (const state of states) {
-    const first = acknowledged[countUpTo(acknowledged, getUpper(state))]?.first;
-    if (first === undefined || getEnd(first) >= state.until) continue;
-    state.replacedBy = first;
-    state.until = getEnd(first);
+    const firstNewerIndex = countUpTo(candidates, order.getLatest(state));
+    const replacement = candidates[firstNewerIndex]?.firstAcknowledged;
+    if (replacement === undefined || getEnd(replacement) >= state.until) continue;
+    state.replacedBy = replacement;
+    state.until = getEnd(replacement);
   }
 }
 
-export interface WrittenItems {
-  /** The writes that may have taken effect. The replicas of a global table count as one item. */
-  readonly writes: ReadonlyMap<string, readonly Operation[]>;
-  getStates(name: string): ItemStates;
+interface ReplacementCandidate {
+  /** The earliest point of an acknowledged write. */
+  readonly at: number;
+  /** Of that write and all that follow it in the order, the one that was acknowledged first. */
+  firstAcknowledged: Operation;
 }
 
-export function indexWrittenItems({ operations, finalState }: History): WrittenItems {
-  const writes = groupBy(splitTransactions(operations), (each) =>
-    isWrite(each) && each.outcome !== "fail" ? getRegionlessItemName(each) : undefined,
-  );
-  for (const write of finalState?.serviceWrites ?? []) writes.get(write.key)?.push(write);
-  const states = new Map<string, ItemStates>();
-  const unwritten = new ItemStates([]);
-  return {
-    writes,
-    getStates(name) {
-      if (writes.has(name) && !states.has(name))
-        states.set(name, new ItemStates(writes.get(name)!, finalState?.timeToLive));
-      return states.get(name) ?? unwritten;
-    },
-  };
+/** Sorted by `at`, so that one binary search finds the replacement of a state. */
+function listReplacementCandidates(
+  states: readonly ItemState[],
+  order: WriteOrder,
+): readonly ReplacementCandidate[] {
+  const candidates = states
+    .filter(({ write }) => write?.outcome === "ok")
+    .map((state) => ({ at: order.getEarliest(state), firstAcknowledged: state.write! }))
+    .sort((one, other) => one.at - other.at);
+  for (let index = candidates.length - 2; index >= 0; index -= 1) {
+    const candidate = candidates[index]!;
+    const laterWrite = candidates[index + 1]!.firstAcknowledged;
+    if (getEnd(laterWrite) < getEnd(candidate.firstAcknowledged))
+      candidate.firstAcknowledged = laterWrite;
+  }
+  return candidates;
 }

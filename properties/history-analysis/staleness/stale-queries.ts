@@ -17,14 +17,8 @@ import { hasObservedWrite } from "../observed-writes.ts";
 import { getEffectDeadline, getOperationItem } from "../possible-writes.ts";
 import { getReadType, type ReadType } from "../read-results.ts";
 import { compareSortKeys, matchesSortCondition } from "../sort-order.ts";
-import {
-  getPosition,
-  type ItemState,
-  type ItemStates,
-  indexWrittenItems,
-  mayHold,
-  type WrittenItems,
-} from "./item-states.ts";
+import { getLogPosition, type ItemState, type ItemStates, mayHold } from "./item-states.ts";
+import { indexWrittenItems, type WrittenItems } from "./written-items.ts";
 
 export interface CheckedQueries {
   readonly facts: readonly QueryFacts[];
@@ -185,7 +179,7 @@ class View {
           ({ write }) =>
             write!.item?.table === this.table && getEffectDeadline(write!) < getStart(read),
         )
-        .map(getPosition);
+        .map(getLogPosition);
       return { ...item, version: Math.max(item.version ?? 0, ...versions) };
     });
     return { ...read, page: { ...read.page!, items } };

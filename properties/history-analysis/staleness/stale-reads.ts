@@ -10,7 +10,8 @@ import { splitHistoryByItem } from "../by-item.ts";
 import { getRegionlessItemName } from "../global-item-name.ts";
 import { hasObservedWrite } from "../observed-writes.ts";
 import { createWriteIndex, findMissedWrites, type WriteIndex } from "./acknowledged-writes.ts";
-import { type ItemState, indexWrittenItems, mayHold, type WrittenItems } from "./item-states.ts";
+import { type ItemState, mayHold } from "./item-states.ts";
+import { indexWrittenItems, type WrittenItems } from "./written-items.ts";
 
 interface StaleRead extends StaleRequest {
   readonly isEventual: boolean;

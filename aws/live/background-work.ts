@@ -1,21 +1,24 @@
 /**
- * Starts work in the Region that would otherwise take hours or days to become due. It sends
- * commands to the Region's own roles, so the work has all of its usual effects.
+ * Triggers three things that DynamoDB does in the background, and that would take hours or days to
+ * become due: closing a stream's shard, splitting a partition, and deleting expired items (TTL).
+ * A test can then see how an application handles them.
+ *
+ * Each method sends a command to the simulated server that normally does the work, so the work has
+ * all of its usual effects. For a partition, that is the leader: the replica that accepts writes.
+ * A command has no response, so the method watches the server's state for the result.
  */
 
 import type { Address } from "../../sim/kernel/role.ts";
-import type { LocalTime } from "../../sim/kernel/time.ts";
-import { listSortedEntries, lookUp } from "../../sim/parts/collections/ordered-map.ts";
+import { lookUp } from "../../sim/parts/collections/ordered-map.ts";
 import { contains } from "../../sim/parts/items/key-range.ts";
 import { itemKey } from "../../sim/parts/items/primary-key.ts";
 import type { SortKey } from "../../sim/parts/requests/operation.ts";
-import type { Item } from "../../sim/systems/dynamodb/messages/records.ts";
 import type { DynamoMessage } from "../../sim/systems/dynamodb/messages.ts";
 import { findMiddleKey } from "../../sim/systems/dynamodb/replication-group/partition-size.ts";
 import type { ReplicaState } from "../../sim/systems/dynamodb/replication-group/state.ts";
 import { getKeyJustAfter } from "../../sim/systems/dynamodb/request-path/requests.ts";
 import { streamServer } from "../../sim/systems/dynamodb/streams/stream-server.ts";
-import { getDocumentExpiry, hasExpired } from "../../sim/systems/dynamodb/time-to-live/expiry.ts";
+import { ExpiredItemFinder } from "./expired-items.ts";
 import type { OpenRegion } from "./open-region.ts";
 import { listLeaders } from "./stream-progress.ts";
 
@@ -25,95 +28,86 @@ export interface SplitTarget {
   readonly item?: { readonly key: string; readonly sort?: SortKey | undefined };
 }
 
+/** Deletes items, and returns how many were deleted. */
+type DeleteItems = () => Promise<number>;
+
+interface PartitionKeys {
+  readonly leader: ReplicaState;
+  readonly keys: string[];
+}
+
 /** A command that has had no effect after this long was rejected or lost. */
 const commandTimeoutMs = 200;
+const pollIntervalMs = 2;
 
 export class BackgroundWork {
   private readonly region: OpenRegion;
   private readonly wait: (milliseconds: number) => Promise<void>;
-  /** For each item version, the later of its expiry and its first sighting, in milliseconds. */
-  private readonly expiredSince = new WeakMap<Item, number>();
+  private readonly expiredItems = new ExpiredItemFinder();
 
   constructor(region: OpenRegion, wait: (milliseconds: number) => Promise<void>) {
     this.region = region;
     this.wait = wait;
   }
 
-  /** Makes each nonempty open shard close before its next batch. Returns how many will. */
+  /**
+   * A partition appends its stream records to its newest shard. This makes each such shard that has
+   * records close before its next batch, and returns the number of shards that accepted the command.
+   */
   async closeShards(table: string): Promise<number> {
-    const name = this.region.internalName(table);
-    const closing = [...this.region.simulation.world.instancesOf(streamServer)].flatMap(
-      ({ address, state }) =>
-        [...state.shardsByPartition.values()].flatMap(({ table: owner, partition, shards }) => {
-          const open = shards.at(-1)!;
-          if (owner !== name || open.records.length === 0) return [];
-          this.send(address, { kind: "close-shard", partition });
-          return [open];
-        }),
-    );
-    const countClosed = (): number => closing.filter(({ isClosing }) => isClosing).length;
-    await this.waitUntil(() => countClosed() === closing.length);
-    return countClosed();
+    const targets = this.listNewestShards(table).filter(({ shard }) => shard.records.length > 0);
+    for (const { server, partition } of targets)
+      this.send(server, { kind: "close-shard", partition });
+    const countClosing = (): number => targets.filter(({ shard }) => shard.isClosing).length;
+    await this.waitUntil(() => countClosing() === targets.length);
+    return countClosing();
   }
 
-  /** Splits a partition just after the item. Returns true if it did. */
+  /** Splits one partition, just after the item if there is one. Returns true if it was split. */
   async splitPartition({ table, item }: SplitTarget): Promise<boolean> {
-    const key = item && getKeyJustAfter(itemKey(item.key, item.sort));
+    const keyAfterItem = item && getKeyJustAfter(itemKey(item.key, item.sort));
     for (const leader of this.listLeaders(table)) {
-      const { range, items, self } = leader;
-      const splitKey = key ?? findMiddleKey(items, range, 0);
-      if (splitKey === undefined || !contains(range, splitKey) || splitKey === range.from) continue;
-      this.send(self, { kind: "split-at", at: splitKey });
-      await this.waitUntil(() => leader.range.to !== range.to);
-      return leader.range.to !== range.to;
+      const oldRange = leader.range;
+      const splitKey = keyAfterItem ?? findMiddleKey(leader.items, oldRange, 0);
+      if (splitKey === undefined || !dividesRange(splitKey, oldRange)) continue;
+      this.send(leader.self, { kind: "split-at", at: splitKey });
+      // The leader keeps the lower part of its range.
+      const hasSplit = (): boolean => leader.range.to !== oldRange.to;
+      await this.waitUntil(hasSplit);
+      return hasSplit();
     }
     return false;
   }
 
   /**
-   * Finds the items that have been both stored and expired for `afterMs`. An item counts as stored
-   * from the first search that sees it.
+   * Finds the items whose deletion is due `delayMs` after their expiry, but does not delete them yet.
    *
-   * @param now the time since the start of the run in milliseconds
-   * @returns a function that deletes the items and returns their number, or undefined if there are none
+   * @param nowMs the time since the start of the run
+   * @returns undefined if there are none
    */
-  findExpired(table: string, now: number, afterMs: number): (() => Promise<number>) | undefined {
-    const expiredByLeader = this.listLeaders(table)
-      .map((leader) => {
-        const entries = listSortedEntries(leader.items).filter(
-          ([, item]) => now >= this.getExpiredSince(leader, item, now) + afterMs,
-        );
-        return { leader, keys: entries.map(([key]) => key) };
-      })
+  findExpired(table: string, nowMs: number, delayMs: number): DeleteItems | undefined {
+    const due = this.listLeaders(table)
+      .map((leader) => ({ leader, keys: this.expiredItems.listDueKeys(leader, nowMs, delayMs) }))
       .filter(({ keys }) => keys.length > 0);
-    if (expiredByLeader.length === 0) return undefined;
-    const total = expiredByLeader.flatMap(({ keys }) => keys).length;
-    const countDeleted = (): number =>
-      expiredByLeader.flatMap(({ leader, keys }) =>
-        keys.filter((key) => lookUp(leader.items, key)?.value === undefined),
-      ).length;
-    return async () => {
-      for (const { leader, keys } of expiredByLeader)
-        this.send(leader.self, { kind: "delete-expired", keys });
-      await this.waitUntil(() => countDeleted() === total);
-      return countDeleted();
-    };
+    return due.length === 0 ? undefined : () => this.deleteExpired(due);
   }
 
-  /** Returns Infinity for an item that never expires. */
-  private getExpiredSince({ setup }: ReplicaState, item: Item, now: number): number {
-    const spec = setup.derived?.table.expiry;
-    if (spec === undefined) return Number.POSITIVE_INFINITY;
-    let since = this.expiredSince.get(item);
-    if (since === undefined) {
-      const expirySeconds = getDocumentExpiry(item, spec) ?? Number.POSITIVE_INFINITY;
-      since = Math.max(now, expirySeconds * 1_000 + 1);
-      const expires =
-        Number.isFinite(since) && hasExpired(expirySeconds, (since * 1_000) as LocalTime);
-      if (!expires) since = Number.POSITIVE_INFINITY;
-      this.expiredSince.set(item, since);
-    }
-    return since;
+  private async deleteExpired(due: readonly PartitionKeys[]): Promise<number> {
+    for (const { leader, keys } of due) this.send(leader.self, { kind: "delete-expired", keys });
+    const dueCount = due.flatMap(({ keys }) => keys).length;
+    const countDeleted = (): number => due.flatMap(listDeletedKeys).length;
+    await this.waitUntil(() => countDeleted() === dueCount);
+    return countDeleted();
+  }
+
+  private listNewestShards(table: string) {
+    const internalName = this.region.internalName(table);
+    const servers = [...this.region.simulation.world.instancesOf(streamServer)];
+    return servers.flatMap(({ address, state }) =>
+      [...state.shardsByPartition.values()]
+        .filter((each) => each.table === internalName)
+        .map(({ partition, shards }) => ({ server: address, partition, shard: shards.at(-1)! })),
+    );
   }
 
   private listLeaders(table: string): readonly ReplicaState[] {
@@ -125,6 +119,14 @@ export class BackgroundWork {
   }
 
   private async waitUntil(isDone: () => boolean): Promise<void> {
-    for (let waited = 0; waited < commandTimeoutMs && !isDone(); waited += 2) await this.wait(2);
+    for (let waitedMs = 0; waitedMs < commandTimeoutMs && !isDone(); waitedMs += pollIntervalMs)
+      await this.wait(pollIntervalMs);
   }
 }
+
+/** A split at the first key of a range would leave the lower part empty. */
+const dividesRange = (key: string, range: ReplicaState["range"]): boolean =>
+  contains(range, key) && key !== range.from;
+
+const listDeletedKeys = ({ leader, keys }: PartitionKeys): readonly string[] =>
+  keys.filter((key) => lookUp(leader.items, key)?.value === undefined);

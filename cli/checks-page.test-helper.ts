@@ -21,7 +21,7 @@ import { throttlingErrorsAreCorrect } from "../properties/systems/dynamodb/histo
 import { metadataFleetRecovers } from "../properties/systems/metadata-2015/finals/metadata-fleet-recovers.ts";
 import { metadataOverloadEnds } from "../properties/systems/metadata-2015/finals/metadata-overload-ends.ts";
 import { metadataWorkIsConstant } from "../properties/systems/metadata-2015/finals/metadata-work-is-constant.ts";
-import { servesRequests } from "../scenarios/scenario-file/expect/expectations.ts";
+import { servesRequests } from "../scenarios/scenario-file/expect/case-expectations.ts";
 import { ms, seconds } from "../sim/kernel/time.ts";
 
 const withExamples = <Arguments extends unknown[]>(

@@ -9,7 +9,7 @@ import { resolveClientSettings } from "../engine/runner/prepare/client-settings.
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { isObject } from "../inputs/parsing.ts";
 import type { Entry } from "./entry.ts";
-import { servesRequests } from "./expect/expectations.ts";
+import { servesRequests } from "./expect/case-expectations.ts";
 import { demonstrationSchema } from "./schema/schema.ts";
 
 /** Returns undefined if the file is not a demonstration. */

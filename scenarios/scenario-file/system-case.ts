@@ -11,7 +11,7 @@ import type { TableDeployment } from "../systems/dynamodb/table-deployment.ts";
 import { adaptWorkload } from "../systems/registry/consistency-level.ts";
 import { getComparisonProfile } from "../systems/registry/databases.ts";
 import type { ConfiguredSystem } from "./deployment/configure-system.ts";
-import { bindExpectations } from "./expect/expectations.ts";
+import { bindExpectations } from "./expect/case-expectations.ts";
 import type { FileExpectation } from "./expect/metric-bounds.ts";
 import type { FileSetup } from "./file-setup.ts";
 import type { FileNote } from "./notes.ts";

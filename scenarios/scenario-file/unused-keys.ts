@@ -10,7 +10,7 @@ import type { ConfiguredSystem } from "./deployment/configure-system.ts";
 import type { LayoutSetting } from "./deployment/layout.ts";
 import { readTableFields } from "./deployment/table.ts";
 import type { Entry } from "./entry.ts";
-import { servesRequests } from "./expect/expectations.ts";
+import { servesRequests } from "./expect/case-expectations.ts";
 import type { FileSetup } from "./file-setup.ts";
 import type { FileNote } from "./notes.ts";
 import { indexSchema } from "./schema/table-schema.ts";

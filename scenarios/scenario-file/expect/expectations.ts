@@ -1,9 +1,16 @@
-/** Reads `expect`: checks by name, and bounds on outages, metrics and events. */
+/**
+ * Reads the `expect` section of a scenario file, which has two kinds of expectations.
+ *
+ * - A bound has its own key and gives a limit, such as `maxOutage: 3s` or an entry of `metrics`.
+ * - A named check is listed under `holds` if it must pass, or under `violated` if it must fail.
+ *   `violated` can also name a bound, which the run must then exceed.
+ *
+ * An `Entry` is a YAML key and its value. Its methods throw errors that point to its line.
+ */
 
 import { allServed } from "../../../properties/checks/histories/all-served.ts";
 import { outageAtMost } from "../../../properties/checks/histories/outage-at-most.ts";
 import { writesResume } from "../../../properties/checks/histories/writes-resume.ts";
-import { defineMetricCheck } from "../../../properties/contracts/property.ts";
 import { matrixFaultKinds } from "../../../properties/fault-matrix/matrix-types.ts";
 import { getCheckName } from "../../../properties/results/check-aliases.ts";
 import { throttlingErrorsAreCorrect } from "../../../properties/systems/dynamodb/histories/throttling-errors-are-correct.ts";
@@ -11,8 +18,8 @@ import type { System } from "../../../sim/kernel/system.ts";
 import type { Duration } from "../../../sim/kernel/time.ts";
 import { didYouMean } from "../../../sim/parts/text/nearest.ts";
 import { createUndecided } from "../../engine/runner/evaluate/required-expectations.ts";
-import { breaks, type Case, type Expectation, holds } from "../../engine/scenario.ts";
-import { InputError, isObject } from "../../inputs/parsing.ts";
+import { breaks, type Expectation, holds } from "../../engine/scenario.ts";
+import { isObject } from "../../inputs/parsing.ts";
 import type { Entry } from "../entry.ts";
 import { expectSchema, maxChecks, throttlingErrorsSchema } from "../schema/expect-schema.ts";
 import { listChecks } from "./checks.ts";
@@ -27,93 +34,142 @@ export interface ExpectContext extends BoundsContext {
   readonly hasTimeline?: boolean;
 }
 
+type ExpectFields = Partial<Record<keyof typeof expectSchema.properties, Entry>>;
+
+/** What a name under `holds` or `violated` can refer to. */
+interface NameScope {
+  readonly checkNames: readonly string[];
+  /** The bounds and inherited expectations, which only `violated` can name. */
+  readonly expectations: readonly FileExpectation[];
+}
+
 /** Returns the inherited expectations, with those of `entry` in place of any that have the same name. */
 export function readExpectations(
   entry: Entry | undefined,
   context: ExpectContext,
   inherited: readonly FileExpectation[] = [],
 ): readonly FileExpectation[] {
-  const fields = entry?.fields(expectSchema) ?? {};
-  const { holds: passing, violated, because } = fields;
-  if (violated === undefined || isObject(violated.value))
-    because?.fail("because explains a list under violated, which is missing", "key");
+  const fields: ExpectFields = entry?.fields(expectSchema) ?? {};
+  rejectUnusedBecause(fields);
   const bounds = readBounds(fields, context);
-  const known = context.systems.flatMap((system) => [...listChecks(system).keys()]);
-  const readCheck = (item: Entry, given: string, reason?: string): FileExpectation => {
-    const name = getCheckName(given);
-    const named = reason === undefined ? [] : [...bounds, ...inherited];
-    const valid = [...new Set([...named.map((each) => each.name), ...known])];
-    if (!valid.includes(name))
-      item.fail(
-        `unknown check "${name}"${didYouMean(name, valid)}`,
-        item.key === given ? "key" : "value",
-      );
-    const bound = named.find((each) => each.name === name);
-    return {
-      entry: item,
-      name,
-      expectsFailures: reason !== undefined && name === allServed.name,
-      forSystem(system, table) {
-        const check = bound
-          ? bound.forSystem(system, table)?.property
-          : listChecks(system).get(name);
-        if (check?.kind === "sometimes") item.fail(`${name} needs a max in order to be violated`);
-        return check && (reason === undefined ? holds(check) : breaks(check, reason));
-      },
-    };
-  };
-  const readList = (list: Entry | undefined, reason?: string) =>
-    (list?.oneOrMore("the names of checks", maxChecks) ?? []).map((item) =>
-      readCheck(item, item.string("the name of a check"), reason),
-    );
-  const checks = [
-    ...readList(passing),
-    ...(isObject(violated?.value)
-      ? violated.entries("").map((item) => readCheck(item, item.key, item.line()))
-      : readList(violated, because?.line() ?? "the scenario file expects a violation")),
+  const checkNames = context.systems.flatMap((system) => [...listChecks(system).keys()]);
+  const namedChecks = [
+    ...readCheckList(fields.holds, { checkNames, expectations: [] }),
+    ...readViolated(fields, { checkNames, expectations: [...bounds, ...inherited] }),
   ];
-  for (const [index, { entry: item, name }] of checks.entries()) {
-    if (checks.slice(0, index).some((earlier) => earlier.name === name))
-      item.fail(`${name} is listed twice: expected it once, under holds or violated`);
-  }
-  const own = [...checks, ...omitNamed(bounds, checks)];
-  return [...omitNamed(inherited, own), ...own];
+  rejectDuplicates(namedChecks);
+  const own = [...namedChecks, ...omitOverridden(bounds, namedChecks)];
+  return [...omitOverridden(inherited, own), ...own];
 }
 
-const omitNamed = (list: readonly FileExpectation[], others: readonly FileExpectation[]) =>
-  list.filter(({ name }) => !others.some((each) => each.name === name));
+const omitOverridden = (
+  expectations: readonly FileExpectation[],
+  overrides: readonly FileExpectation[],
+) => expectations.filter(({ name }) => !overrides.some((override) => override.name === name));
 
-function readBounds(
-  fields: Partial<Record<keyof typeof expectSchema.properties, Entry>>,
-  context: ExpectContext,
-): readonly FileExpectation[] {
-  const {
-    maxOutage,
-    writesResumeWithin: resume,
-    throttlingErrors,
-    metrics,
-    events,
-    survives,
-  } = fields;
-  const bind = (entry: Entry, expectation: Expectation, only?: string): FileExpectation => ({
+function rejectUnusedBecause({ violated, because }: ExpectFields): void {
+  if (violated === undefined || isObject(violated.value))
+    because?.fail("because explains a list under violated, which is missing", "key");
+}
+
+function rejectDuplicates(namedChecks: readonly FileExpectation[]): void {
+  const seen = new Set<string>();
+  for (const { entry, name } of namedChecks) {
+    if (seen.has(name))
+      entry.fail(`${name} is listed twice: expected it once, under holds or violated`);
+    seen.add(name);
+  }
+}
+
+/** `violated` maps each name to its own reason, or lists names that share the reason in `because`. */
+function readViolated({ violated, because }: ExpectFields, scope: NameScope): FileExpectation[] {
+  if (violated !== undefined && isObject(violated.value))
+    return violated.entries("").map((each) => readNamedCheck(each, each.key, scope, each.line()));
+  return readCheckList(violated, scope, because?.line() ?? "the scenario file expects a violation");
+}
+
+function readCheckList(
+  list: Entry | undefined,
+  scope: NameScope,
+  violationReason?: string,
+): FileExpectation[] {
+  const entries = list?.oneOrMore("the names of checks", maxChecks) ?? [];
+  return entries.map((entry) =>
+    readNamedCheck(entry, entry.string("the name of a check"), scope, violationReason),
+  );
+}
+
+/** @param violationReason why the check must fail, or undefined if it must pass */
+function readNamedCheck(
+  entry: Entry,
+  nameOrAlias: string,
+  scope: NameScope,
+  violationReason?: string,
+): FileExpectation {
+  const name = getCheckName(nameOrAlias);
+  const validNames = [
+    ...new Set([...scope.expectations.map((each) => each.name), ...scope.checkNames]),
+  ];
+  if (!validNames.includes(name)) {
+    const errorLocation = entry.key === nameOrAlias ? "key" : "value";
+    entry.fail(`unknown check "${name}"${didYouMean(name, validNames)}`, errorLocation);
+  }
+  const overridden = scope.expectations.find((each) => each.name === name);
+  return {
     entry,
-    name: entry.key,
-    forSystem: ({ name }) => (name === (only ?? name) ? expectation : undefined),
-  });
-  const after = context.faultStart ?? resume?.fail(`${resume.key} needs a fault`, "key");
+    name,
+    expectsFailures: violationReason !== undefined && name === allServed.name,
+    forSystem(system, table) {
+      const check = overridden
+        ? overridden.forSystem(system, table)?.property
+        : listChecks(system).get(name);
+      if (check === undefined) return undefined;
+      // Such a check only requires that an event occurs, so it has no limit to exceed.
+      if (check.kind === "sometimes") entry.fail(`${name} needs a max in order to be violated`);
+      return violationReason === undefined ? holds(check) : breaks(check, violationReason);
+    },
+  };
+}
+
+function readBounds(fields: ExpectFields, context: ExpectContext): readonly FileExpectation[] {
+  const { maxOutage, writesResumeWithin, throttlingErrors, metrics, events, survives } = fields;
+  if (context.faultStart === undefined)
+    writesResumeWithin?.fail(`${writesResumeWithin.key} needs a fault`, "key");
   return [
-    survives && bind(survives, readSurvives(survives, context)),
-    maxOutage && bind(maxOutage, holds(outageAtMost(maxOutage.duration()))),
-    resume && bind(resume, holds(writesResume({ after: after!, within: resume.duration() }))),
-    throttlingErrors && bind(throttlingErrors, readThrottlingErrors(throttlingErrors), "dynamodb"),
-    ...(metrics?.entries("a mapping with keys such as requestsServed, indexLagMax") ?? [])
-      .flatMap((each) => (Array.isArray(each.value) ? each.oneOrMore("bounds", maxChecks) : each))
-      .map((each) => readMetricBounds(each, context)),
+    survives && forEverySystem(survives, readSurvives(survives, context)),
+    maxOutage && forEverySystem(maxOutage, holds(outageAtMost(maxOutage.duration()))),
+    writesResumeWithin &&
+      forEverySystem(writesResumeWithin, readWritesResume(writesResumeWithin, context.faultStart!)),
+    throttlingErrors && forDynamoDbOnly(throttlingErrors, readThrottlingErrors(throttlingErrors)),
+    ...listMetricEntries(metrics).map((each) => readMetricBounds(each, context)),
     ...(events?.entries("a mapping such as {election-won: 2}") ?? []).map(readEventCount),
   ].filter((each) => each !== undefined);
 }
 
-/** Only a fault matrix decides this expectation. */
+const forEverySystem = (entry: Entry, expectation: Expectation): FileExpectation => ({
+  entry,
+  name: entry.key,
+  forSystem: () => expectation,
+});
+
+const forDynamoDbOnly = (entry: Entry, expectation: Expectation): FileExpectation => ({
+  entry,
+  name: entry.key,
+  forSystem: (system) => (system.name === "dynamodb" ? expectation : undefined),
+});
+
+/** A metric can have a list of bounds, each of which is a separate expectation. */
+function listMetricEntries(metrics: Entry | undefined): readonly Entry[] {
+  const entries = metrics?.entries("a mapping with keys such as requestsServed, indexLagMax") ?? [];
+  return entries.flatMap((each) =>
+    Array.isArray(each.value) ? each.oneOrMore("bounds", maxChecks) : each,
+  );
+}
+
+const readWritesResume = (entry: Entry, faultStart: Duration): Expectation =>
+  holds(writesResume({ after: faultStart, within: entry.duration() }));
+
+/** A single run cannot decide `survives`. That takes a fault matrix, which has a run for each fault. */
 function readSurvives(entry: Entry, { hasTimeline }: ExpectContext): Expectation {
   for (const each of entry.oneOrMore("a list such as [crash, outage]", maxChecks))
     each.oneOf(matrixFaultKinds, "a kind of fault");
@@ -139,50 +195,3 @@ function readThrottlingErrors(entry: Entry): Expectation {
     }),
   );
 }
-
-/**
- * Returns the file's expectations of one system, and the guard against a run that serves nothing.
- *
- * @throws InputError if one does not apply to a system that the file lists
- */
-export function bindExpectations(
-  expectations: readonly FileExpectation[],
-  { system, table }: Pick<Case, "system" | "table">,
-  heading: string,
-  isListed: boolean,
-): readonly Expectation[] {
-  const bind = ({ forSystem, entry, name }: FileExpectation): Expectation => {
-    const reason = `${name} does not apply to ${heading}`;
-    try {
-      return (
-        forSystem(system, table) ??
-        entry.fail(`${reason}: expected it only in the expect of a system that has it`)
-      );
-    } catch (error) {
-      if (isListed || !(error instanceof InputError)) throw error;
-      return createUndecided(
-        { name, statement: `The run meets the file's expectation of ${name}.` },
-        reason,
-      );
-    }
-  };
-  const guards = expectations.some((each) => each.expectsFailures) ? [] : [holds(servesRequests)];
-  return [...expectations.map(bind), ...guards].map((each) => ({ ...each, isRequired: true }));
-}
-
-export const servesRequests = defineMetricCheck({
-  name: "serves-requests",
-  label: "serves requests",
-  statement: "The system serves at least one request, unless the file expects failures.",
-  source: "guard against a run that tests nothing",
-  check(metrics, _earlierCases, facts) {
-    if ((metrics.requestsServed?.value ?? 0) > 0)
-      return { verdict: "holds", checked: 1, reason: "requests were served" };
-    const [failure] = facts?.requests?.failures ?? [];
-    const reason =
-      failure === undefined
-        ? "the workload sent no request"
-        : `no request was served; most often they ${failure.cause === "failed" ? "" : "were "}${failure.cause} (${failure.reason}). If that is intended, expect requestsServed: {max: 0%} under metrics`;
-    return { verdict: "unknown", checked: 0, reason };
-  },
-});

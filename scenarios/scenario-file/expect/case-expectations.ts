@@ -1,0 +1,63 @@
+/**
+ * Turns the expectations that were read from a scenario file into those of a case, which is a run
+ * of one system. Every case also gets a check that it served requests, because most other checks
+ * would pass if it served none.
+ */
+
+import { defineMetricCheck } from "../../../properties/contracts/property.ts";
+import { createUndecided } from "../../engine/runner/evaluate/required-expectations.ts";
+import { type Case, type Expectation, holds } from "../../engine/scenario.ts";
+import { InputError } from "../../inputs/parsing.ts";
+import type { FileExpectation } from "./metric-bounds.ts";
+
+/**
+ * @param heading the name of the system in messages
+ * @param isListedInFile false for a system that the command line added. The file was not written
+ *   for that system, so an expectation that does not apply is unknown instead of an error.
+ * @throws InputError if an expectation does not apply to a system that the file lists
+ */
+export function bindExpectations(
+  expectations: readonly FileExpectation[],
+  { system, table }: Pick<Case, "system" | "table">,
+  heading: string,
+  isListedInFile: boolean,
+): readonly Expectation[] {
+  const resolveForSystem = ({ forSystem, entry, name }: FileExpectation): Expectation => {
+    const reason = `${name} does not apply to ${heading}`;
+    try {
+      return (
+        forSystem(system, table) ??
+        entry.fail(`${reason}: expected it only in the expect of a system that has it`)
+      );
+    } catch (error) {
+      if (isListedInFile || !(error instanceof InputError)) throw error;
+      return createUndecided(
+        { name, statement: `The run meets the file's expectation of ${name}.` },
+        reason,
+      );
+    }
+  };
+  const resolved = expectations.map(resolveForSystem);
+  if (!expectations.some((each) => each.expectsFailures)) resolved.push(holds(servesRequests));
+  return resolved.map((each) => ({ ...each, isRequired: true }));
+}
+
+export const servesRequests = defineMetricCheck({
+  name: "serves-requests",
+  label: "serves requests",
+  statement: "The system serves at least one request, unless the file expects failures.",
+  source: "guard against a run that tests nothing",
+  check(metrics, _earlierCases, facts) {
+    if ((metrics.requestsServed?.value ?? 0) > 0)
+      return { verdict: "holds", checked: 1, reason: "requests were served" };
+    const [mostFrequent] = facts?.requests?.failures ?? [];
+    const reason =
+      mostFrequent === undefined ? "the workload sent no request" : explainNoneServed(mostFrequent);
+    return { verdict: "unknown", checked: 0, reason };
+  },
+});
+
+function explainNoneServed({ cause, reason }: { cause: string; reason: string }): string {
+  const outcome = cause === "failed" ? "failed" : `were ${cause}`;
+  return `no request was served; most often they ${outcome} (${reason}). If that is intended, expect requestsServed: {max: 0%} under metrics`;
+}

@@ -1,9 +1,19 @@
-/** The records of the metrics of stale reads, data loss and transactions. */
+/**
+ * Declares the metrics of stale reads and data loss, in the order in which tables list them.
+ *
+ * Each record has a unit (`count`, `share` or `time`), a label, and traits from metric-record.ts:
+ * - `harmful`: any value above 0 is bad. `damage`: it also means lost data or a violated guarantee.
+ * - `higher`: a higher value is better.
+ * - `compared`: `quorate compare` has a row for the metric.
+ * - `only`, `dynamodb` and `needs`: the databases, or the kind of table, that report the metric.
+ *
+ * The final reads read items back after the workload ends, to find lost writes. Siblings are the
+ * concurrent versions of an item that Dynamo keeps. The oplog is MongoDB's replication log.
+ */
 
 import {
   compared,
   count,
-  createStatistics,
   damage,
   dynamodb,
   harmful,
@@ -13,15 +23,16 @@ import {
   needs,
   only,
   perRegion,
-  quantity,
   share,
   time,
   zeroIfAbsent,
 } from "./metric-record.ts";
 
-const loss = { ...damage, shown: "if-nonzero", topic: "outcome" } as const;
+/** A loss that the summary of a run already states, and that is shown only if it occurred. */
+const lossInOutcome = { ...damage, shown: "if-nonzero", topic: "outcome" } as const;
 
-const sessionGuarantees = {
+/** The guarantees about what one client sees. Each key is part of a metric's name. */
+const sessionGuaranteeLabels = {
   ReadYourWrites: "read-your-writes",
   MonotonicReads: "monotonic-reads",
   WritesFollowReads: "writes-follow-reads",
@@ -30,17 +41,21 @@ const sessionGuarantees = {
 
 const readTypes = ["strong", "eventual", "index"] as const;
 
-const sessionViolations = Object.fromEntries(
-  readTypes.flatMap((reads) =>
-    Object.entries(sessionGuarantees).map(([name, label]) => [
-      `${reads}${name}Violations`,
-      count(`${label} violations, ${reads} reads`, harmful, { states: "staleness" }),
-    ]),
-  ),
-) as Record<
-  `${(typeof readTypes)[number]}${keyof typeof sessionGuarantees}Violations`,
-  MetricRecord
->;
+type ReadType = (typeof readTypes)[number];
+type SessionGuarantee = keyof typeof sessionGuaranteeLabels;
+type SessionViolationRecords = Record<`${ReadType}${SessionGuarantee}Violations`, MetricRecord>;
+
+/** Creates a record for each read type and guarantee, such as `eventualReadYourWritesViolations`. */
+function createSessionViolationRecords(): SessionViolationRecords {
+  const records: Record<string, MetricRecord> = {};
+  for (const readType of readTypes) {
+    for (const [guarantee, guaranteeLabel] of Object.entries(sessionGuaranteeLabels)) {
+      const label = `${guaranteeLabel} violations, ${readType} reads`;
+      records[`${readType}${guarantee}Violations`] = count(label, harmful, { states: "staleness" });
+    }
+  }
+  return records as SessionViolationRecords;
+}
 
 export const consistency = {
   acknowledged: count("writes acknowledged", higher, {
@@ -93,23 +108,35 @@ export const consistency = {
   acknowledgedRolledBack: count(
     "acknowledged writes rolled back",
     only("mongodb", "relational"),
-    loss,
+    lossInOutcome,
     compared,
     {
       description:
         "Acknowledged writes that were rolled back, even if they were overwritten later.",
     },
   ),
-  missedByFinalReads: count("writes missed by the final reads", loss, zeroIfAbsent, compared, {
-    description:
-      "Acknowledged writes that a replica still has, but that the final reads (of up to 400 items) did not return. They are not in `lost`.",
-  }),
-  lostUpdates: count("updates lost", loss, zeroIfAbsent, {
+  missedByFinalReads: count(
+    "writes missed by the final reads",
+    lossInOutcome,
+    zeroIfAbsent,
+    compared,
+    {
+      description:
+        "Acknowledged writes that a replica still has, but that the final reads (of up to 400 items) did not return. They are not in `lost`.",
+    },
+  ),
+  lostUpdates: count("updates lost", lossInOutcome, zeroIfAbsent, {
     description: "Increments that a read-modify-write overwrote.",
   }),
-  writeConflicts: count("writes overwritten by another Region", needs("regions"), loss, compared, {
-    description: "Writes that were replaced from a Region that had not received them.",
-  }),
+  writeConflicts: count(
+    "writes overwritten by another Region",
+    needs("regions"),
+    lossInOutcome,
+    compared,
+    {
+      description: "Writes that were replaced from a Region that had not received them.",
+    },
+  ),
   lostSetAdditions: share("set additions lost", only("dynamo"), damage, { states: "loss" }),
   siblingReads: count("reads with siblings", only("dynamo"), { states: "staleness" }),
   lostIncrements: count("increments lost", damage, compared, {
@@ -140,48 +167,5 @@ export const consistency = {
   writesReadBack: count("writes checked for loss", higher, {
     description: "Acknowledged writes that the final reads checked.",
   }),
-  ...sessionViolations,
-} satisfies MetricRecords;
-
-export const transactions = {
-  cancelledShare: share("requests canceled", dynamodb, harmful, { states: "availability" }),
-  ...createStatistics("lockWait", ["P50", "Max"], time("lock wait", only("relational"))),
-  deadlocks: count("deadlocks", only("relational"), harmful),
-  lockTimeouts: count("lock wait timeouts", only("relational"), harmful),
-  serializationFailures: count("serialization failures", only("relational"), harmful),
-  rejectedWithWriteConflict: count("write conflicts", harmful),
-  transactWritesCancelledShare: share("write transactions canceled", dynamodb, harmful),
-  transactGetsCancelledShare: share("read transactions canceled", dynamodb, harmful),
-  singleWritesCancelledShare: share("single writes in conflict", dynamodb, harmful),
-  singleReadsCancelledShare: share("single reads in conflict", dynamodb, harmful),
-  lockWaits: count("lock waits", only("relational")),
-  conditionsFailed: count("failed conditions", zeroIfAbsent),
-  rowsDeletedByJobs: count("rows deleted", only("relational")),
-  transactionsPerSecond: quantity("transactions per second", higher),
-  transactWrites: count("write transactions", dynamodb),
-  transactWritesCommitted: count("write transactions committed", higher, dynamodb),
-  transactGets: count("read transactions", dynamodb),
-  transactGetsCompleted: count("read transactions completed", higher, dynamodb),
-  transactWriteToPutLatencyRatio: quantity("write transaction latency vs. put", dynamodb),
-  transactGetToGetLatencyRatio: quantity("read transaction latency vs. get", dynamodb),
-  transactionDurationMax: time("transaction duration max", {
-    description: "Time that a transaction took.",
-  }),
-  transactionAttemptsFailed: count("transaction attempts failed", {
-    description: "Transaction attempts that did not commit.",
-  }),
-  singleToTransactWriteConflictRatio: quantity(
-    "conflicts of single writes vs. transactions",
-    dynamodb,
-    {
-      description: "Conflict rate of single writes, divided by that of write transactions.",
-    },
-  ),
-  transactGetToWriteConflictRatio: quantity(
-    "cancellations of read vs. write transactions",
-    dynamodb,
-    {
-      description: "Cancellation rate of read transactions, divided by that of write transactions.",
-    },
-  ),
+  ...createSessionViolationRecords(),
 } satisfies MetricRecords;

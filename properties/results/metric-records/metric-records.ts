@@ -1,11 +1,12 @@
 /** Every metric is declared once, in one of these groups. Tables list metrics in this order. */
 
 import { availability } from "./availability-records.ts";
-import { consistency, transactions } from "./consistency-records.ts";
+import { consistency } from "./consistency-records.ts";
 import { cost } from "./cost-records.ts";
 import { type LatencyMetricName, latencies } from "./latency-records.ts";
 import type { MetricRecord, MetricRecords } from "./metric-record.ts";
 import { replication, streams } from "./replication-records.ts";
+import { transactions } from "./transaction-records.ts";
 
 /** The keys are the headings of `docs/generated/metrics.md`. */
 export const metricGroups: Readonly<Record<string, MetricRecords>> = {

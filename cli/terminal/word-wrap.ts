@@ -1,40 +1,89 @@
+/**
+ * Wraps long lines between words, because a terminal would break them in the middle of a word.
+ * Text that a user may copy, such as a command or a path, stays on one line, and so does a table row.
+ */
+
 import { stripVTControlCharacters } from "node:util";
 import type { Screen } from "./io.ts";
 
-/** Wraps long lines between words on a terminal. Programs that read a pipe get whole lines. */
+/** Tables are never narrower than this. */
+const minWidth = 60;
+
+/** Only output to a terminal is wrapped. Programs that read a pipe get whole lines. */
 export function withWordWrap(screen: Screen): Screen {
   if (!screen.isTerminal || !screen.columns) return screen;
-  // Tables are never narrower than this.
-  const width = Math.max(60, screen.columns);
-  const write = (text: string) => screen.write(text.replace(/.+/g, (it) => wrapLine(it, width)));
+  const width = Math.max(minWidth, screen.columns);
   return {
     ...screen,
-    write,
+    write: (text) => screen.write(text.replace(/.+/g, (line) => wrapLine(line, width))),
+    // The spread would only copy the current value.
     get isClosed() {
       return screen.isClosed;
     },
   };
 }
 
-/** A command, a stack frame, a label with a path (which may have spaces), or a row of a table. */
-const verbatimLine =
-  /^\s*(\$|replay:) | {2}npx |^ {4}at |^(open|wrote|\w+ ) [^,;]*(\/[\w.-]{2,}|\.[a-z]{2,5})$|\S {2,}\S.* {2}\S/;
+const joinAlternatives = (patterns: Readonly<Record<string, RegExp>>): string =>
+  Object.values(patterns)
+    .map(({ source }) => source)
+    .join("|");
 
-/** Commands, quoted paths, a flag with its value and a number with its unit count as one word. */
-const wordPattern =
-  / *(?:`[^`]*`|npx .*|(?<= )"[^"]*\/[^"]*"|--[\w-]+ (?=\S*[\d=])|\d (?=%|(?:[mµ]?s|min|h)\b)|[^ ])+/g;
+/** A label is "open", "wrote", or any word that two spaces follow. A path can contain spaces. */
+const pathLabel = /(?:open|wrote|\w+ ) /;
+const textWithoutClauses = /[^,;]*/;
+const fileNameOrExtension = /(?:\/[\w.-]{2,}|\.[a-z]{2,5})/;
 
-const measure = (text: string): number => stripVTControlCharacters(text).length;
+const unwrappableLine = new RegExp(
+  joinAlternatives({
+    commandAfterPrompt: /^\s*(?:\$|replay:) /,
+    commandAfterLabel: / {2}npx /,
+    stackFrame: /^ {4}at /,
+    labeledPath: new RegExp(
+      `^${pathLabel.source}${textWithoutClauses.source}${fileNameOrExtension.source}$`,
+    ),
+    rowOfThreeColumns: /\S {2,}\S.* {2}\S/,
+  }),
+);
+
+/** The parts of a word. All but the last can contain a space, at which a line must not break. */
+const wordPart = joinAlternatives({
+  codeSpan: /`[^`]*`/,
+  commandToEndOfLine: /npx .*/,
+  quotedPath: /(?<= )"[^"]*\/[^"]*"/,
+  flagBeforeValue: /--[\w-]+ (?=\S*[\d=])/,
+  digitBeforeUnit: /\d (?=%|(?:[mµ]?s|min|h)\b)/,
+  otherCharacter: /[^ ]/,
+});
+
+const wordWithLeadingSpaces = new RegExp(` *(?:${wordPart})+`, "g");
+
+/** A short label and the gap after it, as in "verdict   The history is linearizable". */
+const labelColumn = /^.{0,20}\S {2,}/;
+const hangingIndentWidth = 2;
+
+/** Continuation lines start under the text that follows a label, or are indented if there is none. */
+function getContinuationIndent(plainLine: string): string {
+  const labelWidth = labelColumn.exec(plainLine)?.[0].length;
+  return " ".repeat(labelWidth ?? plainLine.search(/\S/) + hangingIndentWidth);
+}
+
+/** Color codes take no space on the screen. */
+const getVisibleWidth = (text: string): number => stripVTControlCharacters(text).length;
 
 function wrapLine(line: string, width: number): string {
-  const plain = stripVTControlCharacters(line);
-  if (plain.length <= width || verbatimLine.test(plain)) return line;
-  const indent = " ".repeat(/^.{0,20}\S {2,}/.exec(plain)?.[0].length ?? plain.search(/\S/) + 2);
-  const [first = "", ...words] = line.match(wordPattern) ?? [];
-  const lines = [first];
-  for (const word of words) {
-    const fits = measure(lines.at(-1) + word) <= width;
-    lines.push(fits ? lines.pop() + word : indent + word.trimStart());
+  const plainLine = stripVTControlCharacters(line);
+  if (plainLine.length <= width || unwrappableLine.test(plainLine)) return line;
+  const indent = getContinuationIndent(plainLine);
+  const [firstWord = "", ...otherWords] = line.match(wordWithLeadingSpaces) ?? [];
+  const fullLines: string[] = [];
+  let currentLine = firstWord;
+  for (const word of otherWords) {
+    if (getVisibleWidth(currentLine + word) <= width) {
+      currentLine += word;
+    } else {
+      fullLines.push(currentLine);
+      currentLine = indent + word.trimStart();
+    }
   }
-  return lines.join("\n");
+  return [...fullLines, currentLine].join("\n");
 }

@@ -27,6 +27,7 @@ import {
   time,
   zeroIfAbsent,
 } from "./metric-record.ts";
+import { databasesWith } from "./metric-scope.ts";
 
 /** A loss that the summary of a run already states, and that is shown only if it occurred. */
 const lossInOutcome = { ...damage, shown: "if-nonzero", topic: "outcome" } as const;
@@ -69,7 +70,7 @@ export const consistency = {
   }),
   divergentKeysPeak: count(
     "peak keys with differing replicas",
-    only("cassandra", "dynamo"),
+    only(...databasesWith.noLeader),
     harmful,
     {
       description:
@@ -99,7 +100,7 @@ export const consistency = {
     description: "Acknowledged writes that were rolled back or are missing at the end of the run.",
   }),
   // This also counts an entry whose write a driver later repeated on the new primary.
-  rolledBack: count("oplog entries rolled back", only("mongodb", "relational"), harmful, {
+  rolledBack: count("oplog entries rolled back", only(...databasesWith.rollback), harmful, {
     shown: "if-nonzero",
     sources: ["acknowledgedRolledBack"],
     description:
@@ -107,7 +108,7 @@ export const consistency = {
   }),
   acknowledgedRolledBack: count(
     "acknowledged writes rolled back",
-    only("mongodb", "relational"),
+    only(...databasesWith.rollback),
     lossInOutcome,
     compared,
     {

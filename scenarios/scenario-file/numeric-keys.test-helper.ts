@@ -221,7 +221,7 @@ export const listSchemaKeys = (): NumericKey[] =>
     .filter((key) => !meaningless.test(formatKey(key)))
     .map(withStatedLimit);
 
-export const databases = ["dynamodb", "dynamo", "cassandra", "mongodb", "relational"];
+export const databases = listedSystems.map(({ name }) => name);
 
 export async function listSettingKeys(systems: string): Promise<NumericKey[]> {
   const system = await listedSystems.find(({ name }) => name === systems)!.load([]);

@@ -1,11 +1,25 @@
-import { fuzzScenario } from "../../scenarios/engine/fuzz/fuzz-scenario.ts";
+import { type FuzzGenerator, fuzzScenario } from "../../scenarios/engine/fuzz/fuzz-scenario.ts";
 import { withLastingFault } from "../../scenarios/engine/fuzz/lasting-fault.ts";
 import type { Scenario } from "../../scenarios/engine/scenario.ts";
-import { databaseNames, findDatabase } from "../../scenarios/systems/registry/databases.ts";
+import { type DatabaseName, databaseNames } from "../../scenarios/systems/registry/databases.ts";
 import { findNearestName } from "../../sim/parts/text/nearest.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { loadUserScenario } from "./user-scenario/load.ts";
 import { isFile } from "./user-scenario/path.ts";
+
+/**
+ * Loaded on demand, so that fuzzing one database does not import the others. They are not in the list
+ * of databases, because the playground would then bundle them.
+ */
+const generatorLoaders: Readonly<Record<DatabaseName, () => Promise<FuzzGenerator>>> = {
+  dynamodb: async () => (await import("../../scenarios/systems/dynamodb/fuzz.ts")).drawDynamodbRun,
+  dynamo: async () => (await import("../../scenarios/systems/dynamo/fuzz.ts")).drawDynamoRun,
+  cassandra: async () =>
+    (await import("../../scenarios/systems/cassandra/fuzz.ts")).drawCassandraRun,
+  mongodb: async () => (await import("../../scenarios/systems/mongodb/fuzz.ts")).drawMongodbRun,
+  relational: async () =>
+    (await import("../../scenarios/systems/relational/fuzz.ts")).drawRelationalRun,
+};
 
 /** A sweep looks up its scenario for every run, and creating one draws a whole run. */
 const databaseScenarios = new Map<string, Scenario>();
@@ -24,10 +38,10 @@ export async function findFuzzScenario(
   if (isFile(target) && directory !== undefined) {
     return loadUserScenario(directory, target, true);
   }
-  const database = findDatabase(target);
+  const database = databaseNames.find((name) => name === target);
   if (database !== undefined) {
-    const scenario = fuzzScenario(target, withLastingFault(await database.loadFuzzGenerator()));
-    databaseScenarios.set(target, scenario);
+    const scenario = fuzzScenario(database, withLastingFault(await generatorLoaders[database]()));
+    databaseScenarios.set(database, scenario);
     return scenario;
   }
   const near = findNearestName(target, databaseNames);

@@ -3,7 +3,6 @@
 import type { SettingValues } from "../../../properties/contracts/guarantee.ts";
 import type { SystemUnderTest } from "../../../properties/contracts/system-checks.ts";
 import type { Zone } from "../../../sim/kernel/system.ts";
-import type { FuzzGenerator } from "../../engine/fuzz/fuzz-scenario.ts";
 
 export interface QueriedIndex {
   readonly name: string;
@@ -65,7 +64,6 @@ export interface DatabaseEntry extends ListedSystem {
   /** The events of `expect.events`. If a coverage mark has another name, that follows "=". */
   readonly events: string;
   readonly profile: ComparisonProfile;
-  loadFuzzGenerator(): Promise<FuzzGenerator>;
 }
 
 /** What a comparison must know about a database in order to set it up fairly. */

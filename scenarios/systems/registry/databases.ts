@@ -47,7 +47,6 @@ const databases = [
       },
     },
     load: () => import("../dynamodb.ts").then(({ dynamodb }) => dynamodb()),
-    loadFuzzGenerator: async () => (await import("../dynamodb/fuzz.ts")).drawDynamodbRun,
   },
   {
     name: "dynamo",
@@ -76,7 +75,6 @@ const databases = [
           : undefined,
     },
     load: () => import("../dynamo.ts").then(({ dynamo }) => dynamo()),
-    loadFuzzGenerator: async () => (await import("../dynamo/fuzz.ts")).drawDynamoRun,
   },
   {
     name: "cassandra",
@@ -96,7 +94,6 @@ const databases = [
       assumption: { setting: "clockError", control: "0s" },
     },
     load: (indexes) => import("../cassandra.ts").then(({ cassandra }) => cassandra({ indexes })),
-    loadFuzzGenerator: async () => (await import("../cassandra/fuzz.ts")).drawCassandraRun,
   },
   {
     name: "mongodb",
@@ -126,7 +123,6 @@ const databases = [
       },
     },
     load: (indexes) => import("../mongodb.ts").then(({ mongodb }) => mongodb({ indexes })),
-    loadFuzzGenerator: async () => (await import("../mongodb/fuzz.ts")).drawMongodbRun,
   },
   {
     name: "relational",
@@ -161,7 +157,6 @@ const databases = [
       productSetting: "engine",
     },
     load: (indexes) => import("../relational.ts").then(({ relational }) => relational({ indexes })),
-    loadFuzzGenerator: async () => (await import("../relational/fuzz.ts")).drawRelationalRun,
   },
 ] as const satisfies readonly DatabaseEntry[];
 

@@ -17,6 +17,21 @@ const omitScenarioText: Plugin = {
   },
 };
 
+/** See reports/browser/page-download.ts. */
+const omitReportScript: Plugin = {
+  name: "omit-report-script",
+  setup(bundler) {
+    bundler.onLoad({ filter: /page-scripts\.generated\.ts$/ }, ({ path }) => ({
+      contents: readFileSync(path, "utf8").replace(
+        /^export const reportScript = (.*);$/m,
+        (_, script) =>
+          `export const reportScript = ${JSON.stringify({ ...JSON.parse(script), text: "" })};`,
+      ),
+      loader: "ts",
+    }));
+  },
+};
+
 /** The simulator with every scenario, as one script for a browser's worker. */
 export async function bundlePlayground(): Promise<string> {
   const imports = listScenarioSources().map(
@@ -28,7 +43,7 @@ const scenarios = { ${imports.join(", ")} };
 serve(self, scenarios, loadHclParser);`;
   const { outputFiles } = await build({
     ...browserModules,
-    plugins: [omitScenarioText, ...(browserModules.plugins ?? [])],
+    plugins: [omitScenarioText, omitReportScript, ...(browserModules.plugins ?? [])],
     stdin: { contents, resolveDir: fileURLToPath(root), loader: "js" },
     bundle: true,
     minify: true,

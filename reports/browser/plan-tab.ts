@@ -1,6 +1,7 @@
 /** Sends the plan tab's files and options to the worker, and shows the plan. */
 
 import { getById, selectAll } from "./dom.ts";
+import { completePage } from "./page-download.ts";
 import {
   type DroppedFile,
   maxOptionCharacters,
@@ -39,7 +40,8 @@ function showState(
   panel.querySelector("header")?.scrollIntoView({ block: "nearest" });
   URL.revokeObjectURL(download.href);
   download.hidden = reply === undefined;
-  if (reply) download.href = URL.createObjectURL(new Blob([reply.page], { type: "text/html" }));
+  if (reply)
+    void completePage(reply.page).then((file) => (download.href = URL.createObjectURL(file)));
 }
 
 const listFiles = (input: HTMLInputElement): File[] => [...(input.files ?? [])];

@@ -19,6 +19,7 @@ import {
   showView,
   timeSlider,
 } from "./lab-view.ts";
+import { completePage } from "./page-download.ts";
 import { enablePanels } from "./panels.ts";
 import { clearSpread, toggleSpread } from "./playground-spread.ts";
 import { enableTabs } from "./playground-tabs.ts";
@@ -252,7 +253,7 @@ onClick("report", async () => {
   const reply = await reportWriter.run(view.state);
   if (reply === undefined) return;
   getById("lab-report").textContent = "Download report";
-  if (reply.error === undefined) saveFile("report.html", new Blob([reply.value]));
+  if (reply.error === undefined) saveFile("report.html", await completePage(reply.value));
   else fail(`Cannot write the report: ${reply.error}`);
 });
 onClick("share", () => {

@@ -8,6 +8,7 @@ import {
   openBrowser,
   openPage,
 } from "../../../../reports/browser.test-helper.ts";
+import { reportScript } from "../../../../reports/layout/page-scripts.generated.ts";
 import { bundlePlayground } from "../../../../scripts/bundle-playground.ts";
 import { describeScenarios } from "../../../catalog/describe-scenarios.ts";
 import { createTestCli } from "../../../commands.test-helper.ts";
@@ -78,6 +79,13 @@ test("the plan tab gives the command line's answers and errors for dropped files
   };
 
   await expectAnswer("--wcu", "100", "--rate", "120/s:1h", "--writes", "1");
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.click("#plan-download"),
+  ]);
+  t.true(
+    readFileSync(await download.path(), "utf8").includes(`<script>${reportScript.text}</script>`),
+  );
   await page.fill("#plan-options", "");
   await choose("#plan-table", "inputs.tf", "main.tf", "terraform.tfvars");
   const dataTransfer = await page.evaluateHandle(

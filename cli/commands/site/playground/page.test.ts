@@ -1,9 +1,10 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import { gzip } from "pako";
 import { measureText } from "../../../../properties/metrics/measure-text.ts";
 import { findAccessibilityViolations } from "../../../../reports/browser.test-helper.ts";
+import { reportScript } from "../../../../reports/layout/page-scripts.generated.ts";
 import leaderCrash from "../../../../scenarios/catalog/generated/leader-crash.generated.ts";
 import { replaceFaults } from "../../../../scenarios/engine/overrides/fault-replacement.ts";
 import { runScenario } from "../../../../scenarios/engine/run.ts";
@@ -195,6 +196,8 @@ settings: {bug: read-without-lease}
         page.click("#lab-report"),
       ]);
       await download.saveAs(join(cli.directory, "report.html"));
+      const report = readFileSync(join(cli.directory, "report.html"), "utf8");
+      t.true(report.includes(`<script>${reportScript.text}</script>`));
       const { out, err } = await cli.type("replay", "report.html");
       t.regex(out, /identical/, err);
       t.true(out.includes(await getFingerprint()), out);

@@ -4,6 +4,7 @@ import {
   planTabScript,
   playerScript,
   playgroundScript,
+  reportScript,
   studyScript,
 } from "../../../../reports/layout/page-scripts.generated.ts";
 import { renderSiteNavigation } from "../../../../reports/site/navigation.ts";
@@ -30,6 +31,7 @@ export function playgroundPage(scenarios: readonly ListedScenario[], worker: str
     markup`<style>${trusted(tabStyle + labStyle)}</style>${patternSheet}${renderTabs("Playground", tabs)}
 <script type="text/plain" id="simulator">${trusted(workerText)}</script>
 ${scripts.map(({ text }) => markup`<script>${trusted(text)}</script>`)}${renderTerraformParser()}
+<script type="text/plain" id="report-script">${trusted(reportScript.text)}</script>
 <script type="text/plain" id="study-script">${trusted(studyScript.text)}</script>`,
     `${[...scripts, studyScript].map(({ digest }) => `'${digest}'`).join(" ")} 'wasm-unsafe-eval' blob:; worker-src blob:`,
     { navigation: renderSiteNavigation({ current: "playground", hasPlayground: true }) },

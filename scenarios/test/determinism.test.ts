@@ -67,7 +67,7 @@ for (const scenario of [leaderCrash, anyWeather, wipedReplica, rollingDeployment
 test("leader-crash produces the same run in another process", (t) => {
   const code = `
     import { runScenario } from "./scenarios/engine/run.ts";
-    import scenario from "../scenarios/catalog/generated/leader-crash.generated.ts";
+    import scenario from "./scenarios/catalog/generated/leader-crash.generated.ts";
     const options = { seed: 5, changes: {}, mode: "fast", record: false, hashStates: true };
     console.log(JSON.stringify(runScenario(scenario, options).fingerprints));
   `;

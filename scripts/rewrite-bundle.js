@@ -1,6 +1,6 @@
 /** The changes that scripts/write-bundles.js makes to esbuild's output. */
 
-import { parse } from "acorn";
+import { Parser } from "acorn";
 
 /**
  * Makes three changes, none of which moves a line:
@@ -18,7 +18,7 @@ export function rewriteBundle(code) {
   /** @type {[start: number, end: number, text: string][]} */
   const edits = [];
   /** @param {any} node */
-  const visit = (node) => {
+  const inspect = (node) => {
     if (node.type === "ImportExpression") {
       edits.push([node.start, node.start + "import".length, "__importModule"]);
     } else if (node.type === "ObjectExpression" && node.properties.length > 1) {
@@ -28,14 +28,35 @@ export function rewriteBundle(code) {
       const text = code.slice(node.start, node.end);
       if (escapeNonAscii(text) !== text) throw new Error(`escaping would change ${text}`);
     }
-    for (const key in node) {
-      if (typeof node[key] === "object" && node[key] !== null) visit(node[key]);
-    }
   };
-  visit(parse(code, { ecmaVersion: "latest" }));
+  forEachNode(code, inspect);
   edits.sort(([one], [other]) => one - other);
   const parts = edits.map(([start, , text], i) => code.slice(edits[i - 1]?.[1] ?? 0, start) + text);
   return escapeNonAscii(parts.join("") + code.slice(edits.at(-1)?.[1] ?? 0));
+}
+
+/**
+ * Reports each node as soon as it is parsed, and keeps no tree. For a bundle, retaining and walking
+ * the tree costs as much as parsing.
+ *
+ * @param {string} code
+ * @param {(node: any) => void} inspect
+ */
+function forEachNode(code, inspect) {
+  const Streaming = Parser.extend(
+    (/** @type {any} */ Base) =>
+      /** @type {any} */ (
+        class extends Base {
+          /** @param {any} node @param {string} type */
+          finishNode(node, type) {
+            inspect(super.finishNode(node, type));
+            if (type === "BlockStatement") node.body = [];
+            return node;
+          }
+        }
+      ),
+  );
+  Streaming.parse(code, { ecmaVersion: "latest" });
 }
 
 const escapeNonAscii = (/** @type {string} */ text) =>

@@ -7,9 +7,18 @@
  */
 
 import { mkdirSync, writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
 import { root } from "./paths.js";
 
-const names = Object.keys(await import(new URL("dist/api/aws.js", root).href));
+// Importing the entry point would load the whole simulator.
+const { metafile } = await build({
+  entryPoints: [fileURLToPath(new URL("api/aws.ts", root))],
+  format: "esm",
+  metafile: true,
+  write: false,
+});
+const names = Object.values(metafile.outputs).flatMap(({ exports }) => exports);
 
 const files = {
   "loader.cjs": `// Jest replaces \`require\`, \`process\` and \`node:module\` inside its sandbox.

@@ -5,11 +5,12 @@
  * faster than a thousand small ones. The CLI, its workers, `quorate`, `quorate/tools` and the
  * released import paths all use main.cjs, so a user's scenario shares one copy of each module with
  * the CLI. A module is evaluated when it is first needed. `list` and `serve` load no user code
- * and have smaller bundles of their own. `quorate/aws` is not bundled.
+ * and have smaller bundles of their own. `quorate/aws` is not bundled. It also writes the index of
+ * the scenarios.
  */
 
 import { createHash } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -225,7 +226,8 @@ rmSync(bundles, { recursive: true, force: true });
 mkdirSync(bundles, { recursive: true });
 for (const [name, text] of Object.entries(helperFiles)) writeFileSync(new URL(name, bundles), text);
 writeStubs(dist, exportFromBundle);
-const programEntries = ["cli/program.ts", "cli/worker.ts", ...loadedByUrl];
+const indexWriter = "cli/catalog/write-index.ts";
+const programEntries = ["cli/program.ts", "cli/worker.ts", indexWriter, ...loadedByUrl];
 const [graph] = await Promise.all([
   writeBundle(
     "main",
@@ -247,3 +249,7 @@ for (const [source, names] of facades) {
   const text = formatFacade(source, [...names], usesFastCheck(graph, source));
   writeFileSync(new URL(path.replace(/ts$/, "js"), dist), text);
 }
+await bundle.load(indexWriter).writeScenarioIndex(new URL("scenarios/catalog/", dist));
+
+// npx sets the executable bit only on first use, so a rebuilt file would lack it.
+chmodSync(new URL("cli/main.js", dist), 0o755);

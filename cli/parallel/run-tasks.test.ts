@@ -46,6 +46,33 @@ test("short tasks start no thread by default", async (t) => {
   t.deepEqual(results, [...Array(20).keys()]);
 });
 
+test("the main thread yields a worker's result during a cooperative task of its own", async (t) => {
+  const io = {
+    ...memoryIo({ directory: ".", scenarios: fixtures }),
+    receivesSignals: true as const,
+  };
+  const interruption = new AbortController();
+  const started: number[] = [];
+  const tasks: TaskList<unknown> = {
+    kind: "site",
+    input: createSiteInput(createTestCli(t).directory, ["all-well", "all-well"]),
+    count: 2,
+    estimates: [1, 2],
+    startsInOrder: true,
+    isUnordered: true,
+    canAbandon: true,
+    isCooperative: true,
+    interruption: interruption.signal,
+    run: (index) => new Promise(() => started.push(index)),
+  };
+  let count = 0;
+  for await (const _ of runTasks(io, { jobs: 2, isAutomatic: false }, tasks)) {
+    count += 1;
+    interruption.abort();
+  }
+  t.deepEqual({ started, count }, { started: [0], count: 1 });
+});
+
 /** Performs all tasks as a worker thread does, with a copy of the input, and returns the reports. */
 async function performAsWorker(io: Io, { kind, input, count }: Omit<TaskList<unknown>, "run">) {
   const { port1, port2: port } = new MessageChannel();

@@ -57,6 +57,7 @@ class TaskScheduler<Result> {
   /** The number of tasks that have started or may still start. */
   private limit: number;
   private finished = 0;
+  private isMainThreadBusy = false;
   private stopWorkers: (() => Promise<void>) | undefined;
   private workerFailure: { readonly error: unknown } | undefined;
   private wake = (): void => {};
@@ -64,7 +65,8 @@ class TaskScheduler<Result> {
   constructor(io: TaskIo, parallelism: Parallelism, tasks: TaskList<Result>, pool?: ThreadPool) {
     this.pool = pool;
     this.keepsMainThreadFree =
-      pool !== undefined || Boolean(tasks.interruption && io.receivesSignals);
+      pool !== undefined ||
+      Boolean(tasks.interruption && io.receivesSignals && !tasks.isCooperative);
     this.limit = tasks.count;
     this.io = io;
     this.parallelism = parallelism;
@@ -86,8 +88,7 @@ class TaskScheduler<Result> {
     while (isUnordered ? this.outcomes.size === 0 : !this.outcomes.has(position)) {
       if (interruption?.aborted) return undefined;
       if (this.workerFailure !== undefined) throw this.workerFailure.error;
-      const claimedIndex = this.keepsMainThreadFree ? undefined : claimTask(this.queue);
-      await (claimedIndex === undefined ? this.waitForOutcome() : this.perform(claimedIndex));
+      await this.workOrWait();
       // Lets the workers' reports arrive.
       if (this.stopWorkers !== undefined) await setImmediate();
     }
@@ -95,6 +96,19 @@ class TaskScheduler<Result> {
     const outcome = this.outcomes.get(index);
     this.outcomes.delete(index);
     return outcome;
+  }
+
+  private workOrWait(): Promise<void> {
+    const canWork = !this.keepsMainThreadFree && !this.isMainThreadBusy;
+    const index = canWork ? claimTask(this.queue) : undefined;
+    if (index === undefined) return this.waitForOutcome();
+    if (!this.tasks.isCooperative) return this.perform(index);
+    this.isMainThreadBusy = true;
+    void this.perform(index).then(() => {
+      this.isMainThreadBusy = false;
+      this.wake();
+    });
+    return this.waitForOutcome();
   }
 
   private closeQueue(): void {
@@ -129,7 +143,7 @@ class TaskScheduler<Result> {
 
   private async startWorkersIfUseful(done: number): Promise<void> {
     if (this.stopWorkers !== undefined) return;
-    const { count, estimates, kind, input, run } = this.tasks;
+    const { count, estimates, startsInOrder, kind, input, run } = this.tasks;
     const spentMs = this.readTime() - this.startTime;
     const threads = this.keepsMainThreadFree
       ? Math.min(this.parallelism.jobs, count)
@@ -142,8 +156,10 @@ class TaskScheduler<Result> {
       for (const { port1 } of channels) port1.close();
       if (pool !== this.pool) await pool.destroy();
     };
-    const order = estimates && orderLongestFirst(estimates, Number(this.queue.next[0]));
-    this.queue = { ...this.queue, order };
+    if (estimates && !startsInOrder) {
+      const order = orderLongestFirst(estimates, Number(this.queue.next[0]));
+      this.queue = { ...this.queue, order };
+    }
     const { scenarios, directory } = this.io;
     for (const { port1, port2: port } of channels) {
       port1.on("message", ({ index, result }: TaskReport<Result>) =>

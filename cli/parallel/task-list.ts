@@ -15,18 +15,25 @@ export interface TaskList<Result> {
   readonly count: number;
   readonly run: TaskRunner<Result>;
   /** Selects the function that builds the same runner on a worker thread (`task-worker.ts`). */
-  readonly kind: "cases" | "columns" | "seeds" | "site" | "claims" | "sweep" | "bugs";
+  readonly kind: "cases" | "scenarios" | "columns" | "seeds" | "site" | "claims" | "sweep" | "bugs";
   /** The argument of that function. It must be plain data. */
   readonly input: unknown;
   /** The estimated CPU time of each task, in ms. Without it, all tasks are assumed to be equal. */
   readonly estimates?: readonly number[];
-  /** True if the tasks write no files, so that an error need not wait for the started ones. */
+  /** Starts the tasks in order rather than longest first, so that the first results come early. */
+  readonly startsInOrder?: true;
+  /** True if the tasks leave no files, so that an error need not wait for the started ones. */
   readonly canAbandon?: true;
   /**
    * Ends the list and abandons the tasks in progress. If signals can arrive, even one job then uses
    * a worker thread, because a long task would keep the main thread from handling them.
    */
   readonly interruption?: AbortSignal | undefined;
+  /**
+   * True if the tasks often let the event loop run, and end themselves when interrupted. The main
+   * thread can then handle signals and yield the workers' results during a task of its own.
+   */
+  readonly isCooperative?: boolean;
   /** Yields each result when its task finishes, so that a slow task holds back no others. */
   readonly isUnordered?: boolean;
   /** Returns false if this task and all later ones have become unnecessary. */

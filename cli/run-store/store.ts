@@ -66,9 +66,7 @@ export const checkFolder = (io: Io, folder: string): void =>
   withFolderWriteError(io, folder, () => assertFolderWritable(folder));
 
 /**
- * Writes a run's files to a temporary folder and then renames it atomically. If the target folder
- * already exists, its earlier output is removed, and the files are moved one by one, with
- * config.json last.
+ * Writes a run's files to a temporary folder, and then moves them into place.
  *
  * @throws UsageError if writing fails, in which case no files of the run remain
  */
@@ -78,29 +76,55 @@ export function writeFolder(
   artifacts: readonly RunArtifact[],
   options: ClearOptions = {},
 ): void {
-  const inPlace = existsSync(folder);
-  const parent = inPlace ? folder : dirname(folder);
-  let tempFolder: string | undefined;
-  try {
-    mkdirSync(parent, { recursive: true });
-    tempFolder = createTempFolder(parent);
-    for (const { name, contents } of artifacts)
-      writeChunks(join(tempFolder, name), contents, { flag: "wx" });
-    if (inPlace) replaceFiles(tempFolder, folder, options);
-    else renameSync(tempFolder, folder);
-    clearLeftovers(parent);
-  } catch (error) {
-    if (tempFolder !== undefined) rmSync(tempFolder, { recursive: true, force: true });
-    if (!isSystemError(error)) throw error;
-    throw cannotWrite(io, folder, error);
-  }
+  const staged = chooseTempFolder(folder);
+  stageFiles(io, staged, artifacts);
+  commitFiles(io, staged, options);
 }
 
-/** Creates a temporary folder with normal permissions, unlike `mkdtemp`. */
-function createTempFolder(parent: string): string {
-  const tempFolder = createTempPath(parent);
-  mkdirSync(tempFolder);
-  return tempFolder;
+/** An output folder, and the hidden folder that holds its files until they are complete. */
+export interface StagedFolder {
+  readonly folder: string;
+  readonly tempFolder: string;
+}
+
+/** Nothing is created. */
+export const chooseTempFolder = (folder: string): StagedFolder => ({
+  folder,
+  tempFolder: createTempPath(existsSync(folder) ? folder : dirname(folder)),
+});
+
+export function stageFiles(io: Io, staged: StagedFolder, artifacts: readonly RunArtifact[]): void {
+  discardOnError(io, staged, () => {
+    mkdirSync(staged.tempFolder, { recursive: true });
+    for (const { name, contents } of artifacts)
+      writeChunks(join(staged.tempFolder, name), contents, { flag: "wx" });
+  });
+}
+
+/**
+ * Renames the temporary folder atomically. If the target folder already exists, its earlier output
+ * is removed, and the files are moved one by one, with config.json last.
+ */
+export function commitFiles(io: Io, staged: StagedFolder, options: ClearOptions): void {
+  const { folder, tempFolder } = staged;
+  discardOnError(io, staged, () => {
+    if (dirname(tempFolder) === folder) replaceFiles(tempFolder, folder, options);
+    else renameSync(tempFolder, folder);
+    clearLeftovers(dirname(tempFolder));
+  });
+}
+
+export function discardFiles({ tempFolder }: StagedFolder): void {
+  if (existsSync(tempFolder)) rmSync(tempFolder, { recursive: true, force: true });
+}
+
+function discardOnError(io: Io, staged: StagedFolder, work: () => void): void {
+  try {
+    withFolderWriteError(io, staged.folder, work);
+  } catch (error) {
+    discardFiles(staged);
+    throw error;
+  }
 }
 
 const cannotWrite = (io: Io, folder: string, error: unknown): UsageError => {

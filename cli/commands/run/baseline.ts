@@ -9,6 +9,7 @@ import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { countText } from "../../../sim/parts/text/number-text.ts";
 import { applyVariant, loadVariant } from "../../options/vary.ts";
 import type { Io } from "../../terminal/io.ts";
+import type { RunControl } from "./case-tasks.ts";
 import type { RunRequest } from "./run-request.ts";
 import { runSeedInParallel } from "./run-seed.ts";
 
@@ -16,6 +17,7 @@ export async function addBaseline(
   io: Io,
   request: RunRequest,
   result: RunResult,
+  control?: RunControl,
 ): Promise<RunResult> {
   const { scenario: name, seed } = request.parameters;
   const parameters = applyVariant(name, request.parameters, { baseline: true });
@@ -28,6 +30,7 @@ export async function addBaseline(
     io,
     { ...request, scenario, parameters },
     { seed, record: false },
+    control,
   );
   const { cases: baseline, verdict, sentence } = output.recording.result;
   const differences = result.cases.flatMap((each) => {

@@ -47,28 +47,35 @@ const eventsPerMs = 250;
 /** The typical share of a case's time that its workload takes. Checks and recording take the rest. */
 const workloadShare = 0.75;
 
+/** Lets the caller do other work during a run, and end the run. */
+export interface RunControl {
+  /** Makes the run throw an error at its next pause. */
+  readonly interruption: AbortSignal | undefined;
+  /** The run calls this and waits at each step of a case on this thread. */
+  pause(caseIndex: number, workloadDone: number): Promise<void> | undefined;
+}
+
 /** Gives the same output as `runScenario`, with any number of jobs. */
 export async function runCases(
   io: Io,
   request: RunRequest,
   options: RunOptions,
+  control?: RunControl,
 ): Promise<RunOutput> {
   const plan = planRun(request.scenario, options);
   const canUseWorkers = canCopyWorkload(request) && canCopyHistories(plan, options);
   if (!canUseWorkers) warnAboutUnusedJobs(io, request);
   const parallelism = parseParallelism(canUseWorkers ? request.flags.jobs : "1");
   const runs: CaseRun[] = [];
-  for await (const run of runTasks(
-    io,
-    parallelism,
-    listCaseTasks(request.parameters, plan, options),
-  )) {
+  const tasks = listCaseTasks(request.parameters, plan, options, control);
+  for await (const run of runTasks(io, parallelism, tasks)) {
     const { trace } = run;
     runs.push({
       ...run,
       trace: trace instanceof Uint8Array ? decodeTrace(trace, options.scratch) : trace,
     });
   }
+  control?.interruption?.throwIfAborted();
   return plan.combine(runs);
 }
 
@@ -85,6 +92,7 @@ export function listCaseTasks(
   parameters: RunParameters,
   plan: RunPlan,
   { scratch: _scratch, onProgress: _onProgress, ...options }: RunOptions,
+  control?: RunControl,
 ): TaskList<FinishedCase> {
   const slots = plan.cases.map(createMetricsSlot);
   const { maxEvents = Number.POSITIVE_INFINITY } = options;
@@ -96,7 +104,9 @@ export function listCaseTasks(
       ({ assembled }) => Math.min(estimateRunSize(assembled).events, maxEvents) / eventsPerMs,
     ),
     canAbandon: true,
-    run: (index, thread) => runCaseTask(parameters, plan, slots, index, thread),
+    interruption: control?.interruption,
+    isCooperative: control?.interruption !== undefined,
+    run: (index, thread) => runCaseTask(parameters, plan, slots, index, thread, control),
   };
 }
 
@@ -121,6 +131,7 @@ async function runCaseTask(
   slots: readonly MetricsSlot[],
   index: number,
   thread: TaskThread | undefined,
+  control?: RunControl,
 ): Promise<CaseRun> {
   const steps = plan.start(index);
   const advance = (metrics?: Map<string, Measures>) => {
@@ -130,6 +141,8 @@ async function runCaseTask(
   let step = await advance();
   while (!step.done) {
     if ("workloadDone" in step.value) {
+      await control?.pause(index, step.value.workloadDone);
+      control?.interruption?.throwIfAborted();
       await thread?.reportProgress?.(step.value.workloadDone * workloadShare);
       step = await advance();
       continue;

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
@@ -18,6 +18,10 @@ function withFiles(t: ExecutionContext, files: Record<string, string> = {}) {
   return {
     has: (name: string) => existsSync(join(directory, name)),
     read: (name: string) => readFileSync(join(directory, name), "utf8"),
+    measure: (name: string) =>
+      readdirSync(join(directory, name), { recursive: true, encoding: "utf8" })
+        .map((path) => statSync(join(directory, name, path)).size)
+        .reduce((sum, size) => sum + size, 0),
     async run(line: string) {
       out = "";
       const { code, err } = await type(...line.split(" "));
@@ -30,18 +34,25 @@ function withFiles(t: ExecutionContext, files: Record<string, string> = {}) {
   };
 }
 
-test("npm start shows the five topics on one screen, and each fits one alone", async (t) => {
-  const { run, read, has } = withFiles(t);
+test("npm start answers the five topics briefly and writes only pages, and each fits one screen alone", async (t) => {
+  const { run, read, has, measure } = withFiles(t);
   const { scripts } = JSON.parse(
     readFileSync(new URL("../../../package.json", import.meta.url), "utf8"),
   );
   const command = `run ${coreScenarios.join(" ")} --seed 7`;
-  t.true(scripts.start.endsWith(command));
-  const { code, out, text, lines } = await run(`${command} --out o`);
+  t.true(scripts.start.endsWith(`${command} --report-only`));
+  const { code, out, text, lines } = await run(`${command} --report-only --out o`);
   t.is(code, 0);
-  t.true(lines <= 45, out);
+  const blocks = out.split("\n\n");
+  t.deepEqual(
+    blocks.slice(0, -1).map((block) => /^([\w-]+): [^?]+\?\n/.exec(block)?.[1]),
+    [...coreScenarios],
+  );
+  t.true(lines <= 16 * coreScenarios.length, out);
+  t.true(measure("o") <= 12e6);
   t.regex(text, /DynamoDB gave up availability \(CP\), Dynamo gave up consistency \(AP\)/);
-  t.regex(out, /consistency .* throttled\n/);
+  t.regex(blocks.at(-2)!, /^ {2}case .* throttled\n/m);
+  t.notRegex(blocks[0]!, /^ {2}case .* throttled\n/m);
   const page = read("o/overview.html");
   const links = [...page.matchAll(/href="([^"#]+)#case-\d"/g)].map(([, link]) => has(`o/${link}`));
   t.deepEqual(links, Array(12).fill(true));
@@ -126,7 +137,7 @@ test("an overview names an override, and a study says that a setting changed not
   const { run } = withFiles(t, { "a.yaml": healthy, "b.yaml": healthy });
   t.regex(
     (await run("run a.yaml b.yaml --set W=3 --no-report")).text,
-    /a\.yaml: Overridden [^.]*=3\./,
+    /a\.yaml: [^?]*\? Overridden [^.]*=3\./,
   );
   const { text } = await run("run leader-crash --vary electionTimeout=1s,3s --seed 1 --no-report");
   t.regex(text, /outcome: ▲ [^;]* did not change with electionTimeout/);

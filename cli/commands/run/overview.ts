@@ -1,27 +1,24 @@
-/** `run A B C`: stores each scenario as an ordinary run, and summarizes them in one scorecard. */
+/** `run A B C`: stores each scenario as an ordinary run, and prints its answer when it finishes. */
 
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
-import {
-  createOverviewScorecard,
-  summarizeRuns,
-} from "../../../properties/outcome/run-scorecard.ts";
-import { getMetrics } from "../../../properties/results/metric-aliases.ts";
-import {
-  type OverviewRun,
-  overviewMarker,
-  renderOverview,
-} from "../../../reports/overview-page.ts";
+import { summarizeRuns } from "../../../properties/outcome/run-scorecard.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
+import { overviewMarker, renderOverview } from "../../../reports/overview-page.ts";
+import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import { relativeUrl, tryReadFile } from "../../files/folders.ts";
 import { replaceFile } from "../../files/write-file.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { UsageError } from "../../process/usage-error.ts";
-import { clearEarlierOutput } from "../../run-store/earlier-output.ts";
-import { formatRunOptions } from "../../run-store/replay-command.ts";
+import { clearEarlierOutput, removeIfEmpty } from "../../run-store/earlier-output.ts";
+import { formatRunOptions, replayCommand } from "../../run-store/replay-command.ts";
 import {
   chooseFolder,
+  chooseTempFolder,
+  discardFiles,
   displayPath,
   linkLatest,
   withFolderWriteError,
@@ -29,81 +26,136 @@ import {
 import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import { type Io, withoutOutput } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
-import { renderScorecardText } from "../../terminal/scorecard-text.ts";
-import {
-  createPaint,
-  getOutputWidth,
-  renderParagraph,
-  renderVerdict,
-} from "../../terminal/terminal.ts";
+import { createPaint, renderVerdict } from "../../terminal/terminal.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
-import { summarizeChecks } from "./check-summary.ts";
-import { formatRequestedMetrics, runOnce } from "./run-once.ts";
-import type { RunRequest } from "./run-request.ts";
+import { renderOverviewNotes, renderScenarioAnswer } from "./overview-text.ts";
+import { announceRun } from "./run-once.ts";
+import type { RunFlags, RunRequest } from "./run-request.ts";
+import { runScenarios, type ScenarioRun } from "./scenario-tasks.ts";
+import { commitRun } from "./store-run.ts";
+
+type OverviewFiles = ReturnType<typeof chooseFiles>;
 
 export async function runOverview(io: Io, requests: readonly RunRequest[]): Promise<ExitCode> {
   const { flags } = requests[0]!;
   const files = flags.report ? chooseFiles(io, requests) : undefined;
-  const options = { isOverview: true, keepsSweep: flags.baseline === true };
-  const clear =
-    files &&
-    (() => withFolderWriteError(io, files.root, () => clearEarlierOutput(files.root, options)));
-  const printsRuns = !flags.json && (flags.verbose || flags.bill || flags.prices || flags.advise);
-  const runs: (OverviewRun & Awaited<ReturnType<typeof runOnce>>)[] = [];
-  for (const [index, request] of requests.entries()) {
-    const out = files?.folders[index];
-    const own = { ...request, flags: { ...flags, ...(out && { out }) } };
-    const run = await runOnce(
-      printsRuns ? io : withoutOutput(io),
-      own,
-      index === 0 ? clear : undefined,
-    );
-    if (printsRuns) io.out.write("\n");
-    runs.push({ ...run, report: out && relativeUrl(files.root, join(out, "report.html")) });
-  }
+  const runs = await runAndPrint(io, requests, files);
   const results = runs.map(({ result }) => result);
-  const replay = formatReplay(requests) ?? results.map((each) => each.replay).join("; ");
-  if (files) {
-    const paths = requests.flatMap(({ scenario, parameters }) =>
-      listInputPaths(scenario, parameters),
-    );
-    const page = renderOverview(
-      ...shortenPaths([runs, replay] as const, io.directory, paths),
-      flags.metrics,
-    );
-    withFolderWriteError(io, files.root, () => replaceFile(files.page, [page]));
-    if (flags.out === undefined) {
-      linkLatest(io, files.root);
-      updateStoreIndex(io);
-    }
-  }
-  const report = files ? displayPath(io, files.page) : null;
-  const { verdict, sentence } = summarizeRuns(results);
-  const [paint, width] = [createPaint(io.out, io, flags.color), getOutputWidth(io.out)];
+  const isInterrupted = runs.length < requests.length;
+  const replay = formatReplay(requests);
+  // The page would look like the result of the whole command.
+  if (files && !isInterrupted) writePage(io, requests, files, runs, replay);
+  const report = files && !isInterrupted ? displayPath(io, files.page) : null;
+  const { verdict, sentence } = isInterrupted
+    ? summarizeInterruption(results, requests.length)
+    : summarizeRuns(results);
+  const paint = createPaint(io.out, io, flags.color);
   const ending = `${renderVerdict(verdict, printable(sentence), paint)}replay: ${printable(replay)}\n`;
   if (flags.json) {
+    const summary = { verdict, sentence, ...(isInterrupted && { interrupted: true }) };
     const documents = runs.map(({ json }) => json);
-    io.out.write(`${printableJson({ verdict, sentence, report, replay, runs: documents }, 2)}\n`);
-  } else if (flags.quiet && !flags.metrics) io.out.write(ending);
+    io.out.write(`${printableJson({ ...summary, report, replay, runs: documents }, 2)}\n`);
+  } else if (!printsAnswers(flags)) io.out.write(ending);
   else {
-    const scorecard = createOverviewScorecard(results, flags.metrics);
-    const cases = results.flatMap((each) => each.cases);
-    const missing = flags.metrics?.filter(
-      (name) => !cases.some((each) => name in getMetrics(each)),
-    );
-    const notes = [
-      ...formatRequestedMetrics({ cases }, missing).map((field) => field.join(": ")),
-      ...scorecard.notes,
-      summarizeChecks({ cases }),
-    ].map((text) => renderParagraph(text, width));
-    const link = report ? `report  ${printable(report)}\n` : "";
-    io.out.write(
-      `${renderScorecardText(scorecard, paint, width)}\n${notes.join("")}${link}${ending}`,
-    );
+    const finished = (files?.folders ?? []).slice(0, runs.length);
+    const links = report
+      ? [report]
+      : finished.map(({ folder }) => displayPath(io, join(folder, "report.html")));
+    const lines = links.map((link) => `report  ${printable(link)}\n`);
+    io.out.write(`${renderOverviewNotes(io, results, flags)}${lines.join("")}${ending}`);
   }
   // A run can also fail by missing a capacity target.
-  const codes = runs.map(({ code }) => code);
+  const codes = [exitCode[verdict], ...runs.map(({ code }) => code)];
   return [exitCode.broken, exitCode.unknown].find((code) => codes.includes(code)) ?? exitCode.holds;
+}
+
+const printsAnswers = ({ json, quiet, metrics }: RunFlags): boolean =>
+  !json && (!quiet || metrics !== undefined);
+
+/**
+ * Commits the files and prints the answer of each scenario in order, so that neither depends on the
+ * number of threads. After an interruption, returns the runs that got this far.
+ */
+async function runAndPrint(
+  io: Io,
+  requests: readonly RunRequest[],
+  files: OverviewFiles | undefined,
+): Promise<readonly ScenarioRun[]> {
+  const { flags } = requests[0]!;
+  const printsRuns = !flags.json && (flags.verbose || flags.bill || flags.prices || flags.advise);
+  const runIo = printsRuns ? io : withoutOutput(io);
+  const runs: ScenarioRun[] = [];
+  const printAnswer = ({ result }: ScenarioRun): void => {
+    if (printsAnswers(flags)) io.out.write(renderScenarioAnswer(io, result, flags));
+  };
+  try {
+    announceRun(runIo, requests[0]!);
+    for await (const { run, written } of runScenarios(io, requests, files?.folders)) {
+      if (files) commitScenario(io, requests[runs.length]!, files, runs.length);
+      for (const { screen, text } of written) runIo[screen].write(text);
+      if (printsRuns) io.out.write("\n");
+      else printAnswer(run);
+      runs.push(run);
+      if (runs.length < requests.length) announceRun(runIo, requests[runs.length]!);
+    }
+  } finally {
+    if (files) discardUnfinished(files, runs.length);
+  }
+  if (printsRuns) runs.forEach(printAnswer);
+  return runs;
+}
+
+function commitScenario(io: Io, request: RunRequest, files: OverviewFiles, index: number): void {
+  const { flags } = request;
+  if (index === 0) {
+    const options = { isOverview: true, keepsSweep: flags.baseline === true };
+    withFolderWriteError(io, files.root, () => clearEarlierOutput(files.root, options));
+  }
+  const staged = files.folders[index]!;
+  commitRun(io, staged, { ...request, flags: { ...flags, out: staged.folder } });
+}
+
+function discardUnfinished({ root, isNew, folders }: OverviewFiles, finished: number): void {
+  for (const staged of folders.slice(finished)) {
+    discardFiles(staged);
+    removeIfEmpty(staged.folder);
+  }
+  if (isNew) removeIfEmpty(root);
+}
+
+/** An interrupted command has not done what was requested, so it can fail but cannot pass. */
+function summarizeInterruption(results: readonly RunResult[], count: number) {
+  const { verdict, sentence } = summarizeRuns(results);
+  const prefix = `The run was interrupted after ${results.length} of ${countOf(count, "scenario")}.`;
+  return verdict === "holds"
+    ? ({ verdict: "unknown", sentence: prefix } as const)
+    : { verdict, sentence: `${prefix} ${sentence}` };
+}
+
+function writePage(
+  io: Io,
+  requests: readonly RunRequest[],
+  files: OverviewFiles,
+  finished: readonly ScenarioRun[],
+  replay: string,
+): void {
+  const { flags } = requests[0]!;
+  const runs = finished.map((run, index) => ({
+    ...run,
+    report: relativeUrl(files.root, join(files.folders[index]!.folder, "report.html")),
+  }));
+  const paths = requests.flatMap(({ scenario, parameters }) =>
+    listInputPaths(scenario, parameters),
+  );
+  const page = renderOverview(
+    ...shortenPaths([runs, replay] as const, io.directory, paths),
+    flags.metrics,
+  );
+  withFolderWriteError(io, files.root, () => replaceFile(files.page, [page]));
+  if (flags.out === undefined) {
+    linkLatest(io, files.root);
+    updateStoreIndex(io);
+  }
 }
 
 /** Checks every folder before the first run starts. */
@@ -116,15 +168,18 @@ function chooseFiles(io: Io, requests: readonly RunRequest[]) {
     );
   // Files in different directories can have the same name.
   const folders = requests.map(({ scenario: { name } }, index) =>
-    chooseFolder(io, name, join(root, `${index + 1}-${toFileNamePart(name)}`)),
+    chooseTempFolder(chooseFolder(io, name, join(root, `${index + 1}-${toFileNamePart(name)}`))),
   );
-  return { root, page, folders };
+  return { root, isNew: !existsSync(root), page, folders };
 }
 
-/** Returns undefined if the files have different seeds, which one command cannot give. */
-function formatReplay(requests: readonly RunRequest[]): string | undefined {
+function formatReplay(requests: readonly RunRequest[]): string {
   const { parameters, flags } = requests[0]!;
-  if (requests.some((each) => each.parameters.seed !== parameters.seed)) return undefined;
+  // One command cannot give the files different seeds.
+  if (requests.some((each) => each.parameters.seed !== parameters.seed)) {
+    const suffix = flags.baseline ? " --baseline" : "";
+    return requests.map((each) => replayCommand(each.parameters) + suffix).join("; ");
+  }
   const names = requests.map(({ scenario }) => shellQuote(scenario.name));
   const options = [
     `--seed ${parameters.seed}`,

@@ -29,7 +29,12 @@ import { describeSkippedLines, renderLogSummary } from "../../options/workload/w
 import { getLogParseStats } from "../../options/workload-input.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { limitGrowthOfLargeHeap } from "../../process/v8-flags.ts";
-import { chooseFolder, displayPath } from "../../run-store/store.ts";
+import {
+  chooseFolder,
+  chooseTempFolder,
+  displayPath,
+  type StagedFolder,
+} from "../../run-store/store.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
@@ -49,6 +54,7 @@ import {
 import { renderAnswerLine } from "../plan/plan-summary.ts";
 import { addBaseline } from "./baseline.ts";
 import { renderCaseDetails } from "./case-details.ts";
+import type { RunControl } from "./case-tasks.ts";
 import { renderRunHeader, renderShortHeader } from "./header.ts";
 import { renderOutcomeLine, verdictLine } from "./outcome-lines.ts";
 import { billRun, describeUnscannedBytes, toPlanOptions } from "./run-bill.ts";
@@ -57,7 +63,7 @@ import { runSeedInParallel, type SeedRunResult } from "./run-seed.ts";
 import { countLines, renderShortResult } from "./short-result.ts";
 import { shrinkForReport } from "./shrink-for-report.ts";
 import { warnAboutSize } from "./size-warning.ts";
-import { storeRun } from "./store-run.ts";
+import { commitRun, stageRun } from "./store-run.ts";
 
 /** The default output fits on one screen, whose last lines are reserved for the summary. */
 const [maxLines, maxSummaryLines] = [40, 6];
@@ -67,27 +73,27 @@ const largeFolderBytes = 50 * 2 ** 20;
 const isBilled = ({ flags }: RunRequest): boolean =>
   flags.bill === true || flags.prices !== undefined;
 
-/** @param beforeStore is called when the run has succeeded, and before its files are written */
-export async function runOnce(io: Io, request: RunRequest, beforeStore?: () => void) {
+/** A run that is one of several. The caller announces it and commits its files. */
+export interface OverviewPart extends RunControl {
+  readonly staged: StagedFolder | undefined;
+}
+
+/** The result is plain data, because it may come from a worker thread. */
+export async function runOnce(io: Io, request: RunRequest, part?: OverviewPart) {
   const { scenario, flags } = request;
   const checksTargets = hasTargets(request.targets);
   // Targets need a plan, so a workload that has none is rejected before the run.
   if (checksTargets) planCases(toPlanOptions(request), scenario);
-  const folder = flags.report ? chooseFolder(io, scenario.name, flags.out) : undefined;
+  const folder =
+    part?.staged?.folder ?? (flags.report ? chooseFolder(io, scenario.name, flags.out) : undefined);
   const paint = createPaint(io.out, io, flags.color);
   const printsDetails = !flags.json && !flags.quiet;
   const width = getOutputWidth(io.out);
-  const header = (flags.verbose ? renderRunHeader : renderShortHeader)(request, paint, width);
-  if (printsDetails) io.out.write(header);
-  else if (!flags.json) {
-    if (request.seedFrom === "drawn") io.out.write(`seed ${request.parameters.seed}\n`);
-    io.out.write(renderLogSummary(request.input, width));
-  }
-  const warning = warnAboutSize(request);
-  if (warning !== undefined) io.err.write(warning);
+  const header = renderHeader(io, request);
+  if (part === undefined) announceRun(io, request, header);
 
   const started = io.now().getTime();
-  const { output, isDeterministic } = await runWithProgress(io, request);
+  const { output, isDeterministic } = await runWithProgress(io, request, part);
   const milliseconds = io.now().getTime() - started;
   // A demonstration may name the metrics of cases and checks that a flag has removed.
   if (!request.scenario.isDemonstration) {
@@ -96,7 +102,7 @@ export async function runOnce(io: Io, request: RunRequest, beforeStore?: () => v
   }
   const bills = isBilled(request) ? billRun(request, output.recording.cases) : undefined;
   const billed = { ...output.recording.result, ...(bills && { bill: bills }) };
-  const result = flags.baseline ? await addBaseline(io, request, billed) : billed;
+  const result = flags.baseline ? await addBaseline(io, request, billed, part) : billed;
   const advised = flags.advise && (await adviseAfterRun(request, paint, width));
   const withNames = (text: string) => applyDisplayNames(text, output.recording.cases);
   // The command does not show a bug that a file turns on.
@@ -111,8 +117,10 @@ export async function runOnce(io: Io, request: RunRequest, beforeStore?: () => v
   if (folder !== undefined) {
     const minimalRun = shrinkForReport(io, request, billed);
     const recording = { ...output.recording, result, ...(minimalRun && { leastRun: minimalRun }) };
-    beforeStore?.();
-    const bytes = storeRun(io, folder, request, { ...output, recording });
+    part?.interruption?.throwIfAborted();
+    const staged = part?.staged ?? chooseTempFolder(folder);
+    const bytes = stageRun(io, staged, request, { ...output, recording });
+    if (part === undefined) commitRun(io, staged, request);
     if (bytes > largeFolderBytes && !flags.reportOnly) {
       const note = `This run wrote ${bytesText(bytes)}. --report-only skips the history and trace files.\n`;
       (printsDetails ? io.out : io.err).write(note);
@@ -132,6 +140,23 @@ export async function runOnce(io: Io, request: RunRequest, beforeStore?: () => v
   );
   const length = Math.max(...output.recording.cases.map(({ loadEnds }) => loadEnds));
   return { result, json, length, code: chooseExitCode(result, checksTargets) };
+}
+
+/** Prints what the user should know before the run starts. */
+export function announceRun(io: Io, request: RunRequest, header = renderHeader(io, request)): void {
+  const { flags } = request;
+  if (!flags.json && !flags.quiet) io.out.write(header);
+  else if (!flags.json) {
+    if (request.seedFrom === "drawn") io.out.write(`seed ${request.parameters.seed}\n`);
+    io.out.write(renderLogSummary(request.input, getOutputWidth(io.out)));
+  }
+  const warning = warnAboutSize(request);
+  if (warning !== undefined) io.err.write(warning);
+}
+
+function renderHeader(io: Io, request: RunRequest): string {
+  const render = request.flags.verbose ? renderRunHeader : renderShortHeader;
+  return render(request, createPaint(io.out, io, request.flags.color), getOutputWidth(io.out));
 }
 
 function chooseExitCode(result: RunResult, checksTargets: boolean): ExitCode {
@@ -172,23 +197,32 @@ function renderDetails(
   return cases + renderShortResult(result, { paint, width, height, showsPrice, omitsTopology });
 }
 
-async function runWithProgress(io: Io, request: RunRequest): Promise<SeedRunResult> {
+async function runWithProgress(
+  io: Io,
+  request: RunRequest,
+  control?: RunControl,
+): Promise<SeedRunResult> {
   const { parameters: runOptions, flags } = request;
   const progress = createProgress(io, !flags.quiet);
   try {
-    return await runSeedInParallel(io, request, {
-      seed: runOptions.seed,
-      // The bill of the user's table weights the recorded requests by type.
-      record:
-        flags.report ||
-        flags.checkDeterminism === true ||
-        (isBilled(request) && hasCapacityAnswer(request.scenario)),
-      scratch: scratchFile(),
-      onProgress(text) {
-        limitGrowthOfLargeHeap();
-        progress.show(text);
+    return await runSeedInParallel(
+      io,
+      request,
+      {
+        seed: runOptions.seed,
+        // The bill of the user's table weights the recorded requests by type.
+        record:
+          flags.report ||
+          flags.checkDeterminism === true ||
+          (isBilled(request) && hasCapacityAnswer(request.scenario)),
+        scratch: scratchFile(),
+        onProgress(text) {
+          limitGrowthOfLargeHeap();
+          progress.show(text);
+        },
       },
-    });
+      control,
+    );
   } finally {
     progress.done();
   }

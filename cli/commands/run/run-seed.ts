@@ -5,7 +5,7 @@ import { countText } from "../../../sim/parts/text/number-text.ts";
 import { OwnCrash } from "../../process/own-crash.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import type { Io } from "../../terminal/io.ts";
-import { runCases } from "./case-tasks.ts";
+import { type RunControl, runCases } from "./case-tasks.ts";
 import { findDifference } from "./determinism.ts";
 import { describeRunChanges } from "./run-changes.ts";
 import { createRunOptions, findLoadEnd, type RunRequest } from "./run-request.ts";
@@ -46,10 +46,11 @@ export async function runSeedInParallel(
   io: Io,
   request: RunRequest,
   seedOptions: SeedRunOptions,
+  control?: RunControl,
 ): Promise<SeedRunResult> {
   const { options, complete, toCliError } = planSeed(request, seedOptions);
   try {
-    return complete(await runCases(io, request, options));
+    return complete(await runCases(io, request, options, control));
   } catch (error) {
     throw toCliError(error);
   }

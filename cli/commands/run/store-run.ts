@@ -7,17 +7,31 @@ import { createReportOnlyArtifacts, createRunArtifacts } from "../../run-store/a
 import { recordOwnCode } from "../../run-store/own-code.ts";
 import { formatRunFile } from "../../run-store/run-file.ts";
 import { createRunFile } from "../../run-store/run-record.ts";
-import { linkLatest, writeFolder } from "../../run-store/store.ts";
+import {
+  chooseTempFolder,
+  commitFiles,
+  linkLatest,
+  type StagedFolder,
+  stageFiles,
+} from "../../run-store/store.ts";
 import { collectInputs, listInputPaths, listNeededFiles } from "../../run-store/stored-inputs.ts";
 import type { Io } from "../../terminal/io.ts";
 import { updateStoreIndex } from "../stored/store-index.ts";
 import type { RunRequest } from "./run-request.ts";
 
-/**
- * Writes a recorded run's folder. Unless `--out` was given, also updates the `latest` link and the
- * list of stored runs. Returns the size of the written files in bytes.
- */
-export function storeRun(io: Io, folder: string, request: RunRequest, output: RunOutput): number {
+export function storeRun(io: Io, folder: string, request: RunRequest, output: RunOutput): void {
+  const staged = chooseTempFolder(folder);
+  stageRun(io, staged, request, output);
+  commitRun(io, staged, request);
+}
+
+/** Writes a recorded run's files for `commitRun`, and returns their size in bytes. */
+export function stageRun(
+  io: Io,
+  staged: StagedFolder,
+  request: RunRequest,
+  output: RunOutput,
+): number {
   const { scenario, parameters, input, flags } = request;
   const { traces, recording } = output;
   const { cases } = recording.result;
@@ -41,12 +55,21 @@ export function storeRun(io: Io, folder: string, request: RunRequest, output: Ru
   const artifacts = flags.reportOnly
     ? createReportOnlyArtifacts(recording, run, page)
     : createRunArtifacts(recording, traces, run, flags.traceAll === true, page);
+  stageFiles(io, staged, artifacts);
+  return artifacts.reduce((sum, { name }) => sum + statSync(join(staged.tempFolder, name)).size, 0);
+}
+
+/**
+ * Moves a run's files into its folder. Unless `--out` was given, also updates the `latest` link and
+ * the list of stored runs.
+ */
+export function commitRun(io: Io, staged: StagedFolder, { parameters, flags }: RunRequest): void {
+  const { folder } = staged;
   // A run with a baseline follows the study that the same command wrote.
-  writeFolder(io, folder, artifacts, { keepsSweep: flags.baseline === true });
-  recordOwnCode(io, run.scenario, join(folder, "config.json"));
+  commitFiles(io, staged, { keepsSweep: flags.baseline === true });
+  recordOwnCode(io, parameters.scenario, join(folder, "config.json"));
   if (flags.out === undefined) {
     linkLatest(io, folder);
     updateStoreIndex(io);
   }
-  return artifacts.reduce((sum, { name }) => sum + statSync(join(folder, name)).size, 0);
 }

@@ -1,8 +1,8 @@
 /** Measures the commands that users type, as whole processes with default options. */
 
 import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { coreScenarios } from "../scenarios/catalog/core-scenarios.ts";
 import { type Benchmark, type BenchmarkResult, type Effort, scaled } from "./benchmark.ts";
 import { median } from "./measure.ts";
 import { measureEmptyProcess, measureInEmptyFolder, program } from "./process-usage.ts";
@@ -25,9 +25,41 @@ interface MeasuredCommand {
   readonly args: readonly string[];
   /** The goal, as a multiple of `node -e 0`. */
   readonly atMost?: number;
-  /** The last release cannot run the command. */
-  readonly isNew?: true;
+  /** The arguments for the baseline, if they differ in more than the program. */
+  readonly baselineArgs?: readonly string[] | undefined;
+  /** Derives further results from the same rounds. */
+  listDetails?(rounds: readonly Round[]): readonly BenchmarkResult[];
 }
+
+type Usage = ReturnType<typeof measureInEmptyFolder>;
+type Round = Usage & { readonly earlier: Usage | undefined };
+
+/** Each checkout runs its own script, without the build. */
+function readStartArguments(cli: string): readonly string[] {
+  const file = new URL("../../package.json", pathToFileURL(cli));
+  const { start } = JSON.parse(readFileSync(file, "utf8")).scripts;
+  return [cli, ...start.split("dist/cli/main.js ")[1].split(" ")];
+}
+
+/** Nothing is printed before the first answer. */
+const listStartDetails = (rounds: readonly Round[]): readonly BenchmarkResult[] =>
+  (
+    [
+      ["wall time", "ms", (usage: Usage) => usage.wallMs],
+      ["first answer", "ms", (usage: Usage) => usage.firstOutputMs],
+      ["files", "MB written", (usage: Usage) => usage.writtenBytes / 1e6],
+    ] as const
+  ).map(([name, unit, read]) => ({
+    name: `npm start: ${name}`,
+    value: median(rounds.map(read)),
+    unit,
+    ...(rounds[0]!.earlier && {
+      ratio: median(rounds.map((round) => read(round) / read(round.earlier!))),
+      ratioTo: "the baseline",
+    }),
+    ...(name === "files" && { goal: { of: "value", atMost: 12 } }),
+    repetitions: rounds.length,
+  }));
 
 function listCommands(effort: Effort): readonly MeasuredCommand[] {
   const library = new URL("../api/index.js", pathToFileURL(program));
@@ -39,10 +71,11 @@ function listCommands(effort: Effort): readonly MeasuredCommand[] {
     { ...named("run leader-crash --seed 7"), atMost: 12 },
     { ...named("run leader-zone-outage --seed 7"), atMost: 30 },
     {
-      ...named(`run ${coreScenarios.join(" ")} --seed 7`),
       name: "npm start",
+      args: readStartArguments(program),
+      baselineArgs: effort.baseline === undefined ? undefined : readStartArguments(effort.baseline),
       atMost: 90,
-      isNew: true,
+      listDetails: listStartDetails,
     },
     { ...named(runLargeScenario(effort)), atMost: 100 },
     named(`compare leader-crash --seed 1${effort.share < 1 ? " --rate 5/s" : ""}`),
@@ -57,11 +90,11 @@ const readVersion = (node: string, ...script: readonly string[]): string =>
   execFileSync(node, [...script, "--version"], { encoding: "utf8" }).trim();
 
 function measureCommand(
-  { name, args, atMost, isNew }: MeasuredCommand,
+  { name, args, atMost, baselineArgs, listDetails }: MeasuredCommand,
   { repetitions, otherNode, baseline }: Omit<Effort, "share">,
-): BenchmarkResult {
+): readonly BenchmarkResult[] {
   const earlierArgs =
-    baseline && !isNew && args[0] === program ? args.with(0, baseline) : undefined;
+    baselineArgs ?? (baseline && args[0] === program ? args.with(0, baseline) : undefined);
   const rounds = Array.from({ length: repetitions }, () => ({
     ...measureInEmptyFolder(args),
     earlier: earlierArgs && measureInEmptyFolder(earlierArgs),
@@ -80,7 +113,7 @@ function measureCommand(
     const megabytes = Math.round(getMedian(({ other }) => other!.megabytes));
     notes.push(`Node ${readVersion(otherNode)}: ${share} of the time, ${megabytes} MB`);
   }
-  return {
+  const cpuTime: BenchmarkResult = {
     name,
     value: getMedian(({ cpuMs }) => cpuMs),
     unit: "ms of CPU time",
@@ -90,12 +123,13 @@ function measureCommand(
     repetitions,
     notes,
   };
+  return [cpuTime, ...(listDetails?.(rounds) ?? [])];
 }
 
 export const commands: Benchmark = {
   name: "commands",
   about: "whole commands with default options, from a cold start",
-  run: (effort) => listCommands(effort).map((command) => measureCommand(command, effort)),
+  run: (effort) => listCommands(effort).flatMap((command) => measureCommand(command, effort)),
 };
 
 export const faultMatrix: Benchmark = {
@@ -131,7 +165,7 @@ export const searches: Benchmark = {
         (database) => `fuzz ${database} --seeds 1..${scaled(40, effort)} --jobs 1`,
       ),
       `sweep leader-crash --seeds 1..${scaled(40, effort)} --jobs 1`,
-    ].map((line) => measureCommand(named(line), { ...effort, otherNode: undefined })),
+    ].flatMap((line) => measureCommand(named(line), { ...effort, otherNode: undefined })),
 };
 
 export const jobs: Benchmark = {
@@ -170,7 +204,7 @@ export const longRun: Benchmark = {
   about: "a busy table for ten times as long",
   slow: true,
   run(effort) {
-    const [short, long] = [15, 150].map((seconds) =>
+    const [short, long] = [15, 150].flatMap((seconds) =>
       measureCommand(
         { name: `${seconds} s at 5,000 requests per second`, args: busyTable(seconds, effort) },
         { repetitions: 1 },

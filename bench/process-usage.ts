@@ -1,7 +1,7 @@
 /** Measures the CPU time and memory of a whole Node.js process. */
 
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { lstatSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -12,14 +12,24 @@ const root = extname(import.meta.url) === ".ts" ? "../" : "../../";
 export const program = fileURLToPath(new URL(`${root}dist/cli/main.js`, import.meta.url));
 
 /** The child reports its own usage, because Node.js cannot query that of a single child. */
-const reportHook = `process.on("exit", () => {
+const reportHook = `const fs = process.getBuiltinModule("fs");
+const { writeSync } = fs;
+let firstOutputMs;
+fs.writeSync = (file, ...rest) => {
+  if (file === 1) firstOutputMs ??= performance.now();
+  return writeSync(file, ...rest);
+};
+process.on("exit", () => {
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
-  process.stderr.write("usage " + (userCPUTime + systemCPUTime) / 1000 + " " + maxRSS + "\\n");
+  const values = [(userCPUTime + systemCPUTime) / 1000, maxRSS, firstOutputMs ?? performance.now()];
+  process.stderr.write("usage " + values.join(" ") + "\\n");
 })`;
 
 export interface ProcessUsage {
   readonly cpuMs: number;
   readonly wallMs: number;
+  /** The wall time until the CLI first wrote to standard output, or else until it ended. */
+  readonly firstOutputMs: number;
   /** The peak resident set size. */
   readonly megabytes: number;
 }
@@ -36,23 +46,35 @@ export function measureProcess(
     ["--import", `data:text/javascript,${encodeURIComponent(reportHook)}`, ...args],
     { encoding: "utf8", cwd },
   );
-  const [, cpuMs, kilobytes] = /^usage ([\d.]+) (\d+)$/m.exec(stderr) ?? [];
+  const [, cpuMs, kilobytes, firstOutputMs] = /^usage ([\d.]+) (\d+) ([\d.]+)$/m.exec(stderr) ?? [];
   if (status !== 0 || cpuMs === undefined)
     throw new Error(
       `the child process failed with exit code ${status}: ${args.join(" ")}\n${stderr}`,
     );
   const wallMs = performance.now() - started;
-  return { cpuMs: Number(cpuMs), wallMs, megabytes: Number(kilobytes) / 1_024 };
+  return {
+    cpuMs: Number(cpuMs),
+    wallMs,
+    firstOutputMs: Number(firstOutputMs),
+    megabytes: Number(kilobytes) / 1_024,
+  };
 }
 
 /** Each measurement gets an empty folder, because `run` reads the results of earlier runs. */
-export function measureInEmptyFolder(args: readonly string[], node?: string): ProcessUsage {
+export function measureInEmptyFolder(args: readonly string[], node?: string) {
   const folder = mkdtempSync(join(tmpdir(), "quorate-bench-"));
   try {
-    return measureProcess(args, folder, node);
+    return { ...measureProcess(args, folder, node), writtenBytes: measureSize(folder) };
   } finally {
     rmSync(folder, { recursive: true });
   }
+}
+
+/** Does not follow symbolic links, such as `latest`, so each file counts once. */
+function measureSize(path: string): number {
+  const stats = lstatSync(path);
+  if (!stats.isDirectory()) return stats.size;
+  return readdirSync(path).reduce((sum, name) => sum + measureSize(join(path, name)), 0);
 }
 
 /** The CPU time of `node -e 0` in milliseconds, as the median of five. */

@@ -64,7 +64,9 @@ export async function findScenario(
   if (isFile(name) && io.directory !== undefined) return loadUserScenario(io.directory, name);
   const currentName = resolveScenarioAlias(name);
   const file = listScenarioFiles(io.scenarios).get(currentName);
-  const listed = file && (await load(file, currentName));
+  const listed =
+    (await options.loadReleasedScenario?.(currentName)) ??
+    (file && (await load(file, currentName)));
   const scenario = listed && (await editPaths(listed, options.changes ?? {}));
   // A run that was started by an alias keeps the alias as its name, because output folders, JSON
   // fields and config hashes contain the name.
@@ -93,12 +95,14 @@ export async function findScenario(
 }
 
 /** A sweep looks up its scenario for every run. */
-const edited = new Map<string, Promise<Scenario>>();
+const editedScenarios = new WeakMap<Scenario, Map<string, Promise<Scenario>>>();
 
 /** A scenario in code has no paths, which the check of the settings reports. */
 function editPaths(scenario: Scenario, changes: Readonly<Record<string, string>>) {
   if (!fileEditors.has(scenario)) return scenario;
-  const key = JSON.stringify([scenario.name, selectPaths(changes)]);
+  const edited = editedScenarios.get(scenario) ?? new Map<string, Promise<Scenario>>();
+  editedScenarios.set(scenario, edited);
+  const key = JSON.stringify(selectPaths(changes));
   if (!edited.has(key)) edited.set(key, editScenario(scenario, changes));
   return edited.get(key)!.catch(rejectAsUsage);
 }

@@ -20,6 +20,8 @@ export function explainNotComparable(scenario: Scenario): string | undefined {
   const [first] = cases;
   // A scenario file or a user's table describes a workload for any system.
   if (first?.column !== undefined || scenario.about !== undefined) return undefined;
+  // DynamoDB needs a table even if the file describes none.
+  if (first?.table?.isImplicit) return undefined;
   const usesTables = [first?.workload ?? workload, ...listTenantWorkloads(first, tenants)].some(
     (load) => load?.table !== undefined,
   );

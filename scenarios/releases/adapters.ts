@@ -3,6 +3,7 @@
 import { poisson } from "../../sim/client/workload/arrivals.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import { sdks } from "../../sim/systems/dynamodb/driver.ts";
+import { coreScenarios } from "../catalog/core-scenarios.ts";
 import { mapWorkloads } from "../engine/overrides/map-workloads.ts";
 import type { RunOptions } from "../engine/run.ts";
 import type { Scenario } from "../engine/scenario.ts";
@@ -21,6 +22,8 @@ export interface ReleaseAdapter {
   readonly runOptions: Partial<RunOptions>;
   /** Translates the value of `--system`. */
   readonly renameSystem?: (system: string) => string;
+  /** Returns the release's version of a named scenario whose file has changed since. */
+  readonly loadReleasedScenario?: (name: string) => Promise<Scenario | undefined>;
   /** Also receives each scenario that is generated for a seed or built for a table. */
   readonly adaptScenario: (scenario: Scenario) => Scenario;
   readonly loadFuzzer?: () => Promise<Fuzzer>;
@@ -113,6 +116,10 @@ const earlierSdkPresets = Object.fromEntries(
 
 const release050: ReleaseAdapter = {
   ...current,
+  loadReleasedScenario: async (name) =>
+    coreScenarios.some((each) => each === name)
+      ? (await import("./topics-0.5.0.ts")).readTopic(name)
+      : undefined,
   adaptScenario: (scenario) => ({
     ...withEarlierSettings(scenario, {
       idleRouterFallback: "off",

@@ -26,7 +26,8 @@ import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { readScenarioText } from "./scenario-text.ts";
 
-export interface LoadOptions extends Partial<Pick<ReleaseAdapter, "fileOptions" | "renameSystem">> {
+export interface LoadOptions
+  extends Partial<Pick<ReleaseAdapter, "fileOptions" | "renameSystem" | "loadReleasedScenario">> {
   /** The systems that will run, if the user chose them. */
   readonly systems?: readonly string[] | undefined;
   /** The values of `--set`. Those with a path replace values of a YAML or JSON file. */

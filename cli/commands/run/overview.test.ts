@@ -55,8 +55,8 @@ test("npm start answers the five topics briefly and writes only pages, and each 
   t.notRegex(blocks[0]!, /^ {2}case .* throttled\n/m);
   const page = read("o/overview.html");
   const links = [...page.matchAll(/href="([^"#]+)#case-\d"/g)].map(([, link]) => has(`o/${link}`));
-  t.deepEqual(links, Array(12).fill(true));
-  t.is(page.split('role="img"').length - 1, 12);
+  t.deepEqual(links, Array(16).fill(true));
+  t.is(page.split('role="img"').length - 1, 16);
   for (const name of coreScenarios)
     t.true((await run(`run ${name} --seed 1 --no-report`)).lines <= 44, name);
 });

@@ -2,14 +2,16 @@ question: In a network partition, does a database give up availability or consis
 source: Gilbert and Lynch 2002 (CAP); DynamoDB's paper (ATC '22), §3; Dynamo's paper (SOSP 2007), §4.5
 
 systems: [dynamodb]
-workload: { rate: 20/s, writes: 50%, keys: 20 }
+workload: { rate: 10/s, writes: 50%, keys: 10 }
 # Zone a keeps its clients and one of the three replicas. The partition outlasts every failure detector.
 faults: [{ at: 2s, partition: [a, [b, c]], for: 60s }]
 duration: 64s
 
 cases:
   - name: DynamoDB
-    expect: { holds: [linearizable], metrics: { minorityWritesServed: { max: 0% } } }
+    expect:
+      holds: [linearizable]
+      metrics: { minorityWritesServed: { max: 0% }, majorityWritesServed: { min: 95% } }
   - name: Dynamo R1W1
     system: dynamo:R1W1
     expect: &available
@@ -20,13 +22,18 @@ cases:
 
 answer:
   outcome: DynamoDB {cap of DynamoDB}, Dynamo {cap of Dynamo R1W1}, and Cassandra {cap of Cassandra ONE}
+  result:
+    - case: DynamoDB
+      text: DynamoDB served {majorityWritesServed} of the majority side's writes, and {minorityWritesServed} of the minority side's.
+    - case: Dynamo R1W1
+      text: Dynamo served {majorityWritesServed} and {minorityWritesServed}, but {staleReads} of its reads were stale.
   cause:
     case: DynamoDB
     text: A replica that cannot reach the others must either reject requests or risk stale results.
 headline: [DynamoDB, Dynamo R1W1]
 picture: partition
-metrics: [minorityWritesServed]
-labels: { minorityWritesServed: minority writes served }
+metrics: [majorityWritesServed, minorityWritesServed]
+labels: { majorityWritesServed: majority writes served, minorityWritesServed: minority writes served }
 demonstration: true
 
 catalog: { topic: core, seeds: 50, metrics: [minorityWritesServed, staleReads] }

@@ -1,30 +1,42 @@
 question: How far does a global secondary index fall behind its table?
-source: developer guide, GSI (asynchronous updates, normally within a fraction of a second)
+source: developer guide, GSI (asynchronous updates, normally within a fraction of a second; back pressure)
 
 systems: [dynamodb]
 table:
   indexes: [{ name: by-state, partitionKey: state }]
-workload: { rate: 40/s, requests: put, keys: 100000, attributes: { state: 3 }, items: 0 }
-duration: 8s
-expect: { holds: [indexes-converge] }
+# AWS does not publish the delay. These assumed values leave out rare long delays.
+settings: { gsiDelayP99: 80ms, gsiMaxDelay: 100ms }
+workload:
+  { rate: 40/s, requests: "put=4,query=1,get=1", reads: strong, index: by-state, keys: 40, attributes: { state: 3 }, items: 0 }
+duration: 4s
+expect: { holds: [indexes-converge], metrics: { staleReads: { max: 0% } } }
 
 cases:
   - name: healthy GSI
-    expect: { metrics: { indexLagP50: { max: 20ms } } }
+    expect: { metrics: { indexLagP50: { max: 20ms }, indexLagMax: { max: 200ms } } }
   - name: GSI leader crash
-    faults: [{ at: 2s, crash: index-leader, for: 5s }]
+    faults: [{ at: 1s, crash: index-leader, for: 3s }]
     expect: { metrics: { indexLagMax: { min: 1s } } }
+  - name: underprovisioned GSI
+    table: { wcu: 200, rcu: 200, indexes: [{ name: by-state, partitionKey: state, wcu: 10, rcu: 200 }] }
+    # Without burst capacity, a short queue fills in seconds instead of minutes.
+    settings: { burstSeconds: 0, gsiMinQueueSize: 20 }
+    workload: { retries: false }
+    expect: { metrics: { staleQueries: { min: 30% }, throttledByGsi: { min: 1 } } }
 
 answer:
   outcome: >-
-    median GSI lag was {indexLagP50 of healthy GSI} with assumed delays, and lag reached
-    {indexLagMax of GSI leader crash} when the GSI's leader crashed
+    GSI lag was {indexLagP50 of healthy GSI} (assumed median), and up to {indexLagMax of GSI leader crash} after the GSI's leader crashed.
+    An underprovisioned GSI throttled {throttledShare of underprovisioned GSI} of the table's requests
+  result: >-
+    Of the GSI's queries, {staleQueries of healthy GSI} were stale when it was healthy, and {staleQueries of underprovisioned GSI}
+    when it was underprovisioned. Of the table's strong reads, {staleReads of underprovisioned GSI} were stale.
   cause:
     case: GSI leader crash
-    text: The table acknowledges a write before the GSI has it, so updates queue until the GSI has a leader again.
-headline: [GSI leader crash, healthy GSI]
+    text: The table acknowledges a write before the GSI has it. Updates wait in a queue, and a full queue throttles the table.
+headline: [GSI leader crash, underprovisioned GSI]
 picture: lag
-metrics: [indexLagP50]
-demonstration: true
+metrics: [indexLagP50, indexLagP99]
+demonstration: { compared: healthy GSI, comparedQuestion: Can a query of an index miss an acknowledged write? }
 
-catalog: { topic: core, seeds: 50, metrics: [indexLagP50, indexLagMax] }
+catalog: { topic: core, seeds: 50, metrics: [indexLagP50, indexLagMax, staleQueries] }

@@ -3,9 +3,9 @@ source: developer guide, partition key design (1,000 WCU per partition) and writ
 
 systems: [dynamodb]
 table: { wcu: 10000 }
-# 100 writes of 20 KB per second need 2,000 WCU.
-workload: { rate: 100/s, writes: 100%, itemBytes: 20KB, keys: 1, retries: false }
-duration: 8s
+# 40 writes of 50 KB per second need 2,000 WCU.
+workload: { rate: 40/s, writes: 100%, itemBytes: 50KB, keys: 1, retries: false }
+duration: 6s
 
 cases:
   - name: one hot key
@@ -22,7 +22,7 @@ answer:
     case: one hot key
     text: One key lives in one partition, which serves at most 1,000 WCU whatever the table's capacity is.
 picture: throttling
-metrics: [requestsServed]
+metrics: [throttledShare]
 demonstration: true
 
 catalog: { topic: core, seeds: 50, metrics: [throttledShare] }

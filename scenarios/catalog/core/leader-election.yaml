@@ -1,25 +1,32 @@
-question: How long do writes stop when a replica crashes?
-source: DynamoDB's paper (ATC '22), §3 (leader election and leases)
+question: How long do writes stop when a replica fails?
+source: DynamoDB's paper (ATC '22), §3 (leader election and leases), §6.2 (failure detection)
 
 systems: [dynamodb]
-workload: { rate: 100/s, writes: 50%, reads: strong, keys: 100 }
-duration: 8s
+workload: { rate: 60/s, writes: 80%, reads: strong, keys: 20 }
+duration: 6s
 expect: { holds: [linearizable, acknowledged-writes-survive] }
 
 cases:
   - name: leader crash
-    faults: [{ at: 2s, crash: leader, for: 5s }]
+    faults: [{ at: 1s, crash: leader, for: 4s }]
     expect: { metrics: { failovers: { min: 1 }, longestOutage: { min: 1s, max: 4s } } }
   - name: follower crash
-    faults: [{ at: 2s, crash: follower, for: 5s }]
+    faults: [{ at: 1s, crash: follower, for: 4s }]
     expect: { metrics: { failovers: { max: 0 } } }
+  - name: follower cut off
+    faults: [{ at: 1s, partition: [leader, follower], for: 4s }]
+    expect: { metrics: { failovers: { max: 0 }, electionsStarted: { max: 0 } } }
 
 answer:
-  outcome: a leader's crash left {outage of leader crash}, and a follower's crash left {outage of follower crash}
+  outcome: >-
+    a leader's crash left {outage of leader crash}, and a follower's crash left {outage of follower crash}.
+    Cutting a follower off from the leader caused {failovers as failover of follower cut off}
   cause:
-    case: leader crash
-    text: The other replicas elect a leader, which must wait for the old leader's lease to expire.
+    - case: leader crash
+      text: The other replicas elect a leader, which must wait for the old leader's lease to expire.
+    - case: follower cut off
+      text: A follower first asks its peer, and starts no election if the peer still hears from the leader.
 metrics: [longestOutage, failovers]
-demonstration: true
+demonstration: { comparedQuestion: How long do writes stop when the leader crashes? }
 
 catalog: { topic: core, seeds: 50, metrics: [longestOutage, failovers] }

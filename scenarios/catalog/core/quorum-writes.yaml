@@ -1,31 +1,43 @@
-question: How many of three replicas can fail before writes stop?
+question: Why does a write wait for two of three replicas?
 source: DynamoDB's paper (ATC '22), §3 (write quorum of two of three)
 
 systems: [dynamodb]
-workload: { rate: 100/s, writes: 100%, keys: 100 }
+workload: { rate: 20/s, writes: 100%, keys: 20 }
 faults: [{ at: 1s, crash: follower, for: 3s }]
-duration: 8s
-expect: { holds: [acknowledged-writes-survive] }
+duration: 5s
 
 cases:
   - name: W=2, one down
-    expect: { maxOutage: 500ms }
+    expect: { holds: [acknowledged-writes-survive], maxOutage: 500ms }
   - name: W=2, two down
     faults: [{ at: 1s, crash: followers, for: 3s }]
-    expect: { metrics: { longestOutage: { min: 2s } } }
+    expect: &unavailable
+      holds: [acknowledged-writes-survive]
+      metrics: { longestOutage: { min: 2s } }
   - name: W=3, one down
     settings: { writeQuorum: 3 }
-    expect: { metrics: { longestOutage: { min: 2s } } }
+    expect: *unavailable
+  - name: W=1, failover
+    settings: { writeQuorum: 1 }
+    # The leader cannot reach its followers for half a second, and then crashes.
+    faults: &failover
+      - { at: 1s, partition: [leader, followers], for: 600ms }
+      - { at: 1.5s, crash: leader, for: 3.5s }
+    expect: { metrics: { lost: { min: 1 } } }
+  - name: W=2, failover
+    faults: *failover
+    expect: { holds: [acknowledged-writes-survive], metrics: { failovers: { min: 1 } } }
 
 answer:
   outcome: >-
-    with DynamoDB's quorum of two, one failed replica left {outage of W=2, one down}, and two left
-    {outage of W=2, two down}
+    a failover left {loss of W=1, failover} at W=1 and {loss of W=2, failover} at W=2.
+    At W=3, one crash left {outage of W=3, one down}
+  result: At W=2, one failed replica left {outage of W=2, one down}, and two left {outage of W=2, two down}.
   cause:
-    case: W=2, two down
-    text: A write is acknowledged once W replicas have it on disk, so it tolerates 3 − W failed replicas.
-headline: ["W=2, two down", "W=2, one down"]
-metrics: [longestOutage, writeLatencyP50]
-demonstration: true
+    case: W=2, one down
+    text: A write is acknowledged once W replicas have it on disk. With two, every majority has the write, and one replica can fail.
+headline: ["W=1, failover", "W=3, one down"]
+metrics: [lost, longestOutage]
+demonstration: { compared: "W=2, failover", comparedQuestion: Does a failover lose acknowledged writes? }
 
-catalog: { topic: core, seeds: 50, metrics: [longestOutage, writeLatencyP50] }
+catalog: { topic: core, seeds: 50, metrics: [lost, longestOutage] }

@@ -67,6 +67,7 @@ module.exports = {
     study: "the pages of studies and fault matrices",
     sweep: "the page of `sweep`",
     site: "the manual's site and the playground's page",
+    overview: "the page of `run A B C`",
     browser: "the scripts that run in the pages",
     readme: "the pictures in the manual",
   },

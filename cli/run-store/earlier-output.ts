@@ -7,7 +7,7 @@
 
 import { readdirSync, rmdirSync, rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { renderHeaderTag } from "../../reports/layout/page-header.ts";
+import { overviewNavigation, renderHeaderTag } from "../../reports/layout/page-header.ts";
 import { isObject, tryParseJson } from "../../scenarios/inputs/parsing.ts";
 import { toFileNamePart } from "../catalog/user-scenario/path.ts";
 import {
@@ -60,7 +60,7 @@ export function clearEarlierOutput(folder: string, options: ClearOptions = {}): 
   const runFolders = hasOverview || isOverview ? listOverviewFolders(folder) : [];
   const files = [
     ...listParentOverview(folder),
-    ...(hasOverview ? [overview] : []),
+    ...(hasOverview ? listOverviewPages(overview) : []),
     ...(keepsSweep ? [] : listSweepSummaries(folder)),
     ...[folder, ...runFolders].flatMap(listRunFiles),
   ];
@@ -126,11 +126,20 @@ const listOverviewFolders = (folder: string): readonly string[] =>
       return typeof scenario === "string" && toFileNamePart(scenario) === name;
     });
 
+export const isOverviewPlayground = (path: string): boolean =>
+  tryReadFile(path)?.includes(overviewNavigation.markup) === true;
+
+/** The overview is last, so that an interrupted removal leaves the folder recognizable. */
+const listOverviewPages = (overview: string): readonly string[] => [
+  ...[join(dirname(overview), "playground.html")].filter(isOverviewPlayground),
+  overview,
+];
+
 /** Lists the overview that links to the run in this folder, if there is one. */
 function listParentOverview(folder: string): readonly string[] {
   const page = join(dirname(folder), "overview.html");
   const link = `href="${relativeUrl(dirname(folder), join(folder, "report.html"))}`;
-  return isPageOf("run", page) && tryReadFile(page)?.includes(link) ? [page] : [];
+  return isPageOf("run", page) && tryReadFile(page)?.includes(link) ? listOverviewPages(page) : [];
 }
 
 function listFiles(folder: string): readonly string[] {

@@ -1,6 +1,5 @@
 /** Builds the scorecard of the cases of one run, or of the runs of several scenarios. */
 
-import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
 import { getBounds } from "../metrics/bounds.ts";
@@ -32,10 +31,13 @@ import { isProblem, type Scorecard, type ScorecardColumn, type ScorecardRow } fr
 type Column = ScorecardColumn<CaseResult>;
 
 /** Lists the cases in the order of their rows. */
-export const listScoredCases = ({ cases, baseline = [] }: RunResult) => [...cases, ...baseline];
+const listScoredCases = ({ cases, baseline = [] }: RunResult) => [...cases, ...baseline];
 
 /** The metrics that the scenario chose answer its question, so they precede the standard columns. */
-export function createRunScorecard(run: RunResult): Scorecard {
+export const createRunScorecard = (run: RunResult): Scorecard =>
+  createScorecard([run], listRunColumns(run));
+
+function listRunColumns(run: RunResult): readonly Column[] {
   const { lead, figures, capacity } = run;
   const others = (lead?.metrics ? [] : (figures ?? listKeyMetrics(run))).filter((name) => {
     const { topic, states } = findMetricRecord(name) ?? {};
@@ -44,15 +46,33 @@ export function createRunScorecard(run: RunResult): Scorecard {
     // The capacity answer states the cost in the table's own mode.
     return !isStandard && !(capacity && topic === "on-demand-cost");
   });
-  return createScorecard(
-    [run],
-    [
-      ...listMetricColumns(run, lead?.metrics ?? []),
-      ...Object.values(standardColumns),
-      ...(lead?.metrics ? [] : [sideColumn]),
-      ...listMetricColumns(run, others),
-    ],
-  );
+  return [
+    ...listMetricColumns(run, lead?.metrics ?? []),
+    ...Object.values(standardColumns),
+    ...(lead?.metrics ? [] : [sideColumn]),
+    ...listMetricColumns(run, others),
+  ];
+}
+
+/** Keeps the chosen metrics, and the columns that differ between the cases or show a problem. */
+export function createBriefScorecard(run: RunResult, metrics: readonly string[] = []): Scorecard {
+  const cases = listScoredCases(run);
+  const finished = cases.filter((each) => !findEarlyStop(each));
+  // A single case has no other to differ from, so it keeps its key metrics.
+  const chosen = [
+    ...metrics,
+    ...(run.lead?.metrics ?? (cases.length > 1 ? [] : (run.figures ?? []))),
+  ];
+  const chosenColumns = listMetricColumns({ ...run, cases }, [...new Set(chosen)]);
+  const others = listRunColumns(run).filter(({ heading, describe }) => {
+    if (chosenColumns.some((column) => column.heading === heading)) return false;
+    const cells = finished.flatMap((each) => describe(each) ?? []);
+    // Two passes do not differ, even if only one is guaranteed.
+    const isPass = cells.every(({ tone, explanation }) => tone === "good" || explanation);
+    return cells.some((cell) => isProblem(cell) || (!isPass && cell.text !== cells[0]!.text));
+  });
+  const columns = [...chosenColumns, ...others];
+  return createScorecard([run], columns.length > 0 ? columns : [standardColumns.requestsServed]);
 }
 
 export function createOverviewScorecard(
@@ -87,38 +107,15 @@ function describeGroup(run: RunResult) {
   return { name, question, answer: sentences.filter(Boolean).join(" ") };
 }
 
-/** The headline names the cases without a problem. The sentence explains the verdict. */
+/** Returns the worst verdict of the runs, and a sentence that explains it. */
 export function summarizeRuns(runs: readonly RunResult[]) {
-  const cases = runs.flatMap((run) => run.cases);
-  const finished = cases.filter((each) => !findEarlyStop(each));
-  const counts = Object.values(standardColumns).flatMap(({ describe, problem }) => {
-    const { length } = finished.map(describe).filter(isProblem);
-    return length > 0 ? `${length} had ${problem}` : [];
-  });
-  if (finished.length < cases.length)
-    counts.push(`${cases.length - finished.length} stopped early`);
   const verdict = (["broken", "unknown"] as const).find((it) =>
     runs.some((run) => run.verdict === it),
-  );
-  const tones = cases.map((each) => describeCaseOutcome(each).tone);
-  const isHealthy = (each: CaseResult): boolean =>
-    describeCaseOutcome(each).tone === "good" &&
-    !Object.values(standardColumns).some(({ describe }) => isProblem(describe(each)));
-  const healthy = runs.flatMap((run) =>
-    run.cases
-      .filter(isHealthy)
-      .map((each) => (run.cases.length > 1 ? getCaseLabel(run, each) : run.scenario)),
   );
   const failures = runs
     .filter((run) => run.verdict !== "holds")
     .map((run) => `${run.scenario}: ${run.sentence}`);
   return {
-    tone:
-      verdict === "broken"
-        ? "bad"
-        : ((["bad", "degraded", "unknown"] as const).find((it) => tones.includes(it)) ?? "good"),
-    headline: `${healthy.length} of ${countOf(cases.length, "case")} had no problem${healthy.length > 0 ? ": " : ""}${healthy.join("; ")}`,
-    problems: counts.length > 0 ? `Of the others, ${joinWithAnd(counts)}.` : "",
     verdict: verdict ?? "holds",
     sentence:
       failures.join(" ") || `No check failed unexpectedly in ${countOf(runs.length, "scenario")}.`,

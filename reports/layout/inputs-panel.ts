@@ -3,7 +3,7 @@ import { type Markup, markup } from "../text/escape.ts";
 import { renderDisclosure } from "./collapsed-panel.ts";
 
 /** Base64 survives display names, other line endings and encodings, and being saved by a browser. */
-const toDataUrl = (text: string): string =>
+export const toDataUrl = (text: string): string =>
   `data:application/octet-stream;base64,${btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(""))}`;
 
 /** Returns a command that needs only the page and the files that the page does not contain. */

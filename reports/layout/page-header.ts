@@ -26,6 +26,9 @@ interface PageHeader {
 
 export const renderHeaderTag = (command: string): Markup => markup`<header data-page="${command}">`;
 
+/** Leads back from the playground next to an overview. It also marks that file as generated. */
+export const overviewNavigation = markup`<nav data-page="overview-playground" class="small" aria-label="Overview" style="max-width:1168px;margin:0 auto;padding:12px 24px 0"><a href="overview.html">Back to the overview</a></nav>`;
+
 export function renderPageHeader(header: PageHeader): Markup {
   const { command, subject, question, answer, link, notice } = header;
   return markup`${renderHeaderTag(command)}

@@ -2,7 +2,7 @@
 
 import { listFindingRows } from "../../properties/outcome/finding-rows.ts";
 import { findHeadlineIncident, rankIncidents } from "../../properties/outcome/incidents.ts";
-import { findEarlyStop, findHeadlineAnswer } from "../../properties/outcome/outcome.ts";
+import { findEarlyStop } from "../../properties/outcome/outcome.ts";
 import type { Animation } from "../../properties/results/animation.ts";
 import type { Incident } from "../../properties/results/incident.ts";
 import { getCaseLabel, selectLeadCases } from "../../properties/results/lead.ts";
@@ -20,7 +20,12 @@ import { renderIncidentList } from "./incident-list.ts";
 import { renderLagLead } from "./lag-lead.ts";
 import type { LeadInput, LeadRenderer } from "./lead-picture.ts";
 import { renderMetricsLead } from "./metrics-lead.ts";
-import { listIncidentPictures, listOverviewPictures, type Picture } from "./picture-choice.ts";
+import {
+  listIncidentPictures,
+  listOverviewPictures,
+  listRequestedPictures,
+  type Picture,
+} from "./picture-choice.ts";
 import {
   renderAvailabilityLead,
   renderLossLead,
@@ -28,7 +33,7 @@ import {
 } from "./requests/request-charts.ts";
 import { renderThrottlingLead } from "./throttling/throttling-lead.ts";
 
-const renderers: Record<Exclude<Picture, "animation">, LeadRenderer> = {
+export const pictureRenderers: Record<Exclude<Picture, "animation">, LeadRenderer> = {
   availability: renderAvailabilityLead,
   partition: renderPartitionLead,
   lag: renderLagLead,
@@ -152,13 +157,7 @@ function drawOpening(
 ): { readonly overview?: Part | undefined; readonly initial: readonly Part[] } {
   const main = leadCases[0]!;
   const draw = (pictures: readonly Picture[]) => drawFirst(pictures, main, incident, true);
-  const isUnexpected = main.recording.result.properties.some(
-    ({ verdict, expected, operations }) =>
-      verdict === "broken" && expected === "holds" && operations.length > 0,
-  );
-  // A user's table asks for the throttling picture only because that is its usual subject.
-  const isOverridden = isUnexpected || (incident && findHeadlineAnswer(result));
-  const requested = result.lead?.picture && !isOverridden ? [result.lead.picture] : [];
+  const requested = listRequestedPictures(result, main.recording, incident);
   if (incident === undefined) {
     const part = draw([...requested, ...listOverviewPictures(result, main.recording)]);
     const timeline = part && !isTimeline(part) && draw(["partition", "availability"]);
@@ -213,7 +212,7 @@ function createPartRenderer(input: LeadInput, emphasized: readonly CaseView[]) {
     if (!stills.has(key)) {
       // The metrics picture always has every case, and emphasizes the lead cases.
       const leadCases = picture === "metrics" ? emphasized : isStatic ? input.leadCases : [view];
-      const content = renderers[picture]({ ...input, leadCases, incident, isStatic });
+      const content = pictureRenderers[picture]({ ...input, leadCases, incident, isStatic });
       stills.set(key, content && { picture, content, view });
     }
     return stills.get(key);

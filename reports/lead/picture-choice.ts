@@ -38,6 +38,21 @@ export function listIncidentPictures(
   return [...pictures.filter((picture) => applies[picture] ?? true), "availability"];
 }
 
+/** Returns the scenario's own picture, unless the main case has something more important to show. */
+export function listRequestedPictures(
+  run: RunResult,
+  main: CaseRecording,
+  incident: Incident | undefined,
+): readonly Picture[] {
+  const isUnexpected = main.result.properties.some(
+    ({ verdict, expected, operations }) =>
+      verdict === "broken" && expected === "holds" && operations.length > 0,
+  );
+  // A user's table asks for the throttling picture only because that is its usual subject.
+  const isOverridden = isUnexpected || (incident && findHeadlineAnswer(run));
+  return run.lead?.picture && !isOverridden ? [run.lead.picture] : [];
+}
+
 /** Without an incident, the picture shows what the run exercised. */
 export function listOverviewPictures(run: RunResult, main: CaseRecording): readonly Picture[] {
   const { result, operations, indexes } = main;

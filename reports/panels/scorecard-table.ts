@@ -14,23 +14,16 @@ const style = `
 .scorecard tr>:first-child{padding-left:0}.scorecard thead th{white-space:normal}.scorecard tbody th{color:var(--ink);white-space:normal;overflow-wrap:anywhere;min-width:150px}.scorecard .under{font-weight:400}.scorecard thead th:first-child{width:22%}
 .scorecard td{border-radius:3px;background:var(--raised)}.scorecard .is-unknown{color:var(--soft)}.scorecard b{font-weight:650}.scorecard .under>summary{cursor:pointer}
 .scorecard .is-good{background:var(--ok-tint);color:var(--ok)}.scorecard .is-degraded{background:var(--unknown-tint);color:var(--unknown-ink)}.scorecard .is-bad{background:var(--failed-tint);color:var(--failed)}
-.scorecard .group th{padding-top:10px;font-weight:400}.wide .scorecard svg{width:130px;min-width:0;height:20px}.scorecard-notes{margin-top:4px}
+.scorecard .group th{padding-top:10px;font-weight:400}.scorecard-notes{margin-top:4px}
 @media (max-width:700px){.scorecard,.scorecard tbody{display:block;width:auto;margin:0}.scorecard thead,.scorecard .is-absent{display:none}.scorecard tr{display:grid;grid-template-columns:repeat(2,minmax(0,1fr));gap:3px;margin-top:12px}.scorecard tbody th,.scorecard [colspan]{grid-column:1/-1}
 .scorecard td[data-heading]::before{content:attr(data-heading);display:block;font-size:12px;color:var(--soft)}}
 `;
 
-/**
- * Renders the scorecard as a table that brings its own style.
- *
- * @param timelines a picture for each row
- */
-export function renderScorecard(
-  { subject, columns, rows, notes }: Scorecard,
-  timelines?: readonly Markup[],
-): Markup {
-  const headings = [subject, ...columns, ...(timelines ? ["Timeline"] : [])];
+/** Renders the scorecard as a table that brings its own style. */
+export function renderScorecard({ subject, columns, rows, notes }: Scorecard): Markup {
+  const headings = [subject, ...columns];
   return markup`<style>${trusted(style)}</style><div class="wide" tabindex="0" role="group" aria-label="Scorecard"><table class="scorecard"><thead><tr>${headings.map((text) => markup`<th scope="col">${text}</th>`)}</tr></thead><tbody>
-${rows.map((row, index) => [renderGroup(row, headings.length), renderRow(row, columns, timelines?.[index])])}</tbody></table></div>${notes.length > 0 && markup`<p class="small soft scorecard-notes">${notes.join(" ")}</p>`}`;
+${rows.map((row) => [renderGroup(row, headings.length), renderRow(row, columns)])}</tbody></table></div>${notes.length > 0 && markup`<p class="small soft scorecard-notes">${notes.join(" ")}</p>`}`;
 }
 
 const renderGroup = ({ group }: ScorecardRow, span: number) =>
@@ -40,13 +33,13 @@ const renderGroup = ({ group }: ScorecardRow, span: number) =>
 const renderDetail = (detail: string | undefined) =>
   detail && markup`<span class="under">${detail}</span>`;
 
-function renderRow(row: ScorecardRow, columns: readonly string[], timeline?: Markup): Markup {
+function renderRow(row: ScorecardRow, columns: readonly string[]): Markup {
   const { name, link, absence } = row;
   const cells =
     absence === undefined
       ? row.cells.map((cell, index) => renderCell(cell, columns[index]!))
       : markup`<td colspan="${Math.max(columns.length, 1)}">${absence}</td>`;
-  return markup`<tr><th scope="row">${link ? markup`<a href="${link}">${name}</a>` : name}${renderDetail(row.detail)}</th>${cells}${timeline && markup`<td data-heading="Timeline">${timeline}</td>`}</tr>
+  return markup`<tr><th scope="row">${link ? markup`<a href="${link}">${name}</a>` : name}${renderDetail(row.detail)}</th>${cells}</tr>
 `;
 }
 

@@ -39,6 +39,10 @@ interface DrawOptions {
   /** The ID of the selected request. */
   readonly op?: number | undefined;
   readonly drawMessages?: (frame: RowFrame) => Drawing | undefined;
+  /** Extra pixels below the heading of each row, which align it with another chart. */
+  readonly padding?: readonly number[];
+  /** The caller draws one legend for several charts. */
+  readonly omitsLegend?: boolean;
 }
 
 type VisibleRow = SeriesRow | LaneRow | MessageRow;
@@ -49,6 +53,7 @@ export interface ChartLayout {
   readonly frame: RowFrame;
   /** The data in the view, for tooltips and CSV files. */
   readonly rows: readonly { row: VisibleRow; top: number; bottom: number }[];
+  readonly legend: readonly LegendEntry[];
 }
 
 /** More bands than this would hide the data. */
@@ -206,6 +211,7 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
       measureText(row.label, textFont) <= left - 6;
     if (index > 0) top += shown[index - 1]!.kind === "lane" ? 4 : 12;
     if (!isBeside) append((below) => drawHeading(row, below));
+    top += options.padding?.[index] ?? 0;
     const ownMarkers = selectVisible(row.markers?.map(toInterval), span);
     const labeledMarkers = index === 0 ? [...markers, ...ownMarkers] : ownMarkers;
     const [lowest = [], ...higher] = splitIntoTiers(selectVisible(row.brackets, span));
@@ -254,14 +260,10 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
   append((below) =>
     drawAnnotations([{ ...span, tone: "soft", label: chart.axis?.label ?? "" }], below),
   );
-  append((below) =>
-    drawLegend(
-      rows.flatMap(({ row }) => listLegendEntries(row, frame)),
-      below,
-    ),
-  );
+  const legend = rows.flatMap(({ row }) => listLegendEntries(row, frame));
+  if (!options.omitsLegend) append((below) => drawLegend(legend, below));
   const svg = markup`<svg class="chart" width="${width}" height="${top}" viewBox="0 0 ${width} ${top}" role="group" aria-label="${chart.title}" data-from="${span.from}" data-until="${span.until}">${background}${parts}</svg>`;
-  return { svg, height: top, frame, rows };
+  return { svg, height: top, frame, rows, legend };
 }
 
 export const drawChart = (chart: Chart, options: DrawOptions): Markup =>

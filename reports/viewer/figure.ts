@@ -76,7 +76,7 @@ interface FigureOptions {
   readonly isBinned?: boolean;
 }
 
-const phoneWidth = 358;
+export const phoneWidth = 358;
 
 export function renderChart(
   source: Chart,

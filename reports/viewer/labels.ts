@@ -94,6 +94,14 @@ export const tracePoint = (x: number, y: number, tone: Tone): Markup =>
 export const drawPath = ({ style, tone }: LegendEntry, path: Markup, extra?: Markup): Markup =>
   markup`<path class="as-${style}${isFailure(tone) && " is-failure"}" d="${path}"${paint(tone)}${extra}/>${style === "area" && isFailure(tone) && markup`<path class="hatch" d="${path}"/>`}`;
 
+/** Draws a shape that is 14 px wide, and centered on `y`. */
+export function drawLegendShape(entry: LegendEntry, left: number, y: number): Markup {
+  const line = entry.style === "area" ? markup`m0-5h14v10h-14z` : "h14";
+  const path =
+    entry.style === "points" ? tracePoint(left + 9, y, entry.tone) : markup`M${left} ${y}${line}`;
+  return drawPath(entry, path);
+}
+
 export function drawLegend(entries: readonly LegendEntry[], frame: RowFrame): Drawing {
   const distinct = new Map(entries.map((entry) => [`${entry.name} ${entry.tone}`, entry]));
   const start = frame.width < 500 ? 0 : frame.left;
@@ -104,15 +112,13 @@ export function drawLegend(entries: readonly LegendEntry[], frame: RowFrame): Dr
     if (x > start && x + width > frame.width) [x, y] = [start, y + 17];
     const left = x;
     x += width + 12;
-    const line = entry.style === "area" ? markup`m0-5h14v10h-14z` : "h14";
-    const path =
-      entry.style === "points" ? tracePoint(left + 9, y, entry.tone) : markup`M${left} ${y}${line}`;
+    const shape = drawLegendShape(entry, left, y);
     const texts = lines.map(
       (text, index) =>
         markup`<text x="${left + 19}" y="${y + 4 + index * lineHeight}">${text}</text>`,
     );
     y += Math.max(0, lines.length - 1) * lineHeight;
-    return [drawPath(entry, path), texts];
+    return [shape, texts];
   });
   return { body, height: body.length === 0 ? 0 : y + 9 - frame.top };
 }

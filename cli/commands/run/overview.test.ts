@@ -56,7 +56,6 @@ test("npm start answers the five topics briefly and writes only pages, and each 
   const page = read("o/overview.html");
   const links = [...page.matchAll(/href="([^"#]+)#case-\d"/g)].map(([, link]) => has(`o/${link}`));
   t.deepEqual(links, Array(16).fill(true));
-  t.is(page.split('role="img"').length - 1, 16);
   for (const name of coreScenarios)
     t.true((await run(`run ${name} --seed 1 --no-report`)).lines <= 44, name);
 });

@@ -2,15 +2,13 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { summarizeRuns } from "../../../properties/outcome/run-scorecard.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
-import { overviewMarker, renderOverview } from "../../../reports/overview-page.ts";
+import { overviewMarker } from "../../../reports/overview/page.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { toFileNamePart } from "../../catalog/user-scenario/path.ts";
 import { relativeUrl, tryReadFile } from "../../files/folders.ts";
-import { replaceFile } from "../../files/write-file.ts";
 import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { UsageError } from "../../process/usage-error.ts";
 import { clearEarlierOutput, removeIfEmpty } from "../../run-store/earlier-output.ts";
@@ -23,7 +21,6 @@ import {
   linkLatest,
   withFolderWriteError,
 } from "../../run-store/store.ts";
-import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import { type Io, withoutOutput } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createPaint, renderVerdict } from "../../terminal/terminal.ts";
@@ -44,7 +41,7 @@ export async function runOverview(io: Io, requests: readonly RunRequest[]): Prom
   const isInterrupted = runs.length < requests.length;
   const replay = formatReplay(requests);
   // The page would look like the result of the whole command.
-  if (files && !isInterrupted) writePage(io, requests, files, runs, replay);
+  if (files && !isInterrupted) await writePage(io, requests, files, runs, replay);
   const report = files && !isInterrupted ? displayPath(io, files.page) : null;
   const { verdict, sentence } = isInterrupted
     ? summarizeInterruption(results, requests.length)
@@ -132,26 +129,21 @@ function summarizeInterruption(results: readonly RunResult[], count: number) {
     : { verdict, sentence: `${prefix} ${sentence}` };
 }
 
-function writePage(
+async function writePage(
   io: Io,
   requests: readonly RunRequest[],
   files: OverviewFiles,
   finished: readonly ScenarioRun[],
   replay: string,
-): void {
+): Promise<void> {
   const { flags } = requests[0]!;
   const runs = finished.map((run, index) => ({
     ...run,
     report: relativeUrl(files.root, join(files.folders[index]!.folder, "report.html")),
   }));
-  const paths = requests.flatMap(({ scenario, parameters }) =>
-    listInputPaths(scenario, parameters),
-  );
-  const page = renderOverview(
-    ...shortenPaths([runs, replay] as const, io.directory, paths),
-    flags.metrics,
-  );
-  withFolderWriteError(io, files.root, () => replaceFile(files.page, [page]));
+  // The playground's code is needed only here.
+  const { writeOverviewPage } = await import("./overview-page.ts");
+  await writeOverviewPage(io, files.page, requests, runs, replay);
   if (flags.out === undefined) {
     linkLatest(io, files.root);
     updateStoreIndex(io);

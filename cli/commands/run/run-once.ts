@@ -13,7 +13,9 @@ import { applyDisplayNames } from "../../../properties/results/display-names.ts"
 import { getCaseLabel } from "../../../properties/results/lead.ts";
 import { getMetrics, toReleasedMetric } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
+import { renderOverviewPicture } from "../../../reports/overview/picture.ts";
 import { listInjectedBugs } from "../../../reports/panels/announcements.ts";
+import { listAnswerCases } from "../../../scenarios/engine/runner/evaluate/answer.ts";
 import { listUnknownLeadNames } from "../../../scenarios/engine/runner/evaluate/lead.ts";
 import { findNearestName } from "../../../sim/parts/text/nearest.ts";
 import {
@@ -138,8 +140,10 @@ export async function runOnce(io: Io, request: RunRequest, part?: OverviewPart) 
       ? `${printableJson(json, 2)}\n`
       : withNames(renderSummary(io, request, summary, paint)),
   );
-  const length = Math.max(...output.recording.cases.map(({ loadEnds }) => loadEnds));
-  return { result, json, length, code: chooseExitCode(result, checksTargets) };
+  const picture = part?.staged
+    ? renderOverviewPicture(output.recording, listAnswerCases(scenario.answer, result.cases))
+    : "";
+  return { result, json, picture, code: chooseExitCode(result, checksTargets) };
 }
 
 /** Prints what the user should know before the run starts. */

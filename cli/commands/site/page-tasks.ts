@@ -13,7 +13,6 @@ import {
   toFileName,
 } from "../../../reports/site/site-model.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
-import { InputError } from "../../../scenarios/inputs/parsing.ts";
 import { findScenario, readCatalogText } from "../../catalog/catalog.ts";
 import { scratchFile } from "../../files/scratch-file.ts";
 import { replaceFile } from "../../files/write-file.ts";
@@ -24,7 +23,7 @@ import type { Progress } from "../../terminal/progress.ts";
 import { formatCompareReplay, readComparison } from "../compare/request.ts";
 import { compareWithSeed } from "../compare/run-comparison.ts";
 import type { PlannedPage } from "./page-plan.ts";
-import { readLabSetups } from "./playground/lab-file.ts";
+import { canOpenInLab } from "./playground/lab-file.ts";
 
 export interface PageTasks {
   readonly folder: string;
@@ -57,14 +56,9 @@ const createPageOptions = ({ hasPlayground }: PageTasks, playgroundLink?: string
 /** Opens the scenario's file in the editor, unless it has none or is too large for the lab. */
 async function linkPlayground(io: Io, name: string, seed: number): Promise<string> {
   const text = await readCatalogText(io, name);
-  if (text === undefined) return getPlaygroundLink(name, seed);
-  try {
-    readLabSetups(text);
-  } catch (error) {
-    if (error instanceof InputError) return getPlaygroundLink(name, seed);
-    throw error;
-  }
-  return getPlaygroundLink(text, seed, "file");
+  return text !== undefined && canOpenInLab(text)
+    ? getPlaygroundLink(text, seed, "file")
+    : getPlaygroundLink(name, seed);
 }
 
 async function writeComparison(

@@ -26,6 +26,7 @@ import { listClaims } from "../list/list-claims.ts";
 import { type PlannedPage, planPages } from "./page-plan.ts";
 import { createPageRunner, type PageTasks, type WrittenPage } from "./page-tasks.ts";
 import { playgroundPage } from "./playground/page.ts";
+import { readWorkerBundle } from "./worker-bundle.ts";
 
 interface Flags {
   readonly out: string;
@@ -152,12 +153,4 @@ function readDocumentation(): Site["articles"] {
     .filter((file) => file.endsWith(".md"))
     .sort((one, other) => (one < other ? -1 : 1))
     .map((file) => ({ name: file.slice(0, -3), text: embedCharts(read(file, "utf8")) }));
-}
-
-/** Reads the simulator bundle that `npm run build:playground` creates, if it exists. */
-function readWorkerBundle(): string | undefined {
-  const file = ["../../../playground.js", "../../../dist/playground.js"]
-    .map((path) => new URL(path, import.meta.url))
-    .find(existsSync);
-  return file && readFileSync(file, "utf8");
 }

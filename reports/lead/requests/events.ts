@@ -4,11 +4,11 @@ import type { StatusInterval } from "../../../properties/results/diagram-data.ts
 import type { CaseRecording, TurningPoint } from "../../../properties/results/run-result.ts";
 
 /** Only a system with elections gives its statuses an `epoch`. */
-const isLeading = ({ look, epoch }: StatusInterval): boolean =>
+export const isLeading = ({ look, epoch }: StatusInterval): boolean =>
   look === "serving" && epoch !== undefined;
 
 /** A replica in a fleet is named "partition@machine". */
-const getMachine = (role: string): string => role.slice(role.indexOf("@") + 1);
+export const getMachine = (role: string): string => role.slice(role.indexOf("@") + 1);
 export const getGroup = (role: string): string => role.slice(0, role.indexOf("@") + 1);
 
 /** Returns the system's word for a leader if one of the machines hosted one just before `at`. */

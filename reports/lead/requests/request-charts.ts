@@ -149,6 +149,15 @@ const getSideFacts = (view: CaseView, side: NetworkSide) =>
   ];
 
 const maxSides = 3;
+
+/** Returns the rows of each side of a network partition, or none if there are too many sides. */
+export function buildSideRows(view: CaseView, height: number): RequestRow[] {
+  const sides = listSides(view);
+  return sides.length > maxSides
+    ? []
+    : sides.flatMap((side) => buildOutcomeRows(view, height, side));
+}
+
 const maxLossPoints = 1_000;
 
 /** Returns the running total of each kind of loss. */
@@ -233,9 +242,8 @@ export const renderAvailabilityLead = createRenderer("Requests and nodes over ti
 export const renderPartitionLead = createRenderer(
   "Requests on each side of the network partition",
   (view) => {
-    const sides = listSides(view);
-    if (sides.length === 0 || sides.length > maxSides) return [];
-    const rows = sides.flatMap((side) => buildOutcomeRows(view, 42, side));
+    const rows = buildSideRows(view, 42);
+    if (rows.length === 0) return [];
     // Six rows do not fit a screen, so the reads share one until the reader zooms.
     const isCrowded = rows.length > 4;
     return [

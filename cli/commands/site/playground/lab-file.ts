@@ -51,6 +51,17 @@ export function readLabSetups(text: string): readonly FileSetup[] {
   return setups;
 }
 
+/** False if the file is too large for the lab, or needs other files. */
+export function canOpenInLab(text: string): boolean {
+  try {
+    readLabSetups(text);
+    return true;
+  } catch (error) {
+    if (error instanceof InputError) return false;
+    throw error;
+  }
+}
+
 function rejectFileReferences(file: Entry): void {
   for (const entry of file.entries("a mapping")) {
     if (["$schema", "question", "source", "table"].includes(entry.key)) continue;

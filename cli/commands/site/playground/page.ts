@@ -1,5 +1,6 @@
 import { patternSheet } from "../../../../reports/drawing/patterns.ts";
 import { renderPlainPage } from "../../../../reports/layout/html-page.ts";
+import { overviewNavigation } from "../../../../reports/layout/page-header.ts";
 import {
   planTabScript,
   playerScript,
@@ -17,24 +18,33 @@ import { labStyle, renderLabTab } from "./lab-tab.ts";
  * Renders the playground as a single HTML file that contains the simulator and its controls.
  *
  * @param worker the bundle built by `scripts/bundle-playground.ts`
+ * @param isForOverview leaves out the site's bar, and the plan tab with its large Terraform parser
  */
-export function playgroundPage(scenarios: readonly ListedScenario[], worker: string): string {
+export function playgroundPage(
+  scenarios: readonly ListedScenario[],
+  worker: string,
+  { isForOverview = false } = {},
+): string {
+  const hasPlan = !isForOverview;
+  const navigation = isForOverview
+    ? overviewNavigation
+    : renderSiteNavigation({ current: "playground", hasPlayground: true });
   const tabs: readonly Tab[] = [
     { name: "lab", title: "Lab", content: renderLabTab(scenarios) },
-    { name: "plan", title: "Capacity plan", content: renderPlanTab() },
+    ...(hasPlan ? [{ name: "plan", title: "Capacity plan", content: renderPlanTab() }] : []),
   ];
-  const scripts = [playerScript, playgroundScript, planTabScript];
+  const scripts = [playerScript, playgroundScript, ...(hasPlan ? [planTabScript] : [])];
   // Only these sequences matter inside a script element, and they occur only in literals.
   const workerText = worker.replaceAll(/<(?=\/script|!--)/gi, "\\x3C");
   return renderPlainPage(
     "Quorate: playground",
     markup`<style>${trusted(tabStyle + labStyle)}</style>${patternSheet}${renderTabs("Playground", tabs)}
 <script type="text/plain" id="simulator">${trusted(workerText)}</script>
-${scripts.map(({ text }) => markup`<script>${trusted(text)}</script>`)}${renderTerraformParser()}
+${scripts.map(({ text }) => markup`<script>${trusted(text)}</script>`)}${hasPlan && renderTerraformParser()}
 <script type="text/plain" id="report-script">${trusted(reportScript.text)}</script>
 <script type="text/plain" id="study-script">${trusted(studyScript.text)}</script>`,
     `${[...scripts, studyScript].map(({ digest }) => `'${digest}'`).join(" ")} 'wasm-unsafe-eval' blob:; worker-src blob:`,
-    { navigation: renderSiteNavigation({ current: "playground", hasPlayground: true }) },
+    { navigation },
   ).markup;
 }
 

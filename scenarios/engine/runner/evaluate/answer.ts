@@ -110,6 +110,17 @@ export interface WithCallableAnswer {
 export const hasParts = (answer: AnswerSource | undefined): answer is Answer =>
   typeof answer === "function" ? "result" in answer : typeof answer === "object";
 
+/** Returns the indexes of the cases that an answer is about. */
+export function listAnswerCases(
+  answer: AnswerSource | undefined,
+  cases: readonly CaseResult[],
+): readonly number[] {
+  if (!hasParts(answer)) return [];
+  const parts = [answer.outcome ?? [], answer.result, answer.cause ?? []].flat();
+  const names = parts.flatMap((part) => part.cases);
+  return cases.flatMap((each, index) => (names.some((name) => isNamed(each, name)) ? index : []));
+}
+
 /** An invalid answer is returned unchanged, for `validateAnswer` to report. */
 export function makeCallable(answer: AnswerSource): AnswerSource {
   if (typeof answer !== "object" || !Array.isArray(answer.result)) return answer;

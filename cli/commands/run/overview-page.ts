@@ -1,0 +1,79 @@
+/** Writes the page of `run A B C`, and the playground that its links open. */
+
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
+import { labLimits } from "../../../reports/browser/lab-protocol.ts";
+import { type OverviewRun, renderOverview } from "../../../reports/overview/page.ts";
+import { getPlaygroundLink } from "../../../reports/site/layout.ts";
+import { readCatalogText } from "../../catalog/catalog.ts";
+import { readBuiltIndex } from "../../catalog/listed-scenario.ts";
+import { isFile } from "../../catalog/user-scenario/path.ts";
+import { replaceFile } from "../../files/write-file.ts";
+import { isOverviewPlayground } from "../../run-store/earlier-output.ts";
+import { displayPath, withFolderWriteError } from "../../run-store/store.ts";
+import { listInputPaths } from "../../run-store/stored-inputs.ts";
+import type { Io } from "../../terminal/io.ts";
+import { printable } from "../../terminal/printable.ts";
+import { canOpenInLab } from "../site/playground/lab-file.ts";
+import { playgroundPage } from "../site/playground/page.ts";
+import { readWorkerBundle } from "../site/worker-bundle.ts";
+import type { RunRequest } from "./run-request.ts";
+
+/** @param finished the run of each request */
+export async function writeOverviewPage(
+  io: Io,
+  path: string,
+  requests: readonly RunRequest[],
+  finished: readonly OverviewRun[],
+  command: string,
+): Promise<void> {
+  const files = await Promise.all(requests.map((request) => readScenarioFile(io, request)));
+  const withFiles = finished.map(({ result, picture, report }, index) => ({
+    ...{ result, picture, report },
+    file: files[index],
+  }));
+  const inputs = requests.flatMap(({ scenario, parameters }) =>
+    listInputPaths(scenario, parameters),
+  );
+  // Links encode a file's text, so its paths are shortened first.
+  const [runs, replay] = shortenPaths([withFiles, command] as const, io.directory, inputs);
+  const links = runs.map(linkPlayground);
+  withFolderWriteError(io, dirname(path), () => {
+    const hasPlayground = links.some(Boolean) && writePlayground(io, dirname(path));
+    const linked = runs.map((run, at) => (hasPlayground ? { ...run, playground: links[at] } : run));
+    replaceFile(path, [renderOverview(linked, replay, requests[0]!.flags.metrics)]);
+  });
+}
+
+async function readScenarioFile(io: Io, { scenario }: RunRequest): Promise<OverviewRun["file"]> {
+  const { content } = scenario.file ?? {};
+  if (content) return { name: content.name.replace(/^.*[/\\]/s, ""), text: content.text };
+  const text = isFile(scenario.name) ? undefined : await readCatalogText(io, scenario.name);
+  return text === undefined ? undefined : { name: `${scenario.name}.yaml`, text };
+}
+
+/** A run that flags have changed gets no link, because its file would give another result. */
+function linkPlayground({ result, file }: OverviewRun): string | undefined {
+  if (file === undefined || result.changes?.length) return undefined;
+  const link = getPlaygroundLink(file.text, result.seed, "file");
+  return link.length <= labLimits.linkCharacters && canOpenInLab(file.text) ? link : undefined;
+}
+
+/** Returns false if the simulator's bundle is not built, or if another file has the name. */
+function writePlayground(io: Io, folder: string): boolean {
+  const path = join(folder, "playground.html");
+  const worker = readWorkerBundle();
+  if (worker === undefined) return false;
+  if (existsSync(path) && !isOverviewPlayground(path)) {
+    io.err.write(
+      `quorate: warning: the overview has no playground, because ${printable(displayPath(io, path))} was not written by a run\n`,
+    );
+    return false;
+  }
+  // Without a built index, listing the catalog would load every scenario.
+  replaceFile(path, [
+    playgroundPage(readBuiltIndex(io.scenarios) ?? [], worker, { isForOverview: true }),
+  ]);
+  return true;
+}

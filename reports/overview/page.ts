@@ -1,0 +1,114 @@
+/** The page of `run A B C`: each scenario's question, answer, main picture and key columns. */
+
+import { explainVerdict } from "../../properties/outcome/expectations.ts";
+import { createBriefScorecard, summarizeRuns } from "../../properties/outcome/run-scorecard.ts";
+import type { ScorecardCell } from "../../properties/outcome/scorecard.ts";
+import type { RunResult } from "../../properties/results/run-result.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
+import { patternSheet } from "../drawing/patterns.ts";
+import { renderPlainPage } from "../layout/html-page.ts";
+import { toDataUrl } from "../layout/inputs-panel.ts";
+import { renderAnswer, renderHeaderTag, renderPageHeader } from "../layout/page-header.ts";
+import { renderVerdictBadge } from "../layout/verdict-badge.ts";
+import { renderAnnouncements } from "../panels/announcements.ts";
+import { describeRunAnswer } from "../panels/banner.ts";
+import { renderScorecard } from "../panels/scorecard-table.ts";
+import { embedFragment } from "../site/excerpts.ts";
+import { type Markup, markup, trusted } from "../text/escape.ts";
+import { chartGap } from "./picture.ts";
+
+export interface OverviewRun {
+  readonly result: RunResult;
+  /** From `renderOverviewPicture`. */
+  readonly picture: string;
+  /** The relative URL of the run's own report. */
+  readonly report: string;
+  /** Absent for a scenario in code. */
+  readonly file?: { readonly name: string; readonly text: string } | undefined;
+  /** The relative URL that opens the file in the playground. */
+  readonly playground?: string | undefined;
+}
+
+export const overviewMarker = renderHeaderTag("run").markup;
+
+const style = `
+html{scroll-padding-top:0}h1.question{font-size:27px}
+.contents{display:flex;flex-wrap:wrap;gap:6px;margin:10px 0 0;padding:0;list-style:none}.contents a{display:block;padding:3px 12px;font-size:13px;font-weight:650;text-decoration:none;color:var(--ink);background:var(--raised);border:1px solid var(--hair);border-radius:15px;overflow-wrap:anywhere}.contents a:hover{border-color:var(--ok)}
+.scenario{margin-top:28px;padding-top:20px;border-top:1px solid var(--hair);overflow-wrap:anywhere}.scenario>.eyebrow{margin-bottom:0}.scenario>h2{font-size:22px}.scenario>.announced{margin:8px 0;padding:4px 20px;font-size:13px}
+.lesson{margin-top:10px;padding:10px 18px;background:var(--raised);border-left:5px solid var(--ok);border-radius:3px}.lesson p:first-child{font-size:17px;line-height:1.4}.lesson .suffix{font-size:15px}.lesson .suffix b{font-weight:400}.lesson p+p{margin-top:3px}
+.picture{margin:16px 0 12px}.picture>h3,.picture .lead h2{font-size:13px;font-weight:400;color:var(--soft)}.picture section{margin-top:0}.picture .key-list{margin:2px 0 0;gap:2px 10px}.picture .key-list li{gap:4px}
+.charts{display:grid;grid-template-columns:repeat(var(--columns),minmax(0,1fr));gap:6px ${chartGap}px}.charts figure{margin-top:4px}.charts figcaption{margin-bottom:2px;font-size:15px}
+.actions{display:flex;flex-wrap:wrap;gap:8px;align-items:center;margin-top:12px}.actions .primary{color:var(--paper);background:var(--ok);border-color:var(--ok)}.actions span{margin-left:6px}
+.scenario pre{margin:8px 0;padding:10px 14px;white-space:pre-wrap;background:var(--raised);border-radius:3px}main>.replay{margin-top:36px}
+@media (max-width:900px){.charts{grid-template-columns:repeat(min(2,var(--columns)),minmax(0,1fr))}}
+@media (max-width:700px){h1.question{font-size:22px}.scenario>h2{font-size:19px}.lesson{padding:10px 12px}.lesson p:first-child{font-size:15px}.charts{grid-template-columns:minmax(0,480px)}.actions span{margin-left:0}}
+`;
+
+/** @param metrics the names of the metrics that get a column in every scenario that has them */
+export function renderOverview(
+  runs: readonly OverviewRun[],
+  replay: string,
+  metrics?: readonly string[],
+): string {
+  const results = runs.map(({ result }) => result);
+  const { verdict, sentence } = summarizeRuns(results);
+  const title = `Answers from ${countOf(runs.length, "simulated scenario")}`;
+  const contents = results.map(
+    (result, index) =>
+      markup`<li><a href="#scenario-${index + 1}">${result.scenario}${result.verdict !== "holds" && markup` ${renderVerdictBadge(result.verdict)}`}</a></li>`,
+  );
+  const seeds = [...new Set(results.map(({ seed }) => seed))];
+  return renderPlainPage(title, [
+    markup`<style>${trusted(style)}</style>${patternSheet}`,
+    renderPageHeader({
+      command: "run",
+      subject: `${seeds.length > 1 ? "seeds" : "seed"} ${seeds.join(", ")}`,
+      question: title,
+      ...(verdict === "holds"
+        ? { link: markup`<span>${sentence}</span>` }
+        : {
+            answer: {
+              tone: verdict === "broken" ? "bad" : "unknown",
+              label: `Verdict: ${verdict}`,
+              details: [sentence],
+            },
+          }),
+    }),
+    markup`<nav aria-label="Scenarios"><ul class="contents">${contents}</ul></nav>`,
+    runs.map((run, index) => renderSection(run, `scenario-${index + 1}`, metrics)),
+    markup`<p class="replay"><code>${replay}</code><span class="small soft">reproduces these runs exactly</span></p>`,
+  ]).markup;
+}
+
+function renderSection(run: OverviewRun, id: string, metrics?: readonly string[]): Markup {
+  const { result, picture, report, file, playground } = run;
+  const scorecard = createBriefScorecard(result, metrics);
+  const rows = scorecard.rows.map((row) => ({
+    ...row,
+    cells: row.cells.map((cell) => cell && shortenCell(cell)),
+    link: `${report}${row.link ?? ""}`,
+  }));
+  const warnings = [...new Set(result.cases.flatMap((each) => each.warnings ?? []))];
+  return markup`<section class="scenario" id="${id}">${result.question && markup`<p class="eyebrow">${result.scenario}</p>`}<h2>${result.question || result.scenario}</h2>
+${renderAnnouncements(result)}${renderRunAnswer(result)}${warnings.map((text) => markup`<p class="warning small"><b>Warning:</b> ${text}</p>`)}
+<div class="picture">${embedFragment(trusted(picture), `${id}-`, report)}</div>
+${renderScorecard({ ...scorecard, rows })}
+<p class="actions">${playground && markup`<a class="button primary" href="${playground}">Change this scenario</a>`}<a class="button" href="${report}">Open the report</a>${file && markup`<a class="button" download="${file.name}" href="${toDataUrl(file.text)}">Save the scenario file</a>`}${isLesson(result) && markup`<span class="small soft">${explainVerdict(result)}</span>`}</p>
+${file && markup`<details><summary>Show ${file.name}</summary><pre><code>${file.text}</code></pre></details>`}</section>
+`;
+}
+
+/** Keeps a detail that names the sides or qualifies the figure. The report has the others. */
+const shortenCell = ({ explanation, detail, ...cell }: ScorecardCell): ScorecardCell =>
+  explanation || cell.tone === undefined ? { ...cell, detail } : cell;
+
+/** True if the scenario states its own answer and met its expectations. Its problems are intended. */
+const isLesson = ({ verdict, subject, capacity }: RunResult): boolean =>
+  verdict === "holds" && subject !== undefined && !capacity?.missesTargets;
+
+function renderRunAnswer(result: RunResult): Markup {
+  const answer = describeRunAnswer(result);
+  if (!isLesson(result)) return renderAnswer(answer);
+  const details = answer.details?.filter((text) => text && text !== explainVerdict(result));
+  return markup`<div class="lesson"><p><b>${answer.label}.</b><span class="suffix">${answer.suffix}</span></p>${details?.map((text) => markup`<p>${text}</p>`)}</div>`;
+}

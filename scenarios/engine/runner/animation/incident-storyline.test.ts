@@ -178,3 +178,16 @@ duration: 9s`;
   t.true(later.invoked > delayed.invoked);
   t.false(steps.some(({ name }) => name.startsWith("write reaches")));
 });
+
+test("a caption states simultaneous messages between the same roles once", async (t) => {
+  const { film } = await record(
+    `systems: [dynamodb]
+workload: { rate: 100/s, writes: 100%, keys: 100 }
+faults: [{ at: 1s, crash: followers, for: 3s }]
+duration: 5s`,
+    7,
+  );
+  t.regex(listCaptions(film!), /sends the error/);
+  for (const { text } of film!.steps.flatMap(({ events }) => events!))
+    t.notRegex(text, /(\S+ sends [^.]+\.).*\1/);
+});

@@ -22,10 +22,11 @@ export function addEvents(
     const object = nouns.get(kind) ?? (isClient(to) ? "the response" : `“${kind}”`);
     return `${name(from)} ${(!isClient(to) && action) || `sends ${object} to ${name(to)}`}.`;
   };
-  const captions = new Map<number, string>();
+  // Two attempts of a request can fail at the same instant, with the same sentence.
+  const captions = new Map<number, Set<string>>();
   const add = (at: number, text: string): void => {
     if (text !== "" && at > step.from && at <= step.until)
-      captions.set(at, `${captions.get(at) ?? ""} ${text}`.trim());
+      captions.set(at, (captions.get(at) ?? new Set<string>()).add(text));
   };
   for (const message of step.messages) add(message.arrivedAt, describe(message));
   // The logs of a group that receives none of the messages change because of other requests.
@@ -68,7 +69,7 @@ export function addEvents(
       ({ action: _, update: __, fault: ___, ...drawn }: RecordedMessage) => drawn,
     ),
     events: [...captions]
-      .map(([at, text]) => ({ at, text }))
+      .map(([at, sentences]) => ({ at, text: [...sentences].join(" ") }))
       .sort((one, other) => one.at - other.at),
   };
 }

@@ -9,6 +9,9 @@ import { getById } from "./dom.ts";
 export async function completePage(page: string): Promise<Blob> {
   if (document.readyState === "loading")
     await new Promise((resolve) => addEventListener("DOMContentLoaded", resolve));
-  const script = `<script>${getById("report-script").textContent}</script>`;
-  return new Blob([page.replace("<script></script>", () => script)], { type: "text/html" });
+  // This code is inside a script element, so it must not contain that element's tags.
+  const script = document.createElement("script");
+  const placeholder = script.outerHTML;
+  script.textContent = getById("report-script").textContent;
+  return new Blob([page.replace(placeholder, () => script.outerHTML)], { type: "text/html" });
 }

@@ -17,7 +17,7 @@ const omitScenarioText: Plugin = {
   },
 };
 
-/** See reports/browser/page-download.ts. */
+/** See reports/browser/playground-download.ts. */
 const omitReportScript: Plugin = {
   name: "omit-report-script",
   setup(bundler) {

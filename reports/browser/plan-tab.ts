@@ -1,7 +1,6 @@
 /** Sends the plan tab's files and options to the worker, and shows the plan. */
 
 import { getById, selectAll } from "./dom.ts";
-import { completePage } from "./page-download.ts";
 import {
   type DroppedFile,
   maxOptionCharacters,
@@ -10,6 +9,7 @@ import {
   type PlanTabReply,
   type PlanTabRequest,
 } from "./plan-tab-request.ts";
+import { completePage } from "./playground-download.ts";
 import { createWorkerClient } from "./playground-worker-client.ts";
 
 const panel = getById("panel-plan");

@@ -19,8 +19,8 @@ import {
   showView,
   timeSlider,
 } from "./lab-view.ts";
-import { completePage } from "./page-download.ts";
 import { enablePanels } from "./panels.ts";
+import { completePage } from "./playground-download.ts";
 import { clearSpread, toggleSpread } from "./playground-spread.ts";
 import { enableTabs } from "./playground-tabs.ts";
 import { createWorkerClient } from "./playground-worker-client.ts";

@@ -1,6 +1,7 @@
 /** The page of `run A B C`: each scenario's question, answer, main picture and key columns. */
 
 import { explainVerdict } from "../../properties/outcome/expectations.ts";
+import { describeOutcome } from "../../properties/outcome/outcome.ts";
 import { createBriefScorecard, summarizeRuns } from "../../properties/outcome/run-scorecard.ts";
 import type { ScorecardCell } from "../../properties/outcome/scorecard.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
@@ -35,7 +36,7 @@ const style = `
 html{scroll-padding-top:0}h1.question{font-size:27px}
 .contents{display:flex;flex-wrap:wrap;gap:6px;margin:10px 0 0;padding:0;list-style:none}.contents a{display:block;padding:3px 12px;font-size:13px;font-weight:650;text-decoration:none;color:var(--ink);background:var(--raised);border:1px solid var(--hair);border-radius:15px;overflow-wrap:anywhere}.contents a:hover{border-color:var(--ok)}
 .scenario{margin-top:28px;padding-top:20px;border-top:1px solid var(--hair);overflow-wrap:anywhere}.scenario>.eyebrow{margin-bottom:0}.scenario>h2{font-size:22px}.scenario>.announced{margin:8px 0;padding:4px 20px;font-size:13px}
-.lesson{margin-top:10px;padding:10px 18px;background:var(--raised);border-left:5px solid var(--ok);border-radius:3px}.lesson p:first-child{font-size:17px;line-height:1.4}.lesson .suffix{font-size:15px}.lesson .suffix b{font-weight:400}.lesson p+p{margin-top:3px}
+.lesson{margin-top:10px;padding:10px 18px;background:var(--raised);border-left:5px solid var(--ok);border-radius:3px}.lesson p:first-child{font-size:17px;line-height:1.4}.lesson p+p{margin-top:3px}
 .picture{margin:16px 0 12px}.picture>h3,.picture .lead h2{font-size:13px;font-weight:400;color:var(--soft)}.picture section{margin-top:0}.picture .key-list{margin:2px 0 0;gap:2px 10px}.picture .key-list li{gap:4px}
 .charts{display:grid;grid-template-columns:repeat(var(--columns),minmax(0,1fr));gap:6px ${chartGap}px}.charts figure{margin-top:4px}.charts figcaption{margin-bottom:2px;font-size:15px}
 .actions{display:flex;flex-wrap:wrap;gap:8px;align-items:center;margin-top:12px}.actions .primary{color:var(--paper);background:var(--ok);border-color:var(--ok)}.actions span{margin-left:6px}
@@ -109,6 +110,7 @@ const isLesson = ({ verdict, subject, capacity }: RunResult): boolean =>
 function renderRunAnswer(result: RunResult): Markup {
   const answer = describeRunAnswer(result);
   if (!isLesson(result)) return renderAnswer(answer);
+  const { detail } = describeOutcome(result);
   const details = answer.details?.filter((text) => text && text !== explainVerdict(result));
-  return markup`<div class="lesson"><p><b>${answer.label}.</b><span class="suffix">${answer.suffix}</span></p>${details?.map((text) => markup`<p>${text}</p>`)}</div>`;
+  return markup`<div class="lesson"><p><b>${answer.label}.</b></p>${details?.map((text) => markup`<p>${text}</p>`)}${detail && markup`<p>Also: ${detail}.</p>`}</div>`;
 }

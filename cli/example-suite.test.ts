@@ -122,7 +122,11 @@ test("the README's property passes, and fails with a bound of 1 s", (t) => {
     return run("failover.js");
   };
   t.regex(runCode(code).printed, /# pass 1\n/);
-  t.regex(runCode(code.replace('"4s"', '"1s"')).printed, /# Save as scenario.yaml/);
+  const { printed } = runCode(code.replace('"4s"', '"1s"'));
+  t.regex(printed, /# Save as scenario.yaml/);
+  const [, shown = ""] = /```text\n(outage .*?)\n```/s.exec(read("README.md")) ?? [];
+  t.true(shown.length > 0);
+  for (const part of shown.split("\n…\n")) t.true(printed.includes(part), printed);
 });
 
 test("every example in the README's table of keys is valid", (t) => {

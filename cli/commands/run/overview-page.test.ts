@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import test, { type ExecutionContext } from "ava";
 import { findAccessibilityViolations, openBrowser } from "../../../reports/browser.test-helper.ts";
 import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
@@ -108,6 +108,11 @@ test("the five topics have charts, and open in the playground [needs chromium]",
     t.deepEqual(await findAccessibilityViolations(page), []);
     t.is(await page.evaluate("document.documentElement.scrollWidth"), width);
     for (const section of sections) t.true((await section.locator(".chart:visible").count()) > 1);
+  }
+
+  if (process.env.UPDATE_GOLDEN === "1") {
+    const picture = fileURLToPath(new URL("../../../docs/overview.png", import.meta.url));
+    await page.screenshot({ path: picture, clip: { x: 0, y: 0, width: 1280, height: 850 } });
   }
 
   const cap = sections[coreScenarios.indexOf("cp-vs-ap")]!;

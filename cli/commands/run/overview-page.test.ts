@@ -112,7 +112,7 @@ test("the five topics have charts, and open in the playground [needs chromium]",
 
   if (process.env.UPDATE_GOLDEN === "1") {
     const picture = fileURLToPath(new URL("../../../docs/overview.png", import.meta.url));
-    await page.screenshot({ path: picture, clip: { x: 0, y: 0, width: 1280, height: 850 } });
+    await page.screenshot({ path: picture, clip: { x: 0, y: 0, width: 1280, height: 880 } });
   }
 
   const cap = sections[coreScenarios.indexOf("cp-vs-ap")]!;

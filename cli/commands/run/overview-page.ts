@@ -30,7 +30,9 @@ export async function writeOverviewPage(
 ): Promise<void> {
   const files = await Promise.all(requests.map((request) => readScenarioFile(io, request)));
   const withFiles = finished.map(({ result, picture, report }, index) => ({
-    ...{ result, picture, report },
+    result,
+    picture,
+    report,
     file: files[index],
   }));
   const inputs = requests.flatMap(({ scenario, parameters }) =>

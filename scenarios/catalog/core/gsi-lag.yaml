@@ -7,7 +7,13 @@ table:
 # AWS does not publish the delay. These assumed values leave out rare long delays.
 settings: { gsiDelayP99: 80ms, gsiMaxDelay: 100ms }
 workload:
-  { rate: 40/s, requests: "put=4,query=1,get=1", reads: strong, index: by-state, keys: 40, attributes: { state: 3 }, items: 0 }
+  rate: 40/s
+  requests: put=4,query=1,get=1
+  reads: strong
+  index: by-state
+  keys: 40
+  attributes: { state: 3 }
+  items: 0
 duration: 4s
 expect: { holds: [indexes-converge], metrics: { staleReads: { max: 0% } } }
 

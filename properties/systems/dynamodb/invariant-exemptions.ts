@@ -38,6 +38,14 @@ export const invariantExemptions: readonly InvariantExemption[] = [
       explainLyingDisk(run) ?? (run.faults.length > 0 ? weakWrites(run) : undefined),
   },
   {
+    // A leader that commits alone can also replace its followers, and get a lease from the new ones.
+    invariants: ["lease-exclusion"],
+    exemption: ({ settings, faults }) =>
+      faults.length > 0 && weakWrites({ settings })
+        ? "with writeQuorum=1, a leader can change its group's members without a majority"
+        : undefined,
+  },
+  {
     // A replaced leader serves, without the later commits, for as long as its clock shows a lease.
     invariants: ["lease-exclusion", "leader-has-all-committed"],
     exemption: (run, failedAt) =>

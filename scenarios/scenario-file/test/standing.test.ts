@@ -164,6 +164,18 @@ for (const [invariant, file, seed] of [
   });
 }
 
+test("with writeQuorum=1, a leader that replaces its followers may serve beside its successor", async (t) => {
+  const file = `systems: [dynamodb]
+settings: { writeQuorum: 1 }
+workload: { rate: 20/s, writes: 100%, keys: 20 }
+faults: [{ at: 1s, partition: [leader, followers], for: 6s }]
+duration: 7s`;
+  const result = await run(file, 26);
+  t.is(result.verdict, "holds");
+  t.true(listAllowed(result.cases[0]!).includes("lease-exclusion"));
+  t.is((await run(`${file}\nexpect: { holds: [lease-exclusion] }`, 26)).verdict, "broken");
+});
+
 test("a protocol that cannot continue after an allowed loss makes the run unknown", async (t) => {
   const result = await run(`${oneCopy('keys: 30, requests: "get,add-one"')}\nduration: 8s`, 32);
   t.is(result.verdict, "unknown");

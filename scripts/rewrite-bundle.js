@@ -1,6 +1,6 @@
 /** The changes that scripts/write-bundles.js makes to esbuild's output. */
 
-import { Parser } from "acorn";
+import { tokenizer, tokTypes } from "acorn";
 
 /**
  * Makes three changes, none of which moves a line:
@@ -15,48 +15,60 @@ import { Parser } from "acorn";
  * @param {string} code
  */
 export function rewriteBundle(code) {
-  /** @type {[start: number, end: number, text: string][]} */
-  const edits = [];
-  /** @param {any} node */
-  const inspect = (node) => {
-    if (node.type === "ImportExpression") {
-      edits.push([node.start, node.start + "import".length, "__importModule"]);
-    } else if (node.type === "ObjectExpression" && node.properties.length > 1) {
-      const [{ type, start }] = node.properties;
-      if (type === "SpreadElement") edits.push([start, start, "...{},"]);
-    } else if (node.type === "TaggedTemplateExpression" && node.tag.property?.name === "raw") {
-      const text = code.slice(node.start, node.end);
-      if (escapeNonAscii(text) !== text) throw new Error(`escaping would change ${text}`);
-    }
-  };
-  forEachNode(code, inspect);
-  edits.sort(([one], [other]) => one - other);
-  const parts = edits.map(([start, , text], i) => code.slice(edits[i - 1]?.[1] ?? 0, start) + text);
-  return escapeNonAscii(parts.join("") + code.slice(edits.at(-1)?.[1] ?? 0));
+  const edits = listEdits(code).sort((one, other) => one.start - other.start);
+  const parts = edits.map(({ start, text }, i) => code.slice(edits[i - 1]?.end ?? 0, start) + text);
+  return escapeNonAscii(parts.join("") + code.slice(edits.at(-1)?.end ?? 0));
 }
 
+const { backQuote, braceL, braceR, bracketL, bracketR, dollarBraceL, parenL, parenR } = tokTypes;
+const { _import, comma, dot, ellipsis, invalidTemplate, questionDot, template } = tokTypes;
+
+/** @typedef {import("acorn").Token} Token */
+
 /**
- * Reports each node as soon as it is parsed, and keeps no tree. For a bundle, retaining and walking
- * the tree costs as much as parsing.
+ * Reads only the tokens, which takes a quarter of the time of parsing.
  *
  * @param {string} code
- * @param {(node: any) => void} inspect
  */
-function forEachNode(code, inspect) {
-  const Streaming = Parser.extend(
-    (/** @type {any} */ Base) =>
-      /** @type {any} */ (
-        class extends Base {
-          /** @param {any} node @param {string} type */
-          finishNode(node, type) {
-            inspect(super.finishNode(node, type));
-            if (type === "BlockStatement") node.body = [];
-            return node;
-          }
-        }
-      ),
-  );
-  Streaming.parse(code, { ecmaVersion: "latest" });
+function listEdits(code) {
+  /** @type {Map<number, [end: number, text: string]>} */
+  const edits = new Map();
+  /**
+   * The open brackets and templates, each with the token before it and its leading spread.
+   *
+   * @type {{ before: Token | undefined, spread: number | undefined }[]}
+   */
+  const open = [];
+  /** @type {Token | undefined} */
+  let previous;
+  /** @type {Token | undefined} */
+  let callee;
+  const read = (/** @type {Token | undefined} */ token) =>
+    code.slice(token?.start, token?.end ?? 0);
+  for (const token of tokenizer(code, { ecmaVersion: "latest" })) {
+    const { type, start, end } = token;
+    const [group, last] = [open.at(-1), previous?.type];
+    if (type === parenR || type === braceR || type === bracketR) callee = open.pop()?.before;
+    else if (type === backQuote && (last === template || last === invalidTemplate)) open.pop();
+    else if ([parenL, braceL, bracketL, dollarBraceL, backQuote].includes(type)) {
+      open.push({ before: previous, spread: undefined });
+      // `import(x) {` defines a method.
+      if (type === braceL && last === parenR && callee?.type === _import)
+        edits.delete(callee.start);
+    } else if (type === _import && code[end] === "(" && last !== dot && last !== questionDot)
+      edits.set(start, [end, "__importModule"]);
+    else if (type === ellipsis && last === braceL && group) group.spread = start;
+    // In a pattern, `...rest` is always last.
+    else if (type === comma && group?.spread !== undefined)
+      edits.set(group.spread, [group.spread, "...{},"]);
+    else if (type === template && read(group?.before) === "raw") {
+      const text = read(token);
+      if (escapeNonAscii(text) !== text) throw new Error(`escaping would change ${text}`);
+    }
+    previous = token;
+  }
+  if (open.length > 0) throw new Error("the brackets of the bundle's tokens do not match");
+  return [...edits].map(([start, [end, text]]) => ({ start, end, text }));
 }
 
 const escapeNonAscii = (/** @type {string} */ text) =>

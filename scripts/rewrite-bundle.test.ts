@@ -11,6 +11,12 @@ test("only dynamic imports and leading spreads with further properties are rewri
   t.is(rewriteBundle(unchanged), unchanged);
 });
 
+test("methods named import, regular expressions and the text of templates are unchanged", (t) => {
+  const unchanged = "a.import(b),a?.import(b),({import(c){}}),/{...a,b}/,`{...a,b} import(c)`";
+  t.is(rewriteBundle(unchanged), unchanged);
+  t.is(rewriteBundle("({...f(a,[b,c])})"), "({...f(a,[b,c])})");
+});
+
 test("a rewritten spread keeps its order of evaluation and a __proto__ key", (t) => {
   const code = `(a => JSON.stringify({ ...a, b: a.n++ }))(JSON.parse('{"__proto__":1,"n":1}'))`;
   t.is(runInThisContext(rewriteBundle(code)), '{"__proto__":1,"n":1,"b":1}');

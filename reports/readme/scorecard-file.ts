@@ -1,7 +1,7 @@
 /** Renders the scorecard of a comparison as a standalone SVG file. */
 
-import type { Scorecard, ScorecardRow } from "../../properties/outcome/scorecard.ts";
-import type { Comparison } from "../../properties/results/comparison-result.ts";
+import type { Scorecard, ScorecardCell, ScorecardRow } from "../../properties/outcome/scorecard.ts";
+import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import { createScorecard } from "../comparison/scorecard.ts";
 import { type Markup, markup } from "../text/escape.ts";
 import { drawParagraph, pictureTop, pictureWidth, renderPictureFile } from "./picture-file.ts";
@@ -20,12 +20,36 @@ const padding = 8;
 const maxColumns = 4;
 
 export function renderScorecardFile(comparison: Comparison): string {
-  const { columns, rows, ...scorecard } = createScorecard(comparison);
+  const { systems, shared } = separateSharedSettings(comparison.systems);
+  const { columns, rows, notes, ...scorecard } = createScorecard({ ...comparison, systems });
   return drawScorecardFile(comparison.question, {
     ...scorecard,
     columns: columns.slice(0, maxColumns),
-    rows: rows.map((row) => ({ ...row, cells: row.cells.slice(0, maxColumns) })),
+    rows: rows.map((row) => ({ ...row, cells: row.cells.slice(0, maxColumns).map(shortenCell) })),
+    notes: [...notes, ...shared.map((setting) => `Every database has ${setting}.`)],
   });
+}
+
+/** A narrow cell has room for only the first two parts of its detail. */
+const shortenCell = (cell: ScorecardCell | undefined): ScorecardCell | undefined =>
+  cell && { ...cell, detail: cell.detail?.split("; ", 2).join("; ") };
+
+/** A setting that every database has belongs in the footnote, not in every row. */
+function separateSharedSettings(systems: readonly ComparedSystem[]) {
+  const getSetup = ({ setup }: ComparedSystem) => setup?.standard ?? setup;
+  const lists = systems.map((system) => Object.entries(getSetup(system)?.settings ?? {}));
+  const isShared = ([name, value]: readonly [string, unknown]): boolean =>
+    systems.every((system) => getSetup(system)?.settings?.[name] === value);
+  return {
+    shared: (lists[0] ?? []).filter(isShared).map((setting) => setting.join("=")),
+    systems: systems.map((system, index): ComparedSystem => {
+      const { setup } = system;
+      const settings = Object.fromEntries(lists[index]!.filter((setting) => !isShared(setting)));
+      if (setup === undefined) return system;
+      const standard = setup.standard && { standard: { ...setup.standard, settings } };
+      return { ...system, setup: { ...setup, settings, ...standard } };
+    }),
+  };
 }
 
 export function drawScorecardFile(

@@ -287,6 +287,15 @@ test("a result of version 0.1.0, which has no evidence, relies on its checks", (
   ]);
 });
 
+test("a finding that the answer omits is a sentence that starts with its case", (t) => {
+  const [safe, lossy] = [createCase(), createCase({ lost: 2 }, { name: "store, async" })];
+  const subject = { clauses: ["sync was slower"], covers: [] };
+  const headline = (cases: RunResult["cases"], main: number): string =>
+    formatHeadline(describeOutcome(createRun(cases, { subject, lead: { cases: [main] } })));
+  t.is(headline([safe, lossy], 1), 'Sync was slower. In the case "async": 2 writes lost');
+  t.is(headline([lossy], 0), "Sync was slower; 2 writes lost");
+});
+
 test("the headline names the main case, and an unexpected result takes precedence", (t) => {
   const [safe, lossy] = [createCase(), createCase({ lost: 2 }, { name: "store, async" })];
   const headline = (run: RunResult): string => formatHeadline(describeOutcome(run));

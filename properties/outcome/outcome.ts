@@ -16,7 +16,7 @@ import { capitalize, formatProblem } from "./findings.ts";
 export type { CaseOutcome, Outcome, OutcomeEntry, OutcomeTone } from "../results/outcome-result.ts";
 export { allowsCheckMark, describeCaseOutcome, findEarlyStop } from "./case-outcome.ts";
 
-type Headline = Pick<Outcome, "label" | "tone" | "cause" | "detail">;
+type Headline = Pick<Outcome, "label" | "tone" | "cause" | "detail" | "detailCaseLabel">;
 
 /** Returns the capacity answer if it answers the scenario's question, as it does in `my-table`. */
 export const findHeadlineAnswer = ({ capacity }: RunResult): RunCapacity | undefined =>
@@ -49,8 +49,14 @@ export function describeOutcome(result: RunResult): Outcome {
   let chosen: Headline = main.outcome;
   if (isAboutTable) chosen = labelCapacity(capacity, main);
   else if (isAboutSubject) chosen = labelSubject(subject, main, verdict, mainLabel, findings);
-  const { label, tone, cause, detail } = chosen;
-  const headline = { label, tone, ...(cause && { cause }), ...(detail && { detail }) };
+  const { label, tone, cause, detail, detailCaseLabel } = chosen;
+  const headline = {
+    label,
+    tone,
+    ...(cause && { cause }),
+    ...(detail && { detail }),
+    ...(detail && detailCaseLabel && { detailCaseLabel }),
+  };
   if (cases.length === 1) return { ...headline, cases };
   // If the main case only missed a prediction, also report the problem of another case's clients.
   const affectedIndex =
@@ -58,9 +64,14 @@ export function describeOutcome(result: RunResult): Outcome {
       ? findAffectedCase(findings)
       : -1;
   if (affectedIndex >= 0) {
-    const other = `in the case "${getCaseLabel(result, result.cases[affectedIndex]!)}", ${findings[affectedIndex]!.problems[0]!.text}`;
-    const own = `${formatProblem({ text: label, ...(cause && { cause }) })} in the case "${mainLabel}"`;
-    return { label: own, tone, detail: other, caseName: mainCase.name, cases };
+    return {
+      label: `${formatProblem({ text: label, ...(cause && { cause }) })} in the case "${mainLabel}"`,
+      tone,
+      detail: findings[affectedIndex]!.problems[0]!.text,
+      detailCaseLabel: getCaseLabel(result, result.cases[affectedIndex]!),
+      caseName: mainCase.name,
+      cases,
+    };
   }
   // The scenario's own answer already names the cases.
   const caseLabel = isAboutSubject ? undefined : mainLabel;
@@ -84,9 +95,9 @@ function labelSubject(
   all: readonly CaseFindings[],
 ): Headline {
   const label = capitalize(clauses.join("; "));
-  const subject = caseLabel === undefined ? "the run" : `the case "${caseLabel}"`;
+  const scope = caseLabel === undefined ? {} : { detailCaseLabel: caseLabel };
   if (verdict === "unknown")
-    return { label, tone: "unknown", detail: `${subject} did not fail as predicted` };
+    return { label, tone: "unknown", detail: "the run did not fail as predicted", ...scope };
   const others = problems
     .filter(({ aspect, tone }) => aspect === "loss" || (tone === "bad" && outcome.tone === "bad"))
     .filter(({ aspect }) => !covers.includes(aspect))
@@ -96,11 +107,11 @@ function labelSubject(
   const isInAllCases = others.every((text) =>
     all.every((each) => each.problems.some((problem) => problem.text === text)),
   );
-  const scope = caseLabel === undefined || isInAllCases ? "" : ` (case: ${caseLabel})`;
   return {
     label,
     tone: verdict === "broken" && outcome.tone === "good" ? "degraded" : outcome.tone,
-    detail: others.join(", ") + scope,
+    detail: others.join(", "),
+    ...(!isInAllCases && scope),
   };
 }
 
@@ -124,16 +135,22 @@ function labelCapacity(answer: RunCapacity, findings: CaseFindings): Headline {
   return { label: `${word}${answer.isYes ? ", but" : ":"} ${text}`, tone };
 }
 
-/** Formats the label with the case that it describes: "892 writes lost (case: w:1)". */
-export function formatHeadline({
-  label,
-  cause,
+/** A detail about one of the label's cases is a sentence that starts with that case. */
+export const formatDetail = ({
   detail,
-  caseLabel,
-}: Omit<Outcome, "tone" | "cases">): string {
-  const text = [formatProblem({ text: label, ...(cause && { cause }) }), detail ?? []]
+  detailCaseLabel,
+}: Pick<Outcome, "detail" | "detailCaseLabel">): string | undefined =>
+  detailCaseLabel === undefined ? detail : `In the case "${detailCaseLabel}": ${detail}`;
+
+/** Formats the label with the case that it describes: "892 writes lost (case: w:1)". */
+export function formatHeadline(outcome: Omit<Outcome, "tone" | "cases">): string {
+  const { label, cause, caseLabel, detailCaseLabel } = outcome;
+  const text = [
+    formatProblem({ text: label, ...(cause && { cause }) }),
+    formatDetail(outcome) ?? [],
+  ]
     .flat()
-    .join("; ");
+    .join(detailCaseLabel === undefined ? "; " : ". ");
   return caseLabel === undefined ? text : `${text} (case: ${caseLabel})`;
 }
 

@@ -63,6 +63,8 @@ export interface Outcome {
   readonly cause?: string;
   /** What the label leaves out about the main case. Absent for a user's table. */
   readonly detail?: string;
+  /** The case that the detail describes, for readers. Set if the label is about other cases too. */
+  readonly detailCaseLabel?: string;
   /** The name of the case that the label describes. Absent if the run has only one. */
   readonly caseName?: string;
   /** The same case's name for readers. Absent if the label names its own cases. */

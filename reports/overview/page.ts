@@ -1,7 +1,7 @@
 /** The page of `run A B C`: each scenario's question, answer, main picture and key columns. */
 
 import { explainVerdict } from "../../properties/outcome/expectations.ts";
-import { describeOutcome } from "../../properties/outcome/outcome.ts";
+import { describeOutcome, formatDetail } from "../../properties/outcome/outcome.ts";
 import { createBriefScorecard, summarizeRuns } from "../../properties/outcome/run-scorecard.ts";
 import type { ScorecardCell } from "../../properties/outcome/scorecard.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
@@ -110,7 +110,7 @@ const isLesson = ({ verdict, subject, capacity }: RunResult): boolean =>
 function renderRunAnswer(result: RunResult): Markup {
   const answer = describeRunAnswer(result);
   if (!isLesson(result)) return renderAnswer(answer);
-  const { detail } = describeOutcome(result);
+  const outcome = describeOutcome(result);
   const details = answer.details?.filter((text) => text && text !== explainVerdict(result));
-  return markup`<div class="lesson"><p><b>${answer.label}.</b></p>${details?.map((text) => markup`<p>${text}</p>`)}${detail && markup`<p>Also: ${detail}.</p>`}</div>`;
+  return markup`<div class="lesson"><p><b>${answer.label}.</b></p>${details?.map((text) => markup`<p>${text}</p>`)}${outcome.detail && markup`<p>${!outcome.detailCaseLabel && "Also: "}${formatDetail(outcome)}.</p>`}</div>`;
 }

@@ -4,6 +4,7 @@ import { findHeadlineIncident } from "../../properties/outcome/incidents.ts";
 import {
   describeOutcome,
   findHeadlineAnswer,
+  formatDetail,
   nameCapacityAnswer,
 } from "../../properties/outcome/outcome.ts";
 import { getExplanation } from "../../properties/results/capacity-result.ts";
@@ -41,12 +42,13 @@ export function describeRunAnswer(
   note: Markup | string = describeVerdict(result),
 ): PageAnswer {
   const { verdict } = result;
-  const { label, tone, cause: problemCause, detail, caseLabel } = describeOutcome(result);
+  const outcome = describeOutcome(result);
+  const { label, tone, cause: problemCause, detail, caseLabel } = outcome;
   const capacity = verdict === "holds" ? findHeadlineAnswer(result) : undefined;
   const explanation = capacity ? getExplanation(capacity) : result.explanation;
   const suffix = [
     problemCause !== undefined && markup` <span class="soft">(${problemCause})</span>`,
-    detail !== undefined && markup` <b class="also">${detail}</b>`,
+    detail !== undefined && markup` <b class="also">${formatDetail(outcome)}</b>`,
     caseLabel !== undefined && markup` <span class="soft">in the case “${caseLabel}”</span>`,
   ];
   const details = [

@@ -1,8 +1,8 @@
 /** Draws the figures of `viewer/figure.ts`, and redraws the visible ones when the view changes. */
 
+import { layOutAligned } from "../viewer/align-charts.ts";
 import type { Chart, Drawing, RowFrame } from "../viewer/chart.ts";
 import { listChartData } from "../viewer/chart-csv.ts";
-import { layOutChart } from "../viewer/draw-chart.ts";
 import { type RequestTable, unpackRequests } from "../viewer/request-table.ts";
 import {
   createZoomButtons,
@@ -35,19 +35,45 @@ export function setMessageDrawer(drawer: MessageDrawer): void {
   messageDrawer = drawer;
 }
 
+/** Returns the figures of one picture that are next to each other, including this one. */
+function listRowFigures(figure: Figure): readonly Figure[] {
+  const getPane = ({ canvas }: Figure) => canvas.closest<HTMLElement>(".pane");
+  const own = getPane(figure);
+  if (!own) return [figure];
+  return [...figures].filter((each) => {
+    const pane = getPane(each);
+    const isBeside = pane?.parentElement === own.parentElement && pane.offsetTop === own.offsetTop;
+    return each === figure || (isBeside && pane !== own);
+  });
+}
+
+function getDrawOptions(figure: Figure, width: number) {
+  const { chart, caseNumber } = figure;
+  const view = getView();
+  const hasRequests = chart.rows.some(({ kind }) => kind === "outcomes" || kind === "latency");
+  return {
+    span: getSpan(figure),
+    width,
+    op: (view.case ?? 1) === caseNumber ? view.op : undefined,
+    requests: hasRequests ? readRequests(caseNumber) : undefined,
+    drawMessages: (frame: RowFrame) => messageDrawer?.(frame, caseNumber),
+  };
+}
+
 /** Does nothing if the figure is hidden or up to date. */
 function draw(figure: Figure, width = figure.canvas.clientWidth): void {
-  const { canvas, chart, caseNumber } = figure;
-  const [span, view, drawn] = [getSpan(figure), getView(), figure.layout?.frame];
-  const op = (view.case ?? 1) === caseNumber ? view.op : undefined;
+  if (width < 100) return;
+  const [{ span, op }, drawn] = [getDrawOptions(figure, width), figure.layout?.frame];
   const isSameSpan = drawn?.span.from === span.from && drawn.span.until === span.until;
-  if (width < 100 || (isSameSpan && drawn.width === width && drawn.op === op)) return;
-  const hasRequests = chart.rows.some(({ kind }) => kind === "outcomes" || kind === "latency");
-  const requests = hasRequests ? readRequests(caseNumber) : undefined;
-  const drawMessages = (frame: RowFrame) => messageDrawer?.(frame, caseNumber);
-  figure.layout = layOutChart(chart, { span, width, op, requests, drawMessages });
-  // The `markup` template has escaped all text.
-  canvas.innerHTML = figure.layout.svg.markup;
+  if (isSameSpan && drawn.width === width && drawn.op === op) return;
+  // A selected request adds rows to the chart of its case only.
+  const row = getView().op === undefined ? listRowFigures(figure) : [figure];
+  const layouts = layOutAligned(row.map((each) => [each.chart, getDrawOptions(each, width)]));
+  for (const [index, each] of row.entries()) {
+    each.layout = layouts[index]!;
+    // The `markup` template has escaped all text.
+    each.canvas.innerHTML = each.layout.svg.markup;
+  }
 }
 
 function showCursor(time = getView().t): void {

@@ -8,7 +8,7 @@ import { findMax } from "../statistics/collections.ts";
 import { markup } from "../text/escape.ts";
 import type { CaseView } from "../viewer/case-view.ts";
 import type { Chart, SeriesRow } from "../viewer/chart.ts";
-import { buildFaultBands, renderChart } from "../viewer/figure.ts";
+import { buildFaultBands } from "../viewer/figure.ts";
 import { chooseScaleMax } from "../viewer/series.ts";
 import {
   buildDistributionChart,
@@ -17,7 +17,12 @@ import {
   buildVisibilityRow,
   nameLag,
 } from "./lag-rows.ts";
-import { type LeadInput, type LeadRenderer, renderLeadPanes } from "./lead-picture.ts";
+import {
+  type LeadInput,
+  type LeadRenderer,
+  renderLeadPanes,
+  renderPaneCharts,
+} from "./lead-picture.ts";
 import { listTurningPoints } from "./requests/events.ts";
 
 const maxRows = 4;
@@ -112,14 +117,14 @@ export const renderLagLead: LeadRenderer = (input) => {
   const charts = buildLagCharts(input);
   const labels = new Set(charts.flatMap(({ rows }) => rows.map(({ label }) => label)));
   if (labels.size === 0) return undefined;
+  const figures = renderPaneCharts(input, charts);
   return renderLeadPanes(input, {
     title: charts[0]!.title,
-    draw(view, width) {
+    draw(view) {
       const chart = charts[input.leadCases.indexOf(view)]!;
       const missing = [...labels].filter((label) => chart.rows.every((row) => row.label !== label));
       return [
-        chart.rows.length > 0 &&
-          renderChart(chart, view, { width, isStatic: input.isStatic ?? true }),
+        chart.rows.length > 0 && figures.get(view),
         missing.map((label) => markup`<p class="small soft">${label}: none in this case</p>`),
       ];
     },

@@ -8,6 +8,8 @@ import { chartWidth } from "../drawing/frame.ts";
 import { controlRunTag } from "../layout/verdict-badge.ts";
 import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 import type { CaseView } from "../viewer/case-view.ts";
+import type { Chart } from "../viewer/chart.ts";
+import { renderChartRow } from "../viewer/figure.ts";
 
 export interface LeadInput {
   readonly result: RunResult;
@@ -34,6 +36,19 @@ interface LeadFigure {
   readonly legend?: MarkupPart;
   /** Draws one case. Pictures that are next to each other should share their scales. */
   readonly draw: (view: CaseView, width: number) => MarkupPart;
+}
+
+/** Renders the chart of each lead case. The two charts of a row line up. */
+export function renderPaneCharts(
+  { leadCases, isStatic = true }: LeadInput,
+  charts: readonly Chart[],
+): ReadonlyMap<CaseView, Markup> {
+  const width = getPaneWidth(leadCases.length);
+  const panes = leadCases.map((view, pane) => [charts[pane]!, view] as const);
+  const figures = panes.flatMap((_, pane) =>
+    pane % 2 === 0 ? renderChartRow(panes.slice(pane, pane + 2), { width, isStatic }) : [],
+  );
+  return new Map(leadCases.map((view, pane) => [view, figures[pane]!]));
 }
 
 /** Renders the name of one of several cases. The scorecard has its outcome. */

@@ -77,9 +77,11 @@ export function renderLeadSection(
   const [main] = selected;
   if (main === undefined) return undefined;
   const ordered = [...new Set([...selected, ...cases])];
-  // Every system of a scenario file is a subject, unless one of them failed a check.
+  // Every system of a file or of a comparison is a subject, unless one of them failed a check.
   const isFile = main.recording.result.properties.some(({ expectation }) => expectation);
-  const input = { result, cases, leadCases: isFile && selected.length > 1 ? ordered : selected };
+  const isComparison = new Set(result.cases.map(({ system }) => system)).size === cases.length;
+  const showsAll = (isFile || isComparison) && selected.length > 1;
+  const input = { result, cases, leadCases: showsAll ? ordered : selected };
   const drawFirst = createPartRenderer(input, selected);
   const { overview, initial: opening } = drawOpening(input, headline?.incident, drawFirst);
   const first = overview ?? opening[0];

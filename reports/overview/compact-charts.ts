@@ -4,7 +4,6 @@ import type { CaseRecording } from "../../properties/results/run-result.ts";
 import { buildLagCharts } from "../lead/lag-lead.ts";
 import type { LeadInput } from "../lead/lead-picture.ts";
 import type { Picture } from "../lead/picture-choice.ts";
-import { getGroup, getMachine, isLeading } from "../lead/requests/events.ts";
 import { buildNodeLanes } from "../lead/requests/node-lanes.ts";
 import { buildOutcomeRows, buildSideRows, buildTimeline } from "../lead/requests/request-charts.ts";
 import { buildThrottlingCharts } from "../lead/throttling/throttling-lead.ts";
@@ -17,24 +16,18 @@ import { findPeak } from "../viewer/series-row.ts";
 
 const [maxLanes, maxRowHeight, binCount] = [5, 130, 20];
 
-/** Returns the replicas of the group that changed most, without replacements that never led. */
+/** Returns the replicas of one group. If it has many, those that changed most are kept. */
 function buildReplicaLanes(recording: CaseRecording): LaneRow[] {
-  const lanes = buildNodeLanes(recording, 0);
-  const group = getGroup(lanes[0]?.label ?? "");
-  const own = lanes.filter(({ label }) => {
-    if (getGroup(label) !== group) return false;
-    const statuses = recording.postures.filter(({ role }) => role === label);
-    return statuses[0]!.look !== "recovering" || statuses.some(isLeading);
-  });
+  const lanes = buildNodeLanes(recording, Number.POSITIVE_INFINITY);
+  const own = lanes.filter(({ group, isDetail }) => !isDetail && group === lanes[0]!.group);
   const byChanges = own.toSorted((one, other) => other.intervals.length - one.intervals.length);
   return own
     .filter((lane) => byChanges.indexOf(lane) < maxLanes)
-    .map(({ label, intervals }) => ({
-      kind: "lane",
-      label: getMachine(label),
+    .map((lane) => ({
+      ...lane,
       height: 16,
       // The ballot numbers are left to the report.
-      intervals: intervals.map((each) => ({ ...each, label: each.label.replace(/,.*/, "") })),
+      intervals: lane.intervals.map((each) => ({ ...each, label: each.label.replace(/,.*/, "") })),
     }));
 }
 

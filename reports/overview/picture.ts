@@ -17,11 +17,10 @@ import {
   listRequestedPictures,
   type Picture,
 } from "../lead/picture-choice.ts";
-import { findMax } from "../statistics/collections.ts";
 import { type Markup, markup } from "../text/escape.ts";
+import { layOutAligned } from "../viewer/align-charts.ts";
 import { type CaseView, createCaseView } from "../viewer/case-view.ts";
 import type { Chart } from "../viewer/chart.ts";
-import { type ChartLayout, layOutChart } from "../viewer/draw-chart.ts";
 import { phoneWidth } from "../viewer/figure.ts";
 import { drawLegendShape } from "../viewer/labels.ts";
 import { chartBuilders } from "./compact-charts.ts";
@@ -81,11 +80,13 @@ function renderPanes({ result }: LeadInput, panes: readonly Pane[]): Markup {
   const columns = panes.length === 4 ? 2 : Math.min(3, panes.length);
   const width = (chartWidth - (columns - 1) * chartGap) / columns;
   const charts = panes.map(({ chart }) => chart);
+  const layOutRow = (row: readonly Chart[], width: number) =>
+    layOutAligned(row.map((chart) => [chart, { width, left, omitsLegend: true }]));
   const layouts = charts.flatMap((_, index) =>
-    index % columns === 0 ? layOutAligned(charts.slice(index, index + columns), width) : [],
+    index % columns === 0 ? layOutRow(charts.slice(index, index + columns), width) : [],
   );
   const narrow =
-    width > phoneWidth ? charts.flatMap((chart) => layOutAligned([chart], phoneWidth)) : undefined;
+    width > phoneWidth ? charts.flatMap((chart) => layOutRow([chart], phoneWidth)) : undefined;
   const figures = panes.map(({ view: { recording } }, index) => {
     const cap = findEarlyStop(recording.result) ? undefined : describeCap(recording.result);
     const label = withCapLabel(getCaseLabel(result, recording.result), cap);
@@ -100,16 +101,4 @@ function renderPanes({ result }: LeadInput, panes: readonly Pane[]): Markup {
     })),
   );
   return markup`<h3>${charts[0]!.title}</h3><div class="charts" style="--columns:${columns}">${figures}</div>${legend}`;
-}
-
-/** Pads the labels above each row, so that the same row has the same position in every chart. */
-function layOutAligned(charts: readonly Chart[], width: number): readonly ChartLayout[] {
-  const options = { width, left, omitsLegend: true };
-  const gaps = charts.map((chart) =>
-    layOutChart(chart, options).rows.map(({ top }, at, rows) => top - (rows[at - 1]?.bottom ?? 0)),
-  );
-  return charts.map((chart, pane) => {
-    const padding = gaps[pane]!.map((gap, at) => findMax(gaps.map((each) => each[at] ?? 0)) - gap);
-    return layOutChart(chart, { ...options, padding });
-  });
 }

@@ -13,7 +13,8 @@ export function listChartData(chart: Chart, { rows, frame }: ChartLayout): CsvCe
     }
   };
   for (const { row } of rows) {
-    if (row.kind !== "series") addIntervals(row.label, row.intervals);
+    const group = row.kind === "lane" && row.group ? `${row.group}@` : "";
+    if (row.kind !== "series") addIntervals(group + row.label, row.intervals);
     if (row.kind === "series")
       for (const { name, style, times, values, ops } of row.series)
         for (const [index, value] of values.entries()) {

@@ -87,6 +87,8 @@ export interface Series {
 export interface LaneRow extends RowBase {
   readonly kind: "lane";
   readonly intervals: readonly Interval[];
+  /** The replication group. It is named above its lanes if the chart has several. */
+  readonly group?: string;
   /** Stacks overlapping intervals, which must be in order of their start. */
   readonly isPacked?: boolean;
 }

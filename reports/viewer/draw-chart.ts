@@ -31,7 +31,7 @@ import type { RequestTable } from "./request-table.ts";
 import { clipSeries, drawSeriesRow } from "./series-row.ts";
 import { listDecadeTicks, listTimeTicks } from "./ticks.ts";
 
-interface DrawOptions {
+export interface DrawOptions {
   readonly width: number;
   readonly left?: number;
   readonly span?: Span;
@@ -39,7 +39,7 @@ interface DrawOptions {
   /** The ID of the selected request. */
   readonly op?: number | undefined;
   readonly drawMessages?: (frame: RowFrame) => Drawing | undefined;
-  /** Extra pixels below the heading of each row, which align it with another chart. */
+  /** Extra pixels above each row and then above the axis, which align them with another chart. */
   readonly padding?: readonly number[];
   /** The caller draws one legend for several charts. */
   readonly omitsLegend?: boolean;
@@ -50,9 +50,10 @@ type VisibleRow = SeriesRow | LaneRow | MessageRow;
 export interface ChartLayout {
   readonly svg: Markup;
   readonly height: number;
+  readonly axisTop: number;
   readonly frame: RowFrame;
   /** The data in the view, for tooltips and CSV files. */
-  readonly rows: readonly { row: VisibleRow; top: number; bottom: number }[];
+  readonly rows: readonly { source: Row; row: VisibleRow; top: number; bottom: number }[];
   readonly legend: readonly LegendEntry[];
 }
 
@@ -177,6 +178,8 @@ function createFrame(
   return { span, width, left, right, top: 0, x, op };
 }
 
+const getLaneGroup = (row: Row | undefined) => (row?.kind === "lane" ? row.group : undefined);
+
 export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
   const frame = createFrame(chart, options);
   const { span, width, left, right, x } = frame;
@@ -202,6 +205,7 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
   const hasSideLabels = shown.every(
     ({ kind, label }) => kind !== "lane" || measureText(label, textFont) <= left - 6,
   );
+  const hasGroups = new Set(chart.rows.flatMap((row) => getLaneGroup(row) ?? [])).size > 1;
   const rows = shown.map((source, index) => {
     const row = clipRow(source, chart, frame, options.requests);
     const isBeside =
@@ -210,8 +214,11 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
       !row.note &&
       measureText(row.label, textFont) <= left - 6;
     if (index > 0) top += shown[index - 1]!.kind === "lane" ? 4 : 12;
-    if (!isBeside) append((below) => drawHeading(row, below));
     top += options.padding?.[index] ?? 0;
+    const group = getLaneGroup(source);
+    if (hasGroups && group && group !== getLaneGroup(shown[index - 1]))
+      append((below) => drawHeading({ ...row, label: "Replicas", note: `of ${group}` }, below));
+    if (!isBeside) append((below) => drawHeading(row, below));
     const ownMarkers = selectVisible(row.markers?.map(toInterval), span);
     const labeledMarkers = index === 0 ? [...markers, ...ownMarkers] : ownMarkers;
     const [lowest = [], ...higher] = splitIntoTiers(selectVisible(row.brackets, span));
@@ -238,8 +245,11 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
         markup`<path class="moment" d="M${x(each.from)} ${rowTop}V${top}"${describeShape(each)}/>`,
       );
     const drawn = messages?.intervals ? { ...row, intervals: messages.intervals } : row;
-    return { row: drawn, top: rowTop, bottom: top };
+    return { source, row: drawn, top: rowTop, bottom: top };
   });
+  if (rows.at(-1)?.row.kind !== "series") top += 3;
+  top += options.padding?.[rows.length] ?? 0;
+  const axisTop = top;
   // A tint over the whole view would add nothing to its label.
   const shaded = bands.filter(
     ({ from, until }) => bands.length <= maxBands && (from > span.from || until < span.until),
@@ -248,7 +258,6 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
     (band) =>
       markup`<rect class="shade" x="${x(band.from)}" y="${plotTop}" width="${Math.max(1, x(band.until) - x(band.from))}" height="${top - plotTop}"${describeShape(band)}/>`,
   );
-  if (rows.at(-1)?.row.kind !== "series") top += 3;
   parts.push(
     markup`<path class="rule" d="M${left} ${top}H${right}${ticks.map(({ at }) => markup`M${x(at)} ${top}v4`)}"/>`,
     ticks.map(
@@ -263,7 +272,7 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
   const legend = rows.flatMap(({ row }) => listLegendEntries(row, frame));
   if (!options.omitsLegend) append((below) => drawLegend(legend, below));
   const svg = markup`<svg class="chart" width="${width}" height="${top}" viewBox="0 0 ${width} ${top}" role="group" aria-label="${chart.title}" data-from="${span.from}" data-until="${span.until}">${background}${parts}</svg>`;
-  return { svg, height: top, frame, rows, legend };
+  return { svg, height: top, axisTop, frame, rows, legend };
 }
 
 export const drawChart = (chart: Chart, options: DrawOptions): Markup =>

@@ -4,6 +4,7 @@ import type { FaultBand } from "../../properties/results/run-result.ts";
 import { chartWidth } from "../drawing/frame.ts";
 import { type Markup, type MarkupPart, markup } from "../text/escape.ts";
 import { describeFaultBand, getFaultFamily } from "../text/fault-descriptions.ts";
+import { layOutAligned } from "./align-charts.ts";
 import type { CaseView } from "./case-view.ts";
 import type { Chart, Interval, Row } from "./chart.ts";
 import { drawChart, layOutChart } from "./draw-chart.ts";
@@ -78,18 +79,30 @@ interface FigureOptions {
 
 export const phoneWidth = 358;
 
-export function renderChart(
-  source: Chart,
+export const renderChart = (
+  chart: Chart,
   view: CaseView | undefined,
   options: FigureOptions = {},
-): Markup {
-  const { requests, recording, number = 1 } = view ?? {};
+): Markup => renderChartRow([[chart, view]], options)[0]!;
+
+/** Renders a figure for each of the charts that are next to each other. */
+export function renderChartRow(
+  sources: readonly (readonly [Chart, CaseView | undefined])[],
+  options: FigureOptions,
+): readonly Markup[] {
   const { isStatic = false, width = chartWidth, caption } = options;
-  const isBinned = view && (options.isBinned || view.requests.id.length < view.requests.total);
-  const chart = isBinned ? binRequestRows(source, view) : source;
-  const picture = isStatic
-    ? markup`${drawChart(chart, { width, requests })}<div class="narrow">${drawChart(chart, { width: phoneWidth, requests })}</div>`
-    : markup`<p class="small soft">${chart.title}: this chart needs JavaScript.</p>`;
-  return markup`<figure class="viewer" data-case="${number}" data-chart="${chart.id}" data-end="${recording?.result.virtualTime ?? 0}">${caption && markup`<figcaption>${caption}</figcaption>`}<div class="canvas">${picture}</div>${renderData("chart", chart, recording)}</figure>
+  const charts = sources.map(([source, view]) => {
+    const isBinned = view && (options.isBinned || view.requests.id.length < view.requests.total);
+    const chart = isBinned ? binRequestRows(source, view) : source;
+    return [chart, { width, requests: view?.requests }] as const;
+  });
+  const layouts = isStatic ? layOutAligned(charts) : undefined;
+  return charts.map(([chart, { requests }], pane) => {
+    const { recording, number = 1 } = sources[pane]![1] ?? {};
+    const picture = layouts
+      ? markup`${layouts[pane]!.svg}<div class="narrow">${drawChart(chart, { width: phoneWidth, requests })}</div>`
+      : markup`<p class="small soft">${chart.title}: this chart needs JavaScript.</p>`;
+    return markup`<figure class="viewer" data-case="${number}" data-chart="${chart.id}" data-end="${recording?.result.virtualTime ?? 0}">${caption && markup`<figcaption>${caption}</figcaption>`}<div class="canvas">${picture}</div>${renderData("chart", chart, recording)}</figure>
 `;
+  });
 }

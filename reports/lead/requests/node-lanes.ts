@@ -4,7 +4,7 @@ import type { StatusInterval } from "../../../properties/results/diagram-data.ts
 import type { CaseRecording } from "../../../properties/results/run-result.ts";
 import { groupBy } from "../../statistics/collections.ts";
 import type { Interval, LaneRow, Tone } from "../../viewer/chart.ts";
-import { getGroup } from "./events.ts";
+import { getGroup, getMachine, isLeading } from "./events.ts";
 
 const statusTones: Readonly<Record<StatusInterval["look"], Tone>> = {
   serving: "b0",
@@ -32,17 +32,30 @@ function toInterval(status: StatusInterval): Interval {
   };
 }
 
-/** The replication groups with the most changes come first. Further lanes appear after a zoom. */
+/**
+ * The first view has the replication group that changed most, and the others that changed their
+ * leader. The remaining lanes appear after a zoom, as do replacements that never joined.
+ */
 export function buildNodeLanes({ postures }: CaseRecording, maxLanes: number): LaneRow[] {
-  const groups = groupBy(postures, ({ role }) => getGroup(role));
-  const countChanges = (role: string) => groups.get(getGroup(role))!.length;
-  return [...groupBy(postures, ({ role }) => role)]
-    .sort(([one], [other]) => countChanges(other) - countChanges(one) || (one < other ? -1 : 1))
-    .map(([label, statuses], index) => ({
-      kind: "lane",
-      label,
-      height: 15,
-      intervals: statuses.map(toInterval),
-      isDetail: index >= maxLanes,
-    }));
+  const groups = [...groupBy(postures, ({ role }) => getGroup(role))].sort(
+    ([one, ones], [other, others]) => others.length - ones.length || (one < other ? -1 : 1),
+  );
+  let shownCount = 0;
+  return groups.flatMap(([group, all], rank) => {
+    const hasFailover = new Set(all.filter(isLeading).map(({ role }) => role)).size > 1;
+    return [...groupBy(all, ({ role }) => role)]
+      .sort(([one], [other]) => (one < other ? -1 : 1))
+      .map(([role, statuses]): LaneRow => {
+        const hasJoined = statuses.some(({ look }) => look !== "recovering");
+        const isShown = (rank === 0 || hasFailover) && hasJoined && shownCount++ < maxLanes;
+        return {
+          kind: "lane",
+          label: getMachine(role),
+          ...(group && { group: group.slice(0, -1) }),
+          height: 15,
+          intervals: statuses.map(toInterval),
+          isDetail: !isShown,
+        };
+      });
+  });
 }

@@ -17,7 +17,12 @@ import type { Chart, Interval, RequestRow, Row } from "../../viewer/chart.ts";
 import { buildFaultBands, renderChart, shareScales } from "../../viewer/figure.ts";
 import { requestFlags } from "../../viewer/request-table.ts";
 import { buildConsumerRows, buildLagRows } from "../lag-rows.ts";
-import { getPaneWidth, type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
+import {
+  getPaneWidth,
+  type LeadRenderer,
+  renderLeadPanes,
+  renderPaneCharts,
+} from "../lead-picture.ts";
 import { findLeaderTitle, listTurningPoints } from "./events.ts";
 import { buildNodeLanes } from "./node-lanes.ts";
 
@@ -29,21 +34,24 @@ const messageLegend = "blue: requests, green: replication, purple: membership, c
 /** More markers than this would cover the rows. */
 const maxMarkers = 12;
 
-/** Adds the nodes, latencies, messages, faults, violations and turning points to the first rows. */
+/**
+ * Adds the nodes, latencies, messages, faults, violations and turning points to the first rows.
+ *
+ * @param rowCount the most first rows of any chart in the picture, so that all add the same rows
+ */
 export function buildTimeline(
   view: CaseView,
   firstRows: readonly Row[] = buildOutcomeRows(view, 70),
   title = "Requests and nodes over time",
+  rowCount = firstRows.length,
 ): Chart {
   const latencies = requestClasses
     .map((name, requestClass) => ({ requestClass, label: `Latency of ${name}`, height: 60 }))
     .filter(({ requestClass }) => view.allRequests.requestClass.includes(requestClass))
-    .map(
-      (row, index): Row => ({ kind: "latency", isDetail: firstRows.length + index > 2, ...row }),
-    );
+    .map((row, index): Row => ({ kind: "latency", isDetail: rowCount + index > 2, ...row }));
   const rows: readonly Row[] = [
     ...firstRows,
-    ...buildNodeLanes(view.recording, Math.max(3, 10 - firstRows.length)),
+    ...buildNodeLanes(view.recording, Math.max(3, 10 - rowCount)),
     ...buildConsumerRows(view).map((row) => ({ isDetail: !row.brackets?.length, ...row })),
     ...latencies,
     { kind: "messages", label: "Messages", note: messageLegend, isDetail: true },
@@ -217,20 +225,25 @@ export const renderCaseTimeline = (view: CaseView): Markup =>
 const createRenderer =
   (title: string, buildRows: (view: CaseView) => readonly Row[]): LeadRenderer =>
   (input) => {
-    const { leadCases, isStatic = true } = input;
+    const { leadCases } = input;
     const rows = leadCases.map(buildRows);
     if (!rows[0]?.length) return undefined;
+    const height = rows[0].find(({ kind }) => kind === "outcomes")?.height ?? 70;
+    const own = leadCases.map((view, pane) =>
+      rows[pane]!.length > 0 ? rows[pane]! : buildOutcomeRows(view, height),
+    );
+    const rowCount = Math.max(...own.map(({ length }) => length));
     const timelines = leadCases.map((view, pane) =>
-      buildTimeline(view, rows[pane]!.length > 0 ? rows[pane] : undefined, title),
+      buildTimeline(view, own[pane], title, rowCount),
     );
     const span = { from: 0, until: Math.max(...timelines.map((each) => each.span.until)) };
     const unscaled = timelines.map((each) => ({ ...each, span }));
     const charts = shareScales(unscaled, leadCases, getPaneWidth(leadCases.length));
+    const figures = renderPaneCharts(input, charts);
     return renderLeadPanes(input, {
       title,
       legend: timelineNote,
-      draw: (view, width) =>
-        renderChart(charts[leadCases.indexOf(view)]!, view, { isStatic, width }),
+      draw: (view) => figures.get(view),
     });
   };
 

@@ -1,9 +1,14 @@
 /** The lead picture that shows demand against the limits of tables, GSIs and partitions. */
 
 import type { Chart } from "../../viewer/chart.ts";
-import { buildFaultBands, renderChart } from "../../viewer/figure.ts";
+import { buildFaultBands } from "../../viewer/figure.ts";
 import { chooseScaleMax } from "../../viewer/series.ts";
-import { type LeadInput, type LeadRenderer, renderLeadPanes } from "../lead-picture.ts";
+import {
+  type LeadInput,
+  type LeadRenderer,
+  renderLeadPanes,
+  renderPaneCharts,
+} from "../lead-picture.ts";
 import { selectRows } from "./demand-rows.ts";
 import { buildDemandRow } from "./row-content.ts";
 
@@ -36,13 +41,6 @@ export const renderThrottlingLead: LeadRenderer = (input) => {
   if (input.leadCases[0]?.recording.demand === undefined) return undefined;
   const leadCases = input.leadCases.filter(({ recording }) => recording.demand !== undefined);
   const shown = { ...input, leadCases };
-  const charts = buildThrottlingCharts(shown);
-  return renderLeadPanes(shown, {
-    title,
-    draw: (view, width) =>
-      renderChart(charts[leadCases.indexOf(view)]!, view, {
-        width,
-        isStatic: input.isStatic ?? true,
-      }),
-  });
+  const figures = renderPaneCharts(shown, buildThrottlingCharts(shown));
+  return renderLeadPanes(shown, { title, draw: (view) => figures.get(view) });
 };

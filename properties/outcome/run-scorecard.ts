@@ -1,4 +1,4 @@
-/** Builds the scorecard of the cases of one run, or of the runs of several scenarios. */
+/** Builds the scorecard of the cases of a run, and the sentences of an overview. */
 
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
@@ -35,7 +35,7 @@ const listScoredCases = ({ cases, baseline = [] }: RunResult) => [...cases, ...b
 
 /** The metrics that the scenario chose answer its question, so they precede the standard columns. */
 export const createRunScorecard = (run: RunResult): Scorecard =>
-  createScorecard([run], listRunColumns(run));
+  createScorecard(run, listRunColumns(run));
 
 function listRunColumns(run: RunResult): readonly Column[] {
   const { lead, figures, capacity } = run;
@@ -72,26 +72,12 @@ export function createBriefScorecard(run: RunResult, metrics: readonly string[] 
     return cells.some((cell) => isProblem(cell) || (!isPass && cell.text !== cells[0]!.text));
   });
   const columns = [...chosenColumns, ...others];
-  return createScorecard([run], columns.length > 0 ? columns : [standardColumns.requestsServed]);
+  return createScorecard(run, columns.length > 0 ? columns : [standardColumns.requestsServed]);
 }
 
-export function createOverviewScorecard(
-  runs: readonly RunResult[],
-  metrics: readonly string[] = [],
-) {
-  const chosen = listMetricColumns({ cases: runs.flatMap(listScoredCases) }, metrics);
-  const scorecard = createScorecard(runs, [...chosen, ...Object.values(standardColumns)]);
-  const groups = runs.flatMap((run) =>
-    listScoredCases(run).map((_, index) => index === 0 && describeGroup(run)),
-  );
-  return {
-    ...scorecard,
-    rows: scorecard.rows.map((row, at) => ({ ...row, ...(groups[at] && { group: groups[at] }) })),
-  };
-}
-
-function describeGroup(run: RunResult) {
-  const { scenario: name, question, capacity, subject, baseline, explanation, cases } = run;
+/** Returns the answer that the terminal prints above a brief scorecard. */
+export function summarizeAnswer(run: RunResult): string {
+  const { capacity, subject, baseline, explanation, cases } = run;
   const outcome = describeOutcome(run);
   // The rows show the details of an outcome, but not a file's own answer.
   const changes = run.changes?.map((each) => `${each.name} ${each.text}`).join("; ");
@@ -104,7 +90,7 @@ function describeGroup(run: RunResult) {
       `${capitalize(nameCapacityAnswer(run))}: ${capacity.sentence}`,
     ...new Set(cases.flatMap(({ warnings = [] }) => warnings.map((text) => `Warning: ${text}`))),
   ];
-  return { name, question, answer: sentences.filter(Boolean).join(" ") };
+  return sentences.filter(Boolean).join(" ");
 }
 
 /** Returns the worst verdict of the runs, and a sentence that explains it. */
@@ -122,13 +108,13 @@ export function summarizeRuns(runs: readonly RunResult[]) {
   } as const;
 }
 
-function createScorecard(runs: readonly RunResult[], candidates: readonly Column[]): Scorecard {
-  const finished = runs.flatMap(listScoredCases).filter((each) => !findEarlyStop(each));
+function createScorecard(run: RunResult, candidates: readonly Column[]): Scorecard {
+  const finished = listScoredCases(run).filter((each) => !findEarlyStop(each));
   const columns = selectColumns(candidates, finished);
   return {
     subject: "Case",
     columns: columns.map(({ heading }) => heading),
-    rows: runs.flatMap((run) => listScoredCases(run).map((each) => createRow(run, each, columns))),
+    rows: listScoredCases(run).map((each) => createRow(run, each, columns)),
     notes: listDefinitions(finished),
   };
 }

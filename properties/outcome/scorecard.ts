@@ -17,8 +17,8 @@ export interface ScorecardRow {
   /** A second line on pages, such as the settings. */
   readonly detail?: string | undefined;
   readonly link?: string | undefined;
-  /** Starts a group of rows, such as the cases of one scenario. */
-  readonly group?: { readonly name: string; readonly question: string; readonly answer: string };
+  /** Starts a group of rows, such as the variants of one case. */
+  readonly group?: { readonly name: string; readonly answer: string };
   /** One for each column. A cell is undefined if the run did not measure it. */
   readonly cells: readonly (ScorecardCell | undefined)[];
   /** Replaces the cells with the reason that the row has no results. */

@@ -39,7 +39,7 @@ export function createStudyScorecard(
         points.filter(({ scenario }) => scenario === name),
       ),
       detail: expectation && `expect: ${countMet(point)}`,
-      ...(answer && { group: { name, question: "", answer } }),
+      ...(answer && { group: { name, answer } }),
       cells: addAnomalies(
         metrics.map((metric) => describeMetric(point, metric, points)),
         describeAnomaly(point),

@@ -28,7 +28,7 @@ ${rows.map((row) => [renderGroup(row, headings.length), renderRow(row, columns)]
 
 const renderGroup = ({ group }: ScorecardRow, span: number) =>
   group &&
-  markup`<tr class="group"><th colspan="${span}" scope="colgroup"><b>${group.name}${group.question && ": "}${group.question}</b> ${group.answer}</th></tr>`;
+  markup`<tr class="group"><th colspan="${span}" scope="colgroup"><b>${group.name}</b> ${group.answer}</th></tr>`;
 
 const renderDetail = (detail: string | undefined) =>
   detail && markup`<span class="under">${detail}</span>`;

@@ -52,6 +52,24 @@ answer:
   t.regex(second!, /<svg class="chart"/);
 });
 
+test("the terminal and the page have the same columns", async (t) => {
+  const { run, read } = withFiles(t, {
+    "a.yaml": `${healthy}metrics: [writeLatencyP99]
+cases: [{ name: crash, faults: [{ at: 100ms, crash: leader }] }, { name: calm }]`,
+    "b.yaml": `${healthy}metrics: [writeLatencyP50]`,
+  });
+  for (const flags of [[], ["--metrics", "requests"]]) {
+    const { out } = await run("a.yaml", "b.yaml", ...flags);
+    const printed = listMatches(out, /^ {2}case +(.*)/gm).map((line) => line!.split(/ {2,}/));
+    const sections = read().split('<section class="scenario"').slice(1);
+    const shown = sections.map((each) => listMatches(each, /scope="col">(.*?)</g).slice(1));
+    t.deepEqual(
+      printed,
+      shown.map((columns) => columns.map((name) => name!.toLowerCase())),
+    );
+  }
+});
+
 test("the page has no absolute path, even inside a link", async (t) => {
   const { run, read, path } = withFiles(t, { "b.yaml": healthy });
   writeFileSync(path("a.yaml"), `# From ${path("b.yaml")}\n${healthy}`);
@@ -112,7 +130,9 @@ test("the five topics have charts, and open in the playground [needs chromium]",
 
   if (process.env.UPDATE_GOLDEN === "1") {
     const picture = fileURLToPath(new URL("../../../docs/overview.png", import.meta.url));
-    await page.screenshot({ path: picture, clip: { x: 0, y: 0, width: 1280, height: 880 } });
+    // The picture ends just above the second topic.
+    const clip = { x: 0, y: 0, width: 1280, height: (await sections[1]!.boundingBox())!.y - 1 };
+    await page.screenshot({ path: picture, clip, fullPage: true });
   }
 
   const cap = sections[coreScenarios.indexOf("cp-vs-ap")]!;
@@ -133,6 +153,22 @@ test("the five topics have charts, and open in the playground [needs chromium]",
     t.is(await page.textContent("#lab-fingerprint"), runs[index].fingerprint);
     if (index === 0) t.deepEqual(await findAccessibilityViolations(page), []);
     await page.getByRole("link", { name: "Back to the overview" }).click();
+  }
+
+  for (const [index, name] of coreScenarios.entries()) {
+    await page.goto(pathToFileURL(path(`o/${index + 1}-${name}/report.html`)).href);
+    for (const panes of await page.locator(".panes:visible").all()) {
+      const pair = (await panes.locator(".canvas.mounted > .chart").all()).slice(0, 2);
+      const [one, other] = await Promise.all(
+        pair.map(async (chart) => ({
+          top: (await chart.boundingBox())!.y,
+          axis: listMatches(await chart.innerHTML(), /"rule" d="(.*?)"/g),
+        })),
+      );
+      t.truthy(one, name);
+      t.deepEqual(one, other, `the charts of ${name} line up`);
+      t.notRegex((await panes.locator(".chart text").allTextContents()).join(), /@/);
+    }
   }
   t.deepEqual(errors, []);
 });

@@ -23,13 +23,32 @@ export function describeOutageCell(result: MeasuredCase): ScorecardCell | undefi
   // Another outage may have been longer than this one, although its lower bound is not.
   const { lower, upper } = getOutageBounds(longest);
   const bounds = { lower, upper: facts.endsInOutage ? Infinity : Math.max(upper, possibleOutage) };
-  const detail = describeOutages(facts)!.replace("writes unavailable for ", "");
+  const explanation = describeOutages(facts)!;
+  const isPlain =
+    explanation === `writes unavailable for ${formatBounds({ lower, upper }, lengthText)}`;
   return {
     tone: "degraded",
     text: formatBounds(bounds, lengthText),
     brief: formatBriefly(bounds),
-    ...(detail !== formatBounds({ lower, upper }, lengthText) && { detail }),
+    ...(!isPlain && { detail: qualifyOutage(longest), explanation }),
   };
+}
+
+/** A cell has one figure. Its explanation has the others. */
+function qualifyOutage({
+  places,
+  partitions,
+  isPartial,
+  hasRolledBackWrites,
+  series,
+}: OutageFacts) {
+  const qualifiers = [
+    places && `from ${describePlaces(places)}`,
+    (partitions || isPartial) && "some keys",
+    hasRolledBackWrites && "unavailable or rolled back",
+    series && "longest of several",
+  ];
+  return qualifiers.filter(Boolean).join(", ") || "details";
 }
 
 const findLongest = (outages: readonly (OutageFacts | undefined)[]): OutageFacts | undefined =>

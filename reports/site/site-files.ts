@@ -55,9 +55,7 @@ function renderStop(site: Site, stop: TourStop, index: number): Markup {
       ? markup`<p class="run-answer">This site was built without the scenario <code>${scenario}</code>. The command below shows its picture and results.</p>`
       : markup`${renderRunAnswer(page)}<div class="picture">${page.picture}</div>${caption !== undefined && markup`<p class="small soft">${caption}</p>`}`;
   const command = page?.replay ?? `npx quorate run ${scenario} --seed ${site.seed}`;
-  const playground = plan
-    ? markup`<a href="${getPlanLink(plan.options)}">${plan.label}</a>`
-    : markup`<a href="${getPlaygroundLink(scenario, site.seed)}">Open in the playground</a>`;
+  const playground = markup`<a href="${getPlaygroundLink(scenario, site.seed)}">Open in the playground</a>${plan && markup`<a href="${getPlanLink(plan.options)}">${plan.label}</a>`}`;
   return markup`<section class="stop" id="${id}"><header><div><p class="eyebrow">Stop ${String(index + 1)} of ${String(tourStops.length)}</p><h2>${title}</h2></div>${renderStepLinks(index)}</header>
 <div class="lesson">${paragraphs.map(([heading, text]) => markup`<p><b>${heading}</b> ${text}</p>`)}</div>
 ${run}

@@ -15,7 +15,7 @@ export interface TourStop {
   readonly lead?: { readonly picture: LeadPicture; readonly cases: readonly string[] };
   /** Explains what the picture shows, where the text alone would mislead. */
   readonly caption?: string;
-  /** Opens the playground's plan tab, for a scenario that is too slow to run in a browser. */
+  /** A second link, which opens the playground's plan tab. */
   readonly plan?: { readonly label: string; readonly options: string };
   readonly paragraphs: readonly (readonly [heading: string, text: string])[];
 }
@@ -25,8 +25,9 @@ export const tourStops: readonly TourStop[] = [
     id: "write-path",
     title: "The write path",
     question: "What happens before PutItem returns?",
-    scenario: "write-quorum",
-    lead: { picture: "animation", cases: ["dynamodb, two of three"] },
+    scenario: "quorum-writes",
+    caption:
+      "One follower is down, so the write is acknowledged once the other two replicas have it on disk.",
     paragraphs: [
       [
         "The key selects a partition.",
@@ -66,11 +67,12 @@ export const tourStops: readonly TourStop[] = [
     id: "leader-election",
     title: "Leader election",
     question: "What happens when the leader crashes?",
-    scenario: "leader-crash",
+    scenario: "leader-election",
+    lead: { picture: "animation", cases: ["leader crash"] },
     paragraphs: [
       [
         "The leader holds a lease.",
-        "A leader keeps its role by renewing a lease with its followers. When the followers stop hearing from it, one of them starts a Multi-Paxos election.",
+        "A leader keeps its role by renewing a lease with its followers. When the followers stop hearing from it, one of them confirms that with its peer and starts a Multi-Paxos election.",
       ],
       [
         "Majorities overlap.",
@@ -86,10 +88,9 @@ export const tourStops: readonly TourStop[] = [
     id: "cp-versus-ap",
     title: "CP versus AP",
     question: "Which side of a network partition keeps serving?",
-    scenario: "cassandra-network-partition",
-    lead: { picture: "partition", cases: ["dynamodb", "cassandra, ONE"] },
+    scenario: "cp-vs-ap",
     caption:
-      "The picture compares DynamoDB (CP) with Cassandra at ONE (AP). The full report also shows Cassandra at QUORUM.",
+      "Dynamo and Cassandra also have timeouts at first, until their load balancer or driver detects the partition.",
     paragraphs: [
       [
         "A network partition forces a choice.",
@@ -97,11 +98,11 @@ export const tourStops: readonly TourStop[] = [
       ],
       [
         "CP keeps consistency.",
-        "DynamoDB's writes and strong reads need a leader with a majority, so they fail on the minority side. Cassandra at QUORUM rejects them there too, although it does not guarantee linearizability.",
+        "DynamoDB's writes and strong reads need a leader with a majority, so they fail on the minority side. The majority side keeps serving, and elects a new leader if it needs one.",
       ],
       [
         "AP keeps availability.",
-        "Cassandra at ONE responds on both sides, which diverge until the network heals. The write with the latest timestamp then wins. The choice belongs to the consistency level, not only to the database.",
+        "Dynamo with R = W = 1 and Cassandra at ONE respond on both sides, which diverge until the network heals. Dynamo then keeps both versions, and Cassandra keeps the one with the latest timestamp. The choice belongs to the consistency level, not only to the database.",
       ],
     ],
   },
@@ -109,7 +110,7 @@ export const tourStops: readonly TourStop[] = [
     id: "gsi-lag",
     title: "GSI lag",
     question: "Why is a new item missing from the index?",
-    scenario: "index-lag",
+    scenario: "gsi-lag",
     paragraphs: [
       [
         "A GSI has its own partitions.",
@@ -129,9 +130,9 @@ export const tourStops: readonly TourStop[] = [
     id: "hot-partitions",
     title: "Hot partitions",
     question: "Why is a table throttled below its capacity?",
-    scenario: "hot-partition",
+    scenario: "hot-partition-throttling",
     caption:
-      "A simulated partition starts with a full token bucket, so it briefly serves more than its limit. This run shortens a split from minutes to seconds.",
+      "A simulated partition starts with a full token bucket, so it briefly serves more than its limit.",
     plan: {
       label: "Plan a hot key in the playground",
       options: "--rate 1500/s --writes 1 --keys 1 --sort-keys 1 --duration 1h",
@@ -142,12 +143,12 @@ export const tourStops: readonly TourStop[] = [
         "One partition serves up to 1,000 WCU and 3,000 RCU. Requests above that limit are throttled, however much capacity the rest of the table has.",
       ],
       [
-        "A split adds throughput.",
-        "DynamoDB splits a partition that stays hot, which takes minutes in the real service. If the traffic is spread over many keys, each half takes a part of it and has the full limit.",
+        "One item cannot be split.",
+        "DynamoDB splits a partition that stays hot, which helps if its traffic is spread over many keys. A single hot item stays within one partition's limit.",
       ],
       [
-        "One item cannot be split.",
-        "A single hot item stays within one partition's limit. The fix is in the key design: spread its writes over several keys, for example with a suffix.",
+        "Write sharding spreads the load.",
+        "The fix is in the key design. A suffix turns the hot key into many keys, which hash to different partitions. A read must then combine them.",
       ],
     ],
   },

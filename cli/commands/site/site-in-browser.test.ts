@@ -16,7 +16,7 @@ const root = `${pathToFileURL(directory).href}/`;
 test.after.always(() => rmSync(directory, { recursive: true, force: true }));
 
 /** The other stops take too long to simulate. */
-const builtStops = ["leader-crash", "write-quorum", "index-lag"];
+const builtStops = ["leader-election", "quorum-writes", "gsi-lag"];
 let built: Promise<unknown> | undefined;
 const buildSite = (): Promise<unknown> =>
   (built ??= type("site", ...builtStops, "--jobs", "1", "--out", "."));
@@ -86,7 +86,7 @@ test.serial(
     }
     await page.locator(".stop:target [rel=prev]").click();
     t.is(page.url(), `${root}tour.html#gsi-lag`);
-    const { out } = await type("run", "leader-crash", "--seed", "1", "--no-report");
+    const { out } = await type("run", "leader-election", "--seed", "1", "--no-report");
     const answer = await readText(page, "#leader-election .run-answer b");
     t.true(/\d/.test(answer) && out.includes(answer), answer);
 
@@ -110,15 +110,15 @@ test.serial("search works by keyboard, and its query stays text [needs chromium]
   await page.waitForURL(`${root}search.html?q=leader+crashed`);
   const listResults = (): Promise<readonly (string | null)[]> =>
     page.locator("#matches a").evaluateAll((all) => all.map((each) => each.getAttribute("href")));
-  t.is((await listResults())[0], "leader-crash.html");
+  t.is((await listResults())[0], "leader-election.html");
   for (const key of ["ArrowDown", "ArrowDown", "ArrowUp", "Enter"]) await page.keyboard.press(key);
-  await page.waitForURL(`${root}leader-crash.html`);
+  await page.waitForURL(`${root}leader-election.html`);
   await page.goBack();
 
   for (const [query, first] of [
     ["W4", "claims.html#W4"],
     ["limits for CI", "docs/capacity.html#limits-for-ci"],
-    ["what is GSI lag?", "index-lag.html"],
+    ["what is GSI lag?", "gsi-lag.html"],
   ] as const) {
     await page.locator("#query").fill(query);
     t.is((await listResults())[0], first);
@@ -175,10 +175,10 @@ test.serial(
   async (t) => {
     const viewport = { width: 360, height: 740 };
     const { page } = await openSite(t, await openBrowser(t), { viewport });
-    await page.goto(`${root}leader-crash.html`);
+    await page.goto(`${root}leader-election.html`);
     t.is(await page.evaluate("document.documentElement.scrollWidth"), viewport.width);
     await page.locator(".site-open").click();
-    const { out } = await type("run", "leader-crash", "--seed", "1", "--json", "--no-report");
+    const { out } = await type("run", "leader-election", "--seed", "1", "--json", "--no-report");
     await page.getByText(JSON.parse(out).fingerprint).first().waitFor({ state: "attached" });
     t.regex(await page.locator("textarea").first().inputValue(), /crash: /);
   },

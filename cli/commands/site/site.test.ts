@@ -3,6 +3,7 @@ import { join } from "node:path";
 import test from "ava";
 import { waysToStart } from "../../../reports/site/front-page.ts";
 import { tourStops } from "../../../reports/site/tour-stops.ts";
+import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { createTestCli } from "../../commands.test-helper.ts";
 import { memoryIo } from "../../memory-io.test-helper.ts";
@@ -57,8 +58,8 @@ test("each scenario is simulated once, and only the whole site compares by defau
     [...listEmbedded([], false)].sort(),
     ["compare network-partition", "leader-zone-outage", ...stops].sort(),
   );
-  const some = ["write-quorum", "network-partition", "index-lag"];
-  t.deepEqual(listEmbedded(some, false), ["write-quorum", "index-lag"]);
+  const some = ["quorum-writes", "network-partition", "gsi-lag"];
+  t.deepEqual(listEmbedded(some, false), ["quorum-writes", "gsi-lag"]);
   t.is(listEmbedded(some, true)[0], "compare network-partition");
   const aliases = ["minority-cut", "network-partition"];
   t.deepEqual(planPages(all, [...aliases, "minority-cut"], false), [
@@ -67,6 +68,8 @@ test("each scenario is simulated once, and only the whole site compares by defau
 });
 
 test("the tour names scenarios and cases that exist", async (t) => {
+  const stops = new Set(tourStops.map(({ scenario }) => scenario));
+  for (const topic of coreScenarios) t.true(stops.has(topic), topic);
   const all = await readScenarioIndex(memoryIo({ directory: ".", scenarios }));
   for (const { scenario, lead } of tourStops) {
     const { cases } = all.find(({ name }) => name === scenario)!;

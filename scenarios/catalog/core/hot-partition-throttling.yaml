@@ -22,7 +22,6 @@ answer:
     case: one hot key
     text: One key lives in one partition, which serves at most 1,000 WCU whatever the table's capacity is.
 picture: throttling
-metrics: [throttledShare]
 demonstration: true
 
 catalog: { topic: core, seeds: 50, metrics: [throttledShare] }

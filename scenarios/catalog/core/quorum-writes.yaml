@@ -2,7 +2,7 @@ question: Why does a write wait for two of three replicas?
 source: DynamoDB's paper (ATC '22), §3 (write quorum of two of three)
 
 systems: [dynamodb]
-workload: { rate: 20/s, writes: 100%, keys: 20 }
+workload: { rate: 20/s, writes: 80%, reads: strong, keys: 20 }
 faults: [{ at: 1s, crash: follower, for: 3s }]
 duration: 5s
 
@@ -36,7 +36,8 @@ answer:
   cause:
     case: W=2, one down
     text: A write is acknowledged once W replicas have it on disk. With two, every majority has the write, and one replica can fail.
-headline: ["W=1, failover", "W=3, one down"]
+headline: ["W=2, one down", "W=1, failover"]
+picture: animation
 metrics: [lost, longestOutage]
 demonstration: { compared: "W=2, failover", comparedQuestion: Does a failover lose acknowledged writes? }
 

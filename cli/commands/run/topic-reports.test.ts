@@ -1,0 +1,79 @@
+/** Each topic's report shows its lesson. */
+
+import test from "ava";
+import { describeOutageCell } from "../../../properties/outcome/availability-cells.ts";
+import { getMetrics } from "../../../properties/results/metric-aliases.ts";
+import type { RunRecording } from "../../../properties/results/run-result.ts";
+import { renderLeadSection } from "../../../reports/lead/lead-section.ts";
+import { createCaseView } from "../../../reports/viewer/case-view.ts";
+import cpVsAp from "../../../scenarios/catalog/generated/cp-vs-ap.generated.ts";
+import gsiLag from "../../../scenarios/catalog/generated/gsi-lag.generated.ts";
+import quorumWrites from "../../../scenarios/catalog/generated/quorum-writes.generated.ts";
+import { runScenario } from "../../../scenarios/engine/run.ts";
+import type { Scenario } from "../../../scenarios/engine/scenario.ts";
+
+function record(scenario: Scenario) {
+  const options = { seed: 7, changes: {}, mode: "fast", record: true } as const;
+  const { result, cases }: RunRecording = runScenario(scenario, options).recording;
+  const views = cases.map((each, index) => createCaseView(each, index + 1, cases.length));
+  const lead = renderLeadSection(result, views)!;
+  const listTexts = (pattern: RegExp) => [
+    ...new Set([...lead.content.markup.matchAll(pattern)].map(([, text]) => text!.trim())),
+  ];
+  return { result, cases, lead, listTexts };
+}
+
+test("quorum-writes opens with a write that is acknowledged after two of three disks have it", (t) => {
+  const { result, cases, lead } = record(quorumWrites);
+  t.is(lead.picture, "animation");
+  t.regex(lead.excerpt.markup, /The path of a write.*W=2, one down/s);
+  const { text, events } = cases[0]!.film!.steps.find(({ isKey }) => isKey)!;
+  t.regex(text, /receives an acknowledgment/);
+  const response = events!.findIndex((each) => each.text.includes("sends the response"));
+  const flushes = events!
+    .slice(0, response)
+    .flatMap((each) => /(storage-\S+) [^.]*flushes/.exec(each.text)?.[1] ?? []);
+  t.is(new Set(flushes).size, 2);
+
+  const steps = cases.flatMap(({ film, films = {} }) =>
+    [film!, ...Object.values(films)].flatMap((each) => each.steps),
+  );
+  for (const { text } of steps.flatMap((step) => [step, ...step.events!])) {
+    const sentences = text.split(/(?<=\.) /);
+    t.deepEqual(sentences, [...new Set(sentences)]);
+  }
+  for (const each of result.cases) {
+    t.true(getMetrics(each).strongReadAttemptsServed!.value > 0);
+    const { text, detail = "" } = describeOutageCell(each)!;
+    t.true(`${text} ${detail}`.split(/\d\sm?s\b/).length <= 2, "a cell has one figure");
+  }
+});
+
+test("cp-vs-ap draws every system, and its AP timeouts end once the partition is detected", (t) => {
+  const { result, cases, listTexts } = record(cpVsAp);
+  t.deepEqual(listTexts(/pane-heading"><h3>(.*?)</g), ["DynamoDB", "Dynamo R1W1", "Cassandra ONE"]);
+  for (const each of result.cases) {
+    const { text, detail } = describeOutageCell(each)!;
+    t.regex(`${text} (${detail})`, /^[^/]+ \/ [^/]+ \(majority \/ minority\)$/);
+  }
+  const [dynamo, cassandra] = cases.slice(1).map(({ operations }) => {
+    const unserved = operations.filter(({ outcome }) => outcome !== "ok");
+    return Math.max(...unserved.map(({ invoked }) => invoked)) / 1e6 - 2;
+  });
+  t.true(dynamo! > 0 && dynamo! < 2, `${dynamo} s`);
+  t.true(cassandra! > 30 && cassandra! < 36, `${cassandra} s`);
+  t.regex(result.explanation!, /load balancer or Cassandra's driver detects the partition/);
+});
+
+test("gsi-lag has stale queries beside fresh reads, and lanes for the GSI's replicas only", (t) => {
+  const { result, lead, listTexts } = record(gsiLag);
+  t.regex(result.explanation!, /queries, [1-9][\d.]* % were stale.*strong reads, 0 % were stale/);
+  t.true(getMetrics(result.cases[0]!).indexLagP99!.value <= 100);
+  t.regex(result.subject!.clauses[0]!, /assumed median/);
+  const lanes = listTexts(/class="side"[^>]*>(.*?)</g);
+  t.deepEqual(
+    lanes.map((label) => /^storage-([abc])-\d$/.exec(label)?.[1]),
+    ["a", "b", "c", "a", "b", "c"],
+  );
+  t.regex(lead.content.markup, />of my-table\/by-state-\d+</);
+});

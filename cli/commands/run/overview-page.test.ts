@@ -162,7 +162,7 @@ test("the five topics have charts, and open in the playground [needs chromium]",
       const [one, other] = await Promise.all(
         pair.map(async (chart) => ({
           top: (await chart.boundingBox())!.y,
-          axis: listMatches(await chart.innerHTML(), /"rule" d="(.*?)"/g),
+          axis: listMatches(await chart.innerHTML(), /"rule" d="(.*?)"/g).at(-1),
         })),
       );
       t.truthy(one, name);

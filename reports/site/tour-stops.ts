@@ -68,7 +68,7 @@ export const tourStops: readonly TourStop[] = [
     title: "Leader election",
     question: "What happens when the leader crashes?",
     scenario: "leader-election",
-    lead: { picture: "animation", cases: ["leader crash"] },
+    lead: { picture: "animation", cases: ["dynamodb, leader crash"] },
     paragraphs: [
       [
         "The leader holds a lease.",

@@ -88,7 +88,7 @@ test.serial(
     t.is(page.url(), `${root}tour.html#gsi-lag`);
     const { out } = await type("run", "leader-election", "--seed", "1", "--no-report");
     const answer = await readText(page, "#leader-election .run-answer b");
-    t.true(/\d/.test(answer) && out.includes(answer), answer);
+    t.true(/\d/.test(answer) && out.replaceAll(/\s+/g, " ").includes(answer), answer);
 
     const scripted = await openSite(t, browser);
     await scripted.page.goto(`${root}tour.html#leader-election`);
@@ -110,9 +110,9 @@ test.serial("search works by keyboard, and its query stays text [needs chromium]
   await page.waitForURL(`${root}search.html?q=leader+crashed`);
   const listResults = (): Promise<readonly (string | null)[]> =>
     page.locator("#matches a").evaluateAll((all) => all.map((each) => each.getAttribute("href")));
-  t.is((await listResults())[0], "leader-election.html");
+  t.is((await listResults())[0], "tour.html#leader-election");
   for (const key of ["ArrowDown", "ArrowDown", "ArrowUp", "Enter"]) await page.keyboard.press(key);
-  await page.waitForURL(`${root}leader-election.html`);
+  await page.waitForURL(`${root}tour.html#leader-election`);
   await page.goBack();
 
   for (const [query, first] of [

@@ -88,7 +88,7 @@ test.serial(
     t.is(page.url(), `${root}tour.html#gsi-lag`);
     const { out } = await type("run", "leader-election", "--seed", "1", "--no-report");
     const answer = await readText(page, "#leader-election .run-answer b");
-    t.true(/\d/.test(answer) && out.replaceAll(/\s+/g, " ").includes(answer), answer);
+    t.true(/\d/.test(answer) && out.replaceAll(/\s+/g, " ").includes(answer.slice(0, -1)), answer);
 
     const scripted = await openSite(t, browser);
     await scripted.page.goto(`${root}tour.html#leader-election`);

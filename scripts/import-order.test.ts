@@ -57,6 +57,10 @@ test("the import check fails on a cycle between any two folders of a layer", (t)
       return others.map((to) => [`${layer}/${from}`, `${layer}/${to}`] as const);
     });
   });
+  // The source of `quorate test` is in a folder named "test", but only a layer's own is exempt.
+  write("api/type.ts", "export type T = string;");
+  write("cli/commands/test/user.ts", 'import type { T } from "../../../api/type.ts";');
+  write("cli/test/user.ts", 'import type { T } from "../../api/type.ts";');
   const { status, stdout } = spawnSync(
     process.execPath,
     [
@@ -73,4 +77,6 @@ test("the import check fails on a cycle between any two folders of a layer", (t)
     [],
   );
   t.false(isRejected("cli/commands", "cli/options"));
+  t.true(isRejected("cli/commands/test", "api"));
+  t.false(isRejected("cli/test", "api"));
 });

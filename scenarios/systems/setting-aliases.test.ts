@@ -31,6 +31,7 @@ import { dynamo } from "./dynamo.ts";
 import { dynamodb, fleet } from "./dynamodb.ts";
 import { metadata2015 } from "./metadata-2015.ts";
 import { mongodb } from "./mongodb.ts";
+import { databaseNames, listedSystems } from "./registry/databases.ts";
 import { relational } from "./relational.ts";
 
 const createFleet = (options: object = {}) => fleet({ tables: [], ...options });
@@ -45,6 +46,14 @@ const owners = [
   ["mongodb", mongodb, mongodbTable],
   ["relational", relational, relationalTable],
 ] as const;
+
+test("the aliases of every database are tested", (t) => {
+  for (const name of databaseNames)
+    t.true(
+      owners.some(([scope]) => scope === name),
+      name,
+    );
+});
 
 /** Returns a valid value other than the default, as text and as a parsed value. */
 function findOtherValue({
@@ -149,9 +158,9 @@ test("the settings have the terms of the papers and the real systems", (t) => {
     for (const name of Object.keys(table)) t.notRegex(name, /(Patience|Every|Most|Least|Takes)$/);
 });
 
-test("a released name in a file of several databases reaches no additional one", (t) => {
-  const databases = [cassandra, dynamo, dynamodb, mongodb, relational];
-  const all = databases.flatMap((create) => listAllSettings(create()));
+test("a released name in a file of several databases reaches no additional one", async (t) => {
+  const databases = await Promise.all(listedSystems.map(({ load }) => load([])));
+  const all = databases.flatMap((system) => listAllSettings(system));
   const wasAccepted = ({ name, alias = name, native = [] }: StandardSetting, wanted: string) =>
     [alias, ...native].includes(wanted);
   for (const setting of all.filter((each) => !wasAccepted(each, each.name))) {

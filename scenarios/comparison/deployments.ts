@@ -117,7 +117,11 @@ async function deployOtherDatabase(
   fileTable: DeployedTable | undefined,
 ): Promise<DeployedSystem> {
   const table = fileTable ?? findBaseCase(scenario).table;
-  const { topology, workload } = scenario;
+  // The compared case of a demonstration file may have its own workload and machines.
+  const { topology, workload } =
+    scenario.isDemonstration && scenario.file
+      ? getClientLayout(scenario, findBaseCase(scenario))
+      : scenario;
   if (fileTable === undefined && table?.regions !== undefined) {
     const obstacle = "its data centers must be described in a scenario file";
     return { system: await listed.load([]), deployment: {}, obstacle };

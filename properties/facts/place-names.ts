@@ -11,15 +11,35 @@ type Clients = Pick<ZoneFacts, "zone" | "region" | "access" | "share">;
 export const getZoneName = ({ zone, region = "" }: Pick<Clients, "zone" | "region">): string =>
   toDisplayName(zone, { [region]: true });
 
-/** Returns an empty text if none of the zones was unavailable. */
-export function describeUnavailableZones(zones: readonly Clients[], all = zones): string {
+/**
+ * Returns an empty text if none of the zones was unavailable.
+ *
+ * @param usual the zones in the run without faults. A repair cannot end what they have too.
+ */
+export function describeUnavailableZones(
+  zones: readonly Clients[],
+  all = zones,
+  usual: readonly Clients[] = [],
+): string {
+  const describeEnd = (subset: readonly Clients[]) =>
+    subset.every(({ zone, access, share }) =>
+      usual.some(
+        (each) =>
+          each.zone === zone &&
+          each.access === access &&
+          each.share &&
+          (share! < 1 || each.share === 1),
+      ),
+    )
+      ? ""
+      : " until repair";
   const whole = zones.filter(({ share }) => share === 1);
   const partial = zones.filter(({ share = 1 }) => share < 1);
   const percent = partial.reduce((sum, { share }) => sum + 100 * share!, 0) / partial.length;
   return [
-    whole.length > 0 && `unavailable until repair${nameClients(whole, all)}`,
+    whole.length > 0 && `unavailable${describeEnd(whole)}${nameClients(whole, all)}`,
     partial.length > 0 &&
-      `${Math.ceil(percent)}\u00a0% unavailable until repair${nameClients(partial, all)}`,
+      `${Math.ceil(percent)}\u00a0% unavailable${describeEnd(partial)}${nameClients(partial, all)}`,
   ]
     .filter(Boolean)
     .join("; ");

@@ -59,7 +59,7 @@ export function summarizeImpact(
       "unavailable",
       running.length === 0 && clients.length > 0 && "every client is down until repair",
     ],
-    ["unavailable", describeUnavailableZones(running)],
+    ["unavailable", describeUnavailableZones(running, running, usual?.clients)],
     [
       "unknown",
       clients.length === 0

@@ -68,7 +68,7 @@ async function dispatch(args: readonly string[], io: Io): Promise<ExitCode> {
     .addHelpText(
       "after",
       formatExamples({
-        command: "npx quorate leader-crash --seed 7 --quiet",
+        command: "npx quorate leader-election --seed 7 --quiet",
         output: ["outcome: …", "verdict: holds — …"],
       }),
     );

@@ -76,19 +76,19 @@ const withCompareOptions = (command: Command): Command =>
 
 const examples = formatExamples(
   {
-    command: "npx quorate compare network-partition --systems dynamodb,dynamo --seed 7",
+    command: "npx quorate compare cp-vs-ap --systems dynamodb,dynamo --seed 7",
     output: [
       "…",
       "▲ dynamodb (CP) … linearizable …",
       "▲ dynamo (AP) … stale …",
       "…",
-      "report: store/compare-network-partition/…",
+      "report: store/compare-cp-vs-ap/…",
       "…",
     ],
   },
   {
-    command: "npx quorate compare hot-partition",
-    output: ["quorate: hot-partition uses table features specific to dynamodb …"],
+    command: "npx quorate compare hot-partition-throttling",
+    output: ["quorate: hot-partition-throttling uses table features specific to dynamodb …"],
   },
 );
 

@@ -54,7 +54,7 @@ export const exportCommand: CommandFactory = (io, done) =>
       "after",
       formatExamples(
         {
-          command: "npx quorate run leader-crash --seed 7 --out crash --quiet",
+          command: "npx quorate run leader-election --seed 7 --out crash --quiet",
           output: ["outcome: …", "verdict: holds — …"],
         },
         {

@@ -71,12 +71,12 @@ export const filmCommand: CommandFactory = (io, done) =>
     .addHelpText(
       "after",
       formatExamples({
-        command: "npx quorate film leader-crash --seed 7",
+        command: "npx quorate film leader-election --seed 7",
         output: [
-          "How a follower took over after the leader crashed",
+          "How a follower took over after the leader crashed · leader crash",
           "1  write: …",
           "…",
-          "film: leader-crash-film.html",
+          "film: leader-election-film.html",
         ],
       }),
     )

@@ -44,19 +44,15 @@ export const listCommand: CommandFactory = (io, done) =>
       formatExamples(
         {
           command: "npx quorate list --all",
-          output: [
-            "…",
-            "leader-crash …  How long does failover take when the leader crashes, …",
-            "…",
-          ],
+          output: ["…", "leader-election …  How long do writes stop when a replica fails?", "…"],
         },
         {
           command: "npx quorate list GSI lag",
-          output: ["…", "index-lag …", "…"],
+          output: ["…", "gsi-lag …", "…"],
         },
         {
-          command: "npx quorate list hot-partition",
-          output: ["hot-partition", "  question …", "…", "  cases …", "…"],
+          command: "npx quorate list hot-partition-throttling",
+          output: ["hot-partition-throttling", "  question …", "…", "  cases …", "…"],
         },
         {
           command: "npx quorate list --claims",

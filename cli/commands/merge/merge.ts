@@ -40,12 +40,12 @@ export const mergeCommand: CommandFactory = (io, done) =>
       formatExamples(
         {
           command:
-            "npx quorate sweep leader-crash --seeds 1..4 --for 1s --jobs 1 --shard 1/2 --out one --quiet",
+            "npx quorate sweep leader-election --seeds 1..4 --for 1s --jobs 1 --shard 1/2 --out one --quiet",
           output: ["…"],
         },
         {
           command:
-            "npx quorate sweep leader-crash --seeds 1..4 --for 1s --jobs 1 --shard 2/2 --out two --quiet",
+            "npx quorate sweep leader-election --seeds 1..4 --for 1s --jobs 1 --shard 2/2 --out two --quiet",
           output: ["…"],
         },
         {

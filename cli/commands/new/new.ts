@@ -63,8 +63,8 @@ export const newCommand: CommandFactory = (io, done) =>
       formatExamples(
         { command: "npx quorate new scenario mine.yaml", output: ["wrote mine.yaml: …", "…"] },
         {
-          command: "npx quorate new scenario crash.yaml --from leader-crash",
-          output: ["wrote crash.yaml: a copy of leader-crash", "…"],
+          command: "npx quorate new scenario crash.yaml --from leader-election",
+          output: ["wrote crash.yaml: a copy of leader-election", "…"],
         },
         { command: "npx quorate new scenario mine.mjs", output: ["wrote mine.mjs: …", "…"] },
         { command: "npx quorate new protocol store.mjs", output: ["wrote store.mjs: …", "…"] },

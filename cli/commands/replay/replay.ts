@@ -65,7 +65,7 @@ export const replayCommand: CommandFactory = (io, done) =>
       "after",
       formatExamples(
         {
-          command: "npx quorate run leader-crash --seed 7 --out crash --quiet",
+          command: "npx quorate run leader-election --seed 7 --out crash --quiet",
           output: ["outcome: …", "verdict: holds — …"],
         },
         {

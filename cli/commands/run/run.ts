@@ -164,13 +164,13 @@ const withAdvancedOptions = (command: Command): Command =>
 
 const examples = formatExamples(
   {
-    command: "npx quorate run leader-crash --seed 7",
+    command: "npx quorate run leader-election --seed 7",
     output: [
       "…",
-      "report  store/leader-crash/…/report.html",
-      "outcome: ▲ Writes unavailable for …",
+      "report  store/leader-election/…/report.html",
+      "outcome: ▲ A leader's crash left writes unavailable for …",
       "verdict: holds — …",
-      "replay: npx quorate run leader-crash --seed 7",
+      "replay: npx quorate run leader-election --seed 7",
     ],
   },
   {
@@ -178,13 +178,13 @@ const examples = formatExamples(
     output: ["…", "report  store/overview/…/overview.html", "…"],
   },
   {
-    command: "npx quorate run leader-crash --seeds 1..3",
+    command: "npx quorate run leader-election --seeds 1..3",
     output: ["…", "verdict: holds — no check failed on any of 3 seeds."],
   },
   {
-    command: "npx quorate run leader-crash --seed 7 --set leaderLease=4s --quiet",
+    command: "npx quorate run leader-election --seed 7 --set leaderLease=4s --quiet",
     output: [
-      "outcome: ▲ Writes unavailable for 3.79 s…",
+      "outcome: ▲ A leader's crash left writes unavailable for 3.92 s…",
       "verdict: holds — With leaderLease=4s: No check failed.",
     ],
   },
@@ -193,7 +193,7 @@ const examples = formatExamples(
     output: ["verdict: holds — 2 of 2 claims demonstrated…"],
   },
   {
-    command: "npx quorate run leader-crash --set leaderLeese=4s",
+    command: "npx quorate run leader-election --set leaderLeese=4s",
     output: ['quorate: unknown setting "leaderLeese": did you mean leaderLease?'],
   },
 );

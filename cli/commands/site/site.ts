@@ -58,7 +58,7 @@ export const siteCommand: CommandFactory = (io, done) =>
     .addHelpText(
       "after",
       formatExamples({
-        command: "npx quorate site leader-crash network-partition --out site",
+        command: "npx quorate site leader-election cp-vs-ap --out site",
         output: ["open site/index.html"],
       }),
     )

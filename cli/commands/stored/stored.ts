@@ -20,7 +20,10 @@ export const storedCommand: CommandFactory = (io, done) =>
     .addHelpText(
       "after",
       formatExamples(
-        { command: "npx quorate sweep leader-crash --seeds 1..4 --for 1s --jobs 1", output: ["…"] },
+        {
+          command: "npx quorate sweep leader-election --seeds 1..4 --for 1s --jobs 1",
+          output: ["…"],
+        },
         { command: "npx quorate stored", output: ["1 sweep", "open store/index.html"] },
       ),
     )

@@ -35,7 +35,7 @@ export const sweepCommand: CommandFactory = (io, done) => {
     .addHelpText(
       "after",
       formatExamples({
-        command: "npx quorate sweep leader-crash --seeds 1..4 --for 1s --jobs 1",
+        command: "npx quorate sweep leader-election --seeds 1..4 --for 1s --jobs 1",
         output: ["…", "verdict: holds — no check failed in any of 4 runs."],
       }),
     )

@@ -91,15 +91,15 @@ export const traceCommand: CommandFactory = (io, done) =>
     .addHelpText(
       "after",
       formatExamples({
-        command: "npx quorate trace leader-crash --seed 7 --request r9",
+        command: "npx quorate trace leader-election --seed 7 --request r9",
         output: [
-          "# leader-crash, seed 7",
-          "…  client-b-3    timer arrival",
-          "                              send router-b: put r9 key-3=9",
+          "# leader-election, seed 7",
+          "…  client-b-2    timer arrival",
+          "                              send balancer-b: put r9 items/key-1=9",
           "…",
-          "…  storage-a     append-ack 2 of 1.a from storage-b",
+          "…  items@storage-b-1  append-ack 10 of 1.b from items@storage-c-1",
           "                              mark write-acknowledged",
-          "                              send router-b: done r9 9",
+          "                              send storage-b-1: done r9 9",
           "…",
         ],
       }),

@@ -67,7 +67,7 @@ export async function findScenario(
   const listed =
     (await options.loadReleasedScenario?.(currentName)) ??
     (file && (await load(file, currentName)));
-  const scenario = listed && (await editPaths(listed, options.changes ?? {}));
+  const scenario = listed && (await editPaths(listed, options));
   // A run that was started by an alias keeps the alias as its name, because output folders, JSON
   // fields and config hashes contain the name.
   if (scenario !== undefined) return currentName === name ? scenario : { ...scenario, name };
@@ -98,12 +98,13 @@ export async function findScenario(
 const editedScenarios = new WeakMap<Scenario, Map<string, Promise<Scenario>>>();
 
 /** A scenario in code has no paths, which the check of the settings reports. */
-function editPaths(scenario: Scenario, changes: Readonly<Record<string, string>>) {
+function editPaths(scenario: Scenario, { changes = {}, fileOptions }: LoadOptions) {
   if (!fileEditors.has(scenario)) return scenario;
   const edited = editedScenarios.get(scenario) ?? new Map<string, Promise<Scenario>>();
   editedScenarios.set(scenario, edited);
-  const key = JSON.stringify(selectPaths(changes));
-  if (!edited.has(key)) edited.set(key, editScenario(scenario, changes));
+  const { keepsCaseValues } = fileOptions ?? {};
+  const key = JSON.stringify([selectPaths(changes), keepsCaseValues]);
+  if (!edited.has(key)) edited.set(key, editScenario(scenario, changes, keepsCaseValues));
   return edited.get(key)!.catch(rejectAsUsage);
 }
 

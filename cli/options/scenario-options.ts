@@ -2,6 +2,7 @@ import type { PlanDemand } from "../../scenarios/capacity/plan/options.ts";
 import { withStartingCapacity } from "../../scenarios/capacity/plan/starting-capacity.ts";
 import { removeFaults, replaceFaults } from "../../scenarios/engine/overrides/fault-replacement.ts";
 import { withoutControlRuns } from "../../scenarios/engine/overrides/main-cases.ts";
+import { mergeIdenticalCases } from "../../scenarios/engine/overrides/merge-cases.ts";
 import { shortenScenario } from "../../scenarios/engine/overrides/shorten-scenario.ts";
 import {
   underRandomFaults,
@@ -92,7 +93,8 @@ function applyOptions(
   // Drop the scenario's prepared answer to its question, because it applies only to the original
   // workload and faults.
   const { answer: _, ...changed } = current;
-  if (current.cases.length > 0) return current === base ? base : changed;
+  if (current.cases.length > 0)
+    return mergeIdenticalCases(current === base ? base : changed, changes);
   throw new UsageError(
     `${scenario.name} has only control runs: expected at least one case that should pass`,
   );

@@ -77,7 +77,11 @@ export function applyVariant<Given extends Options>(
 ): Given {
   let { changes, load } = options;
   for (const [path, text] of Object.entries(variant?.values ?? {})) {
-    const flag = isDataFile(name) ? undefined : optionsByPath.get(path);
+    // Only my-table accepts the flags of a table. Other named scenarios have it in their files.
+    const isEdit =
+      isDataFile(name) ||
+      (path.startsWith("table.") && splitSystemSuffix(name).base !== "my-table");
+    const flag = isEdit ? undefined : optionsByPath.get(path);
     if (flag === undefined) changes = { ...changes, [path]: text };
     else if (allOptions[flag].value !== undefined) load = { ...load, [flag]: text };
     else if (text === "true") load = { ...load, [flag]: "" };

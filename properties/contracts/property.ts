@@ -180,6 +180,8 @@ export interface MetricProperty extends CheckDescription {
   readonly kind: "figure";
   /** Makes `holds` a required expectation, which no change of faults or workload drops. */
   readonly isRequired?: true;
+  /** The check refers to another case, which must therefore run. */
+  readonly usesEarlierCases?: true;
   readonly name: string;
   readonly statement: string;
   readonly source: string;
@@ -237,7 +239,7 @@ export const defineFinalCheck = (check: Omit<FinalCheck, "kind" | "judge">): Fin
 
 /** Defines a check of a case's metrics. */
 export const defineMetricCheck = (check: Omit<MetricCheck, "kind" | "judge">): MetricCheck =>
-  defineCheck("defineMetricCheck", "figure", check, { isRequired: true });
+  defineCheck("defineMetricCheck", "figure", check, { isRequired: true, usesEarlierCases: false });
 
 /** Runs a check that a user may have written, with either `check` or the earlier `judge`. */
 export const runCheck = <Inputs extends unknown[]>(

@@ -50,13 +50,15 @@ export const quoteCheckLabel = (name: string, label = name): string =>
 interface NamedCase {
   readonly name: string;
   readonly system: string;
+  readonly label?: string | undefined;
 }
 
 /** Returns the name of a case for readers. It includes the system only if the cases differ in it. */
 export function getCaseLabel(
   { lead, cases }: { readonly lead?: Lead; readonly cases: readonly NamedCase[] },
-  { name, system }: NamedCase,
+  { name, system, label: ownLabel }: NamedCase,
 ): string {
+  if (ownLabel !== undefined) return ownLabel;
   const shortName = name.startsWith(`${system}, `) ? name.slice(system.length + 2) : name;
   const label = findLeadLabel(lead, name) ?? findLeadLabel(lead, shortName);
   const namesSystem = shortName.toLowerCase().split(/\W/).includes(system);

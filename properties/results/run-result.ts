@@ -122,6 +122,10 @@ export interface CaseResult {
    * off".
    */
   readonly name: string;
+  /** Replaces the name for readers, if an override made some of the scenario's cases identical. */
+  readonly label?: string;
+  /** Set with `label`: the names of the identical cases that ran once, as this case. */
+  readonly mergedCases?: readonly string[];
   readonly system: string;
   readonly verdict: Verdict;
   /** A one-sentence summary of the result. */

@@ -46,6 +46,8 @@ export interface FindingCount extends SampleFinding {
 export interface CaseSample {
   readonly case: string;
   readonly label?: string;
+  /** The identical cases that ran once, as this case. */
+  readonly mergedCases?: readonly string[];
   readonly system?: string;
   /** The case lacks the mechanism under test, so it does not decide the outcome. */
   readonly isControl?: true;
@@ -112,7 +114,10 @@ export interface MetricDistribution {
 /** The runs of one case with one combination of values. */
 export interface StudyPoint
   extends Variant,
-    Pick<CaseSample, "case" | "label" | "isControl" | "bug" | "keyMetrics" | "deadline"> {
+    Pick<
+      CaseSample,
+      "case" | "label" | "mergedCases" | "isControl" | "bug" | "keyMetrics" | "deadline"
+    > {
   readonly scenario: string;
   /** The index of the same case with the first values or, if nothing is varied, of the first case. */
   readonly reference?: number;

@@ -139,11 +139,21 @@ export class StudyCollector {
 
   /** Points are ordered by scenario, case and values. A baseline follows its point. */
   finish(): Study {
-    const all = [...this.points.values()].sort(({ first: one }, { first: other }) => {
+    const unsorted = [...this.points.values()];
+    const toKey = (name: PointName) => `${name.scenario} ${this.locate(name)} ${name.case}`;
+    // The runs without faults may have fewer cases, so a baseline takes the position of its point.
+    const positions = new Map(
+      unsorted.flatMap(({ first: { name, position } }) =>
+        name.baseline ? [] : [[toKey(name), position]],
+      ),
+    );
+    const findPosition = ({ name, position }: PointColumns["first"]): number =>
+      (name.baseline && positions.get(toKey(name))) ?? position;
+    const all = unsorted.toSorted(({ first: one }, { first: other }) => {
       if (one.name.scenario !== other.name.scenario)
         return one.name.scenario < other.name.scenario ? -1 : 1;
       return (
-        one.position - other.position ||
+        findPosition(one) - findPosition(other) ||
         this.locate(one.name) - this.locate(other.name) ||
         Number(!!one.name.baseline) - Number(!!other.name.baseline) ||
         (one.name.case < other.name.case ? -1 : 1)
@@ -222,8 +232,11 @@ export class StudyCollector {
     const usual = varied.length > 1 ? varied[0]! : peers.find(({ baseline }) => !baseline)!;
     // A varied system changes the name of its case.
     const reference = this.locate(start) < this.locate(varied[0]!) ? start : usual;
-    const baseline = sameCase.find(
-      (each) => each.baseline && this.locate(each) === this.locate(point),
+    const baseline = peers.find(
+      (each) =>
+        each.baseline &&
+        (each.mergedCases ?? [each.case]).includes(point.case) &&
+        this.locate(each) === this.locate(point),
     );
     return {
       ...(reference !== point && { reference: all.indexOf(reference) }),

@@ -1,7 +1,8 @@
 /** Reduces the result of a run to what a study keeps. */
 
 import { getCaseFacts } from "../facts/stored-facts.ts";
-import { listScenarioMetrics, selectMetrics } from "../metrics/metric-labels.ts";
+import { findMetricRecord, listScenarioMetrics, selectMetrics } from "../metrics/metric-labels.ts";
+import { findMeasure } from "../metrics/metric-values.ts";
 import { examineCase, findEarlyStop } from "../outcome/case-outcome.ts";
 import { isControlRun } from "../outcome/expectations.ts";
 import { getCaseLabel } from "../results/lead.ts";
@@ -10,7 +11,8 @@ import type { CaseResult, RunResult } from "../results/run-result.ts";
 import type { CaseSample, SampleMeasure } from "../results/study-result.ts";
 import { listFindings, toSampleMeasure } from "./findings.ts";
 
-export function sampleCases(result: RunResult): CaseSample[] {
+export function sampleCases(run: RunResult): CaseSample[] {
+  const result = { ...run, cases: run.cases.map((each) => withNamedZeros(each, run)) };
   return result.cases.map((each, index) => {
     const label = getCaseLabel(result, each);
     // All files have the same key metrics, and every system in a file is a subject.
@@ -34,8 +36,21 @@ export function sampleCases(result: RunResult): CaseSample[] {
   });
 }
 
+/** A run omits some metrics while they are 0, but that is an answer if the scenario names them. */
+function withNamedZeros(result: CaseResult, { lead }: RunResult): CaseResult {
+  const zeros = (lead?.metrics ?? []).map(toStandardMetric).flatMap((name) => {
+    const record = findMetricRecord(name);
+    const isOmitted = record?.isZeroIfAbsent && Object(result.metrics)[name] === 0;
+    const zero = isOmitted && findMeasure(getMetrics(result), name, record);
+    return zero ? [[name, zero]] : [];
+  });
+  return zeros.length === 0
+    ? result
+    : { ...result, measures: { ...Object.fromEntries(zeros), ...result.measures } };
+}
+
 export function sampleCase(result: CaseResult): CaseSample {
-  const { name, system, verdict, properties, deadline, fingerprint } = result;
+  const { name, mergedCases, system, verdict, properties, deadline, fingerprint } = result;
   const measured = getMetrics(result);
   const facts = getCaseFacts(result);
   const examined = examineCase(result);
@@ -61,6 +76,7 @@ export function sampleCase(result: CaseResult): CaseSample {
       metrics[metric] = { isLowerBound: true, ...metrics[metric] };
   return {
     case: name,
+    ...(mergedCases && { mergedCases }),
     system,
     verdict,
     ...(expectation && { expectation, keyMetrics }),

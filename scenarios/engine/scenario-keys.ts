@@ -87,6 +87,8 @@ export const caseKeys = {
   lacks: false,
   lateHeals: false,
   isUnderAnotherLoad: false,
+  deploymentKeys: false,
+  merged: false,
   modified: false,
 } as const;
 
@@ -129,6 +131,7 @@ export const scenarioKeys = {
   keepsLateSteps: false,
   ignoresSaturation: false,
   usesEarlierWaits: false,
+  keepsIdenticalCases: false,
   sdkPresets: false,
   draws: false,
   swarm: "randomFaults",

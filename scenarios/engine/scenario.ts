@@ -76,6 +76,10 @@ export interface Case extends CaseSetup {
   readonly lateHeals?: readonly string[];
   /** The workload was replaced, so some checks may have no requests to examine. */
   readonly isUnderAnotherLoad?: true;
+  /** The keys of a file that `system` was built from, in addition to its settings. */
+  readonly deploymentKeys?: object;
+  /** Set by `mergeIdenticalCases`: the name for readers, and the cases that this one stands for. */
+  readonly merged?: { readonly label: string; readonly names: readonly string[] };
   /** Set by `modifyCase`: the faults, workload or length are not those that the case was written for. */
   readonly modified?: {
     /** Set if the faults were changed. */
@@ -200,6 +204,8 @@ export interface Scenario {
   readonly ignoresSaturation?: true;
   /** Set by `replay` for releases up to 0.5.0, which had other rules for waiting until convergence. */
   readonly usesEarlierWaits?: true;
+  /** Set by `compare`, and by `replay` for releases up to 0.5.0: identical cases are not merged. */
+  readonly keepsIdenticalCases?: true;
   /** Set by `replay` for releases up to 0.5.0, in which `client.sdk` selected other values. */
   readonly sdkPresets?: Readonly<Record<string, Partial<AliasedClientSettings>>>;
   /** Set in shrunk scenarios: creates the source of the run's random values. */

@@ -1,8 +1,10 @@
 /** Splits a scenario file into descriptions that each have one system and no timeline. */
 
 import type { Variant } from "../../properties/results/study-result.ts";
+import { canonicalText } from "../../sim/kernel/trace/canonical-text.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
+import { labelGroups } from "../engine/overrides/merge-cases.ts";
 import { isBrokenOnPurpose } from "../engine/overrides/under-random-faults.ts";
 import { isPath, type ScenarioOrigin, selectPaths } from "../engine/overrides/variants.ts";
 import type { Scenario } from "../engine/scenario.ts";
@@ -124,6 +126,25 @@ export function selectSystem(columns: readonly MatrixColumn[], system: string): 
     name: first!.caseName ?? system,
     description: { ...first!.description, systems: [system] },
   }));
+}
+
+/** The matrix replaces the faults, so cases that differ only in those share a column. */
+export function mergeIdenticalColumns(columns: readonly MatrixColumn[]): readonly MatrixColumn[] {
+  const groups = [
+    ...groupBy(columns, ({ caseName, name, description, expect, survives }) =>
+      canonicalText(caseName === undefined ? name : [description, expect, survives]),
+    ).values(),
+  ];
+  if (groups.length === columns.length) return columns;
+  const labels = labelGroups(groups.map((group) => group.map(({ caseName }) => caseName!)));
+  return groups.map((group, index) => {
+    const [system] = toList(group[0]!.description.systems);
+    return {
+      ...group[0]!,
+      name: labels?.[index] ?? `${isObject(system) ? system.system : system}`,
+      unused: group.flatMap(({ unused }) => unused),
+    };
+  });
 }
 
 export const omitIfEmpty = (value: JsonObject) =>

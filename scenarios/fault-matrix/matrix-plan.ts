@@ -19,6 +19,7 @@ import {
   type FileContent,
   listColumns,
   type MatrixColumn,
+  mergeIdenticalColumns,
   omitIfEmpty,
   parseContent,
   selectSystem,
@@ -54,7 +55,8 @@ export async function planMatrix(
   for (const { values } of listVariants(vary)) {
     const file = await listColumns(content, { ...changes, ...values });
     failureRates = file.failureRates;
-    for (const each of system ? selectSystem(file.columns, system) : file.columns) {
+    const columns = system ? selectSystem(file.columns, system) : file.columns;
+    for (const each of mergeIdenticalColumns(columns)) {
       const name = [each.name, formatValues(values)].filter(Boolean).join(", ");
       const column = await deployColumn(content, { ...each, name }, faults === "pairs");
       planned.push(column);

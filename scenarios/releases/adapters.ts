@@ -116,6 +116,7 @@ const earlierSdkPresets = Object.fromEntries(
 
 const release050: ReleaseAdapter = {
   ...current,
+  fileOptions: { keepsCaseValues: true },
   loadReleasedScenario: async (name) =>
     coreScenarios.some((each) => each === name)
       ? (await import("./topics-0.5.0.ts")).readTopic(name)
@@ -133,6 +134,7 @@ const release050: ReleaseAdapter = {
       primaryRetakesLock: "off",
     }),
     usesEarlierWaits: true,
+    keepsIdenticalCases: true,
     sdkPresets: earlierSdkPresets,
   }),
   loadFuzzer: async () => (await import("./fuzzer-0.5.0.ts")).fuzzer,

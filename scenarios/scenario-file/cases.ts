@@ -6,6 +6,7 @@ import { type Case, type Scenario, type Topology, withCaseSetup } from "../engin
 import { isObject, type JsonObject } from "../inputs/parsing.ts";
 import { readDemonstration } from "./demonstration.ts";
 import type { ParsedDocument, Path } from "./document.ts";
+import { applyEdits } from "./edits.ts";
 import { Entry } from "./entry.ts";
 import { limits } from "./limits.ts";
 import { caseSchema, scenarioFileSchema } from "./schema/schema.ts";
@@ -18,22 +19,32 @@ export interface FileCase {
   /** It adds to the file's `expect`. */
   readonly expect: Entry | undefined;
   readonly earlierNames: readonly string[];
+  /** An edit has replaced one of the case's own values. */
+  readonly isOverridden: boolean;
+  readonly deploymentKeys: JsonObject;
 }
 
 /** A case changes single keys of these mappings, and replaces any other value as a whole. */
 const mergedKeys = ["settings", "client", "table", "topology", "workload", "ending"];
 
-/** Returns one document for each case, or only the file's if it has no cases. */
+/**
+ * Returns one document for each case, or only the file's if it has no cases. In a demonstration, an
+ * edit replaces the cases' own values too, as a flag does.
+ */
 export function splitCases(
   document: ParsedDocument,
   edits: Variant["values"],
+  keepsCaseValues = false,
 ): readonly { readonly document: ParsedDocument; readonly fileCase?: FileCase }[] {
   const { cases, demonstration } = new Entry(document).fields(scenarioFileSchema);
-  const { compared } = readDemonstration(demonstration) ?? {};
+  const demonstrationFields = readDemonstration(demonstration);
+  const { compared } = demonstrationFields ?? {};
   if (cases === undefined) return compared?.fail("compared needs cases", "key") ?? [{ document }];
   const what = "a list such as [{ name: default }, { name: tuned, settings: { … } }]";
   const entries = cases.items(what, limits.cases);
   if (entries.length === 0) cases.expected(what);
+  const overrides =
+    demonstrationFields && !keepsCaseValues ? Object.keys(edits).filter(isOverride) : [];
   const names: string[] = [];
   const split = [...entries, ...(isObject(compared?.value) ? [compared] : [])].map((entry) => {
     const fields = entry.fields(caseSchema);
@@ -42,16 +53,27 @@ export function splitCases(
     const name =
       entry === compared ? entry.key : (fields.name ?? entry.fail('the case has no "name"')).line();
     if (names.includes(name)) (fields.name ?? entry).fail(`two cases are named "${name}"`);
-    const fileCase = { name, entry, expect: fields.expect, earlierNames: [...names] };
+    const replaced = overrides
+      .filter((path) => findInCase(entry, path.split(".")))
+      .filter((path) => !Object.hasOwn(edits, `${entry.path.join(".")}.${path}`))
+      .map((path) => [path, edits[path]!]);
+    const isOverridden = replaced.length > 0;
+    const own = applyEdits(applyCase(document, entry), Object.fromEntries(replaced));
+    const { table, topology } = own.data as JsonObject;
+    const setup = { isOverridden, deploymentKeys: { table, topology } };
+    const fileCase = { name, entry, expect: fields.expect, earlierNames: [...names], ...setup };
     names.push(name);
-    return { document: applyCase(document, entry), fileCase };
+    return { document: own, fileCase };
   });
-  for (const path of Object.keys(edits)) {
+  for (const path of Object.keys(edits).filter((each) => !overrides.includes(each))) {
     const inCase = findReplacement(entries, path.split("."))?.join(".");
     if (inCase) cases.fail(`every case replaces ${path}: did you mean ${inCase}?`, "key");
   }
   return split;
 }
+
+/** A position in a list means something else in a case that has its own list. */
+const isOverride = (path: string): boolean => !/^(cases|systems)\b|\.\d+(\.|$)/.test(path);
 
 /** If every case replaces the file's value, returns the position of the first case's value. */
 function findReplacement(cases: readonly Entry[], path: Path): Path | undefined {
@@ -126,8 +148,8 @@ export function combineCases(parts: readonly Scenario[], fileCases: readonly Fil
   const cases = parts.map((part, index): Case => {
     const own = part.cases[0]!;
     const { topology, settle, workload, faults, duration } = withCaseSetup(part, own);
-    const { name } = fileCases[index]!;
-    const setup = { faults, duration, ...(workload && { workload }) };
+    const { name, deploymentKeys } = fileCases[index]!;
+    const setup = { faults, duration, deploymentKeys, ...(workload && { workload }) };
     return { ...setup, ...own, topology, settle: settle!, name, column: { ...own.column, name } };
   });
   // Each case has its own workload or tenants, and must not inherit those of the first.

@@ -20,7 +20,11 @@ export const readDemonstration = (entry: Entry | undefined) =>
 export function toDemonstration(
   read: Scenario,
   { comparedQuestion, compared }: Partial<Record<"comparedQuestion" | "compared", Entry>>,
-  fileCases: readonly { readonly name: string; readonly entry: Entry }[],
+  fileCases: readonly {
+    readonly name: string;
+    readonly entry: Entry;
+    readonly isOverridden: boolean;
+  }[],
 ): Scenario {
   const { shared, cases } = shareSetup(
     read.cases.map((each) => toOptionalCase(each, read)),
@@ -31,7 +35,7 @@ export function toDemonstration(
     ? { ...cases.pop()!, expect: [] }
     : cases[compared ? names.indexOf(compared.oneOf(names, "the name of a case")) : 0]!;
   const { workload: ___, tenants: ____, drain: _____, readsBackWrites: ______, ...rest } = read;
-  return skipEditedExpectations({
+  const demonstration: Scenario = {
     ...rest,
     faults: [],
     ...shared,
@@ -39,14 +43,18 @@ export function toDemonstration(
     isDemonstration: true,
     ...(comparedQuestion && { comparedQuestion: comparedQuestion.line() }),
     ...(compared && { compared: comparedCase }),
-  });
+  };
+  return skipEditedExpectations(
+    demonstration,
+    fileCases.some((each) => each.isOverridden),
+  );
 }
 
-/** An edit of the workload or the faults has the same effect on expectations as a flag. */
-function skipEditedExpectations(scenario: Scenario): Scenario {
+/** An edit of the workload, the faults or a case's own value has the same effect on expectations as a flag. */
+function skipEditedExpectations(scenario: Scenario, overridesCase: boolean): Scenario {
   const isEdited = (keys: RegExp) => Object.keys(scenario.file!.edits).some((it) => keys.test(it));
   const hasOtherFaults = isEdited(/\b(faults|randomFaults)\b/);
-  const hasOtherLoad = isEdited(/\b(table|workload|tenants|phases|duration)\b/);
+  const hasOtherLoad = overridesCase || isEdited(/\b(table|workload|tenants|phases|duration)\b/);
   if (isEdited(/\bexpect\b/) || !(hasOtherFaults || hasOtherLoad)) return scenario;
   const { answer: _, cases, ...rest } = scenario;
   return {

@@ -25,6 +25,7 @@ export const parseOptionKeys: OptionKeys<ParseScenarioOptions> = {
   singlePartition: true,
   localTimeouts: true,
   sharedReadCapacity: true,
+  keepsCaseValues: false,
 };
 
 /**
@@ -62,8 +63,8 @@ export function makeEditable<Built extends Scenario>(
   options: ParseScenarioOptions,
   adapt = (edited: Scenario) => edited,
 ): Built {
-  fileEditors.set(built, async (edits) =>
-    adapt(attachNotes(await parseScenarioFile(text, options, edits))),
+  fileEditors.set(built, async (edits, keepsCaseValues = options.keepsCaseValues) =>
+    adapt(attachNotes(await parseScenarioFile(text, { ...options, keepsCaseValues }, edits))),
   );
   return built;
 }

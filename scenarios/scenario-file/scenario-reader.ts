@@ -56,6 +56,8 @@ export interface ParseScenarioOptions {
   readonly localTimeouts?: boolean;
   /** Auto scales a strongly consistent table for the reads of all Regions, to replay a run of version 0.4.0. */
   readonly sharedReadCapacity?: boolean;
+  /** An edit of a demonstration leaves the cases' own values, to replay a run of version 0.5.0. */
+  readonly keepsCaseValues?: boolean | undefined;
 }
 
 /** The text of a scenario, and its parsed form. */
@@ -84,7 +86,7 @@ export function openSource(source: ScenarioSource, edits: ScenarioOrigin["edits"
   };
   const readSetup = (document: ParsedDocument) =>
     readFileSetup(new Entry(document), source.options.readTable && readTable);
-  return splitCases(edited, edits).map((each) => ({
+  return splitCases(edited, edits, source.options.keepsCaseValues).map((each) => ({
     ...each,
     source,
     edits,

@@ -6,6 +6,7 @@ import { sampleCases } from "../../properties/study/sample.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
 import { editScenario } from "../engine/overrides/edit-scenario.ts";
 import { removeFaults } from "../engine/overrides/fault-replacement.ts";
+import { mergeIdenticalCases } from "../engine/overrides/merge-cases.ts";
 import {
   formatValues,
   getFileVariation,
@@ -116,7 +117,10 @@ async function preparePoint(scenario: Scenario, variant: Variant, options: Study
   const settings = { ...fixed, ...variant.values };
   try {
     const changed = mapScenario(await editScenario(scenario, settings), (each) =>
-      variant.baseline ? removeFaults(each) : applyRandomFaultOption(each, options),
+      mergeIdenticalCases(
+        variant.baseline ? removeFaults(each) : applyRandomFaultOption(each, options),
+        settings,
+      ),
     );
     return { variant, changed, settings, hasFaults: validatePoint(changed, fixed, variant.values) };
   } catch (error) {

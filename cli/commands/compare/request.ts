@@ -102,7 +102,7 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
       ({ comparable }) => comparable,
     );
     throw new UsageError(
-      `${name} ${reason}; expected one of the ${counted(comparableScenarios.length, "scenario")} that \`quorate compare\` lists, such as network-partition`,
+      `${name} ${reason}; expected one of the ${counted(comparableScenarios.length, "scenario")} that \`quorate compare\` lists, such as cp-vs-ap`,
     );
   }
   if (faults.schedule !== undefined) {
@@ -148,7 +148,9 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
 function applyOptions(source: Scenario, options: Parameters<typeof applyScenarioOptions>[1]) {
   const { compared, ...rest } = source;
   const baseCase = withRangeErrorsAsUsage(() => findBaseCase(source));
-  if (baseCase.column !== undefined) return applyScenarioOptions(source, options);
+  // The name of a case selects its column, here and in the commands that a comparison prints.
+  if (baseCase.column !== undefined)
+    return applyScenarioOptions({ ...source, keepsIdenticalCases: true }, options);
   const input = { ...rest, cases: [{ ...baseCase, expect: [] }] };
   const changed = applyScenarioOptions(input, options);
   if (changed === input) return source;

@@ -23,8 +23,9 @@ export function readStoredLabels(file: string): Labels {
 
 /** Lists the names that `--case` accepts, starting with the label that reports show. */
 export function listCaseNames({ name, chosen }: NamedCase, lead: Labels): readonly string[] {
-  const names = [name, name.replace(/^.*?, /, "")];
-  const labels = [...names.map((each) => findLeadLabel(lead, each)), chosen?.column?.name];
+  const { label, names: merged = [name] } = chosen?.merged ?? {};
+  const names = merged.flatMap((each) => [each, each.replace(/^.*?, /, "")]);
+  const labels = [label, ...names.map((each) => findLeadLabel(lead, each)), chosen?.column?.name];
   return [...labels, ...names].filter((each) => typeof each === "string");
 }
 

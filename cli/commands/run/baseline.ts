@@ -34,7 +34,9 @@ export async function addBaseline(
   );
   const { cases: baseline, verdict, sentence } = output.recording.result;
   const differences = result.cases.flatMap((each) => {
-    const other = baseline.find(({ name }) => name === each.name);
+    const other = baseline.find(({ name, mergedCases = [name] }) =>
+      mergedCases.includes(each.name),
+    );
     if (other === undefined || findEarlyStop(each) || findEarlyStop(other)) return [];
     const subject =
       result.cases.length > 1 ? `the case "${getCaseLabel(result, each)}"` : "the run";

@@ -18,7 +18,10 @@ test("every command runs a file's cases", async (t) => {
   const { out } = await command("run f.json --seed 1");
   t.regex(out, /^ +healthy +0\b[\s\S]*^▲ crash +1\b/m);
   t.like(await command("replay store/f/latest"), { code: 0, err: "" });
-  t.regex((await command("run f.json --seed 1 --faults none --no-report")).out, /^ +crash +0\b/m);
+  const calm = JSON.parse(
+    (await command("run f.json --seed 1 --faults none --no-report --json")).out,
+  );
+  t.deepEqual(calm.cases[0].mergedCases, ["dynamodb, healthy", "dynamodb, crash"]);
   const study = await command("run f.json --seeds 1..2 --jobs 1 --no-report");
   t.regex(study.out, /^outcome: .*Worst case: crash/m);
   t.regex(

@@ -1,7 +1,12 @@
 /** The five topics accept the same flags and commands as any other scenario file. */
 
-import test from "ava";
-import { createCatalogCli } from "./stored-run.test-helper.ts";
+import test, { type ExecutionContext } from "ava";
+import { getCaseLabel } from "../../../properties/results/lead.ts";
+import type { RunResult } from "../../../properties/results/run-result.ts";
+import type { StudyPoint } from "../../../properties/results/study-result.ts";
+import { planMatrix } from "../../../scenarios/fault-matrix/matrix-plan.ts";
+import { readCatalogText } from "../../catalog/catalog.ts";
+import { collapseSpaces, createCatalogCli } from "./stored-run.test-helper.ts";
 
 const noCapacity = /^quorate: hot-partition-throttling uses table features .*capacity/;
 
@@ -10,7 +15,7 @@ for (const [name, variation, cases, rejection] of [
   ["quorum-writes", "leaderLease=1s,2s", 5],
   ["cp-vs-ap", "workload.rate=2/s,3/s", 3],
   ["gsi-lag", "workload.keys=10,20", 3],
-  ["hot-partition-throttling", "workload.shards=1,50", 2, noCapacity],
+  ["hot-partition-throttling", "workload.shards=1,50", 1, noCapacity],
 ] as const) {
   test.serial(`${name} works with --system, compare and --vary`, async (t) => {
     const { type } = createCatalogCli(t);
@@ -34,4 +39,114 @@ test.serial("a study of the hot key's shards concludes about throttling", async 
     "run hot-partition-throttling --vary workload.shards=1,4 --seed 1 --no-report --jobs 1";
   const { out } = await createCatalogCli(t).type(...line.split(" "));
   t.regex(out, /^outcome: .*Attempts throttled was \d+(\.\d)? % .* and 0 % at 4/m);
+});
+
+function createTopicCli(t: ExecutionContext, files: Record<string, string> = {}) {
+  const { type } = createCatalogCli(t, files);
+  return async (line: string) => {
+    const { code, out, err } = await type(...`${line} --seed 1 --no-report --jobs 1`.split(" "));
+    t.true(code <= 1, line + err);
+    return out;
+  };
+}
+
+const readTopic = async (name: string): Promise<string> =>
+  (await readCatalogText(
+    { scenarios: new URL("../../../scenarios/catalog/", import.meta.url) },
+    name,
+  ))!;
+
+const listLabels = (run: RunResult) => run.cases.map((each) => getCaseLabel(run, each));
+
+test.serial(
+  "a varied value that replaces the cases' own has one row, also in a copy",
+  async (t) => {
+    const name = "hot-partition-throttling";
+    const run = createTopicCli(t, { "copy.yaml": await readTopic(name) });
+    for (const scenario of [name, "copy.yaml"]) {
+      const out = await run(`run ${scenario} --vary workload.shards=2,4`);
+      t.deepEqual(out.match(/^. \S.*shards=\d +0 %/gm)?.map(collapseSpaces), [
+        " workload.shards=2 0 %",
+        " workload.shards=4 0 %",
+      ]);
+      t.regex(
+        out,
+        /^outcome: . Attempts throttled did not change with workload.shards: it was 0 %/m,
+      );
+      const { points } = JSON.parse(await run(`run ${scenario} --vary table.wcu=3000,4000 --json`));
+      t.is(points.length, 4);
+    }
+  },
+);
+
+for (const [line, labels, outcome] of [
+  [
+    "leader-election --set leaderLease=3s",
+    ["leader crash", "follower crash", "follower cut off"],
+    /^a leader's crash left/,
+  ],
+  ["leader-election --faults none", ["dynamodb"]],
+  ["leader-election --set faults=[]", ["dynamodb"]],
+  ["quorum-writes --faults none", ["W=2", "W=3", "W=1"]],
+  ["quorum-writes --set writeQuorum=2", ["one down", "two down", "failover"]],
+  ["quorum-writes --set settings.writeQuorum=2", ["one down", "two down", "failover"]],
+  ["cp-vs-ap --set workload.rate=2/s", ["DynamoDB", "Dynamo R1W1", "Cassandra ONE"]],
+  ["gsi-lag --faults none", ["setup of healthy GSI", "underprovisioned GSI"]],
+  ["gsi-lag --set gsiDelayP99=90ms", ["healthy GSI", "GSI leader crash", "underprovisioned GSI"]],
+  ["hot-partition-throttling --shards 4", ["dynamodb"]],
+  ["hot-partition-throttling --set workload.shards=4", ["dynamodb"]],
+] as const) {
+  test.serial(`${line} runs each distinct case once, with a true label and outcome`, async (t) => {
+    const run = createTopicCli(t);
+    const result: RunResult = JSON.parse(await run(`run ${line} --json`));
+    t.deepEqual(listLabels(result), [...labels]);
+    t.is(new Set(result.cases.map(({ fingerprint }) => fingerprint)).size, labels.length);
+    if (outcome) t.regex(result.subject!.clauses[0]!, outcome);
+    else t.is(result.subject, undefined);
+    t.is(result.verdict, "holds");
+  });
+}
+
+test.serial("cases that differ only in their faults share a baseline", async (t) => {
+  const run = createTopicCli(t);
+  const out = collapseSpaces(await run("run leader-election --baseline"));
+  t.deepEqual(out.match(/\w+, no faults/g), ["dynamodb, no faults"]);
+  t.is(out.match(/With its faults/g)!.length, 3);
+  const { points } = JSON.parse(await run("run gsi-lag --baseline --vary leaderLease=2s --json"));
+  t.deepEqual(
+    points.map(({ withoutFaults }: StudyPoint) => withoutFaults),
+    [1, undefined, 1, 4, undefined],
+  );
+});
+
+for (const [name, columns] of [
+  ["leader-election", ["dynamodb"]],
+  ["quorum-writes", ["W=2", "W=3", "W=1"]],
+  ["cp-vs-ap", ["DynamoDB", "Dynamo R1W1", "Cassandra ONE"]],
+  ["gsi-lag", ["setup of healthy GSI", "underprovisioned GSI"]],
+  ["hot-partition-throttling", ["one hot key", "key in 50 shards"]],
+] as const) {
+  test.serial(`the fault matrix of ${name} has each distinct column once`, async (t) => {
+    const content = { name, text: await readTopic(name), tables: [] };
+    const { cells } = await planMatrix(content, { faults: "each", changes: {}, vary: {} });
+    t.deepEqual([...new Set(cells.map(({ column }) => column))], [...columns]);
+  });
+}
+
+test.serial("compare sends the workload of the compared case to every database", async (t) => {
+  const file = (keys: string) => `systems: [dynamodb]
+workload: { rate: 5/s }
+duration: 2s
+cases: [{ name: slow }, { name: fast, workload: { rate: 100/s } }]
+${keys}`;
+  const run = createTopicCli(t, {
+    "headline.yaml": file("headline: fast\ndemonstration: true"),
+    "compared.yaml": file("demonstration: { compared: fast }"),
+  });
+  for (const name of ["headline.yaml", "compared.yaml"]) {
+    const { systems } = JSON.parse(await run(`compare ${name} --systems dynamodb,dynamo --json`));
+    const { cases } = JSON.parse(await run(`run ${name} --system dynamo --json`));
+    t.true(systems.dynamo.facts.requests.total > 150, name);
+    t.true(cases[0].measures.requests.value > 150, name);
+  }
 });

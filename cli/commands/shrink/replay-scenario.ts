@@ -2,6 +2,7 @@ import { getSystemChecks } from "../../../properties/contracts/system-checks.ts"
 import { quoteCheckLabel } from "../../../properties/results/lead.ts";
 import type { CaseResult } from "../../../properties/results/run-result.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
+import { isNamed } from "../../../scenarios/engine/runner/evaluate/answer.ts";
 import { prepare } from "../../../scenarios/engine/runner/prepare/prepare.ts";
 import type { Case, Scenario } from "../../../scenarios/engine/scenario.ts";
 import { resolveScenario } from "../../../scenarios/engine/scenario.ts";
@@ -114,7 +115,13 @@ function findTarget(baseScenario: Scenario, file: ScenarioFile): ShrinkTarget {
     ...(load && { load }),
   });
   checkChanges(scenario, changes);
-  const chosen = findCaseByName(scenario, file);
+  const named = findCaseByName(scenario, file);
+  // Under the flags of the original run, the case may have been merged with one that has the check.
+  const [check] = [named, ...scenario.cases]
+    .flatMap(({ expect }) => expect)
+    .filter(({ property }) => property.name === breaks.property);
+  const chosen =
+    check && !named.expect.includes(check) ? { ...named, expect: [...named.expect, check] } : named;
   return { scenario, chosen, property: breaks.property, seed, changes };
 }
 
@@ -162,7 +169,9 @@ export function findCaseByName(
   { case: name, seed, changes }: Pick<ScenarioFile, "case" | "seed" | "changes">,
 ): Case {
   const prepared = prepare(scenario, { seed, changes });
-  const found = prepared.find((each) => each.name === name || each.chosen.name === name);
+  const found = prepared.find(({ name: own, chosen: { merged, system } }) =>
+    (merged?.names ?? [own]).some((each) => isNamed({ name: each, system: system.name }, name)),
+  );
   if (found !== undefined) return found.chosen;
   const names = prepared.map((each) => `"${each.name}"`).join(", ");
   throw new UsageError(`${scenario.name} has no case "${name}": expected one of ${names}`);

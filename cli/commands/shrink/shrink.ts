@@ -95,7 +95,7 @@ const withShrinkOptions = (command: Command): Command =>
 const examples = formatExamples(
   {
     command:
-      "npx quorate shrink leader-crash --seed 1 --bug ack-before-quorum --for 1s --out least.json",
+      "npx quorate shrink leader-election --seed 1 --bug ack-before-quorum --for 1s --out least.json",
     output: [
       "Shrunk to 1 request and 0 faults in …",
       "…",
@@ -152,7 +152,7 @@ async function shrinkRun(io: Io, unit: Task, flags: Flags): Promise<ExitCode> {
     prepare(applyScenarioOptions(scenario, options), {
       seed: unit.seed,
       changes: options.changes,
-    }).find((each) => listCaseNames(each, scenario.lead)[0] === flags.case);
+    }).find((each) => listCaseNames(each, scenario.lead).includes(flags.case!));
   const failures = selectFailures(seedResult, labeled ? { ...flags, case: labeled.name } : flags);
   const paint = createPaint(io.out, io, flags.color);
   if (failures.length === 0) return reportNothingToShrink(io, seedResult, flags, paint);

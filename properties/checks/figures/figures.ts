@@ -52,6 +52,7 @@ export const timesThatOf = (
   defineMetricCheck({
     name: `${toReleasedMetric(measure)} ${formatLimit(bounds)} times that of "${other}"`,
     label: `${getMetricLabel(measure)} relative to another case`,
+    usesEarlierCases: true,
     statement,
     source,
     check(metrics, earlierCases) {

@@ -9,7 +9,7 @@ import { fuzzPrefix } from "./prefix.ts";
  * and triggered faults of a bug search.
  */
 export function searchFaults(scenario: Scenario): Scenario {
-  const { answer: _, ...searched } = underRandomFaults(scenario, scenario.swarm?.intensity ?? 1);
+  const searched = underRandomFaults(scenario, scenario.swarm?.intensity ?? 1);
   const generate = (seed: number): Scenario => {
     const triggered = pick(createStreams(seed)("fuzz"), [
       "never",

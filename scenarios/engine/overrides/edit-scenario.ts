@@ -4,7 +4,10 @@ import { topologyPaths } from "./topology-changes.ts";
 import { type ScenarioOrigin, selectPaths } from "./variants.ts";
 
 /** Parses a scenario's file again. A modified copy has no entry, because its changes would be lost. */
-export const fileEditors = new WeakMap<Scenario, (edits: Variant["values"]) => Promise<Scenario>>();
+export const fileEditors = new WeakMap<
+  Scenario,
+  (edits: Variant["values"], keepsCaseValues?: boolean) => Promise<Scenario>
+>();
 
 /**
  * Lists the paths of a file, by the origin that copies of its scenario share. The reader
@@ -12,11 +15,15 @@ export const fileEditors = new WeakMap<Scenario, (edits: Variant["values"]) => P
  */
 export const pathListers = new WeakMap<ScenarioOrigin, () => readonly string[]>();
 
-export async function editScenario(scenario: Scenario, changes: Variant["values"]) {
+export async function editScenario(
+  scenario: Scenario,
+  changes: Variant["values"],
+  keepsCaseValues?: boolean,
+) {
   const edits = selectPaths(changes);
   if (Object.keys(edits).length === 0) return scenario;
   const edit = fileEditors.get(scenario);
-  if (edit !== undefined) return edit(edits);
+  if (edit !== undefined) return edit(edits, keepsCaseValues);
   if (Object.keys(edits).every((path) => topologyPaths.includes(path))) return scenario;
   throw new RangeError(
     "a path works only in a scenario as buildScenario or parseScenario returned it",

@@ -1,4 +1,7 @@
-/** Replaces the faults of any scenario. See `modifyCase` for the checks that stay on. */
+/**
+ * Replaces the faults of any scenario, and drops its answer, which describes its own faults. See
+ * `modifyCase` for the checks that stay on.
+ */
 
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { fitPlacementToFaults } from "../placement.ts";
@@ -12,7 +15,7 @@ export function replaceFaults(
   faults: readonly FaultSpec[],
   lateHeals?: Case["lateHeals"],
 ): Scenario {
-  const { swarm: _, priorities: __, ...rest } = withoutControlRuns(scenario);
+  const { swarm: _, priorities: __, answer: ___, ...rest } = withoutControlRuns(scenario);
   const topology = fitPlacementToFaults(rest.topology, faults);
   const cases = rest.cases.map((each) => ({
     ...withoutOwnFaults(each),

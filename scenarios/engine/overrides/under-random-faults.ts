@@ -21,7 +21,8 @@ export const withRandomPriorities = (scenario: Scenario, depth: number): Scenari
   priorities: depth,
 });
 
-const withSoundCases = (scenario: Scenario): Scenario => ({
+/** The answer describes the scenario's own faults, so it is dropped. */
+const withSoundCases = ({ answer: _, ...scenario }: Scenario): Scenario => ({
   ...scenario,
   cases: scenario.cases
     .filter((scenarioCase) => isRequiredCase(scenarioCase) || !isBrokenOnPurpose(scenarioCase))

@@ -171,7 +171,12 @@ export function* startCase(
   const { randomFaults, clientGroups } = assembled;
   const hasClients = clientGroups.length > 0;
   const evidence = { ...checkInputs, randomFaults, hasClients, stopped, cutShort };
-  const identity = { name, fingerprint: fingerprint.combined };
+  const { merged } = scenarioCase;
+  const identity = {
+    name,
+    ...(merged && { label: merged.label, mergedCases: merged.names }),
+    fingerprint: fingerprint.combined,
+  };
   const reached = coverage?.features() ?? [];
   const toCaseRun = (recording: CaseRecording): CaseRun => ({
     recording: { ...recording, ...names, ...(usage && { usage }) },

@@ -22,6 +22,7 @@ import { renderScorecard } from "../../../../reports/panels/scorecard-table.ts";
 import { renderStudySection } from "../../../../reports/study/study-section.ts";
 import { type Markup, markup } from "../../../../reports/text/escape.ts";
 import { createCaseView } from "../../../../reports/viewer/case-view.ts";
+import { mergeIdenticalCases } from "../../../../scenarios/engine/overrides/merge-cases.ts";
 import { formatReplayCommand, runWithObservers } from "../../../../scenarios/engine/run.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/prepare/assemble.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
@@ -54,8 +55,8 @@ interface LoadedScenario {
 async function simulate(request: LabRequest, catalog: Catalog) {
   const seed = parseSeed(request.state.seed, "the seed");
   const loaded = await loadScenario(request, catalog);
-  const { scenario, state } = loaded;
-  const changes = listChanges(state, scenario);
+  const changes = listChanges(loaded.state, loaded.scenario);
+  const scenario = mergeIdenticalCases(loaded.scenario, changes);
   const options = { seed, changes, mode: "fast", record: true, hashStates: false } as const;
   const observed: { assembled: Assembled; fleet: ReturnType<typeof recordFleet> }[] = [];
   const output = runWithObservers(scenario, options, (assembled) => {
@@ -63,7 +64,7 @@ async function simulate(request: LabRequest, catalog: Catalog) {
     observed.push({ assembled, fleet });
     return fleet.observers;
   });
-  return { ...loaded, ...output, seed, changes, observed };
+  return { ...loaded, ...output, scenario, seed, changes, observed };
 }
 
 /** Runs the scenario again, and returns a report that `quorate replay` accepts. */

@@ -118,6 +118,8 @@ export function inspectFinalState(
   };
 }
 
+type CaseIdentity = Pick<CaseResult, "name" | "label" | "mergedCases" | "fingerprint">;
+
 type Inspection = ReturnType<typeof inspectFinalState>;
 
 /** Computes the metrics. It reads only the history and the recorders. */
@@ -172,7 +174,7 @@ export function buildCaseResult(
     availability,
   }: ReturnType<typeof measureHistory>,
   caseVerdict: CaseVerdict,
-  { name, fingerprint }: Pick<CaseResult, "name" | "fingerprint">,
+  { fingerprint, ...names }: CaseIdentity,
   listsEveryLag = false,
 ) {
   const { system, clientSettings, schedule, network, faultWarnings = [] } = assembled;
@@ -221,7 +223,7 @@ export function buildCaseResult(
     ...readWarnings,
   ];
   const result = {
-    name,
+    ...names,
     system: system.name,
     verdict,
     sentence: summarizeCase(
@@ -270,7 +272,7 @@ export function buildResultWithoutMetrics(
   { assembled, simulation: { events, now } }: SimulatedCase,
   { checkInputs: { history }, skipped }: Inspection,
   { verdict, properties, skipped: unexercised = [] }: CaseVerdict,
-  identity: Pick<CaseResult, "name" | "fingerprint">,
+  identity: CaseIdentity,
 ): CaseResult {
   return {
     ...identity,

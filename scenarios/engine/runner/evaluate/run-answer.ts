@@ -34,6 +34,7 @@ import { groupBy } from "../../../../sim/parts/collections/group-by.ts";
 import { findAlias } from "../../../../sim/parts/settings/resolve-aliases.ts";
 import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { countOf, shareText } from "../../../../sim/parts/text/number-text.ts";
+import { topologyPaths } from "../../overrides/topology-changes.ts";
 import type { Scenario } from "../../scenario.ts";
 import {
   buildAnswer,
@@ -56,14 +57,19 @@ export function answerRun(
   run: RunCases,
   { changedSettings, hasOtherWorkload }: ScenarioChanges,
 ): Pick<RunResult, "sentence" | "cause" | "subject" | "explanation" | "checkSummary"> {
-  const isAsWritten = run.verdict === "holds" && !hasOtherWorkload && changedSettings.length === 0;
+  const isAsWritten =
+    run.verdict === "holds" &&
+    !hasOtherWorkload &&
+    !isEdited(scenario) &&
+    changedSettings.length === 0;
   const answer = isAsWritten ? buildAnswer(scenario, run.cases) : undefined;
   const [sentence, cause] = answer ?? [summarizeCases(scenario, run), explainFailover(run)];
-  // The subject describes each case by its settings, so it is wrong if the user has changed one.
-  const keepsCaseSettings = listOverriddenSettings(scenario, changedSettings).length === 0;
+  // The subject describes each case by its setup, so it is wrong if the user has changed that.
+  const keepsCases =
+    !isEdited(scenario) && listOverriddenSettings(scenario, changedSettings).length === 0;
   const hasResults = run.cases.every(hasValidMetrics);
   const subject =
-    hasResults && !hasOtherWorkload && keepsCaseSettings ? buildSubject(scenario, run) : undefined;
+    hasResults && !hasOtherWorkload && keepsCases ? buildSubject(scenario, run) : undefined;
   const explanation = answer ? joinAnswer(scenario, answer) : describeOwnCase(scenario, run);
   return {
     sentence,
@@ -73,6 +79,12 @@ export function answerRun(
     ...(run.verdict === "holds" && { checkSummary: describeChecks(scenario, run) }),
   };
 }
+
+/** True if a path has changed what the scenario's file simulates. */
+const isEdited = ({ file }: Scenario): boolean =>
+  Object.keys(file?.edits ?? {}).some(
+    (path) => !/\bexpect\b/.test(path) && !topologyPaths.includes(path),
+  );
 
 /** Without `result` parts, the first sentence only repeats the outcome. */
 const joinAnswer = ({ answer }: Scenario, [sentence, cause]: ScenarioAnswer): string =>
@@ -149,7 +161,7 @@ function summarizeCases(scenario: Scenario, run: RunCases): string {
   const opening = missed === undefined ? "" : `${capitalize(missed)}. `;
   if (scenario.cases.every(({ column }) => column !== undefined)) {
     const sentences = cases.map((each, index) =>
-      describeSystem(scenario.cases[index]!.column!.name, each),
+      describeSystem(each.label ?? scenario.cases[index]!.column!.name, each),
     );
     return withPlainSpaces(opening + sentences.join(" "));
   }

@@ -1,0 +1,129 @@
+/** Runs the cases of a file once if an override has removed the differences between them. */
+
+import { canonicalText } from "../../../sim/kernel/trace/canonical-text.ts";
+import { groupBy } from "../../../sim/parts/collections/group-by.ts";
+import { hasName } from "../../../sim/parts/settings/setting.ts";
+import { formatCaseName } from "../runner/prepare/prepare.ts";
+import type { Case, Scenario } from "../scenario.ts";
+import { modifyCase } from "./modified-case.ts";
+
+/**
+ * The first case of each group keeps its name, which results refer to, and gets a label and the
+ * expectations of the others. Only a file is merged, because its cases are plain data.
+ *
+ * @param changes the settings that every case will get
+ */
+export function mergeIdenticalCases(
+  scenario: Scenario,
+  changes: Readonly<Record<string, string>> = {},
+): Scenario {
+  const { cases, file, lead, keepsIdenticalCases } = scenario;
+  if (!file?.hasCases || keepsIdenticalCases || cases.some(refersToOtherCase)) return scenario;
+  const changed = Object.keys({ ...file.edits, ...changes });
+  const isOverridden = changed.length > 0 || cases.some(({ modified }) => modified);
+  if (!isOverridden || changed.some(editsOneCase)) return scenario;
+  // A demonstration's bounds describe the setting that the case was written with.
+  const relax = (each: Case): Case =>
+    scenario.isDemonstration && losesSetting(each, changes) ? modifyCase(each, "workload") : each;
+  const groups = [...groupBy(cases, (each) => describeSetup(scenario, each, changed)).values()]
+    .map((group) => (group.length > 1 ? group.map(relax) : group))
+    .flatMap((group) => (hasConflict(group) ? group.map((each) => [each]) : [group]));
+  if (groups.length === cases.length) return scenario;
+  const getLabel = ({ name = "", system }: Case) =>
+    lead?.labels?.[name || system.name] ?? (name || system.name);
+  const labels = labelGroups(groups.map((group) => group.map(getLabel)));
+  const { answer: _, ...rest } = scenario;
+  return {
+    ...rest,
+    faultPeers: scenario.faultPeers ?? cases,
+    cases: groups.map((group, index) => ({
+      ...group[0]!,
+      expect: mergeExpectations(group),
+      ...mergeModifications(group),
+      merged: {
+        label: labels?.[index] ?? group[0]!.system.name,
+        names: group.flatMap((each) => each.merged?.names ?? formatCaseName(each)),
+      },
+    })),
+  };
+}
+
+/**
+ * Labels each group of identical cases, given their names. A name has parts, as in "W=1, failover".
+ * A part that varies within a group described the overridden value, so no label keeps it.
+ *
+ * @returns undefined for a single group, which has nothing to be distinguished from
+ */
+export function labelGroups(groups: readonly (readonly string[])[]): readonly string[] | undefined {
+  if (groups.length === 1) return undefined;
+  const split = groups.map((names) => names.map((name) => name.split(", ")));
+  const overridden = split.flatMap((names) =>
+    names.flat().filter((part) => !names.every((name) => name.includes(part))),
+  );
+  const labels = split.map(([first]) =>
+    first!.filter((part) => !overridden.includes(part)).join(", "),
+  );
+  return labels.map((label, index) =>
+    label !== "" && labels.indexOf(label) === labels.lastIndexOf(label)
+      ? label
+      : `setup of ${groups[index]![0]}`,
+  );
+}
+
+/** Serializes what a case simulates, apart from the settings that all cases will share. */
+function describeSetup(scenario: Scenario, scenarioCase: Case, changed: readonly string[]): string {
+  const { name: _, expect: __, modified: ___, system, column, client, ...own } = scenarioCase;
+  const { faults, workload, tenants, duration, settle } = scenario;
+  return canonicalText({
+    ...{ faults, workload, tenants, duration, settle },
+    ...own,
+    // Unless the file sets these two, which `deploymentKeys` shows, they follow from its faults.
+    topology: { ...(own.topology ?? scenario.topology), placement: null, timerPhases: null },
+    level: column?.level,
+    system: system.name,
+    settings: system.settings
+      .filter((setting) => !changed.some((name) => hasName(setting, name)))
+      .map(({ name, value }) => [name, value]),
+    client: Object.fromEntries(
+      Object.entries({ ...scenario.client, ...client }).filter(
+        ([key]) => !changed.includes(`client.${key}`),
+      ),
+    ),
+  });
+}
+
+/** The user expects to see such a case. `--system` edits the system of every case. */
+const editsOneCase = (path: string): boolean => /^cases\.(?!\d+\.system$)/.test(path);
+
+const losesSetting = ({ system }: Case, changes: Readonly<Record<string, string>>): boolean =>
+  Object.entries(changes).some(([name, text]) =>
+    system.settings.some((each) => hasName(each, name) && !each.isDefault && each.value !== text),
+  );
+
+const refersToOtherCase = ({ expect }: Case): boolean =>
+  expect.some(({ property }) => property.kind === "figure" && property.usesEarlierCases);
+
+/** Cases that expect opposite results of one check have different verdicts. */
+function hasConflict(group: readonly Case[]): boolean {
+  const all = group.flatMap(({ expect }) => expect);
+  return all.some((one) =>
+    all.some(
+      ({ property, expected }) => property.name === one.property.name && expected !== one.expected,
+    ),
+  );
+}
+
+function mergeModifications(group: readonly Case[]): Pick<Case, "modified"> {
+  const all = group.flatMap(({ modified }) => modified ?? []);
+  const dropped = new Map(all.flatMap((each) => each.dropped).map((each) => [each.name, each]));
+  return all.length === 0 ? {} : { modified: { ...all[0], dropped: [...dropped.values()] } };
+}
+
+const mergeExpectations = (group: readonly Case[]): Case["expect"] =>
+  Array.from(
+    groupBy(
+      group.flatMap(({ expect }) => expect),
+      ({ property }) => property.name,
+    ).values(),
+    (same) => same.find(({ isRequired }) => isRequired) ?? same[0]!,
+  );

@@ -37,8 +37,8 @@ export function sampleCases(run: RunResult): CaseSample[] {
 }
 
 /** A run omits some metrics while they are 0, but that is an answer if the scenario names them. */
-function withNamedZeros(result: CaseResult, { lead }: RunResult): CaseResult {
-  const zeros = (lead?.metrics ?? []).map(toStandardMetric).flatMap((name) => {
+function withNamedZeros(result: CaseResult, { lead, figures }: RunResult): CaseResult {
+  const zeros = (lead?.metrics ?? figures ?? []).map(toStandardMetric).flatMap((name) => {
     const record = findMetricRecord(name);
     const isOmitted = record?.isZeroIfAbsent && Object(result.metrics)[name] === 0;
     const zero = isOmitted && findMeasure(getMetrics(result), name, record);

@@ -14,7 +14,7 @@ import { limits } from "./limits.ts";
 import { answerPartSchema, answerSchema } from "./schema/schema.ts";
 
 export function readPresentation(
-  { metrics, answer, headline, labels, source }: FileSetup["fields"],
+  { metrics, answer, headline, labels, source, demonstration }: FileSetup["fields"],
   { lead, cases, name, file }: Scenario,
 ): Partial<Scenario> {
   const checks = listCheckNames(cases);
@@ -30,9 +30,12 @@ export function readPresentation(
   });
   const [main, contrast] =
     headline?.oneOrMore("one or two cases", 2).map((it) => findCase(it, it.line(), cases)) ?? [];
+  const bounded = listBoundedMetrics(cases);
+  // The bounds of a demonstration say what it is about, so other metrics must not displace them.
+  const usual = demonstration?.value && bounded.length > 0 ? [] : answerMetrics;
   const figures =
     shown?.filter((it) => !checks.includes(it)).flatMap((it) => it.split("|")) ??
-    (file?.hasCases ? [...new Set([...listBoundedMetrics(cases), ...answerMetrics])] : []);
+    (file?.hasCases ? [...new Set([...bounded, ...usual])] : []);
   const changes = {
     ...(main && {
       cases: contrast === undefined ? ([main] as const) : ([main, contrast] as const),

@@ -33,7 +33,7 @@ export const waysToStart = [
   {
     title: "If you learn or teach",
     text: "Step through an election message by message. Change the lease or the seed, and run it again. The same command gives the same run on any machine.",
-    command: "npx quorate run leader-crash --seed 7 --set leaderLease=1s",
+    command: "npx quorate run leader-election --seed 7 --set leaderLease=1s",
     links: [
       ["Take the guided tour", "tour.html"],
       ["Follow the tutorial", "docs/tutorial.html"],

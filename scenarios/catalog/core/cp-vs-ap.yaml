@@ -36,6 +36,7 @@ headline: [DynamoDB, Dynamo R1W1]
 picture: partition
 metrics: [majorityWritesServed, minorityWritesServed]
 labels: { majorityWritesServed: majority writes served, minorityWritesServed: minority writes served }
-demonstration: true
+demonstration:
+  { comparedQuestion: "In a network partition, which databases stay available, and which stay consistent?" }
 
 catalog: { topic: core, seeds: 50, metrics: [minorityWritesServed, staleReads] }

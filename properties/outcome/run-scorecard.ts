@@ -197,11 +197,13 @@ function formatValue(
   const metric = name.split("|").find((each) => Object.hasOwn(metrics, each));
   if (metric === undefined) {
     if (isRequested && metrics.requests && isOmittedAtZero(name)) return "0";
-    // A system omits an error count that is 0, so show 0 if another case of the system reports it.
-    const isCounted = cases.some(
-      (each) => each.system === result.system && getMetrics(each)[name]?.unit === "count",
-    );
-    return isCounted && findMetricRecord(name)?.harmfulAbove === 0 ? "0" : undefined;
+    // A system omits a metric of errors that is 0, so show 0 if another case of the system reports it.
+    const { harmfulAbove, isZeroIfAbsent } = findMetricRecord(name) ?? {};
+    const unit = cases
+      .filter((each) => each.system === result.system)
+      .map((each) => getMetrics(each)[name]?.unit)
+      .find((each) => each === "count" || (each === "share" && isZeroIfAbsent && metrics.requests));
+    return unit && harmfulAbove === 0 ? formatMetric(name, { value: 0, unit }) : undefined;
   }
   const measure = metrics[metric]!;
   const isOrdinaryWait =

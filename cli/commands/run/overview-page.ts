@@ -15,6 +15,7 @@ import { displayPath, withFolderWriteError } from "../../run-store/store.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
+import { prepareForEditing } from "../site/playground/lab-edits.ts";
 import { canOpenInLab } from "../site/playground/lab-file.ts";
 import { playgroundPage } from "../site/playground/page.ts";
 import { readWorkerBundle } from "../site/worker-bundle.ts";
@@ -58,8 +59,9 @@ async function readScenarioFile(io: Io, { scenario }: RunRequest): Promise<Overv
 /** A run that flags have changed gets no link, because its file would give another result. */
 function linkPlayground({ result, file }: OverviewRun): string | undefined {
   if (file === undefined || result.changes?.length) return undefined;
-  const link = getPlaygroundLink(file.text, result.seed, "file");
-  return link.length <= labLimits.linkCharacters && canOpenInLab(file.text) ? link : undefined;
+  if (!canOpenInLab(file.text)) return undefined;
+  const link = getPlaygroundLink(prepareForEditing(file.text), result.seed, "file");
+  return link.length <= labLimits.linkCharacters ? link : undefined;
 }
 
 /** Returns false if the simulator's bundle is not built, or if another file has the name. */

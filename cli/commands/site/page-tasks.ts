@@ -23,6 +23,7 @@ import type { Progress } from "../../terminal/progress.ts";
 import { formatCompareReplay, readComparison } from "../compare/request.ts";
 import { compareWithSeed } from "../compare/run-comparison.ts";
 import type { PlannedPage } from "./page-plan.ts";
+import { prepareForEditing } from "./playground/lab-edits.ts";
 import { canOpenInLab } from "./playground/lab-file.ts";
 
 export interface PageTasks {
@@ -57,7 +58,7 @@ const createPageOptions = ({ hasPlayground }: PageTasks, playgroundLink?: string
 async function linkPlayground(io: Io, name: string, seed: number): Promise<string> {
   const text = await readCatalogText(io, name);
   return text !== undefined && canOpenInLab(text)
-    ? getPlaygroundLink(text, seed, "file")
+    ? getPlaygroundLink(prepareForEditing(text), seed, "file")
     : getPlaygroundLink(name, seed);
 }
 

@@ -7,6 +7,7 @@ import {
   isSeq,
   parseDocument,
   stringify,
+  visit,
   type YAMLMap,
 } from "yaml";
 import type { KeyChange, LabEdit } from "../../../../reports/browser/lab-protocol.ts";
@@ -22,7 +23,46 @@ export function editScenarioText(text: string, edits: readonly LabEdit[]): strin
   const yaml = json === undefined ? text.replaceAll("\u00a0", " ") : stringify(json);
   const document = parseDocument(yaml, { merge: true });
   for (const edit of edits) applyEdit(document, edit);
-  return document.toString({ lineWidth: 0, flowCollectionPadding: false });
+  // Like a flag, a control makes another run than the one that a demonstration describes.
+  if (isDemonstration(document)) {
+    removeBounds(document);
+    document.delete("answer");
+  }
+  return formatDocument(document);
+}
+
+/** Returns a demonstration without the numeric bounds that a change would make fail. */
+export function prepareForEditing(text: string): string {
+  const document = parseDocument(text, { merge: true });
+  return isDemonstration(document) && removeBounds(document) ? formatDocument(document) : text;
+}
+
+const formatDocument = (document: Document): string =>
+  document.toString({ lineWidth: 0, flowCollectionPadding: false });
+
+const isDemonstration = (document: Document): boolean => Boolean(document.get("demonstration"));
+
+const boundKeys = ["metrics", "maxOutage", "writesResumeWithin", "events"];
+
+/** Returns false if nothing has changed. */
+function removeBounds(document: Document): boolean {
+  const cases = document.get("cases");
+  const owners = [document.contents, ...(isSeq(cases) ? cases.items : [])].filter(isMap);
+  const mappings = owners.map((owner) => owner.get("expect")).filter(isMap);
+  // An expected failure can name a bound, and an alias can refer to one.
+  if (mappings.some((each) => each.has("violated") || hasInnerAnchor(each))) return false;
+  const removed = mappings.flatMap((each) => boundKeys.filter((key) => each.delete(key)));
+  for (const owner of owners) {
+    const mapping = owner.get("expect");
+    if (isMap(mapping) && mapping.items.length === 0 && !mapping.anchor) owner.delete("expect");
+  }
+  return removed.length > 0;
+}
+
+function hasInnerAnchor(mapping: YAMLMap): boolean {
+  let isFound = false;
+  visit(mapping, { Value: (_, node) => void (isFound ||= node !== mapping && !!node.anchor) });
+  return isFound;
 }
 
 export const editFaultList = (list: string, edits: readonly LabEdit[]): string =>
@@ -114,10 +154,11 @@ function editFaults(
   document: Document,
   edit: Exclude<LabEdit, { kind: "set" | "levels" | "keys" }>,
 ): void {
-  if (document.hasIn(["cases", 0, "faults"]))
-    throw new InputError("the case has its own faults: edit them in the scenario file");
-  if (!document.has("faults")) document.set("faults", document.createNode([]));
-  const list = document.get("faults");
+  // The lab shows the first case, whose own faults replace those of the file.
+  const isOwn = document.hasIn(["cases", 0, "faults"]);
+  const path = isOwn ? ["cases", 0, "faults"] : ["faults"];
+  if (!document.hasIn(path)) document.setIn(path, document.createNode([]));
+  const list = document.getIn(path);
   if (!isSeq(list)) return void rejectAlias("faults");
   list.flow = false;
   if (edit.kind === "add") {
@@ -130,7 +171,7 @@ function editFaults(
   const item = list.items[index];
   if (edit.kind === "remove" || edit.at <= readFaults(entries[index], "the fault")[0]!.from) {
     list.delete(index);
-    if (list.items.length === 0) document.delete("faults");
+    if (list.items.length === 0 && !isOwn) document.delete("faults");
   } else if (isMap(item)) {
     item.delete("for");
     item.set("until", formatTime(edit.at));

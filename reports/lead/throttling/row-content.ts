@@ -169,7 +169,7 @@ function buildPartitionRow(
   const name = rank === 1 ? secondName : isHot ? "Hot partition" : busiestName;
   const keyNote =
     isHot && hotKey !== undefined && hotKey.share >= minHotKeyShare
-      ? ` ${shareText(Number(hotKey.share.toFixed(2)))} is for key “${hotKey.key}”.`
+      ? ` Key “${hotKey.key}” gets ${shareText(Number(hotKey.share.toFixed(2)))} of its requests.`
       : "";
   const owner = resource.kind === "gsi" ? ` of ${nameResource(resource)}` : "";
   return {

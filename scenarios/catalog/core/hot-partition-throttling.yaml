@@ -20,7 +20,7 @@ answer:
     {writesServed of key in 50 shards} with the key in 50 shards
   cause:
     case: one hot key
-    text: One key lives in one partition, which serves at most 1,000 WCU whatever the table's capacity is.
+    text: One key lives in one partition, which sustains at most 1,000 WCU after a brief burst, whatever the table's capacity is.
 picture: throttling
 demonstration: true
 

@@ -32,7 +32,7 @@ answer:
   outcome: >-
     a failover left {loss of W=1, failover} at W=1 and {loss of W=2, failover} at W=2.
     At W=3, one crash left {outage of W=3, one down}
-  result: At W=2, one failed replica left {outage of W=2, one down}, and two left {outage of W=2, two down}.
+  result: At W=2, one failed follower left {outage of W=2, one down}, and two left {outage of W=2, two down}.
   cause:
     case: W=2, one down
     text: A write is acknowledged once W replicas have it on disk. With two, every majority has the write, and one replica can fail.

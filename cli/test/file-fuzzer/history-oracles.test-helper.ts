@@ -165,19 +165,30 @@ function* checkHealthyStart(run: CaseRun) {
   const { client, topology } = run.file;
   const roundTrip = topology?.roundTrip ?? (listRegions(run.file).length > 1 ? "70ms" : "1ms");
   if (countRoundTrips(run) * toMilliseconds(roundTrip) > toMilliseconds(client?.timeout)) return;
-  // Cassandra reports contention between lightweight transactions as a timeout, unless the client
-  // times out first.
-  const isContended = (attempt: Attempt) =>
-    run.system === "cassandra" &&
-    (attempt.error === "write-timeout" || attempt.error === "time-out") &&
-    attempt.condition !== undefined &&
-    run.attempts.some(
+  const listRivals = (attempt: Attempt) =>
+    run.attempts.filter(
       (it) =>
         it.key === attempt.key &&
         it.request !== attempt.request &&
         !precedes(attempt, it) &&
         !precedes(it, attempt),
     );
+  // Cassandra reports contention between lightweight transactions as a timeout, unless the client
+  // times out first.
+  const losesPaxosRound = (attempt: Attempt) =>
+    run.system === "cassandra" &&
+    (attempt.error === "write-timeout" || attempt.error === "time-out") &&
+    attempt.condition !== undefined &&
+    listRivals(attempt).length > 0;
+  // A row stays locked until a synchronous standby has the commit, so each earlier writer adds a
+  // round trip to the attempt's own two.
+  const waitsForRowLocks = (attempt: Attempt) =>
+    run.system === "relational" &&
+    attempt.error === "time-out" &&
+    isWrite(attempt) &&
+    (listRivals(attempt).filter(isWrite).length + 2) * toMilliseconds(roundTrip) >
+      toMilliseconds(client?.timeout);
+  const isContended = (attempt: Attempt) => losesPaxosRound(attempt) || waitsForRowLocks(attempt);
   const failed = selectWorkload(run.attempts).find(
     (attempt) =>
       attempt.completed < firstFault && !showsAvailability(attempt) && !isContended(attempt),

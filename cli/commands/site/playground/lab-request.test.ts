@@ -147,7 +147,7 @@ test("a file with cases runs without controls, and a new fault joins the first c
   const view = await run({ file }, { kind: "add", action: "crash", target: "storage-a", at: 0 });
   t.is(view.faults.length, 1);
   t.deepEqual(
-    parse(view.state.file!).cases.map(({ faults }) => faults?.length),
+    parse(view.state.file!).cases.map(({ faults }: { faults?: [] }) => faults?.length),
     [1, undefined],
   );
 });

@@ -47,7 +47,10 @@ export async function findScenario(
     const target = options.renameSystem?.(system) ?? system;
     const source = await findScenario(io, base, { ...options, systems: [target] });
     const { portScenario } = await import("../../scenarios/comparison/port-scenario.ts");
-    return { ...(await portScenario(source, target).catch(rejectAsUsage)), name };
+    return {
+      ...(await portScenario(options.adaptSource?.(source) ?? source, target).catch(rejectAsUsage)),
+      name,
+    };
   }
   if (name.startsWith(fuzzPrefix)) {
     const target = name.slice(fuzzPrefix.length);

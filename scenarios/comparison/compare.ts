@@ -4,6 +4,7 @@
  */
 
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
+import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import type { System } from "../../sim/kernel/system.ts";
 import type { Duration } from "../../sim/kernel/time.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
@@ -21,12 +22,13 @@ import {
   hasOwnSetup,
   withoutColumnLevels,
 } from "./base-case.ts";
+import { mapLayoutWorkloads } from "./client-layout.ts";
 import { type Column, setUpColumn } from "./column.ts";
 import { runColumn, runWithControl } from "./column-run.ts";
 import { listRequiredExpectations, needsReplay } from "./column-scenario.ts";
 import type { Contender } from "./contenders.ts";
 import { guardFaults } from "./expectations.ts";
-import { extendLeaderFault } from "./fault-duration.ts";
+import { type ExtendedScenario, extendLeaderFault } from "./fault-duration.ts";
 import { identifyRequests, prepareSharedSetup, recordSharedRequests } from "./shared-world.ts";
 
 export type { Contender };
@@ -166,7 +168,9 @@ export function planComparison(
       const expect = listRequiredExpectations(original, name, columns[index]!);
       const run = (column: Column) =>
         runColumn(name, setup, column, expect, seed, (done) => onProgress?.(name, done));
-      return inColumn(contender, () => runWithControl(columns[index]!, run));
+      // Without shared requests, a column draws its own at the comparison's rate.
+      const column = withArrivals(columns[index]!, script ? undefined : extension?.arrivals);
+      return inColumn(contender, () => runWithControl(column, run));
     },
     finish: (results) => ({
       ...header,
@@ -174,6 +178,13 @@ export function planComparison(
       systems: guardFaults(results, original.file?.requireFaultEffects),
     }),
   };
+}
+
+function withArrivals(column: Column, arrivals: ExtendedScenario["arrivals"]): Column {
+  if (arrivals === undefined) return column;
+  const change = (workload: Workload) =>
+    isRecorded(workload) ? workload : { ...workload, arrivals };
+  return { ...column, layout: mapLayoutWorkloads(column.layout, change) };
 }
 
 /** Columns that draw their own requests differ if their clients do, or if those wait for responses. */

@@ -55,7 +55,8 @@ export async function deploySystem(
     listed.name === "dynamodb"
       ? await deployDynamoDb(scenario, listed, fileDefaults)
       : await deployOtherDatabase(scenario, listed, fileDefaults?.table);
-  if (fileDefaults === undefined) return deployed;
+  if (fileDefaults === undefined)
+    return listed.name === "dynamodb" ? deployed : withoutSdkConnectionLimit(scenario, deployed);
   // The file's replication, leader and member options apply to every system that has them.
   const { system } = deployed;
   const topologySettings = fileDefaults.layout
@@ -80,6 +81,17 @@ export async function deploySystem(
       lacksSettings: fileDefaults.hasSettings,
       fitted: fitted && `${fitted.name}=${fitted.value}`,
     },
+  };
+}
+
+/** The clients of a table have the connection limit of the AWS SDKs, which other drivers lack. */
+function withoutSdkConnectionLimit(scenario: Scenario, deployed: DeployedSystem): DeployedSystem {
+  const { table, client } = findBaseCase(scenario);
+  const hasOwnLimit = scenario.sharesConnectionLimit || !scenario.isDemonstration;
+  if (table === undefined || hasOwnLimit) return deployed;
+  return {
+    ...deployed,
+    deployment: { ...deployed.deployment, client: { ...client, maxConnections: 0 } },
   };
 }
 

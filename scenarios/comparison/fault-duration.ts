@@ -6,7 +6,7 @@
 import { getSystemTiming } from "../../properties/contracts/system-checks.ts";
 import { findFaultTargets } from "../../properties/generators/fault-targets.ts";
 import type { Leadership } from "../../properties/results/comparison-result.ts";
-import { isRecorded } from "../../sim/client/workload/workload.ts";
+import { type DrawnWorkload, isRecorded } from "../../sim/client/workload/workload.ts";
 import { endOfWorkload } from "../../sim/faults/fault-interval.ts";
 import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import type { System } from "../../sim/kernel/system.ts";
@@ -34,6 +34,8 @@ export interface ExtendedScenario {
   readonly scenario: Scenario;
   readonly extendedBy: Duration;
   readonly note: string;
+  /** Set if the rate was lowered. */
+  readonly arrivals?: DrawnWorkload["arrivals"];
 }
 
 /**
@@ -74,6 +76,7 @@ export function extendLeaderFault(
       expect: expect.filter(({ property }) => !("isNumeric" in property && property.isNumeric)),
     })),
     extendedBy,
+    ...(slower && { arrivals: slower.workload.arrivals }),
     note: `the fault on the leader lasts ${lengthText(needed)} instead of ${lengthText(end - fault.from)}${keepsLength ? "" : ", and the workload is extended with it"}, because the slowest of all modeled databases (${slowest.name}) needs up to ${lengthText(getFailoverTime(slowest))} to fail over${slower ? slower.note : ""}`,
   };
 }

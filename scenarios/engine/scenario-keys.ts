@@ -132,6 +132,7 @@ export const scenarioKeys = {
   ignoresSaturation: false,
   usesEarlierWaits: false,
   keepsIdenticalCases: false,
+  sharesConnectionLimit: false,
   sdkPresets: false,
   draws: false,
   swarm: "randomFaults",

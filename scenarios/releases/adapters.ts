@@ -22,6 +22,8 @@ export interface ReleaseAdapter {
   readonly runOptions: Partial<RunOptions>;
   /** Translates the value of `--system`. */
   readonly renameSystem?: (system: string) => string;
+  /** Prepares a scenario for `--system`. */
+  readonly adaptSource?: (scenario: Scenario) => Scenario;
   /** Returns the release's version of a named scenario whose file has changed since. */
   readonly loadReleasedScenario?: (name: string) => Promise<Scenario | undefined>;
   /** Also receives each scenario that is generated for a seed or built for a table. */
@@ -116,6 +118,7 @@ const earlierSdkPresets = Object.fromEntries(
 
 const release050: ReleaseAdapter = {
   ...current,
+  adaptSource: (scenario) => ({ ...scenario, sharesConnectionLimit: true }),
   fileOptions: { keepsCaseValues: true },
   loadReleasedScenario: async (name) =>
     coreScenarios.some((each) => each === name)

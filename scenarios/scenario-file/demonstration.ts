@@ -3,6 +3,7 @@
  * `compare` and programs can replace its workload and faults.
  */
 
+import type { SystemUnderTest } from "../../properties/contracts/system-checks.ts";
 import { modifyCase } from "../engine/overrides/modified-case.ts";
 import { isBrokenOnPurpose } from "../engine/overrides/under-random-faults.ts";
 import { resolveClientSettings } from "../engine/runner/prepare/client-settings.ts";
@@ -11,6 +12,7 @@ import { isObject } from "../inputs/parsing.ts";
 import type { Entry } from "./entry.ts";
 import { servesRequests } from "./expect/case-expectations.ts";
 import { demonstrationSchema } from "./schema/schema.ts";
+import type { FileColumn } from "./system-case.ts";
 
 /** Returns undefined if the file is not a demonstration. */
 export const readDemonstration = (entry: Entry | undefined) =>
@@ -41,6 +43,7 @@ export function toDemonstration(
     ...shared,
     cases,
     isDemonstration: true,
+    ...(read.cases.some(limitsConnections) && { sharesConnectionLimit: true }),
     ...(comparedQuestion && { comparedQuestion: comparedQuestion.line() }),
     ...(compared && { compared: comparedCase }),
   };
@@ -48,6 +51,11 @@ export function toDemonstration(
     demonstration,
     fileCases.some((each) => each.isOverridden),
   );
+}
+
+function limitsConnections({ column, system }: Case): boolean {
+  const client = (column as FileColumn).forOthers.readClient(system as SystemUnderTest);
+  return "maxConnections" in client || "sdk" in client;
 }
 
 /** An edit of the workload, the faults or a case's own value has the same effect on expectations as a flag. */

@@ -27,7 +27,9 @@ import { printable } from "../../terminal/printable.ts";
 import { readScenarioText } from "./scenario-text.ts";
 
 export interface LoadOptions
-  extends Partial<Pick<ReleaseAdapter, "fileOptions" | "renameSystem" | "loadReleasedScenario">> {
+  extends Partial<
+    Pick<ReleaseAdapter, "fileOptions" | "renameSystem" | "adaptSource" | "loadReleasedScenario">
+  > {
   /** The systems that will run, if the user chose them. */
   readonly systems?: readonly string[] | undefined;
   /** The values of `--set`. Those with a path replace values of a YAML or JSON file. */

@@ -4,7 +4,9 @@ import test, { type ExecutionContext } from "ava";
 import { getCaseLabel } from "../../../properties/results/lead.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import type { StudyPoint } from "../../../properties/results/study-result.ts";
+import { portScenario } from "../../../scenarios/comparison/port-scenario.ts";
 import { planMatrix } from "../../../scenarios/fault-matrix/matrix-plan.ts";
+import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
 import { readCatalogText } from "../../catalog/catalog.ts";
 import { collapseSpaces, createCatalogCli } from "./stored-run.test-helper.ts";
 
@@ -158,4 +160,29 @@ ${keys}`;
     t.true(systems.dynamo.facts.requests.total > 150, name);
     t.true(cases[0].measures.requests.value > 150, name);
   }
+});
+
+test.serial(
+  "compare sends the rate that it reports, without the AWS SDK's connection limit",
+  async (t) => {
+    const line = "compare leader-election --systems dynamodb,mongodb:majority --seed 12 --json";
+    const { out } = await createCatalogCli(t).type(...`${line} --no-report --jobs 1`.split(" "));
+    const { notes, requests, loadEnds, systems } = JSON.parse(out);
+    const rate = Number(/the rate is (\d+)\/s/.exec(notes[0])![1]);
+    t.true(Math.abs(requests.count / (loadEnds / 1e6) / rate - 1) < 0.2, `${requests.count}`);
+    t.deepEqual(
+      Object.values(systems).map((each) => JSON.stringify(each).includes('maxConnections":"50')),
+      [true, false],
+    );
+  },
+);
+
+test.serial("a topic on another database keeps only a connection limit of its own", async (t) => {
+  const text = await readTopic("leader-election");
+  const port = async (file: string) => {
+    const { client, cases } = await portScenario(await parseScenario(file), "mongodb");
+    return { ...client, ...cases[0]!.client }.maxConnections;
+  };
+  t.is(await port(text), 0);
+  t.is(await port(`${text}\nclient: { maxConnections: 40 }`), 40);
 });

@@ -80,9 +80,10 @@ export function summarizeAnswer(run: RunResult): string {
   const { capacity, subject, baseline, explanation, cases } = run;
   const outcome = describeOutcome(run);
   // The rows show the details of an outcome, but not a file's own answer.
-  const changes = run.changes?.map((each) => `${each.name} ${each.text}`).join("; ");
+  const changes = (run.changes ?? []).map(({ name, text }) => `${capitalize(name)}: ${text}.`);
   const sentences = [
-    changes && `Overridden in every case, whatever its name: ${changes}.`,
+    ...changes,
+    changes.length > 0 && "Your options apply to every case, so a case may not match its name.",
     `${formatHeadline(subject ? outcome : { label: outcome.label, ...(outcome.caseLabel && { caseLabel: outcome.caseLabel }) })}.`,
     (baseline || !subject) && explanation,
     capacity &&

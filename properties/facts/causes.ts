@@ -36,7 +36,16 @@ function measureHarm(incident: Incident, others: readonly Incident[]): Harm {
     incident.outage || incident.scope.lag
       ? Math.max(0, ...during.map(getIncidentSize))
       : during.reduce((sum, each) => sum + (each.outage ? each.unserved! : each.count), 0);
-  return { size, isElsewhere: during.length < same.length };
+  const isLowerBound = during.some(
+    (each) => each.isLowerBound ?? each.outage?.series?.isLowerBound,
+  );
+  const isTotal = incident.outage && during.some((each) => each.outage?.series?.total === size);
+  return {
+    size,
+    isElsewhere: during.length < same.length,
+    ...(isLowerBound && { isLowerBound }),
+    ...(isTotal && { isTotal }),
+  };
 }
 
 type Period = Pick<Incident, "from" | "until">;
@@ -86,10 +95,12 @@ export function testCause(
     relation: CauseTest["relation"],
     causes: readonly number[],
     without: readonly Harm[],
-  ) => (isComplete ? { relation, faults: causes, without } : undefined);
+    alone?: readonly Harm[],
+  ) => (isComplete ? { relation, faults: causes, without, ...(alone && { alone }) } : undefined);
 
-  const suffice = (kept: readonly number[]): boolean =>
-    recurs(measure(faults.filter((each) => !kept.includes(each))));
+  const measureAlone = (kept: readonly number[]): Harm =>
+    measure(faults.filter((each) => !kept.includes(each)));
+  const suffice = (kept: readonly number[]): boolean => recurs(measureAlone(kept));
 
   const suspects = faults.filter((fault) => !recurs(measure([fault])));
   // Any fault shifts the later events, and so can decide an incident that depends on chance.
@@ -116,15 +127,20 @@ export function testCause(
     const causes = faults.filter(
       (fault) => needed.includes(fault) || parts.some((part) => causesPart(fault, part)),
     );
-    return conclude(
-      !suffice(causes) ? "partial" : causes.length > 1 ? "joint" : "single",
-      causes,
-      causes.map((fault) => measure([fault])),
-    );
+    const alone = measureAlone(causes);
+    const without = causes.map((fault) => measure([fault]));
+    return recurs(alone)
+      ? conclude(causes.length > 1 ? "joint" : "single", causes, without)
+      : conclude("partial", causes, without, [alone]);
   }
   if (suffice([])) return conclude("none", [], [measure(faults)]);
   const sufficient = faults.filter((fault) => suffice([fault]));
   return sufficient.length > 1 && !recurs(measure(sufficient))
-    ? conclude("redundant", sufficient, [measure(sufficient)])
+    ? conclude(
+        "redundant",
+        sufficient,
+        [measure(sufficient)],
+        sufficient.map((fault) => measureAlone([fault])),
+      )
     : undefined;
 }

@@ -41,32 +41,46 @@ export function describeCauseTest(incident: Incident, faults: readonly FaultBand
   const names = test.faults.map((index) => nameFault(index, faults));
   const results = test.without.map((harm) => describeHarm(incident, harm));
   if (test.relation === "none") return `even without faults: ${results[0]}`;
+  const { relation, alone = [] } = test;
+  const describeAlone = (harm: Harm, name: string): string =>
+    `with only ${name}: ${describeHarm(incident, harm)}`;
+  if (relation === "redundant")
+    return [
+      ...alone.map((harm, at) => describeAlone(harm, names[at]!)),
+      `without ${alone.length > 0 ? "them" : joinWithAnd(names)}: ${results[0]}`,
+    ].join("; ");
   const subject = `the ${incident.kind.replace("-", " ")}`;
-  if (test.relation === "redundant")
-    return `${joinWithAnd(names)} would each cause most of ${subject} alone; without them: ${results[0]}`;
-  const prefixes = {
-    single: "",
-    joint: `${countOf(names.length, "fault")} caused ${subject} together; `,
-    partial: `${joinWithAnd(names)} caused ${subject} only together with other faults; `,
-  };
-  return (
-    prefixes[test.relation] + names.map((name, at) => `without ${name}: ${results[at]}`).join("; ")
-  );
+  // A lower bound does not show that the harm was smaller without a fault.
+  const isSmaller = !test.without.some((harm) => harm.isLowerBound);
+  return [
+    relation === "joint" &&
+      isSmaller &&
+      `${countOf(names.length, "fault")} caused ${subject} together`,
+    ...alone.map((harm) =>
+      isSmaller && harm.size === 0 && !harm.isElsewhere
+        ? `${joinWithAnd(names)} caused ${subject} only together with other faults`
+        : describeAlone(harm, joinWithAnd(names)),
+    ),
+    ...names.map((name, at) => `without ${name}: ${results[at]}`),
+  ]
+    .filter(Boolean)
+    .join("; ");
 }
 
-function describeHarm({ kind, scope }: Incident, { size, isElsewhere }: Harm): string {
-  const count = (noun: string): string => (size > 0 ? countOf(size, noun) : `no ${noun}s`);
+function describeHarm({ kind, scope }: Incident, harm: Harm): string {
+  const { size, isElsewhere, isLowerBound, isTotal } = harm;
+  const bound = isLowerBound ? "at least " : "";
+  const count = (noun: string): string => (size > 0 ? bound + countOf(size, noun) : `no ${noun}s`);
+  const length = bound + lengthText(size);
+  const outage = isTotal ? `outages of ${length} in total` : `an outage of ${length}`;
   const [lost, fate] = lossWordings[scope.loss ?? "missing"];
   const texts = {
     loss: `${count(lost)} ${fate}`,
     violation: size > 0 ? "the same violation" : "no such violation",
-    outage:
-      size > 0
-        ? `an outage of ${lengthText(size)}`
-        : `no ${scope.access} outage${scope.places ? " there" : ""}`,
+    outage: size > 0 ? outage : `no ${scope.access} outage${scope.places ? " there" : ""}`,
     throttling: `${count("request")} throttled${size > 0 ? " at least once" : ""}`,
     failures: `${count("request")} ${scope.failure}`,
-    lag: size > 0 ? `a lag of up to ${lengthText(size)}` : "no long lag",
+    lag: size > 0 ? `a lag of ${bound || "up to "}${lengthText(size)}` : "no long lag",
     "stale-reads": count(`stale ${staleNouns[scope.source ?? "get"]}`),
   };
   return texts[kind] + (isElsewhere ? " at that time" : "");

@@ -76,18 +76,25 @@ export interface IncidentCause {
 export interface CauseTest {
   /**
    * "joint" faults are all needed, "partial" ones are needed but do not suffice, each "redundant"
-   * one suffices, and with "none" no fault is needed.
+   * one suffices, and with "none" no fault is needed. Faults suffice if at least half of the measured
+   * harm remains with them alone. A fault is needed if less than half remains without it.
    */
   readonly relation: "single" | "joint" | "partial" | "redundant" | "none";
   /** The causes, as indexes in the case's `faults`. */
   readonly faults: readonly number[];
   /** What remains without each needed fault, without all redundant ones, or else without any fault. */
   readonly without: readonly Harm[];
+  /** What remains with only the "partial" faults, or with only each "redundant" one. */
+  readonly alone?: readonly Harm[];
 }
 
 export interface Harm {
   /** Of the similar incidents at that time: the longest outage or lag in µs, or else their total count. */
   readonly size: number;
+  /** The harm may have been larger than the rerun shows. */
+  readonly isLowerBound?: true;
+  /** The size is the total length of a series of outages. */
+  readonly isTotal?: true;
   /** There are similar incidents at other times. */
   readonly isElsewhere: boolean;
 }

@@ -1,8 +1,10 @@
 import test from "ava";
 import fc from "fast-check";
 import { parse } from "yaml";
+import { describeCauseTest } from "../../../properties/outcome/cause-text.ts";
 import { describeIncident, rankIncidents } from "../../../properties/outcome/incidents.ts";
 import { describeOutcome, formatHeadline } from "../../../properties/outcome/outcome.ts";
+import type { CauseTest } from "../../../properties/results/incident.ts";
 import { buildScenario } from "../../scenario-file/build-scenario.ts";
 import { runScenario } from "../run.ts";
 import { testCauses } from "./cause-reruns.ts";
@@ -72,7 +74,10 @@ test("each of two pauses suffices to stop writes to all replicas", (t) => {
     cassandra("ALL", `${pause("storage-a-1")}, ${pause("storage-b-1")}, ${slowDisk}`),
   );
   t.like(tests[0], { relation: "redundant", faults: [0, 1], without: [{ size: 0 }] });
-  t.regex(headline, /would each cause most of the outage alone; without them: no write outage$/);
+  t.regex(
+    headline,
+    /(; with only the pause of [^:]+: an outage of [^;]+){2}; without them: no write outage$/,
+  );
 });
 
 test("a fault that needs either of two others is not called the only cause", (t) => {
@@ -87,6 +92,30 @@ faults:
   - { at: 10s, crash: storage-c, until: 15s }
 duration: 22s`);
   t.regex(headline, /the crash at 2\ss caused the outage only together with other faults/);
+});
+
+test("the text of a cause claims no more than its reruns measured", (t) => {
+  const { result, incidents } = run(cassandra("ALL", `${pause("storage-a-1")}, ${slowDisk}`));
+  const describe = (test: CauseTest) =>
+    describeCauseTest({ ...incidents[0]!, cause: { test } }, result.cases[0]!.faults)!.replaceAll(
+      /\s/g,
+      " ",
+    );
+  const none = { size: 0, isElsewhere: false };
+  const some = { size: 1_390_000, isElsewhere: false, isLowerBound: true } as const;
+  const partial = { relation: "partial", faults: [0], without: [none] } as const;
+  const without = "without the pause: no write outage";
+  t.is(
+    describe({ ...partial, alone: [some] }),
+    `with only the pause: an outage of at least 1.39 s; ${without}`,
+  );
+  t.regex(
+    describe({ ...partial, alone: [{ ...some, isTotal: true }] }),
+    /: outages of at least 1.39 s in total;/,
+  );
+  t.regex(describe({ ...partial, alone: [none] }), /only together/);
+  t.is(describe(partial), without, "an earlier release did not store `alone`");
+  t.notRegex(describe({ relation: "joint", faults: [0, 1], without: [none, some] }), /together/);
 });
 
 test("a rare conflict without faults does not hide the cause of many", (t) => {

@@ -80,11 +80,24 @@ const describeLoss: Describe = (result) => {
   return isCount ? { ...cell, brief: countText(only.count) } : cell;
 };
 
+const findLongestLag = (result: MeasuredCase) =>
+  (getCaseFacts(result).lags ?? [])
+    .filter(({ count }) => count > 0)
+    .sort((one, other) => other.max - one.max)[0];
+
+const lagMetrics = { index: "indexLagMax", region: "replicationLagMax", stream: "streamLagMax" };
+
+/** True if the standard lag column shows this metric for every case. */
+export const isLongestLag = (metric: string, cases: readonly MeasuredCase[]): boolean =>
+  Object.values(lagMetrics).includes(metric) &&
+  cases.every((each) => {
+    const lag = findLongestLag(each);
+    return lag ? lagMetrics[lag.kind] === metric : !Object.hasOwn(getMetrics(each), metric);
+  });
+
 const describeLag: Describe = (result) => {
   const facts = getCaseFacts(result);
-  const [lag] = (facts.lags ?? [])
-    .filter(({ count }) => count > 0)
-    .sort((one, other) => other.max - one.max);
+  const lag = findLongestLag(result);
   if (lag === undefined) return undefined;
   const subject = { index: `GSI ${lag.name}`, region: `to ${lag.name}`, stream: "stream" }[
     lag.kind

@@ -15,7 +15,7 @@ import { getCaseLabel, getCheckLabel } from "../results/lead.ts";
 import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
 import type { CaseResult, MeasuredCase, RunResult } from "../results/run-result.ts";
 import { capDefinition, withCapLabel } from "./cap.ts";
-import { describeCap, sideColumn, standardColumns } from "./case-cells.ts";
+import { describeCap, isLongestLag, sideColumn, standardColumns } from "./case-cells.ts";
 import { guaranteeNames } from "./consistency.ts";
 import { describeVerdict, isControlRun } from "./expectations.ts";
 import { capitalize } from "./findings.ts";
@@ -120,13 +120,15 @@ function createScorecard(run: RunResult, candidates: readonly Column[]): Scoreca
   };
 }
 
-/** Keeps the columns that have something to show for one of the cases. */
+/** Keeps the first column of each fact, if it has something to show for one of the cases. */
 export const selectColumns = <Result extends MeasuredCase>(
   candidates: readonly ScorecardColumn<Result>[],
   cases: readonly Result[],
 ): readonly ScorecardColumn<Result>[] =>
-  [...new Set(candidates)].filter((column) =>
-    cases.map(column.describe).some(column === standardColumns.throttling ? isProblem : Boolean),
+  candidates.filter(
+    (column, index) =>
+      candidates.findIndex(({ describe }) => describe === column.describe) === index &&
+      cases.map(column.describe).some(column === standardColumns.throttling ? isProblem : Boolean),
   );
 
 /** Explains the terms in the cells and labels of these cases. */
@@ -160,7 +162,7 @@ function createRow(run: RunResult, result: CaseResult, columns: readonly Column[
 
 /** A name is that of a check or a metric, or lists equivalent metrics, as in "a|b". */
 function listMetricColumns(
-  { cases, lead }: Pick<RunResult, "cases" | "lead">,
+  { cases, baseline = [], lead }: Pick<RunResult, "cases" | "baseline" | "lead">,
   names: readonly string[],
 ): readonly Column[] {
   const hasMinority = cases.some((each) => getCaseFacts(each).minorityOutage);
@@ -173,6 +175,8 @@ function listMetricColumns(
   return [...namesByLabel].map(([label, name]): Column => {
     const standard = new Map(Object.entries(standardColumns)).get(toStandardMetric(name));
     if (standard && label === findMetricRecord(name)?.label) return standard;
+    if (isLongestLag(toStandardMetric(name), [...cases, ...baseline]))
+      return { heading: capitalize(label), describe: standardColumns.lag.describe };
     const check = cases.flatMap(({ properties }) => properties).find((each) => each.name === name);
     return {
       heading: capitalize(check ? getCheckLabel(check, lead) : label),

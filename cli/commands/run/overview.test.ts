@@ -143,6 +143,19 @@ test("an overview names an override, and a study says that a setting changed not
   t.notRegex(text, /Worst case/);
 });
 
+test("a scorecard shows the longest lag once", async (t) => {
+  const indexed = `${healthy}table: { indexes: [{ partitionKey: status }] }\n`;
+  const { run, read } = withFiles(t, {
+    "a.yaml": indexed,
+    "b.yaml": `${indexed}metrics: [indexLagMax]`,
+  });
+  await run("run a.yaml b.yaml --seed 1 --out o");
+  t.deepEqual(read("o/overview.html").match(/(?<="col">)[^<]*lag[^<]*/g), [
+    "Index lag max",
+    "Index lag max",
+  ]);
+});
+
 test("an earlier overview is gone before a run replaces one of its folders", async (t) => {
   const cli = createTestCli(t);
   const command = "run a.yaml b.yaml --seed 1 --verbose --out o".split(" ");

@@ -55,7 +55,9 @@ async function* checkComparison({
   if (code !== runCode) return yield `exit code ${code}: ${runCode} in run ${err}`;
   const [, json] = /id="results">(.*?)<\/script>/s.exec(read("report.html"))!;
   const comparison: Comparison = JSON.parse(json!);
-  const scorecards = [createScorecard(comparison), createRunScorecard(result)];
+  // A chosen metric can give a standard column another heading.
+  const { metrics: _, ...lead } = result.lead ?? {};
+  const scorecards = [createScorecard(comparison), createRunScorecard({ ...result, lead })];
   // The last column has the comparison's deadline.
   const headings = scorecards[0]!.columns.slice(0, -1);
   for (const [index, own] of cases.entries()) {

@@ -56,6 +56,7 @@ function saveFocus(): () => void {
 export function showView(view: LabView, time: number | undefined): void {
   const restoreFocus = saveFocus();
   replaceView({});
+  for (const element of selectAll("[data-for-result]")) element.hidden = false;
   // The worker has escaped all text. Scripts that innerHTML inserts do not run.
   for (const [name, html] of Object.entries(view.html)) getById(`lab-${name}`).innerHTML = html;
   // The other panels of a report are not on this page.

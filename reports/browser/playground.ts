@@ -138,6 +138,7 @@ function followLink(): void {
   const hasScenario = link.state.scenario !== undefined;
   if (!hasScenario) editor.value = link.state.file ?? starter.file;
   const state = { seed: starter.seed, ...link.state, ...(!hasScenario && { file: editor.value }) };
+  seedInput.value = state.seed;
   void run({ state, edits: link.edits }, { time: link.time, isLink: true });
 }
 

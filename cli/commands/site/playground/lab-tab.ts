@@ -49,14 +49,14 @@ export function renderLabTab(scenarios: readonly ListedScenario[]): Markup {
   );
   return markup`<div class="lab-start"><nav id="lab-presets" aria-label="Presets">${presets}</nav><div id="lab-answer"></div><label>Scenario <select id="lab-scenario"><option value="">Your own</option>${groups}</select></label><label>Seed <input id="lab-seed" inputmode="numeric" value="7"></label><button type="button" id="lab-next">Next seed</button></div>
 <div class="lab-controls">${renderControls(controlLabels)}<details id="lab-workload"><summary>Workload and table</summary><div class="lab-controls">${renderControls(workloadLabels)}</div></details></div>
-<div class="lab-board"><div><h2><label for="lab-time">1. Select a time</label></h2><div class="lab-timeline"><output id="lab-clock" for="lab-time" aria-live="off"></output><input id="lab-time" type="range" min="0" max="59.9" step="0.1" value="10"><div id="lab-lanes" aria-hidden="true"></div></div><div id="lab-notes"></div></div>
+<div class="lab-board" data-for-result hidden><div><h2><label for="lab-time">1. Select a time</label></h2><div class="lab-timeline"><output id="lab-clock" for="lab-time" aria-live="off"></output><input id="lab-time" type="range" min="0" max="59.9" step="0.1" value="10"><div id="lab-lanes" aria-hidden="true"></div></div><div id="lab-notes"></div></div>
 <div><h2>2. Break or heal the cluster at <span id="lab-at"></span></h2><div id="lab-cluster"></div></div></div>
 <div class="lab-row"><ul id="lab-faults" aria-label="Faults" tabindex="-1"></ul><span id="lab-busy" hidden>Simulating… <button type="button" id="lab-cancel">Cancel</button></span><label class="lab-picture" hidden>Picture <select id="lab-picture" data-control="picture"></select><em></em></label><button type="button" id="lab-seeds">Run 20 seeds</button><button type="button" id="lab-edit" data-for-file>Edit file</button><button type="button" id="lab-report">Download report</button><button type="button" id="lab-share">Copy link</button></div>
 <p id="lab-error" role="alert" hidden></p><p id="lab-status" role="status"></p>
 <div id="lab-announcements"></div><div id="lab-spread" tabindex="-1"></div><div id="lab-result" data-keeps-url></div>
 <div class="lab-file"><h2 data-for-file><label for="lab-text">Scenario file</label></h2><textarea id="lab-text" data-for-file rows="12" spellcheck="false" autocomplete="off" wrap="off" aria-describedby="lab-file-note">${starterFile}</textarea><p id="lab-file-note" class="small" data-for-file></p>
 <p class="lab-row"><button type="button" id="lab-run" data-for-file>Run (Ctrl+Enter)</button><button type="button" id="lab-discard" data-for-file>Discard edits</button><button type="button" id="lab-download">Download</button><button type="button" id="lab-open">Open a file…</button><input type="file" id="lab-file" hidden><span class="small soft">You can also drop a scenario file on this tab. It stays in your browser.</span></p>
-<p class="replay"><code id="lab-replay"></code><span class="small soft">gives the same fingerprint: <code id="lab-fingerprint"></code></span></p></div>`;
+<p class="replay" data-for-result hidden><code id="lab-replay"></code><span class="small soft">gives the same fingerprint: <code id="lab-fingerprint"></code></span></p></div>`;
 }
 
 export const labStyle = `

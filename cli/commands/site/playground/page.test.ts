@@ -57,6 +57,24 @@ test.serial(
   },
 );
 
+test.serial(
+  "the first run shows the link's seed and no empty results [needs chromium]",
+  async (t) => {
+    const slow = "systems: [dynamodb]\nworkload: {rate: 50/s}\nduration: 30min";
+    const { page, getFingerprint } = await openLab(t, `${linkTo(slow)}&seed=42&v=2`);
+    const results = page
+      .getByText(/Select a time|Break or heal|same fingerprint/)
+      .filter({ visible: true });
+    await page.locator("#lab-busy").waitFor();
+    t.is(await page.inputValue("#lab-seed"), "42");
+    t.is(await results.count(), 0);
+    await page.fill("#lab-text", smallFile);
+    await page.press("#lab-text", "Control+Enter");
+    await getFingerprint();
+    t.is(await results.count(), 3);
+  },
+);
+
 test.serial("a released link keeps its fingerprint [needs chromium]", async (t) => {
   const hash = "#scenario=leader-crash&seed=7&lease=1s&cuts=b%404.8";
   const { page, click, getFingerprint, assertQuiet } = await openLab(t, hash);

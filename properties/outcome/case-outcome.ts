@@ -212,6 +212,14 @@ export function findEarlyStop({ properties }: MeasuredCase): Label | undefined {
     : undefined;
 }
 
+/** Returns the text that replaces the cells of a stopped case. It includes a loss that is already known. */
+export function describeEarlyStop(result: MeasuredCase): string | undefined {
+  const stop = findEarlyStop(result);
+  if (stop === undefined) return undefined;
+  const { loss } = describeCaseOutcome(result);
+  return loss === undefined ? stop.text : `${lowerFirst(loss.text)}; ${stop.text}`;
+}
+
 /** Labels a problem less serious than data loss or a wrong result, such as an outage or lag. */
 function labelServiceProblem(aspects: Aspects): Label | undefined {
   const { availability, consistency, otherViolations } = aspects;

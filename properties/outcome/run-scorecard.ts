@@ -16,6 +16,7 @@ import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
 import type { CaseResult, MeasuredCase, RunResult } from "../results/run-result.ts";
 import { capDefinition, withCapLabel } from "./cap.ts";
 import { describeCap, isLongestLag, sideColumn, standardColumns } from "./case-cells.ts";
+import { describeEarlyStop } from "./case-outcome.ts";
 import { guaranteeNames } from "./consistency.ts";
 import { describeVerdict, isControlRun } from "./expectations.ts";
 import { capitalize } from "./findings.ts";
@@ -143,7 +144,7 @@ const hasOnlyFreshReads = (result: MeasuredCase): boolean =>
 function createRow(run: RunResult, result: CaseResult, columns: readonly Column[]): ScorecardRow {
   const number = run.cases.indexOf(result) + 1;
   const { verdict } = result;
-  const absence = findEarlyStop(result)?.text;
+  const absence = describeEarlyStop(result);
   const cap = absence ? undefined : describeCap(result);
   const details = [
     cap?.detail,

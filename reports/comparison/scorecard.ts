@@ -3,7 +3,7 @@
 import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { withCapLabel } from "../../properties/outcome/cap.ts";
 import { describeCap, sideColumn, standardColumns } from "../../properties/outcome/case-cells.ts";
-import { describeCaseOutcome, findEarlyStop } from "../../properties/outcome/case-outcome.ts";
+import { describeCaseOutcome, describeEarlyStop } from "../../properties/outcome/case-outcome.ts";
 import { getColumnResult } from "../../properties/outcome/column-result.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
 import { listDefinitions, selectColumns } from "../../properties/outcome/run-scorecard.ts";
@@ -72,7 +72,7 @@ export function createScorecard({
 }
 
 const explainAbsence = ({ notComparable, result }: ComparedSystem): string | undefined =>
-  notComparable ? `Not compared, because ${notComparable}` : result && findEarlyStop(result)?.text;
+  notComparable ? `Not compared, because ${notComparable}` : result && describeEarlyStop(result);
 
 /** Adds an asterisk to a violation that disappears when an assumed setting changes. */
 function markAssumption(

@@ -189,3 +189,20 @@ duration: 6s`,
   for (const command of ["run", "compare"])
     t.regex((await run(`${command} a.yaml --no-report`)).text, /✖ dynamodb \(CP\)/);
 });
+
+test("the row of a case that stopped early states a loss that is already known", async (t) => {
+  const { run } = withFiles(t, {
+    "healthy.yaml": healthy,
+    "stops.yaml": `systems: dynamodb
+workload: { rate: 20/s, writes: 80%, reads: strong, keys: 20 }
+faults: [{ at: 1s, partition: [leader, followers], for: 3s }]
+duration: 5s
+cases:
+  - { name: W=1, settings: { writeQuorum: 1, ignoresAcksBeyondLog: off } }
+  - { name: W=2 }`,
+  });
+  for (const files of ["stops.yaml", "stops.yaml healthy.yaml"]) {
+    const { text } = await run(`run ${files} --seed 7 --no-report`);
+    t.regex(text, /W=1: \d+ writes lost; run stopped early, result unknown/);
+  }
+});

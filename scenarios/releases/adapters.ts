@@ -135,6 +135,7 @@ const release050: ReleaseAdapter = {
       resumesMapRequests: "off",
       unmeteredBackfill: "off",
       primaryRetakesLock: "off",
+      ignoresAcksBeyondLog: "off",
     }),
     usesEarlierWaits: true,
     keepsIdenticalCases: true,

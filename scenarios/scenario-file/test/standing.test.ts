@@ -176,10 +176,27 @@ duration: 7s`;
   t.is((await run(`${file}\nexpect: { holds: [lease-exclusion] }`, 26)).verdict, "broken");
 });
 
+test("with writeQuorum=1, a run continues when a former leader has the longer log", async (t) => {
+  const file = `${oneCopy('keys: 30, requests: "get,add-one"')}\nduration: 8s`;
+  const scenario = await parseScenario(file);
+  const result = simulate(scenario, { seed: 32 });
+  t.is(result.verdict, "holds");
+  t.true(listAllowed(result.cases[0]!).includes("logs-agree"));
+  const earlier = simulate(scenario, { seed: 32, settings: { ignoresAcksBeyondLog: "off" } });
+  t.regex(earlier.sentence, /cannot continue, because with writeQuorum=1/);
+});
+
 test("a protocol that cannot continue after an allowed loss makes the run unknown", async (t) => {
-  const result = await run(`${oneCopy('keys: 30, requests: "get,add-one"')}\nduration: 8s`, 32);
+  const file = `systems: [dynamodb]
+workload: { rate: 20/s, writes: 100%, keys: 20 }
+faults:
+  - { at: 200ms, lost-unsynced-writes: [storage-a, storage-b], confirmedToo: true, for: 4s }
+  - { at: 3s, crash: [storage-a, storage-b], for: 100ms }
+  - { at: 3s, partition: [storage-c, [storage-a, storage-b]], for: 3s }
+duration: 6s`;
+  const result = await run(file, 5);
   t.is(result.verdict, "unknown");
-  t.regex(result.sentence, /cannot continue, because with writeQuorum=1/);
+  t.regex(result.sentence, /cannot continue, because the disk of .* lost writes/);
 });
 
 test("a clock fault excuses only the named invariants, and only while it can affect a lease", async (t) => {

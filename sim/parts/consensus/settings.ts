@@ -54,6 +54,8 @@ export interface ConsensusSettings {
    * a group of any size.
    */
   readonly writeQuorum: number;
+  /** Whether a leader with a write quorum of 1 ignores an acknowledgment beyond the end of its log. */
+  readonly ignoresAcksBeyondLog?: boolean;
   /** How long a leader waits for its successor to catch up. */
   readonly leadershipTransferTimeout: Duration;
   /** How long a member that lost its disk waits before it retries recovery. */

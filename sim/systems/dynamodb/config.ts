@@ -6,15 +6,7 @@
 import { type Duration, minutes, ms, seconds, us } from "../../kernel/time.ts";
 import { capacitySettings } from "../../parts/settings/machine-settings.ts";
 import type { WithAliases } from "../../parts/settings/resolve-aliases.ts";
-import {
-  choice,
-  count,
-  defaults,
-  duration,
-  onOff,
-  share,
-  type Values,
-} from "../../parts/settings/setting.ts";
+import { count, defaults, duration, onOff, type Values } from "../../parts/settings/setting.ts";
 import { admissionSettings } from "./admission/settings.ts";
 import { scalingSettings } from "./auto-scaling/settings.ts";
 import type { Bug } from "./bugs.ts";
@@ -22,6 +14,7 @@ import { healingSettings } from "./control-plane/settings.ts";
 import { splitSettings } from "./control-plane/split-settings.ts";
 import { globalTableSettings } from "./global-tables/settings.ts";
 import { indexSettings, measuredIndexDelays } from "./index-propagation/settings.ts";
+import { requestPathSettings } from "./request-path/settings.ts";
 import { streamSettings } from "./streams/settings.ts";
 import { expirySettings } from "./time-to-live/settings.ts";
 import { transactionSettings } from "./transactions/settings.ts";
@@ -142,6 +135,13 @@ export const settings = {
     caution:
       "With 1, losing the leader loses acknowledged writes. With 3, losing any replica stops writes.",
   }),
+  ignoresAcksBeyondLog: onOff({
+    default: true,
+    meaning:
+      "With writeQuorum set to 1, whether a leader ignores an acknowledgment beyond the end of its log instead of stopping the run.",
+    source:
+      "assumption: a former leader can have committed more records; off when a run of 0.5.0 or earlier is replayed",
+  }),
   logConsumerCheckpointInterval: duration({
     default: seconds(1),
     meaning:
@@ -179,115 +179,7 @@ export const settings = {
     meaning: "CPU time that the leader's storage node spends per WCU.",
     source: "assumption: 20,000 WCU per node (as used for node balancing; AWS publishes no value)",
   }),
-  routerCpuTime: duration({
-    default: ms(0.2),
-    meaning: "CPU time that a request router spends per request, with authorization cached.",
-    source: "assumption; ATC '22 gives no value",
-  }),
-  routerAttemptTimeout: duration({
-    default: ms(300),
-    min: us(100),
-    meaning:
-      "How long a request router waits for a replica before it considers it down and tries another.",
-    source: "assumption: far above the slowest normal response, and below the client timeout",
-  }),
-  routerRetryDelay: duration({
-    default: ms(20),
-    meaning: "How long a request router waits before it retries after a 'not the leader' response.",
-    source: "assumption",
-  }),
-  routerDeadline: duration({
-    default: ms(900),
-    meaning:
-      "Time after which a request router returns an error for a request that it could not route.",
-    source: "assumption: just below the client timeout of 1 s",
-  }),
-  eventualReadsAtLeader: share({
-    default: 1 / 3,
-    meaning: "Fraction of eventually consistent reads that a request router sends to the leader.",
-    source: "assumption: uniform over three storage replicas (ATC '22, §3: any replica)",
-  }),
-  routeCacheRefresh: choice({
-    words: ["on-every-hit", "on-miss"],
-    default: "on-every-hit",
-    meaning:
-      "Whether a request router refreshes a route on every cache hit, so that metadata load does not " +
-      "depend on the cache hit rate, or only on a cache miss.",
-    source: "ATC '22, §6.6; on-miss is the design before MemDS",
-    caution: "With on-miss, cold caches can overload the metadata service.",
-  }),
-  routeCacheMissRate: share({
-    default: 0.0025,
-    meaning:
-      "With routeCacheRefresh set to on-miss, the fraction of route cache lookups that find an expired entry.",
-    source: "ATC '22, §6.6: a hit rate of about 99.75 %",
-  }),
-  routeCacheSize: count({
-    default: 100_000,
-    min: 1,
-    meaning:
-      "Maximum number of routes in a request router's cache. The oldest entry is evicted first.",
-    source: "assumption: far more routes than a scenario's tables have",
-  }),
-  metadataHedgeDelay: duration({
-    default: ms(5),
-    meaning:
-      "How long a request router waits for a metadata server before it sends a hedged request to another.",
-    source:
-      "assumption: several round trips between zones; hedging as in AWS, re:Invent 2025, DAT436",
-  }),
-  metadataCpuTime: duration({
-    default: ms(0.3),
-    meaning: "CPU time that a metadata server spends per lookup.",
-    source: "assumption; ATC '22 gives no value",
-  }),
-  metadataPropagationDelay: duration({
-    default: ms(50),
-    meaning: "Median delay before a route change is propagated to all metadata servers.",
-    source: "assumption; ATC '22, §6.6 says that changes reach all servers but gives no delay",
-  }),
-  metadataPropagationDelayP99: duration({
-    default: ms(500),
-    meaning: "The p99 delay before a route change is propagated to all metadata servers.",
-    source: "assumption",
-  }),
-  metadataRetryInterval: duration({
-    default: seconds(1),
-    meaning:
-      "How often a metadata server resends a route change to servers that have not acknowledged it.",
-    source: "assumption: twice the p99 propagation delay",
-  }),
-  loadBalancerCpuTime: duration({
-    default: ms(0.01),
-    meaning: "CPU time that a load balancer spends per request or response.",
-    source:
-      "assumption: a round trip from client to router through it takes 0.4 ms, almost all in the network",
-  }),
-  healthChecks: onOff({
-    default: true,
-    meaning:
-      "Whether health checks keep failed load balancers and routers out of a Region's fleet.",
-    source: "AWS's 2025 post-event summary; off when a run of 0.4.0 or earlier is replayed",
-  }),
-  loadBalancerFailoverTime: duration({
-    default: seconds(3),
-    min: ms(10),
-    meaning: "Time without any response after which a client uses another zone's load balancer.",
-    source: "assumption: DNS drops it within seconds; longer than `routerDeadline`",
-  }),
-  routerHealthTimeout: duration({
-    default: ms(1_200),
-    meaning:
-      "Time without any response after which a load balancer considers a request router down.",
-    source:
-      "assumption: longer than `routerDeadline`, by which time a router has responded to every request",
-  }),
-  routerEjectionTime: duration({
-    default: seconds(5),
-    meaning:
-      "How long a load balancer skips an unresponsive request router before each health check.",
-    source: "assumption: the shortest health check interval of public load balancers",
-  }),
+  ...requestPathSettings,
   connectionTimeout: duration({
     default: seconds(2),
     min: ms(1),

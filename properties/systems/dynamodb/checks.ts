@@ -115,15 +115,19 @@ function describeTransactions(metrics: Measures): readonly string[] {
 type Partition = Pick<ReplicaState, "range" | "items">;
 
 /**
- * Reads each item from the most up-to-date replica of its partition. A group without a leader
- * cannot be read, because its replicas may not know which records are committed.
+ * Reads each item from its partition's leader, because a former leader that committed alone keeps
+ * records that the group has rolled back. If a newer ballot exists, it reads the most up-to-date replica.
+ * A group without a leader cannot be read, because its replicas may not know which records are committed.
  */
 const readFinalState: NonNullable<SystemChecks["readFinalState"]> = (run) => {
   const { world } = run;
   const tables = new Map<string, RangeIndex<Partition>>();
   for (const { views } of listReplicationGroups(world)) {
-    const newest = findNewestReplica(views);
-    if (newest === undefined || !views.some(({ state }) => state.role === "leader")) continue;
+    const leaders = views.filter(({ state }) => state.role === "leader");
+    const ballot = Math.max(...views.map(({ state }) => state.promised));
+    const current = leaders.filter(({ state }) => state.promised === ballot);
+    const newest = findNewestReplica(current) ?? findNewestReplica(views);
+    if (newest === undefined || leaders.length === 0) continue;
     const { table = soleTable } = newest.setup;
     if (!tables.has(table)) tables.set(table, new RangeIndex());
     tables.get(table)!.add({ range: newest.range, items: newest.items });

@@ -186,6 +186,13 @@ test("with writeQuorum=1, a run continues when a former leader has the longer lo
   t.regex(earlier.sentence, /cannot continue, because with writeQuorum=1/);
 });
 
+test("with writeQuorum=1, the writes that a diverged former leader lacks are not lost", async (t) => {
+  const file = `${oneCopy("writes: 80%, keys: 20").replace("for: 4s", "for: 3s")}\nduration: 5s`;
+  const { cases } = await run(file, 7);
+  // The new leader reuses 23 positions of the former leader's log.
+  t.like(cases[0]!.facts!.writes.losses, [{ kind: "rolled-back", count: 23 }]);
+});
+
 test("a protocol that cannot continue after an allowed loss makes the run unknown", async (t) => {
   const file = `systems: [dynamodb]
 workload: { rate: 20/s, writes: 100%, keys: 20 }

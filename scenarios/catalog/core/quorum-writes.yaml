@@ -19,10 +19,8 @@ cases:
     expect: *unavailable
   - name: W=1, failover
     settings: { writeQuorum: 1 }
-    # The leader cannot reach its followers for half a second, and then crashes.
-    faults: &failover
-      - { at: 1s, partition: [leader, followers], for: 600ms }
-      - { at: 1.5s, crash: leader, for: 3.5s }
+    # The partitioned leader keeps acknowledging writes until its lease expires.
+    faults: &failover [{ at: 1s, partition: [leader, followers], for: 3s }]
     expect: { metrics: { lost: { min: 1 } } }
   - name: W=2, failover
     faults: *failover
@@ -39,6 +37,12 @@ answer:
 headline: ["W=2, one down", "W=1, failover"]
 picture: animation
 metrics: [lost, longestOutage]
-demonstration: { compared: "W=2, failover", comparedQuestion: Does a failover lose acknowledged writes? }
+demonstration:
+  comparedQuestion: Does a failover lose acknowledged writes?
+  # Several databases do not fail over in 3 s, so their leader is partitioned briefly and then crashes.
+  compared:
+    faults:
+      - { at: 1s, partition: [leader, followers], for: 600ms }
+      - { at: 1.5s, crash: leader, for: 3.5s }
 
 catalog: { topic: core, seeds: 50, metrics: [lost, longestOutage] }

@@ -45,7 +45,9 @@ test("quorum-writes opens with a write that is acknowledged after two of three d
   for (const each of result.cases) {
     t.true(getMetrics(each).strongReadAttemptsServed!.value > 0);
     const { text, detail = "" } = describeOutageCell(each)!;
-    t.true(`${text} ${detail}`.split(/\d\sm?s\b/).length <= 2, "a cell has one figure");
+    // A figure can have a lower and an upper bound.
+    const cell = `${text.replace(/^[\d.]+\sm?s to /, "")} ${detail}`;
+    t.true(cell.split(/\d\sm?s\b/).length <= 2, "a cell has one figure");
   }
 });
 

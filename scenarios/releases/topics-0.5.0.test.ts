@@ -4,7 +4,9 @@ import { editScenario } from "../engine/overrides/edit-scenario.ts";
 import { runScenario } from "../engine/run.ts";
 import { getReleaseAdapter } from "./adapters.ts";
 
-const { loadReleasedScenario, adaptScenario } = getReleaseAdapter({ version: "0.5.0" });
+const { loadReleasedScenario, adaptScenario, fileOptions } = getReleaseAdapter({
+  version: "0.5.0",
+});
 
 /** The fingerprints that 0.5.0 stored. */
 const storedRuns = [
@@ -18,7 +20,11 @@ const storedRuns = [
 test("the five topics of 0.5.0 have the fingerprints that it stored", async (t) => {
   for (const [name, seed, changes, fingerprint] of storedRuns) {
     const scenario = adaptScenario(
-      await editScenario((await loadReleasedScenario!(name))!, changes),
+      await editScenario(
+        (await loadReleasedScenario!(name))!,
+        changes,
+        fileOptions.keepsCaseValues,
+      ),
     );
     const { result } = runScenario(scenario, { seed, mode: "fast", record: false }).recording;
     t.is(result.fingerprint, fingerprint, name);

@@ -67,8 +67,7 @@ export function summarizeOutcome(
   const found = [...new Set(findings.flatMap(({ metric }) => metric ?? []))];
   const asked = found.filter((name) => keyMetrics.includes(name));
   const first = [asked, keyMetrics, found].flatMap((names) => names.slice(0, 1));
-  const [main] = findings;
-  const point = subjects.find((each) => each.findings?.includes(main!)) ?? subjects[0]!;
+  const { main, point, seed } = findWorstRun(subjects, findings, rankFindings(keyMetrics));
   // A missed target adds nothing to a finding about the same metric.
   const second = point.findings?.find(
     ({ name, topic, metric }) =>
@@ -142,8 +141,25 @@ export function summarizeOutcome(
   return {
     outcome: createOutcome(capitalize(clauses.join("; ")) + scope + bug),
     leadMetrics,
-    worst: { point: points.indexOf(point), seed: main.worstSeed },
+    worst: { point: points.indexOf(point), seed: seed! },
   };
+}
+
+/** A finding without an amount cannot rank points or seeds, so the next one with an amount does. */
+function findWorstRun(
+  points: readonly StudyPoint[],
+  ranked: readonly FindingCount[],
+  compare: ReturnType<typeof rankFindings>,
+) {
+  const [first] = ranked;
+  const findMain = ({ findings }: StudyPoint) => findings?.find((it) => compare(it, first!) === 0);
+  const findPoint = (finding = first) => points.find((it) => it.findings?.includes(finding!));
+  const measured = ranked.find((each) => each.amount && findMain(findPoint(each)!));
+  const point = findPoint(measured) ?? points[0]!;
+  const main = findMain(point);
+  // The seed must also have the main finding.
+  const seed = (measured && main?.runs === point.runs ? measured : main)?.worstSeed;
+  return { main, point, seed };
 }
 
 /** Lists the points that have the metric, starting with the worst value. */

@@ -35,7 +35,12 @@ import { seedCountSchema, seedRangePattern, seedSchema } from "./schema/schema.t
 import type { FileColumn } from "./system-case.ts";
 import { createCase, describeAssumption, describeFittedDefault } from "./system-case.ts";
 import { toTenant, withoutClients } from "./tenants.ts";
-import { guardUnmodeledKeys, reportUnusedKeys } from "./unused-keys.ts";
+import {
+  guardUnmodeledKeys,
+  type KeyReport,
+  rejectUnusedKeys,
+  reportUnusedKeys,
+} from "./unused-keys.ts";
 
 export interface ParseScenarioOptions {
   /** The name of the scenario, and of the file in error messages. Default "scenario.yaml". */
@@ -103,12 +108,15 @@ export interface ParsedScenario {
   readonly notes: readonly FileNote[];
 }
 
+type ParsedCase = ParsedScenario & { readonly keys: KeyReport };
+
 /** @param modules the code for each of the opened cases */
 export function readScenarioSource(
   opened: readonly OpenedCase[],
   modules: readonly SystemModules[],
 ): ParsedScenario {
   const parts = opened.map((each, index) => readCase(each, modules[index]!));
+  rejectUnusedKeys(parts.map(({ keys }) => keys));
   const scenarios = parts.map((part) => part.scenario);
   const fileCases = opened.flatMap(({ fileCase }) => fileCase ?? []);
   const built = fileCases.length === 0 ? scenarios[0]! : combineCases(scenarios, fileCases);
@@ -125,11 +133,11 @@ export function readScenarioSource(
   };
 }
 
-function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
+function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
   const { source, edits, document, fileCase, tables, setup } = opened;
   const file = new Entry(document);
   const { text, options } = source;
-  const { name = defaultFileName } = options;
+  const { name = defaultFileName, sharedReadCapacity, singlePartition } = options;
   const { fields, faults, layout, load } = setup;
   const { workload, duration } = load;
   const { topology } = layout;
@@ -139,7 +147,6 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
     fields.systems ??
     fileCase?.entry.fail("the case has no system: expected a key such as system: mongodb") ??
     file.fail(`the file lists no systems: ${missingSystems}`);
-  const { sharedReadCapacity, singlePartition } = options;
   const all = readSystems(systemList, { ...setup, sharedReadCapacity }, modules, singlePartition);
   if (fileCase && all.length > 1)
     systemList.fail("a case runs one system: list only one here, and give other cases a system");
@@ -180,8 +187,9 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
     const expected = readExpectations(each.file.expect, own, expectations);
     return createCase(each, setup, expected, forOthers);
   });
+  const keys = reportUnusedKeys(systems, setup, layoutSettings);
   const notes = [
-    ...reportUnusedKeys(systems, setup, layoutSettings),
+    ...keys.notes,
     ...systems.flatMap((each, index) => describeAssumption(each, cases[index]!)),
     ...systems.flatMap(describeFittedDefault),
     ...describeMissingLag(setup),
@@ -221,18 +229,18 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedScenario {
     cases,
     ...(omitted.length > 0 && { omitted }),
   });
-  if (source.isValid) return { scenario: built, notes };
+  if (source.isValid) return { scenario: built, notes, keys };
   rejectMissingIndexes(faults, setup.table);
   for (const [index, each] of cases.entries())
     validateCase(built, each, faults, fields.workload ?? systems[index]!.file.entry);
   const timerPhases = edits["topology.timerPhases"] ?? "fixed";
   const pins = { "topology.placement": "fixed", "topology.timerPhases": timerPhases };
   const hasPlacement = Object(fields.topology?.value).placement !== undefined;
-  if (hasPlacement || !needsFixedPlacement(built, pins)) return { scenario: built, notes };
+  if (hasPlacement || !needsFixedPlacement(built, pins)) return { scenario: built, notes, keys };
   const pinned = { ...opened, setup: opened.readSetup(applyEdits(document, pins)) };
   const describe = () => "placement and timerPhases are fixed, or a fault would have no effect";
   const note = { position: fields.faults!.describe("", "key"), describe };
-  return { scenario: readCase(pinned, modules).scenario, notes: [...notes, note] };
+  return { scenario: readCase(pinned, modules).scenario, notes: [...notes, note], keys };
 }
 
 function hashDescription({ source, tables }: OpenedCase): string {

@@ -31,18 +31,35 @@ type KeyUse = readonly [
 const selectUses = (uses: readonly KeyUse[], key: Entry) =>
   uses.filter(([other]) => other?.path.join() === key.path.join());
 
-/** Returns a note for each system and reason, with the keys that the system runs without. */
+export interface KeyReport {
+  /** A note for each system and reason, with the keys that the system runs without. */
+  readonly notes: readonly FileNote[];
+  readonly uses: readonly KeyUse[];
+  readonly unused: readonly { readonly key: Entry; readonly describe: () => string }[];
+}
+
+/** @param reports one for each case, because a shared key may take effect in only one of them */
+export function rejectUnusedKeys(reports: readonly KeyReport[]): void {
+  const uses = reports.flatMap((each) => each.uses);
+  for (const { key, describe } of reports.flatMap((each) => each.unused)) {
+    const position = key.describe("", "key");
+    const same = selectUses(uses, key).filter(([other]) => other!.describe("", "key") === position);
+    if (same.every(([, isConsumed, , isMistake]) => !isConsumed && isMistake))
+      key.failAsUnused(describe());
+  }
+}
+
 export function reportUnusedKeys(
   systems: readonly ConfiguredSystem[],
   setup: FileSetup,
   layoutSettings: readonly LayoutSetting[],
-): readonly FileNote[] {
+): KeyReport {
   const usesBySystem = systems.map((system) => [
     ...listSettingUses(system, setup, layoutSettings),
     ...listTableUses(system, setup),
     ...setup.loads.flatMap((load) => listWorkloadUses(system, load)),
   ]);
-  return usesBySystem.flatMap((uses, index) => {
+  const groups = usesBySystem.flatMap((uses, index) => {
     const system = systems[index]!.file.heading;
     const unused = uses.filter(([key]) => key && !selectUses(uses, key).some((use) => use[1]));
     return [...new Set(unused.map(([, , reason]) => reason))].map((reason) => {
@@ -50,13 +67,16 @@ export function reportUnusedKeys(
       const keys = [...new Set(entries.map(({ key }) => key))];
       const describe = (names: readonly string[]) =>
         `${joinWithAnd(keys)} ${keys.length > 1 ? "have" : "has"} no effect on ${joinWithAnd(names)}${reason ? `: ${reason}` : ""}`;
-      const isRejected = ([, isConsumed, , isMistake]: KeyUse) => !isConsumed && isMistake;
-      const mistake = entries.find((key) => selectUses(usesBySystem.flat(), key).every(isRejected));
-      mistake?.failAsUnused(describe([system]));
       const position = entries[0]!.describe("", "key");
-      return { position, system, describe, ...(reason === undefined && { unmodeled: keys }) };
+      const note = { position, system, describe, ...(reason === undefined && { unmodeled: keys }) };
+      return { note, unused: entries.map((key) => ({ key, describe: () => describe([system]) })) };
     });
   });
+  return {
+    notes: groups.map(({ note }) => note),
+    uses: usesBySystem.flat(),
+    unused: groups.flatMap(({ unused }) => unused),
+  };
 }
 
 /** Makes the file's expectations unknown if it has a key that none of its cases models. */
@@ -170,8 +190,8 @@ function listWorkloadUses(
           mix.get || mix.conditionalIncrement || hasPages,
           "the workload has no gets, queries or scans",
         ]
-      : [reads ?? strongReads, false, "the level under systems replaces it", reads !== undefined],
-    [writeLevel, deployment ?? level?.writes === undefined, "the level under systems replaces it"],
+      : [reads ?? strongReads, false, "the system's own level replaces it", reads !== undefined],
+    [writeLevel, deployment ?? level?.writes === undefined, "the system's own level replaces it"],
     [filter, hasPages, "the workload has no queries or scans"],
     [segments, deployment && mix.scan, mix.scan ? undefined : "the workload has no scans"],
     [sortKeys, !lacks("sort keys")],

@@ -3,7 +3,12 @@
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
 import { capDefinition } from "../outcome/cap.ts";
-import type { Scorecard, ScorecardCell, ScorecardRow } from "../outcome/scorecard.ts";
+import {
+  isProblem,
+  type Scorecard,
+  type ScorecardCell,
+  type ScorecardRow,
+} from "../outcome/scorecard.ts";
 import { getCellTone, healthyRow } from "./matrix.ts";
 import { type FaultMatrix, type MatrixCell, machineFaultNouns } from "./matrix-types.ts";
 
@@ -25,9 +30,11 @@ export function createMatrixScorecards(
       const failure = verdict === "holds" ? "" : ` (${verdict}${isStated ? "" : `: ${reason}`})`;
       const text = `${otherRole !== undefined && cell.role ? `(${cell.role}) ` : ""}${cap ? `${cap.text}: ` : ""}${summary}${failure}`;
       const replay = formatReplay && { file: cell.file, command: formatReplay(cell) };
-      // Only lasting harm stands out.
-      const isBrief = cell.class === "recovers" && verdict === "holds";
-      return { tone: isBrief ? undefined : getCellTone(cell), text, brief: text, replay };
+      const shown = { tone: getCellTone(cell), text, brief: text, replay };
+      if (cell.class !== "recovers" || verdict !== "holds") return shown;
+      // A failover may also go unnoticed.
+      const wasDegraded = Object.values(cell.scorecard ?? {}).some(isProblem);
+      return { ...shown, ...(wasDegraded ? { isTransient: true } : { tone: undefined }) };
     };
     return {
       name:

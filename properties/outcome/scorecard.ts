@@ -28,6 +28,8 @@ export interface ScorecardRow {
 export interface ScorecardCell {
   /** Absent for a value that is neither good nor bad. */
   readonly tone?: OutcomeTone | undefined;
+  /** The problem ended by itself. Pages leave the cell unfilled, so that lasting harm stands out. */
+  readonly isTransient?: true | undefined;
   readonly text: string;
   /** A shorter text for the terminal. */
   readonly brief?: string | undefined;

@@ -13,7 +13,7 @@ const style = `
 .scorecard :is(th,td){padding:3px 10px;border:0;vertical-align:middle;overflow-wrap:break-word;white-space:normal}
 .scorecard tr>:first-child{padding-left:0}.scorecard thead th{white-space:normal}.scorecard tbody th{color:var(--ink);white-space:normal;overflow-wrap:anywhere;min-width:150px}.scorecard .under{font-weight:400}.scorecard thead th:first-child{width:22%}
 .scorecard td{border-radius:3px;background:var(--raised)}.scorecard .is-unknown{color:var(--soft)}.scorecard b{font-weight:650}.scorecard .under>summary{cursor:pointer}
-.scorecard .is-good{background:var(--ok-tint);color:var(--ok)}.scorecard .is-degraded{background:var(--unknown-tint);color:var(--unknown-ink)}.scorecard .is-bad{background:var(--failed-tint);color:var(--failed)}
+.scorecard .is-good{background:var(--ok-tint);color:var(--ok)}.scorecard .is-degraded{background:var(--unknown-tint);color:var(--unknown-ink)}.scorecard .is-transient{background:var(--raised)}.scorecard .is-bad{background:var(--failed-tint);color:var(--failed)}
 .scorecard .group th{padding-top:10px;font-weight:400}.scorecard-notes{margin-top:4px}
 @media (max-width:700px){.scorecard,.scorecard tbody{display:block;width:auto;margin:0}.scorecard thead,.scorecard .is-absent{display:none}.scorecard tr{display:grid;grid-template-columns:repeat(2,minmax(0,1fr));gap:3px;margin-top:12px}.scorecard tbody th,.scorecard [colspan]{grid-column:1/-1}
 .scorecard td[data-heading]::before{content:attr(data-heading);display:block;font-size:12px;color:var(--soft)}}
@@ -50,5 +50,5 @@ function renderCell(cell: ScorecardCell | undefined, heading: string): Markup {
   const note = explanation
     ? markup`<details class="under"><summary>${detail}</summary>${explanation}</details>`
     : renderDetail(detail);
-  return markup`<td class="is-${tone ?? "plain"}" data-heading="${heading}">${replay ? markup`<details><summary>${text}</summary><a href="./${replay.file}">Scenario file</a> <code>${replay.command}</code></details>` : text}${note}</td>`;
+  return markup`<td class="is-${tone ?? "plain"}${cell.isTransient && " is-transient"}" data-heading="${heading}">${replay ? markup`<details><summary>${text}</summary><a href="./${replay.file}">Scenario file</a> <code>${replay.command}</code></details>` : text}${note}</td>`;
 }

@@ -9,7 +9,7 @@ import { drawParagraph, pictureTop, pictureWidth, renderPictureFile } from "./pi
 const style = `
 .none,.unknown{--tint:var(--raised);--tone:var(--soft)}.good{--tint:var(--ok-tint);--tone:var(--ok)}
 .degraded{--tint:var(--unknown-tint);--tone:var(--unknown-ink)}.bad{--tint:var(--failed-tint);--tone:var(--failed)}
-.cell rect{fill:var(--tint)}.cell .strong{fill:var(--tone)}
+.transient{--tint:var(--raised)}.cell rect{fill:var(--tint)}.cell .strong{fill:var(--tone)}
 `;
 
 const nameWidth = 188;
@@ -102,7 +102,7 @@ function drawRow(
   const bottom = Math.max(name.bottom, ...texts.map((text) => text.bottom));
   const drawnCells = texts.map(
     ({ body }, index) =>
-      markup`<g class="cell ${cells[index]?.tone ?? "none"}"><rect x="${nameWidth + index * width}" y="${y}" width="${width - gap}" height="${bottom - y}" rx="3"/>${body}</g>`,
+      markup`<g class="cell ${cells[index]?.tone ?? "none"}${cells[index]?.isTransient && " transient"}"><rect x="${nameWidth + index * width}" y="${y}" width="${width - gap}" height="${bottom - y}" rx="3"/>${body}</g>`,
   );
   return { body: markup`${name.body}${drawnCells}\n`, bottom };
 }

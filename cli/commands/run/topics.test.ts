@@ -186,3 +186,18 @@ test.serial("a topic on another database keeps only a connection limit of its ow
   t.is(await port(text), 0);
   t.is(await port(`${text}\nclient: { maxConnections: 40 }`), 40);
 });
+
+test.serial("the worst run of a study is the one with the most throttling", async (t) => {
+  const line = "run hot-partition-throttling --vary workload.itemBytes=50KB,100KB --seeds 1..3";
+  const { out } = await createCatalogCli(t).type(...`${line} --no-report --jobs 1`.split(" "));
+  t.regex(out, /^worst seed: .* --seed 3 --item-bytes 100KB$/m);
+});
+
+test.serial("a shared read level is an error only if no case uses it", async (t) => {
+  const text = (await readTopic("cp-vs-ap")).replace("keys: 10", "keys: 10, reads: eventual");
+  const notes: string[] = [];
+  await parseScenario(text, { onNote: (note) => notes.push(note) });
+  t.regex(notes.join(), /reads has no effect on cassandra:ONE/);
+  const file = "workload: { reads: eventual }\ncases: [{ name: a, system: cassandra:ONE }]";
+  await t.throwsAsync(parseScenario(file), { message: /reads has no effect on cassandra:ONE/ });
+});

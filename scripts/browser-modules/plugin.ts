@@ -12,7 +12,8 @@ const replacements: readonly (readonly [imported: RegExp, file: string])[] = [
   [/\/hcl-parser\.ts$/, "hcl-parser.js"],
   [/\/scratch-file\.ts$/, "scratch-file.js"],
   [/\/check-mode\/checked\.ts$/, "checked.js"],
-  [/^\.\/(?:dbcs-data|sbcs-data-generated)$/, "encodings.js"],
+  // Without its tables, the multibyte codec is unused, and chardet never detects UTF-7.
+  [/^\.\/(?:dbcs-codec|dbcs-data|sbcs-data-generated|utf7)$/, "encodings.js"],
 ];
 
 const plugin: Plugin = {

@@ -69,7 +69,12 @@ test("invalid names and values are rejected with their cause", async (t) => {
     ["workload.keys=1 workload={}", /workload also sets it/],
     ["electionTimeoutMillis=5000 electionTimeout=6s", /under different names/, {}, "b.yaml"],
     ["faults.0.for=1s", /this one is written in code/, {}, "billing"],
-    ["table.wcu=5", /wcu applies only to dynamodb, which systems does not list/, {}, "leader-crash"],
+    [
+      "table.wcu=5",
+      /wcu applies only to dynamodb, which systems does not list/,
+      {},
+      "leader-crash",
+    ],
     ["table.wcu=5", /both provisioned and on-demand/, { load: { onDemand: "" } }, "my-table"],
   ];
   for (const [flags, message, options, name] of rows)

@@ -6,7 +6,7 @@ import { findMeasure } from "../metrics/metric-values.ts";
 import { examineCase, findEarlyStop } from "../outcome/case-outcome.ts";
 import { isControlRun } from "../outcome/expectations.ts";
 import { getCaseLabel } from "../results/lead.ts";
-import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
+import { getMetrics, toStandardMetric, withReleasedNames } from "../results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../results/run-result.ts";
 import type { CaseSample, SampleMeasure } from "../results/study-result.ts";
 import { listFindings, toSampleMeasure } from "./findings.ts";
@@ -46,7 +46,10 @@ function withNamedZeros(result: CaseResult, { lead, figures }: RunResult): CaseR
   });
   return zeros.length === 0
     ? result
-    : { ...result, measures: { ...Object.fromEntries(zeros), ...result.measures } };
+    : {
+        ...result,
+        measures: withReleasedNames({ ...Object.fromEntries(zeros), ...getMetrics(result) }),
+      };
 }
 
 export function sampleCase(result: CaseResult): CaseSample {

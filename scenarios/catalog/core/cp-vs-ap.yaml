@@ -31,7 +31,7 @@ answer:
     - case: DynamoDB
       text: A replica that cannot reach the others must either reject requests or risk stale results.
     - case: Cassandra ONE
-      text: Under AP, requests can still time out until Dynamo's load balancer or Cassandra's driver detects the partition, which takes the driver about 35 s.
+      text: Under AP, requests can still time out until Dynamo's load balancer or Cassandra's driver detects the partition.
 headline: [DynamoDB, Dynamo R1W1]
 picture: partition
 metrics: [majorityWritesServed, minorityWritesServed]

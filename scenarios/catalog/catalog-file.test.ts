@@ -44,7 +44,12 @@ test("a case has its standard name in the file and its released name in results"
 test("what the file gives all cases stays on the scenario, where a program can replace it", async (t) => {
   const { default: scenario } = await load("mongodb-arbiter");
   t.like(scenario, { duration: 28e6, faults: [{ machine: "storage-b-1" }] });
-  t.deepEqual(Object.keys(scenario.cases[0]).sort(), ["expect", "name", "system"]);
+  t.deepEqual(Object.keys(scenario.cases[0]).sort(), [
+    "deploymentKeys",
+    "expect",
+    "name",
+    "system",
+  ]);
 });
 
 /** Everything but names and presentation. Functions count by their position. */

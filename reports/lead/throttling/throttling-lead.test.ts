@@ -45,7 +45,7 @@ test("names the table's limit, and counts the throttled writes of the history", 
 test("shows the hot partition with its key as text, and summarizes the others", (t) => {
   const keys = hotSpot({ share: 0.8, of: ["<hot>"], others: uniformKeys({ keys: 500 }) });
   const picture = render(recordTableRun({ partitions: 4 }, { keys }, { partitionWriteLimit: 15 }))!;
-  t.regex(picture, /Hot partition.*key “&lt;hot&gt;”.* 15 WCU.*Busiest of 3 other partitions/s);
+  t.regex(picture, /Hot partition.*Key “&lt;hot&gt;”.* 15 WCU.*Busiest of 3 other partitions/s);
 });
 
 test("shows the headroom of a table that is not throttled", (t) => {

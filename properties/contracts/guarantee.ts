@@ -67,7 +67,7 @@ export interface InvariantExemption {
    * time in µs, and `run` lacks the later faults.
    */
   exemption(
-    run: Pick<RunConditions, "settings" | "faults" | "machines">,
+    run: Pick<RunConditions, "settings" | "faults" | "machines" | "marks">,
     failedAt?: number,
   ): string | undefined;
 }

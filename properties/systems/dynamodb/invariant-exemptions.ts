@@ -6,6 +6,8 @@ import type { InvariantExemption } from "../../contracts/guarantee.ts";
 import { unsafeLeases, weakWrites } from "./exemptions.ts";
 import { readDuration } from "./timing.ts";
 
+const membershipChanges = ["log-replica-added", "storage-replica-added"];
+
 export const invariantExemptions: readonly InvariantExemption[] = [
   {
     // These inspect the disks, so they fail even without a crash.
@@ -40,8 +42,10 @@ export const invariantExemptions: readonly InvariantExemption[] = [
   {
     // A leader that commits alone can also replace its followers, and get a lease from the new ones.
     invariants: ["lease-exclusion"],
-    exemption: ({ settings, faults }) =>
-      faults.length > 0 && weakWrites({ settings })
+    exemption: ({ settings, faults, marks }) =>
+      faults.length > 0 &&
+      membershipChanges.some((name) => marks.has(name)) &&
+      weakWrites({ settings })
         ? "with writeQuorum=1, a leader can change its group's members without a majority"
         : undefined,
   },

@@ -176,6 +176,16 @@ duration: 7s`;
   t.is((await run(`${file}\nexpect: { holds: [lease-exclusion] }`, 26)).verdict, "broken");
 });
 
+test("with writeQuorum=1, leases stay exclusive if the group's members do not change", async (t) => {
+  const { cases } = await run(`systems: [dynamodb]
+settings: { writeQuorum: 1 }
+faults: [{ at: 1s, crash: leader, for: 100ms }]
+duration: 3s
+expect: { holds: [lease-exclusion] }`);
+  const findCheck = (id) => cases[0]!.properties.find(({ name }) => name === id)!;
+  t.like(findCheck("lease-exclusion"), { verdict: "holds", notGuaranteed: undefined });
+});
+
 test("with writeQuorum=1, a run continues when a former leader has the longer log", async (t) => {
   const file = `${oneCopy('keys: 30, requests: "get,add-one"')}\nduration: 8s`;
   const scenario = await parseScenario(file);

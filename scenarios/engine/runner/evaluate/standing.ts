@@ -62,7 +62,7 @@ const needDeclaration = [
 export function deriveStandings(
   { invariantExemptions = [], explainWeakRead = explainWeakLevel }: SystemChecks,
   assessed: readonly AssessedGuarantee[],
-  { settings, faults, machines, history: { operations } }: RunConditions,
+  { settings, faults, machines, marks, history: { operations } }: RunConditions,
 ): ExplainNoGuarantee {
   const findGuarantee = (id: string) =>
     assessed.find(({ isRelevant, check }) => isRelevant && check.name === id) ??
@@ -84,7 +84,7 @@ export function deriveStandings(
       if (!invariants.includes(name)) continue;
       // A fault cannot excuse a violation that preceded it.
       const earlier = faults.filter(({ from }) => from <= (failedAt ?? from));
-      const reason = exemption({ settings, machines, faults: earlier }, failedAt);
+      const reason = exemption({ settings, machines, marks, faults: earlier }, failedAt);
       if (reason) return reason;
     }
     return undefined;

@@ -3,12 +3,7 @@
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
 import { capDefinition } from "../outcome/cap.ts";
-import {
-  isProblem,
-  type Scorecard,
-  type ScorecardCell,
-  type ScorecardRow,
-} from "../outcome/scorecard.ts";
+import type { Scorecard, ScorecardCell, ScorecardRow } from "../outcome/scorecard.ts";
 import { getCellTone, healthyRow } from "./matrix.ts";
 import { type FaultMatrix, type MatrixCell, machineFaultNouns } from "./matrix-types.ts";
 
@@ -33,7 +28,7 @@ export function createMatrixScorecards(
       const shown = { tone: getCellTone(cell), text, brief: text, replay };
       if (cell.class !== "recovers" || verdict !== "holds") return shown;
       // A failover may also go unnoticed.
-      const wasDegraded = Object.values(cell.scorecard ?? {}).some(isProblem);
+      const wasDegraded = cell.tone === "degraded" || cell.tone === "bad";
       return { ...shown, ...(wasDegraded ? { isTransient: true } : { tone: undefined }) };
     };
     return {

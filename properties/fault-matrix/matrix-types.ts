@@ -107,8 +107,9 @@ export interface CellRun {
   readonly fingerprint?: string | undefined;
   /** This and the following fields are absent in the results of 0.5.0. No cause is tested by a rerun. */
   readonly facts?: CaseFacts | undefined;
-  /** The label of the run's outcome. */
+  /** The label and the tone of the run's outcome. */
   readonly label?: string | undefined;
+  readonly tone?: OutcomeTone | undefined;
   /** The run's cells in the standard columns of a scorecard, such as `longestOutage`. */
   readonly scorecard?: Readonly<Record<string, ScorecardCell | undefined>> | undefined;
   /** The run's CP or AP label, if it has one. */

@@ -69,13 +69,15 @@ export async function runCell(
   const check = only.properties.find(
     (it) => verdict !== "holds" && expectationVerdict(it) === verdict,
   );
+  const { label, tone } = describeCaseOutcome(only);
   const outcome = {
     verdict,
     reason: check && `${getCheckLabel(check)}: ${check.reason}`,
     impact: findEarlyStop(only) ? undefined : toCellImpact(only, cell),
     fingerprint,
     facts: only.facts,
-    label: describeCaseOutcome(only).label,
+    label,
+    tone,
     scorecard: Object.fromEntries(
       Object.entries(standardColumns).map(([name, { describe }]) => [name, describe(only)]),
     ),

@@ -161,3 +161,10 @@ test("one run of a point can be stored, traced, animated and shrunk", async (t) 
   t.regex((await type("replay small.json")).out, /fails again, with the same events/);
   t.regex((await type("trace a.yaml --until 1s")).err, /does not use vary/);
 });
+
+test("a varied table is a flag for a scenario in code, and a path for a named file", (t) => {
+  const vary = (name) => applyVariant(name, { changes: {} }, { values: { "table.wcu": "5" } });
+  for (const name of ["my-table", "my-table@mongodb", "mine.ts"])
+    t.deepEqual(vary(name), { changes: {}, load: { wcu: "5" } }, name);
+  t.deepEqual(vary("gsi-lag"), { changes: { "table.wcu": "5" } });
+});

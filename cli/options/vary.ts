@@ -19,7 +19,7 @@ import {
 import { validatePoint } from "../../scenarios/study/validate-point.ts";
 import { findScenario } from "../catalog/catalog.ts";
 import { splitSystemSuffix } from "../catalog/system-suffix.ts";
-import { isDataFile } from "../catalog/user-scenario/path.ts";
+import { filePath, isCodeFile, isDataFile } from "../catalog/user-scenario/path.ts";
 import { UsageError, withRangeErrorsAsUsage } from "../process/usage-error.ts";
 import type { RunParameters } from "../run-store/replay-command.ts";
 import type { Io } from "../terminal/io.ts";
@@ -69,6 +69,9 @@ export async function isFaultMatrix(
   return false;
 }
 
+/** Only a scenario in code can rebuild itself for a table, and my-table is the only built-in one. */
+const mayAcceptTable = (name: string): boolean => isCodeFile(name) || filePath(name) === "my-table";
+
 /** Returns the options with which a single run of the scenario `name` is a run of this variant. */
 export function applyVariant<Given extends Options>(
   name: string,
@@ -77,10 +80,7 @@ export function applyVariant<Given extends Options>(
 ): Given {
   let { changes, load } = options;
   for (const [path, text] of Object.entries(variant?.values ?? {})) {
-    // Only my-table accepts the flags of a table. Other named scenarios have it in their files.
-    const isEdit =
-      isDataFile(name) ||
-      (path.startsWith("table.") && splitSystemSuffix(name).base !== "my-table");
+    const isEdit = isDataFile(name) || (path.startsWith("table.") && !mayAcceptTable(name));
     const flag = isEdit ? undefined : optionsByPath.get(path);
     if (flag === undefined) changes = { ...changes, [path]: text };
     else if (allOptions[flag].value !== undefined) load = { ...load, [flag]: text };

@@ -73,6 +73,10 @@ async function* checkComparison({
       label: readLabel(scorecards[command]!, index),
     }));
     yield* listDifferences("compared", compared, ordinary);
+    const shown = createRunScorecard(result).rows[index]!.cells;
+    for (const cell of scorecards[1]!.rows[index]!.cells)
+      if (!shown.some((each) => isDeepStrictEqual(each, cell)))
+        yield `a chosen metric hides the cell ${JSON.stringify(cell)}`;
     for (const check of [...column.checks, ...column.result!.properties]) {
       const { verdict, notGuaranteed } =
         own.properties.find(({ name }) => name === check.name) ?? check;

@@ -165,7 +165,7 @@ function* checkHealthyStart(run: CaseRun) {
   const { client, topology } = run.file;
   const roundTrip = topology?.roundTrip ?? (listRegions(run.file).length > 1 ? "70ms" : "1ms");
   if (countRoundTrips(run) * toMilliseconds(roundTrip) > toMilliseconds(client?.timeout)) return;
-  const listRivals = (attempt: Attempt) =>
+  const listConcurrentAttempts = (attempt: Attempt) =>
     run.attempts.filter(
       (it) =>
         it.key === attempt.key &&
@@ -179,14 +179,14 @@ function* checkHealthyStart(run: CaseRun) {
     run.system === "cassandra" &&
     (attempt.error === "write-timeout" || attempt.error === "time-out") &&
     attempt.condition !== undefined &&
-    listRivals(attempt).length > 0;
+    listConcurrentAttempts(attempt).length > 0;
   // A row stays locked until a synchronous standby has the commit, so each earlier writer adds a
   // round trip to the attempt's own two.
   const waitsForRowLocks = (attempt: Attempt) =>
     run.system === "relational" &&
     attempt.error === "time-out" &&
     isWrite(attempt) &&
-    (listRivals(attempt).filter(isWrite).length + 2) * toMilliseconds(roundTrip) >
+    (listConcurrentAttempts(attempt).filter(isWrite).length + 2) * toMilliseconds(roundTrip) >
       toMilliseconds(client?.timeout);
   const isContended = (attempt: Attempt) => losesPaxosRound(attempt) || waitsForRowLocks(attempt);
   const failed = selectWorkload(run.attempts).find(

@@ -23,7 +23,7 @@ export function editScenarioText(text: string, edits: readonly LabEdit[]): strin
   const yaml = json === undefined ? text.replaceAll("\u00a0", " ") : stringify(json);
   const document = parseDocument(yaml, { merge: true });
   for (const edit of edits) applyEdit(document, edit);
-  // Like a flag, a control makes another run than the one that a demonstration describes.
+  // A demonstration's bounds and answer describe only its unmodified run.
   if (isDemonstration(document)) {
     removeBounds(document);
     document.delete("answer");
@@ -155,8 +155,8 @@ function editFaults(
   edit: Exclude<LabEdit, { kind: "set" | "levels" | "keys" }>,
 ): void {
   // The lab shows the first case, whose own faults replace those of the file.
-  const isOwn = document.hasIn(["cases", 0, "faults"]);
-  const path = isOwn ? ["cases", 0, "faults"] : ["faults"];
+  const isInFirstCase = document.hasIn(["cases", 0, "faults"]);
+  const path = isInFirstCase ? ["cases", 0, "faults"] : ["faults"];
   if (!document.hasIn(path)) document.setIn(path, document.createNode([]));
   const list = document.getIn(path);
   if (!isSeq(list)) return void rejectAlias("faults");
@@ -171,7 +171,7 @@ function editFaults(
   const item = list.items[index];
   if (edit.kind === "remove" || edit.at <= readFaults(entries[index], "the fault")[0]!.from) {
     list.delete(index);
-    if (list.items.length === 0 && !isOwn) document.delete("faults");
+    if (list.items.length === 0 && !isInFirstCase) document.delete("faults");
   } else if (isMap(item)) {
     item.delete("for");
     item.set("until", formatTime(edit.at));

@@ -1,6 +1,7 @@
 /** Metrics as plain numbers in base units, for the library and for bounds. */
 
 import type { Measure, Measures } from "../results/measure.ts";
+import { getMetrics, toStandardMetric, withReleasedNames } from "../results/metric-aliases.ts";
 import type { MetricRecord } from "../results/metric-records/metric-record.ts";
 import type { Metrics } from "../results/metric-records/metric-records.ts";
 import { metricRecords } from "../results/metric-records/metric-records.ts";
@@ -57,8 +58,16 @@ export function toMetrics(metrics: Measures, scope: MetricScope): Metrics {
   );
 }
 
-/** True for a count that every system has, but that a run omits while it is 0. */
-export function isOmittedAtZero(name: string): boolean {
-  const { isZeroIfAbsent, unit, systems, needs } = metricRecords.get(name) ?? {};
-  return isZeroIfAbsent === true && unit === "count" && !systems && !needs;
+/** Adds the named metrics that the run omits while they are 0, because 0 answers a scenario's question. */
+export function withNamedZeros(measures: Measures, names: readonly string[], scope: MetricScope) {
+  const metrics = getMetrics({ measures });
+  const zeros = names.map(toStandardMetric).flatMap((name) => {
+    const record = metricRecords.get(name);
+    const isOmitted = record && !selectMetrics(metrics, [name])[name];
+    const zero = isOmitted && findMeasure(metrics, name, record, scope);
+    return zero ? [[name, zero] as const] : [];
+  });
+  return zeros.length === 0
+    ? measures
+    : withReleasedNames({ ...metrics, ...Object.fromEntries(zeros) });
 }

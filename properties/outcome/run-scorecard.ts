@@ -10,7 +10,6 @@ import {
   isHarmfulValue,
   listKeyMetrics,
 } from "../metrics/metric-labels.ts";
-import { isOmittedAtZero } from "../metrics/metric-values.ts";
 import { getCaseLabel, getCheckLabel } from "../results/lead.ts";
 import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
 import type { CaseResult, MeasuredCase, RunResult } from "../results/run-result.ts";
@@ -182,7 +181,7 @@ function listMetricColumns(
     return {
       heading: capitalize(check ? getCheckLabel(check, lead) : label),
       describe(result) {
-        const text = formatValue(result, name, cases, lead?.metrics?.includes(name));
+        const text = formatValue(result, name, cases);
         return text === undefined
           ? undefined
           : { text, brief: text.replace("at least ", "≥\u00a0") };
@@ -195,14 +194,12 @@ function formatValue(
   result: CaseResult,
   name: string,
   cases: RunResult["cases"],
-  isRequested = false,
 ): string | undefined {
   const metrics = getMetrics(result);
   const check = result.properties.find((each) => each.name === name);
   if (check !== undefined) return { holds: "yes", broken: "no", unknown: "?" }[check.verdict];
   const metric = name.split("|").find((each) => Object.hasOwn(metrics, each));
   if (metric === undefined) {
-    if (isRequested && metrics.requests && isOmittedAtZero(name)) return "0";
     // A system omits a metric of errors that is 0, so show 0 if another case of the system reports it.
     const { harmfulAbove, isZeroIfAbsent } = findMetricRecord(name) ?? {};
     const unit = cases

@@ -1,18 +1,16 @@
 /** Reduces the result of a run to what a study keeps. */
 
 import { getCaseFacts } from "../facts/stored-facts.ts";
-import { findMetricRecord, listScenarioMetrics, selectMetrics } from "../metrics/metric-labels.ts";
-import { findMeasure } from "../metrics/metric-values.ts";
+import { listScenarioMetrics, selectMetrics } from "../metrics/metric-labels.ts";
 import { examineCase, findEarlyStop } from "../outcome/case-outcome.ts";
 import { isControlRun } from "../outcome/expectations.ts";
 import { getCaseLabel } from "../results/lead.ts";
-import { getMetrics, toStandardMetric, withReleasedNames } from "../results/metric-aliases.ts";
+import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../results/run-result.ts";
 import type { CaseSample, SampleMeasure } from "../results/study-result.ts";
 import { listFindings, toSampleMeasure } from "./findings.ts";
 
-export function sampleCases(run: RunResult): CaseSample[] {
-  const result = { ...run, cases: run.cases.map((each) => withNamedZeros(each, run)) };
+export function sampleCases(result: RunResult): CaseSample[] {
   return result.cases.map((each, index) => {
     const label = getCaseLabel(result, each);
     // All files have the same key metrics, and every system in a file is a subject.
@@ -34,22 +32,6 @@ export function sampleCases(run: RunResult): CaseSample[] {
       ...(keyMetrics.length > 0 && { keyMetrics }),
     };
   });
-}
-
-/** A run omits some metrics while they are 0, but that is an answer if the scenario names them. */
-function withNamedZeros(result: CaseResult, { lead, figures }: RunResult): CaseResult {
-  const zeros = (lead?.metrics ?? figures ?? []).map(toStandardMetric).flatMap((name) => {
-    const record = findMetricRecord(name);
-    const isOmitted = record?.isZeroIfAbsent && Object(result.metrics)[name] === 0;
-    const zero = isOmitted && findMeasure(getMetrics(result), name, record);
-    return zero ? [[name, zero]] : [];
-  });
-  return zeros.length === 0
-    ? result
-    : {
-        ...result,
-        measures: withReleasedNames({ ...Object.fromEntries(zeros), ...getMetrics(result) }),
-      };
 }
 
 export function sampleCase(result: CaseResult): CaseSample {

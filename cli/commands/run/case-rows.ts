@@ -8,7 +8,6 @@ import {
   getMetricLabel,
   listScenarioMetrics,
 } from "../../../properties/metrics/metric-labels.ts";
-import { isOmittedAtZero } from "../../../properties/metrics/metric-values.ts";
 import { examineCase } from "../../../properties/outcome/case-outcome.ts";
 import { notLinearizable } from "../../../properties/outcome/consistency.ts";
 import {
@@ -75,15 +74,6 @@ export function listCaseRows(
         formatMetric(name, metrics[name]!),
       ],
     ),
-    ...(result.lead?.metrics ?? [])
-      .filter(
-        (name) =>
-          metrics.requests &&
-          !metrics[name] &&
-          isOmittedAtZero(name) &&
-          !isInStandardRows(name, facts),
-      )
-      .map((name): Field => [getMetricLabel(name, result.lead, [onlyCase]), "0"]),
   ];
 }
 

@@ -12,7 +12,7 @@ import { filterEffectiveFaults } from "../../../../properties/generators/fault-a
 import { assessDurability } from "../../../../properties/history-analysis/durability.ts";
 import { countOverwrites } from "../../../../properties/history-analysis/overwrite-causes.ts";
 import { fillInDeadline } from "../../../../properties/metrics/metric-labels.ts";
-import { toMetrics } from "../../../../properties/metrics/metric-values.ts";
+import { toMetrics, withNamedZeros } from "../../../../properties/metrics/metric-values.ts";
 import { computeStaleness } from "../../../../properties/metrics/staleness/curves.ts";
 import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
 import { getMetrics, withReleasedNames } from "../../../../properties/results/metric-aliases.ts";
@@ -177,7 +177,8 @@ export function buildCaseResult(
   { fingerprint, ...names }: CaseIdentity,
   listsEveryLag = false,
 ) {
-  const { system, clientSettings, schedule, network, faultWarnings = [] } = assembled;
+  const { system, clientSettings, schedule, network } = assembled;
+  const { faultWarnings = [], namedMetrics = [] } = assembled;
   const { verdict } = caseVerdict;
   const properties = caseVerdict.properties.map((each) =>
     each.kind === "figure" && each.label !== undefined
@@ -237,7 +238,7 @@ export function buildCaseResult(
     virtualTime: simulation.now,
     deadline: availability.deadline,
     properties,
-    measures,
+    measures: stopped ? measures : withNamedZeros(measures, namedMetrics, metricScope),
     faults: observers.faults?.bands() ?? [],
     settings: [...system.settings, ...describeClientSettings(system, clientSettings)],
     evidence,

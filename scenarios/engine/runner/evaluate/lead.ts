@@ -6,7 +6,6 @@
 
 import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
-import { isOmittedAtZero } from "../../../../properties/metrics/metric-values.ts";
 import { isControlRun } from "../../../../properties/outcome/expectations.ts";
 import { describeCaseOutcome, type OutcomeTone } from "../../../../properties/outcome/outcome.ts";
 import {
@@ -134,7 +133,6 @@ export function listUnknownLeadNames(
   const answerNames = renderParts(parts.flat(), cases).unknownNames;
   return [...new Set([...names, ...answerNames])]
     .filter((name) => !metrics.some((each) => isSameCheck(each, name)))
-    .filter((name) => answerNames.has(name) || !isOmittedAtZero(name))
     .map((name) => {
       const nearest = findNearestName(name, metrics);
       const hint =

@@ -88,6 +88,8 @@ export interface Assembled {
   /** Present if the schedule names roles until the run has resolved them. */
   readonly lateTargets?: LateTargets;
   readonly phases: Phases;
+  /** The metrics that the scenario chose to show. */
+  readonly namedMetrics?: readonly string[];
   eventBudget?: number | undefined;
 }
 
@@ -204,6 +206,7 @@ export function assemble(
     regions,
     steps: listTimeline(scenario, scenarioCase).filter(isStep),
     phases,
+    namedMetrics: scenario.lead?.metrics ?? Object.values(scenario.figures ?? {}).flat(),
     eventBudget,
     lateHeals: scenarioCase.lateHeals,
     labelsEachFault: options.roles !== "as-released",

@@ -163,7 +163,8 @@ test("one run of a point can be stored, traced, animated and shrunk", async (t) 
 });
 
 test("a varied table is a flag for a scenario in code, and a path for a named file", (t) => {
-  const vary = (name) => applyVariant(name, { changes: {} }, { values: { "table.wcu": "5" } });
+  const vary = (name: string) =>
+    applyVariant(name, { changes: {} }, { values: { "table.wcu": "5" } });
   for (const name of ["my-table", "my-table@mongodb", "mine.ts"])
     t.deepEqual(vary(name), { changes: {}, load: { wcu: "5" } }, name);
   t.deepEqual(vary("gsi-lag"), { changes: { "table.wcu": "5" } });

@@ -182,7 +182,7 @@ settings: { writeQuorum: 1 }
 faults: [{ at: 1s, crash: leader, for: 100ms }]
 duration: 3s
 expect: { holds: [lease-exclusion] }`);
-  const findCheck = (id) => cases[0]!.properties.find(({ name }) => name === id)!;
+  const findCheck = (id: string) => cases[0]!.properties.find(({ name }) => name === id)!;
   t.like(findCheck("lease-exclusion"), { verdict: "holds", notGuaranteed: undefined });
 });
 

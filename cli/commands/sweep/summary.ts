@@ -85,8 +85,8 @@ function summarizeCells(plan: SweepPlan, lines: readonly SeedLine[]): Partial<Su
   const runs = lines
     .toSorted((one, other) => (isBefore(one, other) ? -1 : 1))
     .map(({ variant, seed, verdict, crash, reason = crash, ...line }) => {
-      const { impact, fingerprint, facts, label, scorecard, cap } = line;
-      const results = { verdict, reason, impact, fingerprint, facts, label, scorecard, cap };
+      const { impact, fingerprint, facts, label, tone, scorecard, cap } = line;
+      const results = { verdict, reason, impact, fingerprint, facts, label, tone, scorecard, cap };
       return upgradeCellRun({ cell: cells[variant!.index]!, seed, ...results });
     });
   const matrix = summarizeMatrix(

@@ -206,7 +206,7 @@ export function assemble(
     regions,
     steps: listTimeline(scenario, scenarioCase).filter(isStep),
     phases,
-    namedMetrics: scenario.lead?.metrics ?? Object.values(scenario.figures ?? {}).flat(),
+    namedMetrics: listNamedMetrics(scenario),
     eventBudget,
     lateHeals: scenarioCase.lateHeals,
     labelsEachFault: options.roles !== "as-released",
@@ -221,6 +221,10 @@ export function assemble(
       : planFaults(scenario, scenarioCase, faultContext, servers, options.peers)),
   };
 }
+
+/** Only a demonstration chooses its `figures`. All other files have the same ones. */
+const listNamedMetrics = ({ lead, isDemonstration, figures = {} }: Scenario): readonly string[] =>
+  lead?.metrics ?? (isDemonstration ? Object.values(figures).flat() : []);
 
 /** Tenants may share items, which are listed only once. */
 function listInitialItems(workloads: readonly (Workload | undefined)[], topology: Topology) {

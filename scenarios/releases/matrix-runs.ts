@@ -11,7 +11,9 @@ export function upgradeCellRun(run: CellRun): CellRun {
   const running = impact.clients.filter(({ state }) => state !== "clients-down");
   const connected = running.filter(({ zone }) => !cell.minority.includes(zone));
   const states = (connected.length > 0 ? connected : running).map(({ state }) => state);
-  const reason = summarizeImpact(run, impact).summary;
+  // Staleness fails no cell, so the reason treats it as usual.
+  const usual = { ...impact, clients: impact.clients.map(({ share: _, ...each }) => each) };
+  const reason = summarizeImpact(run, usual).summary;
   if (impact.lost > 0 || states.includes("unavailable"))
     return { ...run, verdict: "broken", reason };
   const isOpen = verdict === "holds" && (states.length === 0 || states.includes("unknown"));

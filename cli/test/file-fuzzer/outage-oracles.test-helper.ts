@@ -87,7 +87,9 @@ export async function* checkCutOff({
   const [longest] = incidents.sort((one, other) => other.length - one.length);
   if (longest === undefined) return;
   const { index, metric, from, length, end: middle } = longest;
-  const end = metric.endsWith("Outage") ? moveBeforeRecovery(cases[index]!, from, middle) : middle;
+  const end = metric.endsWith("Outage")
+    ? moveBeforeRecovery(cases[index]!, from, middle)
+    : moveAfterFaults(cases[index]!, from + length, middle);
   const expect = { metrics: { [metric]: { max: `${Math.floor(0.75e-3 * length)}ms` } } };
   const flag = `--for=${Math.round(end / 1e3)}ms`;
   const { code, out, err } = await rerun("run", { ...file, expect }, "--json", flag);
@@ -96,4 +98,11 @@ export async function* checkCutOff({
   const check = properties.find(({ name }) => name.startsWith(`${metric} at most`));
   if (check?.verdict !== "broken" && check?.verdict !== "unknown")
     yield `${metric} passes when cut off: with ${flag}, ${check?.reason}`;
+}
+
+/** A fault that prolongs a lag must begin, or else the shorter run has less lag. */
+function moveAfterFaults({ faults, loadEnds }: CaseRun, until: number, end: number): number {
+  const limit = Math.min(until, loadEnds);
+  const starts = faults.map(({ from }) => from).filter((from) => from >= end && from < limit);
+  return starts.length === 0 ? end : (Math.max(...starts) + limit) / 2;
 }

@@ -4,6 +4,7 @@ import type { History, Operation } from "../../sim/client/history.ts";
 import { mayWrite } from "../../sim/client/request-classes.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { assessDurability } from "../history-analysis/durability.ts";
+import { usesRegion } from "../history-analysis/global-item-name.ts";
 import { overlaps, type Period, spanPeriods } from "../history-analysis/periods.ts";
 import type { ScopedOutage } from "../metrics/outages.ts";
 import type { CaseFacts, Loss } from "../results/case-facts.ts";
@@ -194,8 +195,10 @@ function draftStaleReads({
 function draftLags(lag: LagFacts, { history, result, findTimeline }: IncidentInputs) {
   const { faults, facts } = result;
   const { kind, name, maxFrom, isLowerBound } = lag;
-  const isLocal = ({ process }: Operation): boolean =>
-    kind === "region" && history.scopes?.clientPlaces?.get(process)?.region === name;
+  // A client can write to the table in a Region other than its own.
+  const isLocal = (write: Operation): boolean =>
+    kind === "region" &&
+    (usesRegion(write, name!) ?? history.scopes?.clientPlaces?.get(write.process)?.region === name);
   const writes = selectAttempts(
     history,
     (each) => each.phase === "load" && each.outcome === "ok" && mayWrite(each) && !isLocal(each),

@@ -12,3 +12,9 @@ export function getRegionlessItemName({ key, item }: Pick<Operation, "key" | "it
     ? key
     : itemName({ ...item, table: table.slice(end + 1) });
 }
+
+/** Returns undefined if the operation's table has no Region prefix. */
+export function usesRegion({ item, parts }: Operation, region: string): boolean | undefined {
+  const { table = "" } = item ?? parts?.[0]?.item ?? {};
+  return table.includes(":") ? table.startsWith(`${region.replaceAll("-", "_")}:`) : undefined;
+}

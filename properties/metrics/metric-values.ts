@@ -1,7 +1,12 @@
 /** Metrics as plain numbers in base units, for the library and for bounds. */
 
 import type { Measure, Measures } from "../results/measure.ts";
-import { getMetrics, toStandardMetric, withReleasedNames } from "../results/metric-aliases.ts";
+import {
+  getMetrics,
+  toStandardMetric,
+  withBothNames,
+  withReleasedNames,
+} from "../results/metric-aliases.ts";
 import type { MetricRecord } from "../results/metric-records/metric-record.ts";
 import type { Metrics } from "../results/metric-records/metric-records.ts";
 import { metricRecords } from "../results/metric-records/metric-records.ts";
@@ -69,5 +74,5 @@ export function withNamedZeros(measures: Measures, names: readonly string[], sco
   });
   return zeros.length === 0
     ? measures
-    : withReleasedNames({ ...metrics, ...Object.fromEntries(zeros) });
+    : withBothNames({ ...measures, ...withReleasedNames(Object.fromEntries(zeros)) });
 }

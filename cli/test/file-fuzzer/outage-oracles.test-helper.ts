@@ -1,7 +1,7 @@
 /** Oracles that rerun a file in ways that must not hide or change its outages. */
 
 import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
-import type { FileRun } from "./file-run.test-helper.ts";
+import type { CaseRun, FileRun } from "./file-run.test-helper.ts";
 import { isServed, isWrite, selectWorkload } from "./recount.test-helper.ts";
 
 const listOutages = ({ measures, facts }: CaseResult) =>

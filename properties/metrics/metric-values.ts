@@ -64,8 +64,8 @@ export function toMetrics(metrics: Measures, scope: MetricScope): Metrics {
 }
 
 /** Adds the named metrics that the run omits while they are 0, because 0 answers a scenario's question. */
-export function withNamedZeros(measures: Measures, names: readonly string[], scope: MetricScope) {
-  const metrics = getMetrics({ measures });
+export function withNamedZeros(recorded: Measures, names: readonly string[], scope: MetricScope) {
+  const metrics = getMetrics({ measures: recorded });
   const zeros = names.map(toStandardMetric).flatMap((name) => {
     const record = metricRecords.get(name);
     const isOmitted = record && !selectMetrics(metrics, [name])[name];
@@ -73,6 +73,6 @@ export function withNamedZeros(measures: Measures, names: readonly string[], sco
     return zero ? [[name, zero] as const] : [];
   });
   return zeros.length === 0
-    ? measures
-    : withBothNames({ ...measures, ...withReleasedNames(Object.fromEntries(zeros)) });
+    ? recorded
+    : withBothNames({ ...recorded, ...withReleasedNames(Object.fromEntries(zeros)) });
 }

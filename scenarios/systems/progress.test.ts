@@ -143,5 +143,7 @@ test("TTL deletions that wait for a GSI do not count toward its backlog limit", 
 
 test("a stream may lag in a run that exceeds its event budget", (t) => {
   const scenario = fuzzScenario("dynamodb", fuzzGenerators.get("dynamodb")!);
-  t.is(simulate(scenario, { seed: 840_815 }).verdict, "unknown");
+  // The seed exceeds the budget only with the streams of that release.
+  const released = mapScenario(scenario, getReleaseAdapter({ version: "0.6.0" }).adaptScenario);
+  t.is(simulate(released, { seed: 840_815 }).verdict, "unknown");
 });

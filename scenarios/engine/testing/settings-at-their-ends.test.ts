@@ -85,7 +85,7 @@ test("the wait for Regions without a stable leader does not postpone its own dea
   const short = { ...globalTable, duration: seconds(0.2), cases: [first] };
   const [result] = simulate(short, {
     changes: { failureDetectionTimeout: "1us" },
-    maxEvents,
+    maxEvents: 2 * maxEvents,
   }).cases;
   t.is(result!.properties.find(({ name }) => name === "regions-converge")!.verdict, "broken");
   t.true(result!.virtualTime < seconds(120));

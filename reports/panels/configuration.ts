@@ -70,7 +70,7 @@ function renderCollapsedSettings(system: string, settings: readonly SettingUsed[
   const unusedNote =
     firstUnused === undefined
       ? ""
-      : `; ${countText(settings.length - used.length)} more are unused: ${firstUnused.unused}`;
+      : `; ${countText(settings.length - used.length)} more unused: ${firstUnused.unused}`;
   return markup`<details><summary>${system}: ${countOf(used.length, "setting")}${unusedNote}</summary>${renderSettingTable(used)}</details>
 `;
 }

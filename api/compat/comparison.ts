@@ -1,6 +1,7 @@
 /** Released functions of comparisons that Quorate itself no longer calls. */
 
 import { allRequestsLinearizable } from "../../properties/checks/histories/all-requests-linearizable.ts";
+import { renumberReusedPositions } from "../../properties/history-analysis/reused-positions.ts";
 import {
   checkReads,
   listStaleReads,
@@ -58,7 +59,7 @@ export function summarizeObservedRun(
 ) {
   const details = {
     history,
-    stale: checkReads(history).stale,
+    stale: checkReads(renumberReusedPositions(history)).stale,
     expect: [],
     linearizability: checkWholeHistory(world.assembled.system, history, result.properties),
     explainNoGuarantee: () => "the run did not check it as a guarantee",

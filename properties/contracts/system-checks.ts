@@ -4,7 +4,7 @@
  */
 
 import { type Driver, plainDriver } from "../../sim/client/driver.ts";
-import type { FinalState, History } from "../../sim/client/history.ts";
+import type { FinalState, History, OutageScopes } from "../../sim/client/history.ts";
 import type { Observer, RoleView, Step, StepSelection, World } from "../../sim/kernel/observer.ts";
 import type { Address, AnyMessage, AnyRole } from "../../sim/kernel/role.ts";
 import type { Environment } from "../../sim/kernel/search/environment.ts";
@@ -97,10 +97,7 @@ export interface SystemChecks extends AnimationChecks, ReadChecks {
    * Omitted if the system has no such order; checks that need one then report that.
    */
   readCommits?(): CommitReader;
-  /**
-   * True if the versions in responses need not be positions in a single log, so they cannot refute
-   * linearizability.
-   */
+  /** True if versions need not be positions in a single log, so they cannot refute linearizability. */
   readonly hasLocalVersions?: boolean;
   /**
    * Computes the size in bytes of an item that a `Change` produced, from its value alone. Omitted
@@ -247,6 +244,8 @@ export interface Recorder {
   rolledBackWrites?(): readonly number[];
   /** The IDs of the acknowledged writes that the system later rolled back. They count as lost. */
   rolledBackRequests?(world: World): readonly RequestId[];
+  /** The writes that a Region replaced before it had received them. Conditional ones count as lost. */
+  listRegionConflicts?(): NonNullable<OutageScopes["regionConflicts"]>;
 }
 
 /** The parts of a finished run that a recorder may inspect. */

@@ -86,6 +86,11 @@ export function findIncidents(inputs: IncidentInputs) {
 function listLostWrites(kind: LossKind, inputs: IncidentInputs): readonly ReplacedWrite[] {
   const { lost, unreadWrites } = assessDurability(inputs.history);
   if (kind === "unread") return unreadWrites;
+  if (kind === "conflicts" && inputs.losses?.conflicts) {
+    const conditional = lost.filter(({ loss }) => loss === "conditional-conflicts");
+    const counted = new Set<number>(conditional.map(({ request }) => request));
+    return inputs.losses.conflicts.filter(({ request }) => !counted.has(request));
+  }
   const kinds = kind === "rolled-back" ? [kind, "missing"] : [kind];
   return (
     inputs.losses?.[kind] ?? lost.filter((each) => kinds.includes(each.loss) && !each.isCounter)

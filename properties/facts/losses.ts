@@ -43,7 +43,8 @@ function listLosses(result: MeasuredWrites): readonly Loss[] {
   // A counter also lacks the lost writes, and overwritten increments are among the conflicts.
   const updates = Math.max(read("lostUpdates"), lost.length === 0 ? read("lostIncrements") : 0);
   if (updates > lost.length) counts["lost-updates"] = updates;
-  if (!counts.overwritten) counts.conflicts = read("writeConflicts");
+  if (!counts.overwritten)
+    counts.conflicts = read("writeConflicts") - (counts["conditional-conflicts"] ?? 0);
   counts.unread = read("missedByFinalReads");
   counts["lost-additions"] = Math.round(read("additions") * read("lostSetAdditions"));
   return (Object.entries(counts) as [LossKind, number][])
@@ -79,6 +80,8 @@ function explainLoss(kind: LossKind, result: MeasuredWrites): string | undefined
   const metrics = getMetrics(result);
   const failures = properties.filter(({ verdict }) => verdict === "broken");
   if (kind === "rolled-back") return "rolled back, because the surviving log did not have them";
+  if (kind === "conditional-conflicts")
+    return "each Region evaluates conditions on its own replica, and the last writer wins";
   // The loss may be a bug, which no documented behavior explains.
   const isSuspect = ({ kind, aspect, expected }: PropertyResult): boolean =>
     expected === "holds" && kind !== "figure" && aspect !== "availability";
@@ -109,7 +112,7 @@ function explainLoss(kind: LossKind, result: MeasuredWrites): string | undefined
 }
 
 /**
- * A put replaces the whole item in any case, so a conflict affects only some applications.
+ * An unconditional put replaces the item in any case, so a conflict affects only some applications.
  * A repair can restore a write that a replica still has.
  */
 export const isSevereLoss = (kind: LossKind): boolean => kind !== "conflicts" && kind !== "unread";

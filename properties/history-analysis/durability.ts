@@ -1,6 +1,7 @@
 /**
  * Defines a lost write, for the outcome, the metrics, the incidents and the durability check. A write
  * is lost if it was acknowledged, and a server rolled it back or its item's final value lacks it.
+ * A conditional write is also lost if a Region that had not received it replaced it.
  */
 
 import { getStart, precedes } from "../../sim/client/event-order.ts";
@@ -14,7 +15,11 @@ import {
   listWrittenItems,
   type WrittenItem,
 } from "./final-values.ts";
-import { findOverwrittenAdditions, isMultiRegionCounter } from "./overwritten-updates.ts";
+import {
+  findOverwrittenAdditions,
+  indexReplacedConditionalWrites,
+  isMultiRegionCounter,
+} from "./overwritten-updates.ts";
 import { getEffectDeadline, getOperationItem, mayProduce } from "./possible-writes.ts";
 
 export interface Durability {
@@ -58,7 +63,7 @@ export function assessDurability(history: History): Durability {
   const lost: LostWrite[] = [];
   const unreadWrites: ReplacedWrite[] = [];
   let overwrittenUpdates: number | undefined;
-  for (const { item, overwritten, ...itemResult } of assessItems(history)) {
+  for (const { item, overwritten, replaced, ...itemResult } of assessItems(history)) {
     if (overwritten !== undefined)
       overwrittenUpdates = (overwrittenUpdates ?? 0) + (overwritten && itemResult.lost.size);
     if (item.weakRead !== undefined) {
@@ -84,8 +89,10 @@ export function assessDurability(history: History): Durability {
     const survivor = itemResult.lost.size > 0 && findSurvivor(item);
     for (const write of itemResult.lost) {
       const { request, kind, key, item = { key }, invoked, completed, isRolledBack } = write;
-      const loss = classifyLoss(write, overwritten);
-      const isCounter = loss === "overwritten" || (itemResult.isSum && !isRolledBack);
+      const isReplaced = !isRolledBack && replaced?.has(write);
+      const loss = isReplaced ? "conditional-conflicts" : classifyLoss(write, overwritten);
+      const isCounter =
+        loss === "overwritten" || (itemResult.isSum && !isRolledBack && !isReplaced);
       lost.push({
         request,
         kind,
@@ -96,6 +103,7 @@ export function assessDurability(history: History): Durability {
         loss,
         isCounter,
         ...(!isRolledBack && survivor),
+        ...(isReplaced && { replacedBy: replaced!.get(write)! }),
       });
     }
   }
@@ -115,12 +123,16 @@ export const findLostWrites = (history: History): Operation[] =>
   [...assessItems(history)].flatMap(({ lost }) => [...lost]).sort(byInvocation);
 
 function* assessItems(history: History) {
+  const findReplaced = indexReplacedConditionalWrites(history);
   for (const part of splitHistoryByItem(history))
     for (const item of listWrittenItems(part)) {
       const { lost, isSum, checkedUntil } = checkItem(item, history);
       const overwritten = findOverwrittenAdditions(item);
       if (overwritten) fill(lost, overwritten);
-      yield { item, lost, isSum, checkedUntil, overwritten: overwritten?.length };
+      // A counter that lacks increments already counts the conditional ones among them.
+      const replaced = overwritten?.length ? undefined : findReplaced?.(item);
+      if (replaced) for (const write of replaced.keys()) lost.add(write);
+      yield { item, lost, isSum, checkedUntil, replaced, overwritten: overwritten?.length };
     }
 }
 

@@ -22,7 +22,7 @@ export const onRewrittenHistory = (
   });
 
 /** A long history's operations are views with getters, which a spread would not copy. */
-function toPlain(operation: Operation): Operation {
+export function toPlain(operation: Operation): Operation {
   if (Object.hasOwn(operation, "kind")) return operation;
   const fields = Object.getOwnPropertyNames(Object.getPrototypeOf(operation)).filter(
     (name) => name !== "constructor",

@@ -20,10 +20,14 @@ import type { Measure } from "../results/measure.ts";
  * eventual or index reads, `eventualReadYourWritesViolations` and similar metrics count the violations
  * of each guarantee by type of read. `monotonicWritesViolations` counts the violations of monotonic
  * writes.
+ *
+ * @param logged the operations with their log positions, if `operations` has renumbered versions.
+ *   Only those show that a write took effect on a log that lacked an earlier one.
  */
 export function computeSessionMetrics(
   operations: readonly Operation[],
   missing: readonly MissingItems[] = [],
+  logged?: readonly Operation[],
 ): Record<string, Measure> {
   const hasWeakReads = operations.some((operation) => {
     const type = getReadType(operation);
@@ -37,7 +41,9 @@ export function computeSessionMetrics(
   const usedTypes = readTypes.filter((type) => reads.seen[type] > 0);
   return {
     ...(hasIndexQueries ? computeViolationShares(reads, usedTypes) : {}),
-    ...(hasWeakReads ? countViolations(reads, usedTypes) : {}),
+    ...(hasWeakReads
+      ? countViolations(reads, usedTypes, logged ? countSessionReads(logged) : reads)
+      : {}),
   };
 }
 
@@ -81,9 +87,13 @@ const metricNames = [
 function countViolations(
   reads: SessionCounts,
   types: readonly ReadType[],
+  writes: SessionCounts,
 ): Record<string, Measure> {
   const count = (type: ReadType | undefined, guarantee: SessionGuarantee): Measure => ({
-    value: reads.count(type, guarantee),
+    value: (guarantee === "monotonic-writes" || guarantee === "writes-follow-reads"
+      ? writes
+      : reads
+    ).count(type, guarantee),
     unit: "count",
   });
   const checkedGuarantees = metricNames.filter(

@@ -251,6 +251,7 @@ export const lossWordings: Readonly<Record<LossKind, readonly [noun: string, fat
   "lost-updates": ["update", "lost"],
   overwritten: ["update", "overwritten"],
   conflicts: ["write", "overwritten by another Region"],
+  "conditional-conflicts": ["conditional write", "lost to another Region"],
   unread: ["write", "missed by the final reads"],
   "lost-additions": ["added item", "lost"],
 };

@@ -190,7 +190,8 @@ export interface FailoverPhases {
  * "rolled-back" writes were discarded by a server after a failover. "missing" writes and
  * "undone-deletes" are not reflected in the final data. "lost-updates" are increments that a
  * counter lacks, and "overwritten" ones lost to another Region. "lost-additions" are set elements.
- * "conflicts" are puts and deletes that a concurrent write in another Region replaced.
+ * "conflicts" are puts and deletes that a concurrent write in another Region replaced. If they were
+ * acknowledged and had a condition, they are "conditional-conflicts" instead, which count as lost.
  * "unread" writes remain on some replica, but the final reads did not return them.
  */
 export type LossKind =
@@ -200,5 +201,6 @@ export type LossKind =
   | "lost-updates"
   | "overwritten"
   | "conflicts"
+  | "conditional-conflicts"
   | "unread"
   | "lost-additions";

@@ -29,6 +29,7 @@ const lossMetrics: Readonly<Record<LossKind, readonly string[]>> = {
   "lost-updates": ["lostUpdates", "lostIncrements"],
   overwritten: ["overwrittenUpdates"],
   conflicts: ["writeConflicts"],
+  "conditional-conflicts": ["lost"],
   unread: ["missedByFinalReads"],
   "lost-additions": ["lostSetAdditions"],
 };

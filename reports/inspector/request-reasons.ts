@@ -47,6 +47,8 @@ const lossReasons: Readonly<Record<NonNullable<Incident["scope"]["loss"]>, strin
   "lost-updates": "the final value of the counter lacks it",
   overwritten: "a concurrent write in another Region overwrote it",
   conflicts: "a concurrent write in another Region replaced it",
+  "conditional-conflicts":
+    "its condition held, but a concurrent write in another Region replaced it",
   unread: "the final reads did not return it, although a replica still has it",
   "lost-additions": "the final set lacks its element",
 };

@@ -1,9 +1,15 @@
 /** Lists the pictures that can show an incident. The first one that has data is drawn. */
 
 import { findHeadlineAnswer } from "../../properties/outcome/outcome.ts";
-import type { Incident, IncidentKind } from "../../properties/results/incident.ts";
+import type { Incident, IncidentKind, LossKind } from "../../properties/results/incident.ts";
 import type { LeadPicture } from "../../properties/results/lead.ts";
 import type { CaseRecording, RunResult } from "../../properties/results/run-result.ts";
+
+const regionLosses: readonly (LossKind | undefined)[] = [
+  "overwritten",
+  "conflicts",
+  "conditional-conflicts",
+];
 
 export type Picture = LeadPicture | "loss";
 
@@ -24,9 +30,7 @@ export function listIncidentPictures(
   const faults = cause.test?.faults ?? [cause.fault ?? [], cause.otherFaults ?? []].flat();
   const applies: Partial<Record<Picture, boolean>> = {
     // Without a fault or Regions, an example explains a loss better than its times do.
-    loss:
-      !isUnidentified &&
-      (result.faults.length > 0 || scope.loss === "overwritten" || scope.loss === "conflicts"),
+    loss: !isUnidentified && (result.faults.length > 0 || regionLosses.includes(scope.loss)),
     transactions: examples?.transactions[0]?.isAnomaly === true,
     versions: examples?.versions?.isAnomaly === true,
     partition: faults.some((index) => result.faults[index]?.family === "cut"),

@@ -5,6 +5,7 @@
  * may still take effect.
  */
 
+import type { ModelVersion } from "../kernel/model-version.ts";
 import type { SimTime } from "../kernel/time.ts";
 import type { Condition, Value } from "../parts/requests/condition.ts";
 import type { ItemKey } from "../parts/requests/item-key.ts";
@@ -202,6 +203,8 @@ export interface History {
   /** Absent if the history was not recorded from a simulation. */
   readonly scopes?: OutageScopes;
   readonly indexDefinitions?: readonly IndexDefinition[];
+  /** Set only in a replay, whose checks must decide as they did in the stored run. */
+  readonly modelVersion?: ModelVersion;
 }
 
 /** What a checker must know about a secondary index to predict the results of its queries. */
@@ -259,6 +262,8 @@ export interface OutageScopes {
   findPartition?(attempt: Operation): string | undefined;
   /** The acknowledged writes that a server later rolled back. They never end an outage. */
   readonly rolledBack?: ReadonlySet<RequestId>;
+  /** The writes that a Region replaced before it had received them, and the requests that did so. */
+  readonly regionConflicts?: readonly { readonly request: number; readonly replacedBy?: number }[];
   /** @deprecated Every rolled-back write counts as failed, so this is not called. */
   precedesFailure?(time: number): boolean;
   /** Returns the first time from `after` on at which a fault stopped this client. */

@@ -13,6 +13,7 @@ const lossExpectations: Record<LossKind, { metric?: string; check?: string }> = 
   missing: lostWrites,
   "undone-deletes": lostWrites,
   overwritten: lostWrites,
+  "conditional-conflicts": lostWrites,
   "lost-updates": { metric: "lostUpdates", check: "no-lost-updates" },
   "lost-additions": { check: "set-additions-survive" },
   conflicts: { metric: "writeConflicts" },

@@ -8,7 +8,8 @@ import { getDestroyedMachine } from "../../generators/fault-atlas.ts";
 import { type LostWrite, summarizeLostWrites } from "../../history-analysis/durability.ts";
 import { getRegionlessItemName } from "../../history-analysis/global-item-name.ts";
 
-export type ItemLoss = Pick<LostWrite, "key" | "item" | "invoked" | "isCounter">;
+export type ItemLoss = Pick<LostWrite, "key" | "item" | "invoked" | "isCounter"> &
+  Partial<Pick<LostWrite, "loss">>;
 
 /** With `lost`, the run's history has only the requests for the item that lost those writes. */
 export type Exemption = (run: RunConditions, lost?: readonly ItemLoss[]) => string | undefined;

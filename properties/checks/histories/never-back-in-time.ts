@@ -1,4 +1,4 @@
-import type { Operation } from "../../../sim/client/history.ts";
+import type { History } from "../../../sim/client/history.ts";
 import { toSeconds } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import {
@@ -9,6 +9,7 @@ import {
 } from "../../contracts/property.ts";
 import { requireObservedWrite } from "../../history-analysis/observed-writes.ts";
 import { getReadType, type ReadType } from "../../history-analysis/read-results.ts";
+import { renumberReusedPositions } from "../../history-analysis/reused-positions.ts";
 import {
   checkSessionGuarantees,
   type SessionGuarantee,
@@ -34,8 +35,7 @@ export const neverBackInTime = (type: ReadType): HistoryCheck =>
     violation: type === "index" ? "index reads went back in time" : "reads went back in time",
     statement: `${readDescriptions[type]} never returns an older version than its client has written, or has seen in an earlier read of that type.`,
     source: citation,
-    check: ({ operations }) =>
-      checkReads(operations, type, ["read-your-writes", "monotonic-reads"]),
+    check: (history) => checkReads(history, type, ["read-your-writes", "monotonic-reads"]),
   });
 
 /**
@@ -50,7 +50,7 @@ export const causalReads = (type: ReadType): HistoryCheck =>
     violation: "reads violated causal order",
     statement: `${readDescriptions[type]} never returns a version older than one in its client's causal past.`,
     source: "claim U4; Ahamad et al., Causal Memory, 1995",
-    check: ({ operations }) => checkReads(operations, type, ["causal"]),
+    check: (history) => checkReads(history, type, ["causal"]),
   });
 
 /** Checks the other two session guarantees: monotonic writes and writes-follow-reads. */
@@ -81,10 +81,11 @@ export const writesKeepSessionOrder = defineHistoryCheck({
 });
 
 function checkReads(
-  operations: readonly Operation[],
+  history: History,
   type: ReadType,
   guarantees: readonly SessionGuarantee[],
 ): Finding {
+  const { operations } = renumberReusedPositions(history);
   const {
     seen: itemsRead,
     found: all,

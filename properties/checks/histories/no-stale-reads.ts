@@ -12,6 +12,7 @@ import {
 import { getRegionlessItemName } from "../../history-analysis/global-item-name.ts";
 import { observesState, requireObservedWrite } from "../../history-analysis/observed-writes.ts";
 import { findItemsWithoutPositions } from "../../history-analysis/positions.ts";
+import { renumberReusedPositions } from "../../history-analysis/reused-positions.ts";
 import {
   createVersionResolver,
   findLastAcknowledgedBefore,
@@ -37,7 +38,8 @@ export const noStaleGets = defineHistoryCheck({
   statement: "No read misses a write of its key that was acknowledged before the read began.",
   source: "claims R1, R3; developer guide, read consistency",
 
-  check(history) {
+  check(recorded) {
+    const history = renumberReusedPositions(recorded);
     const { operations, finalState } = history;
     const reads = operations.filter(isCheckedRead);
     if (reads.length === 0)
@@ -82,7 +84,10 @@ export const includeQueries = (gets: HistoryCheck): HistoryCheck =>
     check(history) {
       const finding = gets.check(history);
       if (finding.verdict === "broken") return finding;
-      const { facts, stale } = checkQueries(history, history.indexDefinitions ?? []);
+      const { facts, stale } = checkQueries(
+        renumberReusedPositions(history),
+        history.indexDefinitions ?? [],
+      );
       if (facts.length === 0) return finding;
       const checked = facts.reduce((sum, { total }) => sum + total, finding.checked);
       const reason = describeStaleCount(stale.length, checked);

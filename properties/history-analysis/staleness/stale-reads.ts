@@ -9,6 +9,7 @@ import type { StaleRequest } from "../../results/incident.ts";
 import { splitHistoryByItem } from "../by-item.ts";
 import { getRegionlessItemName } from "../global-item-name.ts";
 import { hasObservedWrite } from "../observed-writes.ts";
+import { renumberReusedPositions } from "../reused-positions.ts";
 import { createWriteIndex, findMissedWrites, type WriteIndex } from "./acknowledged-writes.ts";
 import { type ItemState, mayHold } from "./item-states.ts";
 import { indexWrittenItems, type WrittenItems } from "./written-items.ts";
@@ -35,7 +36,10 @@ export interface CheckedReads {
   readonly stale: StaleRead[];
 }
 
-/** @param onPart receives each indexed part of the history, so that it is indexed only once */
+/**
+ * @param history a result of `renumberReusedPositions`
+ * @param onPart receives each indexed part of the history, so that it is indexed only once
+ */
 export function checkReads(
   history: History,
   onPart?: (operations: readonly Operation[], index: WriteIndex) => void,
@@ -74,7 +78,7 @@ export function checkReads(
 
 /** Lists the request IDs of the stale gets. */
 export const listStaleReads = (history: History): number[] =>
-  checkReads(history).stale.map(({ request }) => request);
+  checkReads(renumberReusedPositions(history)).stale.map(({ request }) => request);
 
 type Miss = Pick<StaleRead, "age" | "missed" | "isRemote" | "missing">;
 

@@ -8,6 +8,7 @@ import {
   type ReadType,
   readTypes,
 } from "../../history-analysis/read-results.ts";
+import { renumberReusedPositions } from "../../history-analysis/reused-positions.ts";
 import {
   type AcknowledgedWrite,
   findLastAcknowledgedBefore,
@@ -43,7 +44,7 @@ export function computeStalenessCurves(
 
 /** Computes the staleness metrics and curves together, so that the writes are indexed only once. */
 export function computeStaleness(
-  history: History,
+  recorded: History,
   indexes: readonly IndexDefinition[] = [],
 ): {
   readonly queries: readonly QueryFacts[];
@@ -54,6 +55,7 @@ export function computeStaleness(
   /** How long before each stale eventual read the write that it missed was acknowledged. */
   readonly ages: CountedValues;
 } {
+  const history = renumberReusedPositions(recorded);
   const {
     facts: queries,
     stale: staleQueries,
@@ -85,7 +87,11 @@ export function computeStaleness(
   const metrics = {
     ...measureEventualReads(reads, ages),
     ...measureStaleShares(reads, queries),
-    ...computeSessionMetrics(listWorkloadOperations(revised), [...missing, ...absent]),
+    ...computeSessionMetrics(
+      listWorkloadOperations(revised),
+      [...missing, ...absent],
+      history === recorded ? undefined : listWorkloadOperations(recorded.operations),
+    ),
   };
   return {
     reads,

@@ -1,5 +1,6 @@
 import type { Operation } from "../../../sim/client/history.ts";
 import { CountedValues } from "../../../sim/parts/collections/counted-values.ts";
+import { renumberReusedPositions } from "../../history-analysis/reused-positions.ts";
 import { type CheckedReads, checkReads } from "../../history-analysis/staleness/stale-reads.ts";
 import type { QueryFacts } from "../../results/case-facts.ts";
 import type { Measure } from "../../results/measure.ts";
@@ -10,7 +11,7 @@ import type { Measure } from "../../results/measure.ts";
  * @param operations the workload's operations, plus the deletes that the system made itself
  */
 export function computeStalenessMetrics(operations: readonly Operation[]): Record<string, Measure> {
-  return measureEventualReads(checkReads({ operations }));
+  return measureEventualReads(checkReads(renumberReusedPositions({ operations })));
 }
 
 export function measureStaleShares(

@@ -151,7 +151,9 @@ export const expiredRecords: Exemption = ({ world, settings }) =>
     ? "stream records or tombstones can expire during the run"
     : undefined;
 
-export const explainLoss: Exemption = (run, lost) => {
+export const explainLoss: Exemption = (run, all) => {
+  const lost = all?.filter(({ loss }) => loss !== "conditional-conflicts");
+  if (lost?.length === 0) return "each Region evaluates conditions on its own replica";
   if (!lost) return anyOf(unsafeQuorum, lostGroup, drainedGroup, blockedFinalReads)(run);
   const conflict = regionConflicts(run, lost) ?? skippedWrites(run);
   if (conflict !== undefined) return conflict;

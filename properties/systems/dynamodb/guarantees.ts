@@ -168,7 +168,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     kind: "durability",
     property: acknowledgedWritesSurvive,
     scope:
-      "Applies to all writes, under any faults except disks that lie about flushes and two lost disks in a group. On global tables, an item that several Regions write is covered only for puts of distinct values without clock skew.",
+      "Applies to all writes, under any faults except disks that lie about flushes and two lost disks in a group. On global tables, an item that several Regions write is covered only for unconditional puts of distinct values without clock skew.",
     exemption: exemptEachItem(explainLoss),
     caveat: (run) =>
       hasGlobalTable(run) ? "the last writer wins if Regions write the same item" : weakWrites(run),

@@ -29,6 +29,7 @@ export interface ReplicationRecorder {
   measures(run: { readonly world: Pick<World, "now"> }): Measures;
   facts(): SystemFacts;
   listAffected(history: History): IncidentEvidence;
+  listRegionConflicts(): readonly ReplacedWrite[];
   findRegion(zone: string): string | undefined;
   /** How soon reads return writes made in other Regions. Empty if there were no such reads. */
   curves(): readonly StalenessCurve[];
@@ -112,6 +113,7 @@ export function recordReplication(
     listAffected: (history) => ({
       losses: { conflicts: listConflicts(tracked), overwritten: listOverwritten(tracked, history) },
     }),
+    listRegionConflicts: () => listConflicts(tracked),
     findRegion(zone) {
       const [region = ""] = zone.split("-");
       return tracked.regions.has(region) ? formatRegion(region) : undefined;

@@ -31,6 +31,7 @@ export function createOutageScopes(
   const locate = getSystemChecks(system).locateItems?.(world);
   const findHomeItem = createHomeItemFinder(clientGroups);
   const rolledBack = recorders.flatMap((recorder) => recorder.rolledBackRequests?.(world) ?? []);
+  const regionConflicts = recorders.flatMap((recorder) => recorder.listRegionConflicts?.() ?? []);
   const workloads = clientGroups.flatMap(({ workload }) => findOriginal(workload) ?? []);
   const readsAnyKey = workloads.some(readsOrdinaryKeysFirst);
   const startsWrite = ({ key, item, consistency }: Operation): boolean =>
@@ -47,6 +48,7 @@ export function createOutageScopes(
     ...(sides.length > 0 && { isolatedSides: sides }),
     ...(locate && { findPartition: (attempt) => locate(findHomeItem(attempt)) }),
     ...(rolledBack.length > 0 && { rolledBack: new Set(rolledBack) }),
+    ...(regionConflicts.length > 0 && { regionConflicts }),
     ...((readsAnyKey || workloads.some(readsCountersFirst)) && { startsWrite }),
   };
 }

@@ -22,6 +22,11 @@ import { metadataFleetRecovers } from "../properties/systems/metadata-2015/final
 import { metadataOverloadEnds } from "../properties/systems/metadata-2015/finals/metadata-overload-ends.ts";
 import { metadataWorkIsConstant } from "../properties/systems/metadata-2015/finals/metadata-work-is-constant.ts";
 import { servesRequests } from "../scenarios/scenario-file/expect/case-expectations.ts";
+import {
+  explainUnavailableCheck,
+  listSystemsWithCheck,
+} from "../scenarios/scenario-file/expect/unavailable-checks.ts";
+import { listedSystems } from "../scenarios/systems/registry/databases.ts";
 import { ms, seconds } from "../sim/kernel/time.ts";
 
 const withExamples = <Arguments extends unknown[]>(
@@ -127,6 +132,9 @@ This page is generated from the source and lists every built-in check. A check t
 values. [Guarantees](../guarantees.md) explains when a check runs, and \`npx quorate run leader-crash --verbose\` shows the checks of
 one run. A scenario can also require that a [coverage mark](../results.md) is \`reached\`.
 
+The column "In a file" lists the databases on which a [scenario file](../scenario-files.md) can name the check under \`holds\` or \`violated\`.
+"yes" means all of them.
+
 A write that timed out has an unknown outcome. Checks such as \`linearizable\` let it take effect at any time after its request, or never.
 `;
 
@@ -162,6 +170,12 @@ Scenarios and \`shrink --property\` accept both.
 | --- | --- |
 `;
 
+function describeFileUsage(name: string): string {
+  const systems = listSystemsWithCheck(name);
+  if (systems.length === listedSystems.length) return "yes";
+  return systems.join(", ") || `no; it ${explainUnavailableCheck(name)}`;
+}
+
 export function renderChecksPage(checks: ReadonlyMap<string, readonly Property[]>): string {
   const seen = new Set<string>();
   const tables = sections.map(([heading, files]) => {
@@ -170,9 +184,9 @@ export function renderChecksPage(checks: ReadonlyMap<string, readonly Property[]
       .filter(({ name }) => seen.size < seen.add(name).size)
       .map(
         ({ name, label, kind, statement }) =>
-          `| \`${getCheckName(name)}\` | ${label} | ${subjects[kind]} | ${statement} |\n`,
+          `| \`${getCheckName(name)}\` | ${label} | ${subjects[kind]} | ${statement} | ${describeFileUsage(getCheckName(name))} |\n`,
       );
-    return `\n## ${heading}\n\n| Name | Label | Examines | Requirement |\n| --- | --- | --- | --- |\n${rows.sort().join("")}`;
+    return `\n## ${heading}\n\n| Name | Label | Examines | Requirement | In a file |\n| --- | --- | --- | --- | --- |\n${rows.sort().join("")}`;
   });
   const aliases = checkAliases.map(([id, name]) => `| \`${id}\` | \`${name}\` |\n`);
   return introduction + tables.join("") + progress + earlierNames + aliases.join("");

@@ -50,6 +50,9 @@ export function renderStudy(study: Study, options: StudyTextOptions): string {
   const hasSeeds = points.some(({ runs }) => runs > 1);
   const title = hasSeeds ? "worst seed" : "full report";
   const footer =
+    (study.warnings ?? [])
+      .map((text) => renderParagraph(`warning: ${text}`, width, paint.verdict.unknown))
+      .join("") +
     (assumed ? `delay: ${assumed}\n` : "") +
     renderAnswer(study, width, verbose ? Infinity : 12) +
     (worst ? `${title}: ${printable(formatReplay(points[worst.point]!, worst.seed))}\n` : "");

@@ -16,6 +16,7 @@ import type { CaseResult, MeasuredCase, RunResult } from "../results/run-result.
 import { capDefinition, withCapLabel } from "./cap.ts";
 import { describeCap, isLongestLag, sideColumn, standardColumns } from "./case-cells.ts";
 import { describeEarlyStop } from "./case-outcome.ts";
+import { listWarnings } from "./case-warnings.ts";
 import { guaranteeNames } from "./consistency.ts";
 import { describeVerdict, isControlRun } from "./expectations.ts";
 import { capitalize } from "./findings.ts";
@@ -89,7 +90,7 @@ export function summarizeAnswer(run: RunResult): string {
     capacity &&
       (capacity.missesTargets || !capacity.isYes) &&
       `${capitalize(nameCapacityAnswer(run))}: ${capacity.sentence}`,
-    ...new Set(cases.flatMap(({ warnings = [] }) => warnings.map((text) => `Warning: ${text}`))),
+    ...listWarnings(cases).map((text) => `Warning: ${text}`),
   ];
   return sentences.filter(Boolean).join(" ");
 }

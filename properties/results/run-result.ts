@@ -155,6 +155,15 @@ export interface CaseResult {
    * none.
    */
   readonly warnings?: readonly string[];
+  /** Set if the case ran exactly like an earlier one, although their inputs differ. */
+  readonly identicalTo?: IdenticalRun;
+}
+
+export interface IdenticalRun {
+  /** The earlier case, as the output names it. */
+  readonly label: string;
+  /** The settings and keys that differ between the two. */
+  readonly keys: readonly string[];
 }
 
 /** The data that a report needs in addition to the result. A sweep does not keep it. */

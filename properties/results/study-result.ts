@@ -3,7 +3,7 @@
 import type { CaseFacts } from "./case-facts.ts";
 import type { Measure } from "./measure.ts";
 import type { OutcomeTone, Topic } from "./outcome-result.ts";
-import type { RunEvidence } from "./run-result.ts";
+import type { IdenticalRun, RunEvidence } from "./run-result.ts";
 import type { Verdict } from "./verdict.ts";
 
 /** The values of each varied setting or path, as the user wrote them. */
@@ -64,6 +64,7 @@ export interface CaseSample {
   /** This field and the next are absent in results up to version 0.5.0. */
   readonly fingerprint?: string;
   readonly facts?: CaseFacts;
+  readonly identicalTo?: IdenticalRun;
   readonly findings?: readonly SampleFinding[];
   readonly metrics: Readonly<Record<string, SampleMeasure>>;
 }
@@ -158,6 +159,8 @@ export interface Study {
   readonly leadMetrics: readonly string[];
   /** The run to look at first. `point` is an index into `points`. */
   readonly worst?: { readonly point: number; readonly seed: number };
+  /** Names the cases and varied values whose runs were identical. Absent if there were none. */
+  readonly warnings?: readonly string[];
   readonly points: readonly StudyPoint[];
   /** In the order of `points`. */
   readonly columns: readonly PointRuns[];

@@ -15,6 +15,7 @@ import type {
 } from "../results/study-result.ts";
 import type { Verdict } from "../results/verdict.ts";
 import { estimateDifference, summarizeMetric } from "./distribution.ts";
+import { IdenticalPoints } from "./identical-points.ts";
 import { getSeverity, rankFindings, summarizeOutcome } from "./study-outcome.ts";
 
 type PointName = Omit<StudyPoint, "runs" | "metrics">;
@@ -33,11 +34,16 @@ class PointColumns {
   expectation: Record<Verdict, number> | undefined;
   /** The lowest seed describes the point. */
   first!: { seed: number; position: number; system: string | undefined; name: PointName };
+  readonly key: string;
+
+  constructor(key: string) {
+    this.key = key;
+  }
 
   add({ scenario, values, baseline, seed }: RunSample, sample: CaseSample, position: number): void {
     if (this.rows.has(seed)) return;
     const { verdict, tone, expectation, metrics, findings = [], system, ...rest } = sample;
-    const { fingerprint: _, facts, ...description } = rest;
+    const { fingerprint: _, identicalTo: __, facts, ...description } = rest;
     const row = this.rows.size;
     if (row === 0 || seed < this.first.seed) {
       const name = { scenario, values, ...(baseline && { baseline }), ...description };
@@ -118,9 +124,11 @@ function countFinding(count: FindingCount | undefined, found: SampleFinding, see
 export class StudyCollector {
   private readonly points = new Map<string, PointColumns>();
   private readonly vary: Variation;
+  private readonly identical: IdenticalPoints;
 
   constructor(vary: Variation = {}) {
     this.vary = vary;
+    this.identical = new IdenticalPoints(vary);
   }
 
   /** A run that was already added is ignored. */
@@ -132,8 +140,9 @@ export class StudyCollector {
         sample.baseline,
         each.case,
       ]);
-      if (!this.points.has(key)) this.points.set(key, new PointColumns());
+      if (!this.points.has(key)) this.points.set(key, new PointColumns(key));
       this.points.get(key)!.add(sample, each, position);
+      this.identical.add(key, sample, each);
     }
   }
 
@@ -209,7 +218,14 @@ export class StudyCollector {
         };
       },
     );
-    return { vary: this.vary, ...summarizeOutcome(points), points, columns };
+    const warnings = this.identical.listWarnings(all.map(({ key }) => key));
+    return {
+      vary: this.vary,
+      ...summarizeOutcome(points),
+      ...(warnings.length > 0 && { warnings }),
+      points,
+      columns,
+    };
   }
 
   /** Returns the position of the values in the grid. */

@@ -69,6 +69,7 @@ export function sampleCase(result: CaseResult): CaseSample {
     tone: examined.outcome.tone,
     fingerprint,
     facts,
+    ...(result.identicalTo && { identicalTo: result.identicalTo }),
     findings,
     metrics,
   };

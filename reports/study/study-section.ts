@@ -32,7 +32,7 @@ export function renderStudySection(study: Study, formatReplay: FormatReplay): Ma
     options?: readonly { name?: string; label: string }[],
   ) =>
     markup`<label${options && options.length < 2 && markup` hidden`}>${title}<select id="study-${id}">${options?.map(({ label, name = label }) => markup`<option value="${name}">${label}</option>`)}</select></label>`;
-  return markup`<section id="study"><style>${trusted(style)}</style>${renderScorecard(createStudyScorecard(study, points, metrics))}<h2>Every run</h2><p class="small soft">Select a run in a chart or in the lists to see the command that replays it. ${omissions.join(" ")}<noscript> The charts need JavaScript.</noscript></p>
+  return markup`<section id="study"><style>${trusted(style)}</style>${renderScorecard(createStudyScorecard(study, points, metrics))}${study.warnings?.map((text) => markup`<p class="small warning"><b>Warning:</b> ${text}</p>`)}<h2>Every run</h2><p class="small soft">Select a run in a chart or in the lists to see the command that replays it. ${omissions.join(" ")}<noscript> The charts need JavaScript.</noscript></p>
 <div><div id="study-controls"><div id="study-fields" hidden>${renderField("metric", "Metric", data.metrics)}${renderField("against", "Stale reads against", against)}${renderField("point", "Case", data.points)}${renderField("run", "Run")}</div>
 <p class="replay"><code id="study-replay" role="status">${formatReplay(points[point]!, seed)}</code><button type="button" data-copy="study-replay" hidden>Copy</button></p></div>
 <div id="study-charts"></div></div>

@@ -29,6 +29,7 @@ import { listRequiredExpectations, needsReplay } from "./column-scenario.ts";
 import type { Contender } from "./contenders.ts";
 import { guardFaults } from "./expectations.ts";
 import { type ExtendedScenario, extendLeaderFault } from "./fault-duration.ts";
+import { markIdenticalColumns } from "./identical-columns.ts";
 import { identifyRequests, prepareSharedSetup, recordSharedRequests } from "./shared-world.ts";
 
 export type { Contender };
@@ -175,7 +176,11 @@ export function planComparison(
     finish: (results) => ({
       ...header,
       ...summarizeRequests(results),
-      systems: guardFaults(results, original.file?.requireFaultEffects),
+      systems: markIdenticalColumns(
+        source,
+        guardFaults(results, original.file?.requireFaultEffects),
+        script ? [] : columns.map(({ ownCase }) => ownCase),
+      ),
     }),
   };
 }

@@ -20,6 +20,7 @@ import { chooseDeadline } from "./runner/evaluate/availability-metrics.ts";
 import { describeCaseInputs } from "./runner/evaluate/case-inputs.ts";
 import { worstVerdict } from "./runner/evaluate/case-verdict.ts";
 import { guardFaultEffects } from "./runner/evaluate/fault-effects.ts";
+import { markIdenticalCases } from "./runner/evaluate/identical-cases.ts";
 import { chooseLead, createKeyFinder } from "./runner/evaluate/lead.ts";
 import { answerRun } from "./runner/evaluate/run-answer.ts";
 import { evaluateCapacity } from "./runner/evaluate/run-capacity.ts";
@@ -222,10 +223,14 @@ export function planRun(
       });
     },
     combine(runs) {
-      const [capacity] = (skipsMetrics ? [] : runs)
-        .flatMap(
-          (run, at) => evaluateCapacity(scenario, cases[at]!, run.recording.result, options) ?? [],
-        )
+      const measured = skipsMetrics ? [] : runs.map(({ recording }) => recording.result);
+      const details = measured.map((result, at) => ({
+        source: input.workload ? undefined : cases[at]!.chosen,
+        capacity: evaluateCapacity(scenario, cases[at]!, result, options),
+      }));
+      markIdenticalCases(scenario, measured, details);
+      const [capacity] = details
+        .flatMap((each) => each.capacity ?? [])
         .sort((one, other) => rankAnswer(one) - rankAnswer(other));
       const result = buildResult(scenario, input, hashResolved(runs), runs);
       const recording = {

@@ -22,6 +22,8 @@ export interface FileCase {
   /** An edit has replaced one of the case's own values. */
   readonly isOverridden: boolean;
   readonly deploymentKeys: JsonObject;
+  /** The file's keys with the changes of this case. */
+  readonly keys: JsonObject;
 }
 
 /** A case changes single keys of these mappings, and replaces any other value as a whole. */
@@ -59,8 +61,12 @@ export function splitCases(
       .map((path) => [path, edits[path]!]);
     const isOverridden = replaced.length > 0;
     const own = applyEdits(applyCase(document, entry), Object.fromEntries(replaced));
-    const { table, topology } = own.data as JsonObject;
-    const setup = { isOverridden, deploymentKeys: { table, topology } };
+    const keys = own.data as JsonObject;
+    const setup = {
+      isOverridden,
+      keys,
+      deploymentKeys: { table: keys.table, topology: keys.topology },
+    };
     const fileCase = { name, entry, expect: fields.expect, earlierNames: [...names], ...setup };
     names.push(name);
     return { document: own, fileCase };
@@ -161,5 +167,6 @@ export function combineCases(parts: readonly Scenario[], fileCases: readonly Fil
   const { zones, withinZone, acrossZones } = first.topology;
   const shared = Object.fromEntries(Object.entries(first.topology).filter(isShared));
   const topology = { ...shared, zones, withinZone, acrossZones };
-  return { ...first, topology, cases, file: { ...first.file!, hasCases: true } };
+  const caseKeys = Object.fromEntries(fileCases.map(({ name, keys }) => [name, keys]));
+  return { ...first, topology, cases, file: { ...first.file!, hasCases: true, caseKeys } };
 }

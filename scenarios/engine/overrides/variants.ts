@@ -16,6 +16,8 @@ export interface ScenarioOrigin {
   readonly requireFaultEffects?: boolean;
   /** The file has `cases`, which need not share a workload or faults. */
   readonly hasCases?: true;
+  /** By the name of each case, the file's keys with the changes of that case. */
+  readonly caseKeys?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
   /** The default seed of a single run. */
   readonly seed?: number;
   /** Identifies the file's values and its tables, whatever the comments and the layout. */

@@ -25,6 +25,7 @@ import { expectSchema, maxChecks, throttlingErrorsSchema } from "../schema/expec
 import { listChecks } from "./checks.ts";
 import { readEventCount } from "./events.ts";
 import { type BoundsContext, type FileExpectation, readMetricBounds } from "./metric-bounds.ts";
+import { explainUnavailableCheck } from "./unavailable-checks.ts";
 
 export interface ExpectContext extends BoundsContext {
   /** The systems that this `expect` is for. */
@@ -112,6 +113,9 @@ function readNamedCheck(
   ];
   if (!validNames.includes(name)) {
     const errorLocation = entry.key === nameOrAlias ? "key" : "value";
+    const reason = explainUnavailableCheck(name);
+    if (reason)
+      entry.fail(`this file cannot name the check "${name}", which ${reason}`, errorLocation);
     entry.fail(`unknown check "${name}"${didYouMean(name, validNames)}`, errorLocation);
   }
   const overridden = scope.expectations.find((each) => each.name === name);

@@ -1,0 +1,108 @@
+/** Finds the cases that ran identically, and the keys whose difference therefore had no effect. */
+
+import { describeIdenticalRun } from "../../../../properties/outcome/identical-runs.ts";
+import { getCaseLabel } from "../../../../properties/results/lead.ts";
+import { getMetrics } from "../../../../properties/results/metric-aliases.ts";
+import type { CaseResult, IdenticalRun } from "../../../../properties/results/run-result.ts";
+import { canonicalText } from "../../../../sim/kernel/trace/canonical-text.ts";
+import { toStandardSettings } from "../../../../sim/parts/settings/setting.ts";
+import type { Case, Scenario } from "../../scenario.ts";
+import { chooseLead } from "./lead.ts";
+
+export interface FinishedCase {
+  readonly label: string;
+  readonly fingerprint: string | undefined;
+  /** The results that the fingerprint does not cover, such as prices. */
+  readonly results: unknown;
+  /** The values that the run used, by their standard names. */
+  readonly settings: Readonly<Record<string, string | undefined>>;
+  /** Undefined if the run did not use the case's own workload. */
+  readonly source: Case | undefined;
+}
+
+/** Compares each case with the first one that had the same fingerprint and results. */
+export function findIdenticalRuns(
+  scenario: Scenario,
+  cases: readonly FinishedCase[],
+): readonly (IdenticalRun | undefined)[] {
+  return cases.map((each, index) => {
+    const first = cases
+      .slice(0, each.fingerprint === undefined ? 0 : index)
+      .find(
+        (other) => other.fingerprint === each.fingerprint && isSame(other.results, each.results),
+      );
+    if (first === undefined) return undefined;
+    const keys = [
+      ...listDifferences(first.settings, each.settings),
+      ...listFileDifferences(scenario, first.source, each.source),
+    ];
+    return keys.length > 0 ? { label: first.label, keys } : undefined;
+  });
+}
+
+/** Adds `identicalTo` and a warning to the results, in place. */
+export function markIdenticalCases(
+  scenario: Scenario,
+  results: readonly CaseResult[],
+  inputs: readonly { readonly source: Case | undefined; readonly capacity: unknown }[],
+): void {
+  if (new Set(results.map(({ fingerprint }) => fingerprint)).size === results.length) return;
+  const lead = chooseLead(scenario, results);
+  const run = { cases: results, ...(lead && { lead }) };
+  const finished = results.map((result, index) => ({
+    label: getCaseLabel(run, result),
+    fingerprint: result.fingerprint,
+    results: [getMetrics(result), inputs[index]!.capacity],
+    settings: Object.fromEntries(
+      toStandardSettings(result.settings).map(({ name, value }) => [name, value]),
+    ),
+    source: inputs[index]!.source,
+  }));
+  for (const [index, identicalTo] of findIdenticalRuns(scenario, finished).entries()) {
+    if (identicalTo === undefined) continue;
+    const warnings = [...(results[index]!.warnings ?? []), describeIdenticalRun(identicalTo)];
+    Object.assign(results[index]!, { identicalTo, warnings });
+  }
+}
+
+const isSame = (one: unknown, other: unknown): boolean =>
+  JSON.stringify(one) === JSON.stringify(other);
+
+const listDifferences = (one: object, other: object): string[] =>
+  Object.keys({ ...one, ...other }).filter(
+    (key) => canonicalText([Reflect.get(one, key)]) !== canonicalText([Reflect.get(other, key)]),
+  );
+
+/**
+ * The keys of a file, with the fields that each is compiled to. Settings are compared as the run
+ * used them, and the keys of a table are left out because they also set its price.
+ */
+const compiledFields = {
+  systems: ["workload"],
+  workload: ["workload"],
+  tenants: ["tenants"],
+  phases: ["tenants"],
+  topology: ["topology"],
+  faults: ["faults"],
+  duration: ["duration"],
+  ending: ["settle", "drain", "readsBackWrites"],
+} as const;
+
+/** A key does not differ if it only spells out a default, or if a flag has replaced it. */
+function listFileDifferences(scenario: Scenario, ...cases: readonly (Case | undefined)[]) {
+  const [one, other] = cases.map((each) =>
+    each && !each.modified ? scenario.file?.caseKeys?.[each.name ?? ""] : undefined,
+  );
+  if (one === undefined || other === undefined) return [];
+  return Object.entries(compiledFields).flatMap(([key, fields]) => {
+    if (isSame(one[key], other[key])) return [];
+    const [first, second] = cases.map((each) =>
+      canonicalText(fields.map((field) => each![field] ?? scenario[field])),
+    );
+    if (first === second) return [];
+    if (key === "systems") return isSame(one.workload, other.workload) ? "system" : [];
+    return ["workload", "topology", "ending"].includes(key)
+      ? listDifferences(one[key] ?? {}, other[key] ?? {}).map((name) => `${key}.${name}`)
+      : key;
+  });
+}

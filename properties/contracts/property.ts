@@ -220,6 +220,7 @@ export const descriptionKeys = {
   violation: true,
   isGeneral: true,
   metric: true,
+  upperLimit: false,
 } as const;
 
 /** A definition may be a spread of another check, which has `kind` and `judge`. */

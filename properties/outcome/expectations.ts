@@ -90,6 +90,7 @@ export function describeCheckStatus(
   }
   if (verdict === "broken") return { symbol: verdict, text: verdict, color: verdict, rank: 0 };
   if (isPrediction(check)) return { text: kind === "figure" ? "as predicted" : "reached", rank: 3 };
-  if (check.notGuaranteed !== undefined) return { text: "none seen", rank: 3 };
+  if (check.notGuaranteed !== undefined)
+    return { text: check.upperLimit ? "met" : "none seen", rank: 3 };
   return { ...(canMark && { symbol: verdict }), text: verdict, color: verdict, rank: 3 };
 }

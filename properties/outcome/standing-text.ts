@@ -29,7 +29,7 @@ export function qualifyCheck(check: PropertyResult, result: CaseResult): string 
     return expected === "broken"
       ? `allowed, because ${notGuaranteed}`
       : `required by the scenario, but ${describeNoGuarantee(notGuaranteed)}`;
-  return aspect === "availability"
+  return aspect === "availability" || check.upperLimit
     ? `met, but ${describeNoGuarantee(notGuaranteed)}`
     : describeNoneSeen(notGuaranteed);
 }

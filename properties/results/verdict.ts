@@ -20,6 +20,8 @@ export interface CheckDescription {
   readonly isGeneral?: true;
   /** The metric that the check limits. */
   readonly metric?: string;
+  /** The most that the metric may be, if the check has no lower limit. */
+  readonly upperLimit?: number;
 }
 
 /** One of the ways in which a check can fail. */

@@ -33,6 +33,11 @@ export const within = (
     label: `${getMetricLabel(measure)} in the expected range`,
     statement,
     source,
+    ...(!bounds.atLeast &&
+      bounds.atMost !== undefined && {
+        metric: toReleasedMetric(measure),
+        upperLimit: bounds.atMost,
+      }),
     check(metrics) {
       const metric = withStandardNames(metrics)[measure];
       return metric === undefined

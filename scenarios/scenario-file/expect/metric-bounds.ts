@@ -110,6 +110,7 @@ export function readMetricBounds(
     statement: `The metric "${label}" is ${range}. ${metric.description ?? ""}`.trim(),
     source: "the scenario file",
     metric: toReleasedMetric(entry.key),
+    ...(max && atLeast === 0 && { upperLimit: atMost }),
     check(released, _earlierCases, facts): Finding {
       const metrics = withStandardNames(released);
       const scope = facts?.metricScope;

@@ -24,11 +24,11 @@ const reasons: readonly (readonly [names: RegExp, reason: string])[] = [
   [/^index-reads-are-causal$/, "is only for scenarios in code: use index-reads-are-monotonic"],
   [
     /^timed-out-writes-do-nothing$/,
-    "covers only conditional writes, in scenarios in code: use timed-out-writes-are-absent",
+    "examines only the conditional writes of one named scenario: use timed-out-writes-are-absent",
   ],
   [
     /^cassandra-rows-come-from-one-write$/,
-    "needs the workload of a named scenario: use quorate run two-writes-at-one-instant",
+    "needs writes with equal timestamps, which a file cannot send: use quorate run two-writes-at-one-instant",
   ],
   [
     /^set-removals-survive$/,

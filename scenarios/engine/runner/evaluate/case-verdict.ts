@@ -20,6 +20,7 @@ import {
   type Property,
   runCheck,
 } from "../../../../properties/contracts/property.ts";
+import { checkLimit } from "../../../../properties/metrics/staleness/stale-shares.ts";
 import { findBreakReason } from "../../../../properties/results/check-aliases.ts";
 import type { Measures } from "../../../../properties/results/measure.ts";
 import type { PropertyResult } from "../../../../properties/results/run-result.ts";
@@ -294,7 +295,7 @@ function evaluateFinishedRun(property: Property, evidence: CaseEvidence): Findin
     case "final":
       return evidence.finals?.get(property) ?? runCheck(property, evidence.world, evidence.marks);
     case "figure":
-      return runCheck(property, evidence.measures, evidence.others, evidence.facts);
+      return checkLimit(property, evidence);
     case "sometimes":
       return evaluateCoverageMark(property, evidence);
     case "invariant": {

@@ -37,6 +37,7 @@ export function toPropertyResult(
     ...(isNumeric && verdict === "broken" && { isNumeric }),
     ...(check.isGeneral && { isGeneral: true }),
     ...(check.metric !== undefined && { metric: check.metric }),
+    ...(check.upperLimit !== undefined && notGuaranteed && { upperLimit: check.upperLimit }),
     ...(count !== undefined && { count }),
     ...(anomaly !== undefined && { anomaly }),
     ...(finding.isIncomplete && { isIncomplete: true }),

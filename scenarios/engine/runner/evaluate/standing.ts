@@ -1,10 +1,12 @@
 /** Derives the standing of a check, guaranteed or not, from what its system declares. */
 
+import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
 import type { Guarantee, RunConditions } from "../../../../properties/contracts/guarantee.ts";
 import type { Finding, Property } from "../../../../properties/contracts/property.ts";
 import { explainWeakLevel } from "../../../../properties/contracts/read-checks.ts";
 import type { SystemChecks } from "../../../../properties/contracts/system-checks.ts";
+import { findStaleShare } from "../../../../properties/metrics/staleness/stale-shares.ts";
 import { getCheckName } from "../../../../properties/results/check-aliases.ts";
 import { isWeak, type Operation } from "../../../../sim/client/history.ts";
 
@@ -71,12 +73,27 @@ export function deriveStandings(
     found ? (found.exemption ?? found.caveat) : undeclared;
   const linearizability = findGuarantee(linearizable.name);
 
-  function explainWeakReads(): string | undefined {
+  function explainWeakReads(examines?: (read: Operation) => boolean): string | undefined {
     for (const each of operations) {
-      const reason = isWeakRead(each) && explainWeakRead(each.consistency!, settings);
+      const reason =
+        isWeakRead(each) &&
+        examines?.(each) !== false &&
+        explainWeakRead(each.consistency!, settings);
       if (reason) return reason;
     }
     return undefined;
+  }
+
+  function explainImplied(
+    name: string,
+    found = findGuarantee(name),
+    examines?: (read: Operation) => boolean,
+  ) {
+    const reason =
+      explain(linearizability) ??
+      (impliedByLinearizability.get(name) ? explainWeakReads(examines) : undefined);
+    // A guarantee of its own, such as overlapping quorums, needs no linearizability.
+    return reason && found && found !== linearizability ? explain(found) : reason;
   }
 
   function explainInvariant(name: string, failedAt: number | undefined) {
@@ -97,15 +114,13 @@ export function deriveStandings(
     const isAsDeclared = [found?.check, found?.guarantee.property, linearizable].includes(check);
     if (found && finding && isAsDeclared)
       return finding.verdict === "broken" ? found.exemption : explain(found);
+    const share = findStaleShare(check);
+    if (share) return explainImplied(share.check, undefined, share.counts);
+    if (check.metric === "lost" && check.upperLimit !== undefined)
+      return explain(findGuarantee(acknowledgedWritesSurvive.name));
     if (check.kind !== "history") return found && explain(found);
 
-    const examinesWeakReads = impliedByLinearizability.get(name);
-    if (examinesWeakReads !== undefined) {
-      const reason =
-        explain(linearizability) ?? (examinesWeakReads ? explainWeakReads() : undefined);
-      // A guarantee of its own, such as overlapping quorums, needs no linearizability.
-      return reason && found && found !== linearizability ? explain(found) : reason;
-    }
+    if (impliedByLinearizability.has(name)) return explainImplied(name, found);
     if (updateChecks.includes(name)) {
       const hasTransactions = operations.some(({ parts }) => parts !== undefined);
       const basis = hasTransactions ? findGuarantee("transactions-serializable") : found;

@@ -1886,7 +1886,7 @@ scenarios/write-quorum:
 scenarios/write-skew:
   scenarios/catalog/generated/write-skew.generated.ts: default
 sim/client/another-round:
-  sim/client/attempts.ts: retryCanceledTransaction as anotherRound
+  sim/client/retry.ts: retryCanceledTransaction as anotherRound
 sim/client/arrivals:
   sim/client/workload/arrivals.ts: type ClosedArrivals, drawArrivalGap as nextGap, drawThinkTime as nextThink, type OpenArrivals, poisson, rateAt, type RateStep, withRates, workers
 sim/client/attempts: sim/former

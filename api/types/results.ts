@@ -93,7 +93,6 @@ export type {
   CaseRecording,
   FaultBand,
   Headings,
-  IdenticalRun,
   MeasuredCase,
   RunCapacity,
   RunChange,

@@ -46,6 +46,7 @@ export type {
   Scans,
 } from "../../sim/client/workload/page-choice.ts";
 export type { Preset, PresetOptions } from "../../sim/client/workload/presets.ts";
+export type { ReadBack } from "../../sim/client/workload/read-back.ts";
 export type { SortChoice } from "../../sim/client/workload/sort-keys.ts";
 export type {
   TransactionChoice,

@@ -150,7 +150,8 @@ function countExpectedRequests(
 ): ReadonlyMap<OperationKind, number> | undefined {
   const counts = new Map<OperationKind, number>();
   for (const workload of workloads) {
-    if (isRecorded(workload) || workload.arrivals.kind !== "open") return undefined;
+    if (isRecorded(workload) || workload.arrivals.kind !== "open" || workload.readBack)
+      return undefined;
     const weights = (Object.entries(workload.mix) as [MixKind, number][]).filter(
       ([, weight]) => weight > 0,
     );

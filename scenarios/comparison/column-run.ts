@@ -100,7 +100,7 @@ export function runColumn(
     ...resultOnly,
     seed,
     deadline: setup.deadline,
-    observers: setup.script ? [] : [createRequestObserver(assembled, sent)],
+    observers: setup.script ? [] : [createRequestObserver(assembled, sent, true)],
     onMeasured: (measured) => (details = measured),
     onProgress: (virtualTime, until, events) =>
       onProgress({ caseName, virtualTime, until, events }),

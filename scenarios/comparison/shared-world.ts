@@ -53,11 +53,15 @@ export function prepareSharedSetup(scenario: Scenario, seed: number): SharedSetu
  */
 export function recordSharedRequests(setup: SharedSetup, seed: number): Script {
   const { scenario, baseCase, plannedFaults, randomFaults } = setup;
-  // The base case's read preference must not change the level of the other systems.
-  const cases = [mapWorkloads(baseCase, withChosenReads)];
-  const { assembled } = setup.assembled.readWarnings?.length
-    ? prepare({ ...mapWorkloads(scenario, withChosenReads), cases }, { seed, changes: {} })[0]!
-    : setup;
+  // The base case's read preference must not change the level of the other systems, and each system
+  // times the reads of `readBack` from its own acknowledgments.
+  const share = ({ readBack: _, ...workload }: Workload) => withChosenReads(workload);
+  const cases = [mapWorkloads(baseCase, share)];
+  const { readWarnings, clientGroups } = setup.assembled;
+  const { assembled } =
+    readWarnings?.length || clientGroups.some(({ workload }) => workload.readBack)
+      ? prepare({ ...mapWorkloads(scenario, share), cases }, { seed, changes: {} })[0]!
+      : setup;
   const { topology, settle = defaultSettle } = withCaseSetup(scenario, baseCase);
   const faultFree = { ...assembled, schedule: [], faults: [] };
   const recorded = recordScript(faultFree, seed, topology.zones, assembled.phases.loadEnds, settle);
@@ -71,7 +75,12 @@ export function createReplay(scenario: Scenario, scenarioCase: Case, script: Scr
   const layout = getClientLayout(scenario, scenarioCase);
   const link = (workload: Workload, original: Workload | undefined): Workload =>
     original && isRecorded(workload)
-      ? { ...workload, original, ...(hasDefaultReads(original) && defaultReads) }
+      ? {
+          ...workload,
+          original,
+          ...(hasDefaultReads(original) && defaultReads),
+          ...(original.readBack && { readBack: original.readBack }),
+        }
       : workload;
   return {
     ...replay,

@@ -5,6 +5,7 @@ import {
   countArrivals,
   drawThinkTime,
 } from "../../sim/client/workload/arrivals.ts";
+import { countReadBacks } from "../../sim/client/workload/read-back.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
 import { findSettingValue } from "../../sim/parts/settings/setting.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
@@ -59,7 +60,7 @@ export function estimateRunSize({ clientGroups, deployment, phases, system }: As
     0,
   );
   const gsiUpdates = clientGroups.reduce(
-    (sum, group) => sum + estimateRequests(group) * countGsiUpdates(group.workload),
+    (sum, group) => sum + estimateArrivals(group, typicalLatency) * countGsiUpdates(group.workload),
     0,
   );
   const servers = deployment.placements.filter(({ lazy }) => !lazy).length;
@@ -71,17 +72,20 @@ export function estimateRunSize({ clientGroups, deployment, phases, system }: As
   return { requests, minRequests, gsiUpdates, events, length: phases.loadEnds };
 }
 
-/** Returns the GSI updates per request, if each write changes every GSI of its table. */
+/** Returns the GSI updates per arrival, if each write changes every GSI of its table. */
 function countGsiUpdates(workload: Workload): number {
   if (isRecorded(workload) || workload.table === undefined) return 0;
-  const { mix, indexes = [] } = workload;
+  const { mix, batch = 1, indexes = [] } = workload;
   const total = Object.values(mix).reduce((sum, weight) => sum + weight, 0);
   const reads = mix.get + (mix.query ?? 0) + (mix.scan ?? 0) + (mix.transactGet ?? 0);
-  return (1 - reads / total) * indexes.filter(({ by }) => by !== undefined).length;
+  return batch * (1 - reads / total) * indexes.filter(({ by }) => by !== undefined).length;
 }
 
-const estimateRequests = (group: ClientGroup, latency = typicalLatency): number =>
-  estimateArrivals(group, latency) * (isRecorded(group.workload) ? 1 : (group.workload.batch ?? 1));
+function estimateRequests(group: ClientGroup, latency = typicalLatency): number {
+  const { workload } = group;
+  const perArrival = isRecorded(workload) ? 1 : (workload.batch ?? 1) + countReadBacks(workload);
+  return estimateArrivals(group, latency) * perArrival;
+}
 
 function estimateArrivals(
   { workload: { arrivals }, from, until, clients }: ClientGroup,

@@ -77,6 +77,7 @@ export function readFileSetup(file: Entry, readTableFile?: TableReader): FileSet
   const loads = tenants.length > 0 ? tenants.map((each) => each.load) : [load];
   const durationEntry = fields.duration ?? load.fields.length;
   rejectLargeWorkload(loads, load.duration, durationEntry, fields.faults ?? file);
+  for (const each of loads) rejectLateReadBack(each, load.duration);
   const { sortKey, transactions } = describeImplicitTable(loads.map((each) => each.workload));
   for (const each of !table.isImplicit && table.sortKey === undefined ? loads : [])
     each.fields.sortKeys?.fail("the table has no sort key: add sortKey to table", "key");
@@ -142,7 +143,9 @@ function describeDefaults(
     rate: fields.workers === undefined,
     writes: fields.requests === undefined,
     keys: true,
-    reads: workload.mix.get > 0 && fields.strongReads === undefined,
+    reads:
+      (workload.mix.get > 0 || Boolean(workload.readBack && !fields.index)) &&
+      fields.strongReads === undefined,
   };
   const assumed = (Object.keys(isUsed) as (keyof typeof isUsed)[])
     .filter((name) => isUsed[name] && fields[name] === undefined)
@@ -179,6 +182,13 @@ function rejectLateEntry(
   const [event, time] = at < duration ? ["ends", until] : ["starts", at];
   source.fail(
     `the ${kind === "fault" ? kind : "step"} ${event} at ${formatDuration(time)}, but the workload ends at ${formatDuration(duration)}: expected an earlier time or a longer duration, or leave out the duration`,
+  );
+}
+
+function rejectLateReadBack({ workload: { readBack }, fields }: FileWorkload, duration: Duration) {
+  if (readBack === undefined || readBack.after < duration) return;
+  fields.readBack!.fail(
+    `readBack waits ${formatDuration(readBack.after)}, but the workload ends at ${formatDuration(duration)}: expected a shorter delay or a longer duration`,
   );
 }
 

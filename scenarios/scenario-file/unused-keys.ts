@@ -152,8 +152,7 @@ function listTableUses(
     Object.values(index.fields(indexSchema)),
   );
   const updates = actions.filter(({ kind }) => kind === "update-table").map(({ value }) => value);
-  const changesItems =
-    table.expiry || loads.some((load) => !hasOnly(load, /^(get|query|scan|transactGet)$/));
+  const changesItems = table.expiry || loads.some((load) => !hasOnly(load, readKinds));
   const isProvisioned = table.capacity.mode !== "on-demand";
   return [
     ...[...Object.values(others), ...indexKeys, ...updates, ...Object.values(layout.routers)].map(
@@ -167,6 +166,8 @@ function listTableUses(
   ];
 }
 
+const readKinds = /^(get|query|scan|transactGet)$/;
+
 const hasOnly = ({ workload }: FileWorkload, kinds: RegExp): boolean =>
   Object.entries(workload.mix).every(([kind, weight]) => !weight || kinds.test(kind));
 
@@ -175,7 +176,7 @@ function listWorkloadUses(
   load: FileWorkload,
 ): readonly KeyUse[] {
   const { items, reads, strongReads, writeLevel, filter, segments, sortKeys } = load.fields;
-  const { attributes, sets, condition, index } = load.fields;
+  const { attributes, sets, condition, index, readBack } = load.fields;
   const { mix, sort } = load.workload;
   const lacks = (feature: TableFeature) => !deployment && listed.unsupported?.includes(feature);
   const isEmpty = isGeneratedSortKey(sort) || items?.value === 0;
@@ -187,11 +188,12 @@ function listWorkloadUses(
     level?.reads === undefined
       ? [
           reads ?? strongReads,
-          mix.get || mix.conditionalIncrement || hasPages,
+          mix.get || mix.conditionalIncrement || hasPages || readBack,
           "the workload has no gets, queries or scans",
         ]
       : [reads ?? strongReads, false, "the system's own level replaces it", reads !== undefined],
     [writeLevel, deployment ?? level?.writes === undefined, "the system's own level replaces it"],
+    [readBack, !hasOnly(load, readKinds), "the workload has no writes", true],
     [filter, hasPages, "the workload has no queries or scans"],
     [segments, deployment && mix.scan, mix.scan ? undefined : "the workload has no scans"],
     [sortKeys, !lacks("sort keys")],

@@ -4,6 +4,7 @@ import { workers } from "../../sim/client/workload/arrivals.ts";
 import type { AttributeChoice } from "../../sim/client/workload/attributes.ts";
 import { type KeyChoice, prefixed } from "../../sim/client/workload/keys.ts";
 import { createMix } from "../../sim/client/workload/mix.ts";
+import type { ReadBack } from "../../sim/client/workload/read-back.ts";
 import type { DrawnWorkload } from "../../sim/client/workload/workload.ts";
 import { constant, exponential } from "../../sim/kernel/random/distribution.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
@@ -13,7 +14,12 @@ import { readKeys } from "../inputs/workload/option-values.ts";
 import { fileOnlyKinds, readRequests } from "../inputs/workload/request-kinds.ts";
 import type { Entry } from "./entry.ts";
 import { readOptionValue } from "./options.ts";
-import { attributeSchema, fileOnlySchemas, type workloadSchema } from "./schema/workload-schema.ts";
+import {
+  attributeSchema,
+  fileOnlySchemas,
+  readBackSchema,
+  type workloadSchema,
+} from "./schema/workload-schema.ts";
 import { readTransactions } from "./transactions.ts";
 
 export type WorkloadFields = Partial<Record<keyof typeof workloadSchema.properties, Entry>>;
@@ -48,9 +54,20 @@ export function applyFileOnlyForms(base: DrawnWorkload, given: WorkloadFields) {
     if (given.limit === undefined) given.newestFirst.fail("newestFirst needs a limit", "key");
     workload = { ...workload, queries: { wants: { kind: "newest", count: 1 } } };
   }
+  if (given.readBack) workload = { ...workload, readBack: readReadBack(given.readBack) };
   const hasFileOnlyKeys =
     workload !== base || Object.keys(given).some((key) => key in fileOnlySchemas);
   return { workload, fields, hasFileOnlyKeys };
+}
+
+function readReadBack(entry: Entry): ReadBack {
+  const { after, remote } = entry.fields(readBackSchema);
+  return {
+    after: (
+      after ?? entry.fail('readBack has no "after": expected a delay such as 10ms')
+    ).duration(),
+    ...(remote?.boolean() && { remote: true }),
+  };
 }
 
 function readAttribute(entry: Entry): AttributeChoice {

@@ -2,6 +2,7 @@
 
 import { countArrivals, poisson, withRates } from "../../sim/client/workload/arrivals.ts";
 import { uniformKeys } from "../../sim/client/workload/keys.ts";
+import { countReadBacks } from "../../sim/client/workload/read-back.ts";
 import { type DrawnWorkload, openLoop } from "../../sim/client/workload/workload.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
 import { region } from "../../sim/parts/replication/region.ts";
@@ -99,7 +100,11 @@ export function readWorkload(
     if (each.key === table.expiry && each.isNumberFromCode) each.duration();
   const overrides = parseWorkloadFlags(options).load;
   const isTimed = hasOwnLength(overrides.rate);
-  const length = timing.length ?? overrides.length ?? (isTimed ? undefined : timing.defaultLength);
+  // By default, at least half of the writes are read back.
+  const defaultLength =
+    timing.defaultLength &&
+    (Math.max(timing.defaultLength, 2 * (base.readBack?.after ?? 0)) as Duration);
+  const length = timing.length ?? overrides.length ?? (isTimed ? undefined : defaultLength);
   const topology = { zones: [], ...region };
   const blank = { name: "", topology, workload: base, duration: seconds(1), cases: [] };
   const { duration, ...applied } = applyOptions(fields, section, () =>
@@ -117,7 +122,8 @@ export function readWorkload(
     ...read,
     workload: { ...workload, arrivals: withRates(arrivals, rates) },
     // Each arrival is a whole batch.
-    requests: countArrivals(arrivals, 0, duration) * (overrides.batch ?? 1),
+    requests:
+      countArrivals(arrivals, 0, duration) * ((overrides.batch ?? 1) + countReadBacks(workload)),
   };
 }
 

@@ -10,7 +10,7 @@ import { type Duration, type LocalTime, ms } from "../kernel/time.ts";
 import { emptyBucketMap, insert } from "../parts/collections/bucket-map.ts";
 import type { Value } from "../parts/requests/condition.ts";
 import { itemName, toItemKey } from "../parts/requests/item-key.ts";
-import type { Done, Rejected, RequestId, Response } from "../parts/requests/operation.ts";
+import type { Done, RequestId, Response } from "../parts/requests/operation.ts";
 import { onBatchResponse, startBatch } from "./batches.ts";
 import type { AnyCall, Call } from "./call.ts";
 import {
@@ -39,9 +39,17 @@ import { planFirstStep, planFollowUp } from "./follow-up.ts";
 import { beginTransaction, onSessionResponse } from "./interactive.ts";
 import { planNextRound } from "./optimistic-locking.ts";
 import { scheduleThinkTime } from "./pacing.ts";
+import { scheduleReadBacks } from "./read-back.ts";
 import { countFailure, routeRequest } from "./region-routing.ts";
 import { buildRequest } from "./request-builder.ts";
-import { classifyError, computeBackoffRange, earnQuota, mayRepeat, spendQuota } from "./retry.ts";
+import {
+  classifyError,
+  computeBackoffRange,
+  earnQuota,
+  mayRepeat,
+  retryCanceledTransaction,
+  spendQuota,
+} from "./retry.ts";
 import type { ErrorClass, ErrorName } from "./retry-policy.ts";
 import { ensureTimeoutTimer, sendOrQueue, sendQueued, updateRateLimiter } from "./send-queue.ts";
 import { rereadAccount } from "./transfer-steps.ts";
@@ -117,7 +125,7 @@ export function onResponse(
     if (state.batches !== undefined && onBatchResponse(state, response, at, effects)) return;
     // The response belongs to an interactive transaction, or it is late. A late response is
     // ignored, because its attempt has timed out and is already recorded as unknown.
-    if (state.sessions !== undefined) onSessionResponse(state, response, effects);
+    if (state.sessions !== undefined) onSessionResponse(state, response, at, effects);
     return;
   }
   if (response.kind === "done") onDone(state, attempt, response, at, effects);
@@ -208,6 +216,7 @@ function onDone(
   }
   if (result !== undefined) rememberValue(state, logicalRequest.call, result);
   rememberWrittenItems(state, logicalRequest.call);
+  if (state.setup.readBack) scheduleReadBacks(state, logicalRequest.call, at, effects);
   earnQuota(state, logicalRequest.retryTokens);
   updateRateLimiter(state, false, at);
   // A follow-up request uses the first of several siblings.
@@ -311,20 +320,4 @@ export function sendNextFinalRead(state: ClientState, at: LocalTime, effects: Cl
   const itemKey = toItemKey(item);
   const call: Call = { kind: "get", ...itemKey, consistency: "strong", bytes: item.key.length };
   sendAttempt(state, createRequest({ worker: undefined, phase: "audit" }, call), at, effects);
-}
-
-/** Returns the application's retry of a transaction that a conflict canceled, if it gets one. */
-export function retryCanceledTransaction(
-  { setup }: ClientState,
-  request: LogicalRequest,
-  { reason, reasons = [] }: Rejected,
-): LogicalRequest | undefined {
-  const { cancelled } = setup.driver.retries ?? {};
-  const { transactionAttempts = 1 } = setup.settings;
-  const { round = { number: 1, before: 0 }, attempt } = request;
-  if (reason !== cancelled?.error || !reasons.includes(cancelled.reason)) return undefined;
-  if (round.number >= transactionAttempts) return undefined;
-  const earlierAttempts = round.before + attempt + 1;
-  const nextRound = { number: round.number + 1, before: earlierAttempts, first: undefined };
-  return { ...request, attempt: 0, redirects: 0, round: nextRound };
 }

@@ -19,6 +19,7 @@ import { createCompletedFact, createInvokedFact, toAttemptOutcome } from "./fact
 import type { RetryDenied } from "./facts.ts";
 import { mayRetryAt } from "./final-reads.ts";
 import { scheduleThinkTime } from "./pacing.ts";
+import { scheduleReadBacks } from "./read-back.ts";
 import { countFailure, getEntry, routeRequest } from "./region-routing.ts";
 import { buildRequest } from "./request-builder.ts";
 import { classifyError, computeBackoffRange, earnQuota, spendQuota } from "./retry.ts";
@@ -108,6 +109,8 @@ export function onBatchResponse(
   }
   countFailure(state, batch.id);
   earnQuota(state, batch.retryTokens);
+  for (const [index, { call }] of state.setup.readBack ? batch.calls.entries() : [])
+    if (answers[index]?.kind === "done") scheduleReadBacks(state, call, at, effects);
   const unprocessed = batch.calls.filter((_, index) => answers[index]?.kind !== "done");
   const { batchAttempts = 1 } = state.setup.settings;
   if (unprocessed.length === 0 || batch.round >= batchAttempts || !mayRetryAt(state.setup, at)) {

@@ -5,6 +5,7 @@ import type { Address, Effects } from "../kernel/role.ts";
 import type { EntryFailover } from "../kernel/system.ts";
 import type { Duration, LocalTime } from "../kernel/time.ts";
 import type { BucketMap } from "../parts/collections/bucket-map.ts";
+import type { SlotPool } from "../parts/collections/slot-pool.ts";
 import type { Value } from "../parts/requests/condition.ts";
 import type { ItemKey } from "../parts/requests/item-key.ts";
 import type {
@@ -23,8 +24,9 @@ import type { SendingRate } from "./sending-rate.ts";
 import type { ClientSettings } from "./settings.ts";
 import type { ConnectionHistory } from "./socket-errors.ts";
 import type { KeyState } from "./workload/keys.ts";
+import type { IndexQueries } from "./workload/page-choice.ts";
 import type { SetRead } from "./workload/word-sets.ts";
-import type { RecordedWorkload, Workload } from "./workload/workload.ts";
+import type { Reads, RecordedWorkload, Workload } from "./workload/workload.ts";
 
 export interface RegionRouting {
   /** The Regions that have a replica, in failover order. */
@@ -54,6 +56,17 @@ export interface Route {
   failures: number;
 }
 
+export interface ReadBackSetup {
+  readonly after: Duration;
+  /** A read that would be due at this time or later is omitted. */
+  readonly until: Duration;
+  readonly reads: Reads;
+  readonly index?: IndexQueries;
+  /** The remote client that reads, and its name for the table. */
+  readonly reader?: Address;
+  readonly table?: string;
+}
+
 export interface ClientSetup {
   /** Zero-based index among all `clients` of the run, which makes request IDs unique. */
   readonly index: number;
@@ -69,6 +82,7 @@ export interface ClientSetup {
   readonly routing?: ClientRouting;
   readonly driver: Driver;
   readonly workload: Workload;
+  readonly readBack?: ReadBackSetup;
   readonly settings: ClientSettings;
   /** Start and end of the workload, measured from the start of the run. */
   readonly loadBegins: Duration;
@@ -133,6 +147,7 @@ export interface LogicalRequest {
   readonly nextWrite?: WriteCall;
   /** For a change to a set, the set that was read. */
   readonly read?: SetRead;
+  readonly isReadBack?: true;
 }
 
 /** An attempt in flight. */
@@ -229,6 +244,14 @@ export interface ClientState extends ConnectionHistory, EntryUser {
   route?: Route;
   /** Present only if the workload reserves request IDs. */
   scriptedIds?: ScriptedIds;
+  /** The reads of acknowledged writes that are not due yet. */
+  readBacks?: SlotPool<Call>;
+}
+
+/** Tells a remote client to read back a write now. */
+export interface ReadBackRequest {
+  readonly kind: "read-back";
+  readonly call: Call;
 }
 
 /** Sent by the runner if the system is not ready for the final reads at `auditAt`. */
@@ -236,7 +259,13 @@ export interface FinalReadsCommand {
   readonly kind: "postpone-final-reads" | "start-final-reads";
 }
 
-export type ClientMessage = Request | SessionRequest | Batch | Response | HealthMessage;
+export type ClientMessage =
+  | Request
+  | SessionRequest
+  | Batch
+  | Response
+  | HealthMessage
+  | ReadBackRequest;
 export type ClientEffects = Effects<ClientMessage, never>;
 
 /** Returns a request ID that is unique within the run. */

@@ -16,6 +16,7 @@ import { describeOperation } from "../parts/requests/describe.ts";
 import type { Request } from "../parts/requests/operation.ts";
 import { onAttemptTimeout, onResponse, sendAttempt, sendNextFinalRead } from "./attempts.ts";
 import { isBatchTimer, onBatchTimer } from "./batches.ts";
+import type { Call } from "./call.ts";
 import type {
   ClientEffects,
   ClientMessage,
@@ -29,6 +30,7 @@ import { recordEntryResponse } from "./entry-failover.ts";
 import { isBusy } from "./final-reads.ts";
 import { isSessionTimer, onSessionTimer } from "./interactive.ts";
 import { onWorkloadTimer, startWorkload } from "./load.ts";
+import { isReadBackTimer, takeReadBack } from "./read-back.ts";
 import { updateRoute } from "./region-routing.ts";
 import { sendQueued } from "./send-queue.ts";
 import { createWorkloadKeyState } from "./workload/choose-item.ts";
@@ -79,6 +81,8 @@ export const client: Role<ClientState, ClientMessage, never, ClientSetup> = {
   onDisconnect,
   poolsConnections: true,
   receivesDirectResponses: true,
+  // A network partition must not keep a remote client from reading back a write.
+  hasSideChannel: true,
   // A driver closes the socket of a request that has timed out, so the request is not delivered later.
   connectionTimeout: ({ settings }) => settings.timeout,
   connectTimeout: getConnectTimeout,
@@ -99,6 +103,7 @@ function onMessage(
   at: LocalTime,
   effects: ClientEffects,
 ): void {
+  if (message.kind === "read-back") return startReadBack(state, message.call, at, effects);
   if (message.kind === "postpone-final-reads") return effects.cancelTimer("audit");
   if (message.kind === "done" || message.kind === "rejected" || message.kind === "failed") {
     state.unreported?.push({ request: message.request, kind: message.kind, at });
@@ -117,8 +122,17 @@ function onTimer(state: ClientState, timer: string, at: LocalTime, effects: Clie
   if (timer === "audit") return startFinalReads(state, at, effects);
   if (isSessionTimer(timer)) return onSessionTimer(state, timer, effects);
   if (isBatchTimer(timer)) return onBatchTimer(state, timer, at, effects);
+  if (state.readBacks !== undefined && isReadBackTimer(timer)) {
+    const call = takeReadBack(state, timer, effects);
+    return call && startReadBack(state, call, at, effects);
+  }
   const logicalRequest = state.waiting.get(timer);
   if (logicalRequest === undefined) return onWorkloadTimer(state, timer, at, effects);
   state.waiting.delete(timer);
   sendAttempt(state, logicalRequest, at, effects);
+}
+
+function startReadBack(state: ClientState, call: Call, at: LocalTime, effects: ClientEffects) {
+  const request = { call, worker: undefined, first: undefined, attempt: 0 };
+  sendAttempt(state, { phase: "load", isReadBack: true, ...request }, at, effects);
 }

@@ -10,7 +10,7 @@
  */
 
 import { predates } from "../kernel/model-version.ts";
-import type { Duration } from "../kernel/time.ts";
+import type { Duration, LocalTime } from "../kernel/time.ts";
 import { itemName } from "../parts/requests/item-key.ts";
 import type { PartDone, Response } from "../parts/requests/operation.ts";
 import type { InteractiveCall, InteractiveStep } from "./call.ts";
@@ -24,6 +24,7 @@ import { createCompletedFact, createInvokedFact } from "./fact-builders.ts";
 import type { TransactionSteps } from "./facts.ts";
 import type { PartOperation } from "./history.ts";
 import { scheduleThinkTime } from "./pacing.ts";
+import { scheduleReadBacks } from "./read-back.ts";
 import type { ErrorName } from "./retry-policy.ts";
 
 export const isSessionTimer = (timer: string): boolean => timer.startsWith("transaction-");
@@ -49,6 +50,7 @@ export function beginTransaction(
 export function onSessionResponse(
   state: ClientState,
   response: Response,
+  at: LocalTime,
   effects: ClientEffects,
 ): void {
   const session = listSessions(state).find(({ waitsFor }) => waitsFor === response.request);
@@ -64,6 +66,7 @@ export function onSessionResponse(
   } else if (session.phase === "committing") {
     const parts = withVersions(session.parts, response.parts);
     endSession(state, session, "ok", undefined, effects, parts);
+    if (state.setup.readBack) scheduleReadBacks(state, session.call, at, effects);
   } else {
     const step = session.phase === "open" ? undefined : nextStep(session);
     if (step !== undefined) {

@@ -4,7 +4,9 @@
  */
 
 import type { Duration } from "../kernel/time.ts";
+import type { Rejected } from "../parts/requests/operation.ts";
 import { type Call, isPageCall } from "./call.ts";
+import type { ClientState, LogicalRequest } from "./client-state.ts";
 import { type ErrorClass, type ErrorName, plainRetries, type RetryPolicy } from "./retry-policy.ts";
 import type { ClientSettings } from "./settings.ts";
 
@@ -82,4 +84,20 @@ export function spendQuota(budget: RetryBudget, kind: ErrorClass): number | unde
 export function earnQuota(budget: RetryBudget, quotaSpent: number | undefined): void {
   const { retryQuota } = budget.setup.settings;
   budget.quota = Math.min(retryQuota, budget.quota + (quotaSpent ?? 1));
+}
+
+/** Returns the application's retry of a transaction that a conflict canceled, if it gets one. */
+export function retryCanceledTransaction(
+  { setup }: ClientState,
+  request: LogicalRequest,
+  { reason, reasons = [] }: Rejected,
+): LogicalRequest | undefined {
+  const { cancelled } = setup.driver.retries ?? {};
+  const { transactionAttempts = 1 } = setup.settings;
+  const { round = { number: 1, before: 0 }, attempt } = request;
+  if (reason !== cancelled?.error || !reasons.includes(cancelled.reason)) return undefined;
+  if (round.number >= transactionAttempts) return undefined;
+  const earlierAttempts = round.before + attempt + 1;
+  const nextRound = { number: round.number + 1, before: earlierAttempts, first: undefined };
+  return { ...request, attempt: 0, redirects: 0, round: nextRound };
 }

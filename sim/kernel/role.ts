@@ -243,6 +243,11 @@ export interface Role<State, Message extends AnyMessage, DiskRecord, Setup> {
    */
   readonly receivesDirectResponses?: true;
   /**
+   * Messages between two instances of this role bypass the network, so they take no time and no
+   * fault affects them. They coordinate a workload, and are not part of a protocol.
+   */
+  readonly hasSideChannel?: true;
+  /**
    * Returns the time after which a supervisor restarts the process if it is killed at `at`. By
    * default, the process stays down until the fault ends.
    */

@@ -283,6 +283,17 @@ const workloadRules: Record<string, KeyRule> = {
     when: (file, { limit }) => limit && file.table?.sortKey,
     chance: 0.5,
   },
+  "workload.readBack": {
+    when: (file) => hasRequest(file, /put|add-one|delete/),
+    chance: 0.15,
+    value: (draw, file) => ({
+      after: draw.pick(["0ms", "5ms", "200ms"]),
+      ...((file.table?.allRegions ||
+        (isOneRegion(file) && !file.topology && !file.workload.clients)) && {
+        remote: draw.pick([true, false]),
+      }),
+    }),
+  },
   // The oracle `clients` adds these.
   ...forKeys("workload", "workers thinkTime transactions isolation", { when: () => false }),
 };

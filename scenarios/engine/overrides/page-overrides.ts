@@ -57,7 +57,8 @@ export function overrideQueriesAndScans(
   };
 }
 
-function selectIndex({ indexes = [], mix, reads }: DrawnWorkload, name: string): IndexQueries {
+function selectIndex(workload: DrawnWorkload, name: string): IndexQueries {
+  const { indexes = [], mix, reads, readBack } = workload;
   const index = indexes.find((each) => each.name === name);
   if (index === undefined) {
     const names = indexes.map((each) => each.name);
@@ -70,12 +71,12 @@ function selectIndex({ indexes = [], mix, reads }: DrawnWorkload, name: string):
       names.length === 0 ? addIndexToFile : hint,
     );
   }
-  if (!mix.query && !mix.scan) {
+  if (!mix.query && !mix.scan && !readBack) {
     throw new OptionError(
       ["index"],
       "--index applies only to queries and scans",
       "add --requests query",
-      "add requests: query",
+      "add requests: query or readBack",
     );
   }
   const isLocal = index.by === undefined;
@@ -86,7 +87,7 @@ function selectIndex({ indexes = [], mix, reads }: DrawnWorkload, name: string):
 
 /** Applies the workload's read level to the indexes that it already reads. */
 export function applyReadLevelToIndexes(workload: DrawnWorkload): DrawnWorkload {
-  const { queries, scans, mix, reads } = workload;
+  const { queries, scans, mix, reads, readBack } = workload;
   const apply = (index: IndexQueries): IndexQueries => {
     if (index.by === undefined || index.reads !== undefined) return { ...index, reads };
     rejectStrongGsiReads(index.name, workload);
@@ -94,7 +95,8 @@ export function applyReadLevelToIndexes(workload: DrawnWorkload): DrawnWorkload 
   };
   return {
     ...workload,
-    ...(mix.query && queries?.index && { queries: { ...queries, index: apply(queries.index) } }),
+    ...((mix.query || readBack) &&
+      queries?.index && { queries: { ...queries, index: apply(queries.index) } }),
     ...(mix.scan && scans?.index && { scans: { ...scans, index: apply(scans.index) } }),
   };
 }

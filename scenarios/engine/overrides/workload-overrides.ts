@@ -78,8 +78,7 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
     keepsDuration && cases.every((each) => !each.duration) ? scenario.duration : undefined;
   const length = resolveLength(overrides.rate ?? [], overrides.length ?? defaultLength);
   const { tenants = [] } = scenario;
-  const isRegion = (tenant: Tenant): boolean =>
-    cases.some(({ table }) => table && tenant.workload.table === `${tenant.name}:${table.name}`);
+  const isRegion = (tenant: Tenant): boolean => isRegionTenant(scenario, tenant);
   const overrideCase = (original: Case, flags = overrides): Case => {
     const duration = length ?? original.duration ?? scenario.duration;
     const scenarioCase = truncateCase(original, scenario, duration);
@@ -116,6 +115,10 @@ export function applyWorkloadOverrides(scenario: Scenario, overrides: WorkloadOv
     cases: cases.map((scenarioCase) => overrideCase(scenarioCase)),
   };
 }
+
+/** True if the tenant stands for the clients of one Region of a table. */
+export const isRegionTenant = ({ cases }: Scenario, { name, workload }: Tenant): boolean =>
+  cases.some(({ table }) => table && workload.table === `${name}:${table.name}`);
 
 /** Each tenant is one Region of a table. A new rate is divided among them by client count. */
 function overrideRegions(

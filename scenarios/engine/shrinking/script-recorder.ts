@@ -99,10 +99,13 @@ function indexClientsByAddress({ clientGroups }: Assembled): ReadonlyMap<string,
  * Records each request once, when a client first sends it: an interactive transaction at its
  * "begin", a batch in its first round, and any other request at its first attempt. If a request is
  * the first step of a write, that write is recorded instead.
+ *
+ * @param omitsReadBacks leaves out the requests whose times depend on the system's responses
  */
 export function createRequestObserver(
   assembled: Assembled,
   operations: ScriptOperation[],
+  omitsReadBacks = false,
 ): Observer {
   const clients = indexClientsByAddress(assembled);
   return {
@@ -128,6 +131,7 @@ export function createRequestObserver(
         }
         const logicalRequest = pending.get(effect.message.request)?.logicalRequest;
         if (logicalRequest === undefined || !isFirstAttempt(logicalRequest)) continue;
+        if (omitsReadBacks && logicalRequest.isReadBack) continue;
         operations.push({
           ...scriptClient,
           at: move.event.at,

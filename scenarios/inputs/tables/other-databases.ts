@@ -73,9 +73,9 @@ function findObstacle(
   system: SystemUnderTest,
   unsupported: readonly TableFeature[],
   { isImplicit }: DeployedTable,
-  { mix, queries, scans, sort, batch, requires, sets, returnsOld }: DrawnWorkload,
+  { mix, queries, scans, sort, batch, requires, sets, returnsOld, readBack }: DrawnWorkload,
 ): string | undefined {
-  const index = mix.query ? queries?.index : undefined;
+  const index = mix.query || readBack ? queries?.index : undefined;
   const needs: Readonly<Record<TableFeature, unknown>> = {
     indexes: index,
     "queries and scans": (mix.query && index === undefined) || mix.scan,

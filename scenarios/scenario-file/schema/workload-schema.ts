@@ -38,6 +38,16 @@ export const attributeSchema = {
   required: ["values"],
 };
 
+export const readBackSchema = {
+  ...mapping("Each acknowledged write is read again, from `index` or else with a get.", {
+    after: duration("The time from the acknowledgment to the read."),
+    remote: toggle(
+      "Whether a client in another Region reads or, without Regions, in another zone.",
+    ),
+  }),
+  required: ["after"],
+};
+
 /** The keys that have no flag. */
 export const fileOnlySchemas = {
   workers: integer("Closed loop: each client has this many requests in flight.", 1, 1_000),
@@ -48,6 +58,7 @@ export const fileOnlySchemas = {
   valueBytes: integer("The size of a value, without keys and attributes.", 0, 409_000),
   hotKey: text("The name of the key that a hot: distribution favors. Default hot-key."),
   newestFirst: toggle("Whether a query with a limit reads in descending order."),
+  readBack: readBackSchema,
   transactions: transactionsSchema,
   isolation: text("The isolation level of interactive transactions.", "serializable"),
 };

@@ -11,6 +11,7 @@ import { defaultReads, hasDefaultReads } from "./default-reads.ts";
 import type { KeyChoice } from "./keys.ts";
 import { createMix, getIncrementWeight, type Mix } from "./mix.ts";
 import type { IndexQueries, Paging, Queries, Scans } from "./page-choice.ts";
+import { type ReadBack, validateReadBack } from "./read-back.ts";
 import type { SortChoice } from "./sort-keys.ts";
 import type { TransactionChoice } from "./transaction-choice.ts";
 import { computeMaxItemSize } from "./value-size.ts";
@@ -60,6 +61,8 @@ export interface DrawnWorkload {
   readonly optimisticLocking?: boolean;
   /** The read of a `conditionalIncrement` has the consistency of `reads`. By default, it is strong. */
   readonly incrementsUseReads?: boolean;
+  /** Reads each acknowledged write again, from the index of `queries` or else with a get. */
+  readonly readBack?: ReadBack;
   /** Defaults to one item per transaction. */
   readonly transactions?: TransactionChoice;
   /** Number of items per batch of gets, puts or deletes. Defaults to no batching. */
@@ -84,6 +87,7 @@ export interface RecordedWorkload {
   /** In a shrunk run: the workload that the requests were recorded from. */
   readonly original?: Workload;
   readonly reservedIds?: ReservedIds;
+  readonly readBack?: ReadBack;
   /** The read consistency for entries that do not specify one. */
   readonly reads: Reads;
   /** The table of all keys in the log. Omitted if the system has only one table. */
@@ -128,6 +132,7 @@ export interface Load
     | "returnsOld"
     | "optimisticLocking"
     | "incrementsUseReads"
+    | "readBack"
   > {
   /** Fraction of requests that are puts, with the rest gets. Specify either this or `mix`. */
   readonly writes?: number;
@@ -175,6 +180,7 @@ const generatedWorkloadKeys: OptionKeys<Omit<Load, "writes">> = {
   incrementsUseReads: true,
   mix: mixKeys,
   reads: { strong: true },
+  readBack: { after: true, remote: true },
   queries: { ...pagingKeys, wants: true, backwards: true, index: indexQueryKeys },
   scans: { ...pagingKeys, segments: true, index: indexQueryKeys },
   indexes: indexQueryKeys,
@@ -262,6 +268,7 @@ function pickOptionalFields(load: Load): Partial<DrawnWorkload> {
     ...(transactions === undefined ? {} : { transactions }),
     ...(batch === undefined ? {} : { batch: validateBatchSize(batch) }),
     ...(load.finds === undefined ? {} : { finds: load.finds }),
+    ...(load.readBack && { readBack: validateReadBack(load.readBack) }),
     ...(load.hotKey && { hotKey: load.hotKey }),
     ...(load.indexes && { indexes: load.indexes }),
     ...(load.requires && { requires: load.requires }),

@@ -79,7 +79,7 @@ export class Link {
     this.from = from;
     this.to = to;
     this.delay = delay;
-    this.loopback = from.machine === to.machine;
+    this.loopback = isLoopback(from, to);
     this.streams = streams;
   }
 
@@ -102,3 +102,6 @@ export class Link {
     return this.drawnCopies;
   }
 }
+
+export const isLoopback = (from: RoleInstance, to: RoleInstance): boolean =>
+  from.machine === to.machine || (from.role === to.role && from.role.hasSideChannel === true);

@@ -19,7 +19,7 @@ import type { Duration, SimTime } from "../time.ts";
 import type { NetworkSpec } from "../topology.ts";
 import { traceCodes } from "../trace/trace.ts";
 import { Connections } from "./connections.ts";
-import { Link, LinkDelays } from "./link.ts";
+import { isLoopback, Link, LinkDelays } from "./link.ts";
 import type { Machine } from "./machine.ts";
 import type { Segment, Wire } from "./socket.ts";
 
@@ -315,6 +315,6 @@ export class Network implements Wire {
   /** Updates a link's delay and loopback flag for the current machines of its endpoints. */
   private route(link: Link): void {
     link.delay = this.delays.between(link.from.machine.zone, link.to.machine.zone);
-    link.loopback = link.from.machine === link.to.machine;
+    link.loopback = isLoopback(link.from, link.to);
   }
 }

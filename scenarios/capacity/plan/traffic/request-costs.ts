@@ -43,6 +43,8 @@ export function countRequests(workload: DrawnWorkload): RequestCounts {
   if (unsupported !== undefined) {
     throw new RangeError(`a plan does not support "${unsupported}" requests: use "quorate run"`);
   }
+  if (workload.readBack)
+    throw new RangeError('a plan does not count the reads of readBack, which "run --bill" prices');
   const total = sumBy(Object.values(mix), (weight) => weight);
   const share = (...kinds: MixKind[]): number => sumBy(kinds, (kind) => mix[kind] ?? 0) / total;
   const conflict = estimateLockingRetries(workload);

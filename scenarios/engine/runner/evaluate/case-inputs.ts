@@ -31,7 +31,7 @@ export function describeCaseInputs(
 function describeWorkload(workload: Workload): Record<string, string> {
   if (isRecorded(workload))
     return { Requests: `a list of ${countOf(workload.arrivals.log.times.length, "request")}` };
-  const { arrivals, mix, keys, reads, valueBytes } = workload;
+  const { arrivals, mix, keys, reads, valueBytes, readBack } = workload;
   const weights = Object.entries(mix).filter(([, weight]) => weight > 0);
   const total = weights.reduce((sum, [, weight]) => sum + weight, 0);
   const percent = (share: number) => `${plainText(100 * share)} %`;
@@ -51,5 +51,8 @@ function describeWorkload(workload: Workload): Record<string, string> {
         : keys.kind,
     "Value size": bytesText(valueBytes),
     Reads: typeof reads === "string" ? reads : `${percent(reads.strong)} strong`,
+    ...(readBack && {
+      "Read back": `each write after ${lengthText(readBack.after)}, by ${readBack.remote ? "a remote client" : "its client"}`,
+    }),
   };
 }

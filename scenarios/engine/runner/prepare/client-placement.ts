@@ -26,6 +26,7 @@ import { counted } from "../../../../sim/parts/text/counted.ts";
 import type { Tenant, Topology } from "../../scenario.ts";
 import { listFinalReadKeys, maxFinalReads } from "./final-read-keys.ts";
 import type { Phases } from "./phases.ts";
+import { setUpReadBack } from "./read-back.ts";
 
 /** Clients that share a workload. */
 export interface ClientGroup {
@@ -164,7 +165,7 @@ export function createClientMachines(clientGroups: readonly ClientGroup[]): Mach
 export function placeClients(
   clientGroups: readonly ClientGroup[],
   { entry, entryFailover, stored = [] }: Deployment,
-  { auditAt, drainEnds, recoveredAt }: Phases,
+  { auditAt, drainEnds, recoveredAt, loadEnds }: Phases,
   driver: Driver,
   readsBackWrites = false,
   routing?: RegionRouting,
@@ -176,7 +177,8 @@ export function placeClients(
   const isNeeded = clientGroups.some(({ workload }) => needsLastSeenValues(workload));
   const found = new Map((isNeeded ? stored : []).map((item) => [itemName(item), item.value]));
   let index = 0;
-  return clientGroups.flatMap(({ tenant, workload, settings, from, until, clients: locations }) => {
+  return clientGroups.flatMap((group) => {
+    const { tenant, workload, settings, from, until, clients: locations } = group;
     const keys = listFinalReadKeys(workload, clientGroups.length);
     return locations.map(({ zone, machine, address }, peer) => {
       const setup: ClientSetup = {
@@ -190,6 +192,9 @@ export function placeClients(
         ...(routing && { routing: routeClient(routing, regions, entry, zone, index) }),
         driver,
         workload,
+        ...(workload.readBack && {
+          readBack: setUpReadBack(group, peer, clientGroups, regions, loadEnds),
+        }),
         settings,
         loadBegins: from,
         loadEnds: until,

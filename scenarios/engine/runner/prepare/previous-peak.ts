@@ -5,6 +5,7 @@
 
 import { computePreviousPeak } from "../../../../sim/client/request-log/initial-table-state.ts";
 import type { MixKind } from "../../../../sim/client/workload/mix.ts";
+import { countReadBacks } from "../../../../sim/client/workload/read-back.ts";
 import { computeMaxItemSize } from "../../../../sim/client/workload/value-size.ts";
 import {
   type DrawnWorkload,
@@ -88,7 +89,8 @@ function estimatePeak(workload: DrawnWorkload, clients: number) {
     peak.read += ratePerWeight * weight * read;
     peak.write += ratePerWeight * weight * write;
   }
-  return peak;
+  const { read = 0 } = estimateUnits(workload.queries?.index ? "query" : "get", workload);
+  return { ...peak, read: peak.read + rate * countReadBacks(workload) * read };
 }
 
 const maxPageBytes = 1_048_576;

@@ -86,21 +86,24 @@ function withEventualReads(workload: Workload): Workload {
       : call,
   );
   const arrivals = { ...workload.arrivals, log: calls ? { ...log, calls } : log };
-  return { ...workload, arrivals, reads: "eventual" };
+  const original = workload.readBack && drawn && { original: withEventualReads(drawn) };
+  return { ...workload, arrivals, reads: "eventual", ...original };
 }
 
 /** Lists the levels of the workload's reads outside transactions. */
 function listReadLevels(workload: Workload): readonly string[] {
   if (isRecorded(workload)) {
     const { calls, consistencies = [undefined] } = workload.arrivals.log;
-    if (calls !== undefined) return [...new Set(calls.flatMap(listCallLevels))];
+    const readBacks = workload.readBack ? expandReads(workload.reads) : [];
+    if (calls !== undefined) return [...new Set([...calls.flatMap(listCallLevels), ...readBacks])];
     return [...new Set(consistencies)].flatMap((each) => each ?? expandReads(workload.reads));
   }
   const { mix, reads, queries, scans, incrementsUseReads, optimisticLocking } = workload;
   const locks = optimisticLocking && mix.conditionalPut + mix.conditionalUpdate;
   const levels = [
     mix.get && reads,
-    mix.query && (queries?.index ? (queries.index.reads ?? "eventual") : reads),
+    (mix.query || workload.readBack) &&
+      (queries?.index ? (queries.index.reads ?? "eventual") : reads),
     mix.scan && (scans?.index ? (scans.index.reads ?? "eventual") : reads),
     mix.conditionalIncrement && (incrementsUseReads ? reads : "strong"),
     (mix.increment || mix.addToSet || mix.move || locks) && "strong",

@@ -2,7 +2,11 @@ import { inspect } from "node:util";
 import test, { type ExecutionContext } from "ava";
 import fc from "fast-check";
 import { parse } from "yaml";
+import { within } from "../../properties/checks/figures/figures.ts";
+import { outageAtMost } from "../../properties/checks/histories/outage-at-most.ts";
 import { defineHistoryCheck } from "../../properties/contracts/property.ts";
+import { seconds } from "../../sim/kernel/time.ts";
+import { holds } from "../engine/scenario.ts";
 import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { simulate } from "../engine/testing/simulate.ts";
 import { InputError } from "../inputs/parsing.ts";
@@ -108,7 +112,8 @@ test("an outage at the end of the workload is decided with the same ends of faul
   const drawn = fc.constantFrom({ ...late("1s"), faults: [] }, late("1s"));
   for (const scenarios of [drawn, drawn.map((each) => buildScenario(each))]) {
     const file = await findCounterexample(t, () => everyScenarioHolds(scenarios));
-    t.like(file, { duration: "12s", faults: [{ crash: "leader" }, { at: "2s", heal: "all" }] });
+    t.is(file.duration, "12s");
+    t.deepEqual(file.faults, late("1s").faults);
   }
   t.notThrows(checkOne(late("5s")));
   await findCounterexample(t, checkOne({ ...late(""), expect: { writesResumeWithin: "1s" } }));
@@ -142,6 +147,25 @@ test("a filled-in duration does not end a permanent outage", async (t) => {
     const faults = [{ at, crash: ["storage-a", "storage-b"] }];
     const file = await findCounterexample(t, checkOne({ faults, expect: { maxOutage: "25s" } }));
     t.deepEqual(file.faults, faults);
+  }
+});
+
+test("a given duration does not end a permanent outage", async (t) => {
+  const faults = [{ at: "3s", crash: ["storage-a", "storage-b"] }];
+  const keys = { faults, duration: "6s", expect: { maxOutage: "10s" } };
+  t.deepEqual((await findCounterexample(t, checkOne(keys))).faults, faults);
+});
+
+test("an open outage of a scenario in code is undecided, however many other runs pass", (t) => {
+  const limits = [outageAtMost(seconds(10)), within("longestOutage", { atMost: 10_000 }, "", "")];
+  for (const limit of limits) {
+    const drawn = fc
+      .constantFrom([], [{ at: "3s", crash: ["storage-a", "storage-b"] }])
+      .map((faults) => {
+        const built = buildScenario({ ...base, faults, duration: "6s" });
+        return { ...built, cases: [{ ...built.cases[0]!, expect: [holds(limit)] }] };
+      });
+    t.throws(() => everyScenarioHolds(drawn, { runs: 4 }), { message: /may hide a failure/ });
   }
 });
 

@@ -1,8 +1,6 @@
 /** Chooses the length of a drawn scenario's workload. */
 
-import { listActiveFaults } from "../../sim/faults/heal.ts";
 import { type Duration, seconds } from "../../sim/kernel/time.ts";
-import { formatDuration } from "../../sim/parts/text/duration-text.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import { computeSettleTime } from "../engine/settle-time.ts";
 import { asObject, asObjectArray, type JsonObject } from "../inputs/parsing.ts";
@@ -22,14 +20,16 @@ export const fillInDuration = (description: JsonObject): JsonObject =>
         const last = Math.max(0, ...timeline.map(({ until }) => until));
         return {
           duration: roundUp(
-            last + (timeline.length > 0 ? recovery : Math.min(recovery, load.duration)),
+            last +
+              (load.workload.readBack?.after ?? 0) +
+              (timeline.length > 0 ? recovery : Math.min(recovery, load.duration)),
           ),
         };
       });
 
 /**
- * Adds this many recovery times to the workload. A fault without an end still ends at a duration
- * that the user gave. Otherwise it is permanent, and healing it would hide an endless outage.
+ * Adds this many recovery times to the workload. A fault without an end stays, because healing it
+ * would hide an endless outage.
  *
  * @param drawn the description before `fillInDuration`
  */
@@ -39,17 +39,11 @@ export function lengthenWorkload(
   scenario: Scenario,
   recoveries: number,
 ): JsonObject {
-  return changeCases(drawn, options, ({ hasDefaultDuration, faults, fields }, recovery, index) => {
+  return changeCases(drawn, options, ({ fields }, recovery, index) => {
     const end = scenario.cases[index]!.duration ?? scenario.duration;
     const length = roundUp(end + recoveries * recovery);
     const workload = asObject(fields.workload?.value);
-    const specs = faults.map(({ spec }) => spec);
-    const heals = !hasDefaultDuration && listActiveFaults(specs, end).length > 0;
-    const heal = { at: formatDuration(end), heal: "all" };
-    return {
-      ...("length" in workload ? { workload: { ...workload, length } } : { duration: length }),
-      ...(heals && { faults: [...asObjectArray(fields.faults?.value), heal] }),
-    };
+    return "length" in workload ? { workload: { ...workload, length } } : { duration: length };
   });
 }
 

@@ -9,6 +9,7 @@ import { defaultShrinkBudget } from "../engine/testing/every-seed-holds.ts";
 import type { DrawnDescription } from "../scenario-file/schema/description-type.ts";
 import { runSample, type Sample } from "./sample.ts";
 import { maxEmptyPerRun, SampleTotals } from "./sample-totals.ts";
+import { repeatWithReadBack, UnguaranteedPasses } from "./unguaranteed-passes.ts";
 
 export interface GeneratedOptions {
   /** The minimum number of scenarios to test. Default 50. */
@@ -28,7 +29,8 @@ export interface GeneratedOptions {
 
 /**
  * Asserts that every drawn scenario meets its `expect` and its systems' guarantees. A description has
- * the keys of a scenario file, and gets a `seed` and a `duration` if it has none.
+ * the keys of a scenario file, and gets a `seed` and a `duration` if it has none. A pass that the
+ * system does not guarantee is repeated with `readBack`, and prints a line if it still passes.
  *
  * @throws CheckFailure with the shrunk scenario file, and the seed and path that reproduce it
  * @throws InputError with the same details for an invalid description
@@ -73,6 +75,9 @@ const runSeeds = fc.noShrink(fc.integer({ min: 1, max: 0x7fff_ffff }));
 /** What it costs to build a scenario, so that the budget also limits tiny and invalid draws. */
 const eventsPerDraw = 5_000;
 
+const addedReadBackNote =
+  "# The draw passed without a guarantee, so it was repeated with readBack and new keys.\n";
+
 class PropertySearch {
   private readonly scenarios: fc.Arbitrary<unknown>;
   private readonly options: Required<GeneratedOptions>;
@@ -92,10 +97,11 @@ class PropertySearch {
   /** @throws Error if no draw fails, but the runs do not show that the property holds */
   findFailure(): Failure | undefined {
     const totals = new SampleTotals();
+    const passes = new UnguaranteedPasses();
     let failed: Failure["sample"] | undefined;
     let isFinished = false;
     const found = this.check(this.options.path, true, (run) => {
-      const sample = run();
+      const sample = passes.challenge(run());
       if (sample.kind === "broken" || sample.kind === "invalid") failed = sample;
       else totals.add(sample);
       isFinished = failed !== undefined || totals.hasEnoughDraws(this.options.runs);
@@ -106,6 +112,7 @@ class PropertySearch {
     if (doubt) throw new Error([doubt.message, ...this.formatReplay(doubt.sample)].join("\n"));
     if (found.failed && !isFinished)
       throw new Error(fc.defaultReportMessage(found), { cause: found.errorInstance });
+    for (const line of passes.describe()) console.warn(line);
     return undefined;
   }
 
@@ -113,13 +120,17 @@ class PropertySearch {
   shrink(failure: Failure): Failure {
     let { sample } = failure;
     let budget = this.options.shrinkBudget;
+    const needsReadBack = sample.kind === "broken" && sample.hasAddedReadBack;
     // `CheckFailure` shrinks a scenario in code. A path with several steps has been shrunk.
     if (budget === 0 || !sample.formatFile() || failure.path.includes(":")) return failure;
     try {
       const { counterexamplePath } = this.check(failure.path, false, (run) => {
         if (budget <= 0) return true;
-        const candidate = run();
-        budget -= eventsPerDraw + (candidate.kind === "invalid" ? 0 : candidate.result.events);
+        const drawn = run();
+        const repeated = needsReadBack ? repeatWithReadBack(drawn) : undefined;
+        const candidate = repeated ?? drawn;
+        for (const each of repeated ? [drawn, repeated] : [drawn])
+          budget -= eventsPerDraw + (each.kind === "invalid" ? 0 : each.result.events);
         if (candidate.kind === sample.kind) sample = candidate as Failure["sample"];
         return candidate !== sample;
       });
@@ -137,7 +148,8 @@ class PropertySearch {
     const isOwn = this.options.checks.some(({ name }) => name === failed.row.name);
     const file = sample
       .formatFile()
-      ?.concat(isOwn ? "# The command repeats the run without your checks.\n" : "");
+      ?.concat(isOwn ? "# The command repeats the run without your checks.\n" : "")
+      .concat(sample.hasAddedReadBack ? addedReadBackNote : "");
     const { descriptionHash } = result;
     const replay = [this.formatCall(path) + (file ?? "")];
     const budget = this.options.shrinkBudget;

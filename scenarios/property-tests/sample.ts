@@ -18,6 +18,8 @@ import { listUnknownChecks, type UnknownCheck } from "./unknown-checks.ts";
 export interface SampleRun {
   readonly scenario: Scenario;
   readonly result: RunResult;
+  /** The description that the scenario was built from, if any. */
+  readonly source: ReturnType<typeof descriptionSources.get>;
   /** Returns the scenario file that repeats the run, if the scenario came from a description. */
   formatFile(): string | undefined;
 }
@@ -25,7 +27,11 @@ export interface SampleRun {
 export type Sample =
   | (SampleRun & { readonly kind: "holds" })
   | (SampleRun & { readonly kind: "empty" | "undecided"; readonly check: UnknownCheck })
-  | (SampleRun & { readonly kind: "broken"; readonly failed: FailedCheck })
+  | (SampleRun & {
+      readonly kind: "broken";
+      readonly failed: FailedCheck;
+      readonly hasAddedReadBack?: true;
+    })
   | (Pick<SampleRun, "formatFile"> & { readonly kind: "invalid"; readonly error: unknown });
 
 /** How many recovery times the repetitions of a run add to its workload. */
@@ -39,11 +45,11 @@ export function runSample(value: unknown, drawnSeed: number, checks: readonly Pr
       ? descriptionSources.get(value)
       : { data: asObject(value), options: {} };
     const seed = scenario.file?.seed ?? drawnSeed;
-    return decide(run(scenario, seed, checks), (recoveries) => {
+    return decide(runOnce(scenario, seed, checks), (recoveries) => {
       if (source === undefined) return undefined;
       const { data, options } = source;
       const longer = tryToBuild(lengthenWorkload(data, options, scenario, recoveries), options);
-      return longer && startsAlike(scenario, longer) ? run(longer, seed, []) : undefined;
+      return longer && startsAlike(scenario, longer) ? runOnce(longer, seed, []) : undefined;
     });
   } catch (error) {
     const formatFile = () =>
@@ -70,8 +76,8 @@ function completeDescription(value: unknown): Scenario {
   return buildDescription(fillInDuration(value), {});
 }
 
-/** A longer workload can exceed a limit, or contradict the length of a rate schedule. */
-function tryToBuild(...input: Parameters<typeof buildDescription>): Scenario | undefined {
+/** A changed workload can exceed a limit, or contradict another key of the description. */
+export function tryToBuild(...input: Parameters<typeof buildDescription>): Scenario | undefined {
   try {
     return buildDescription(...input);
   } catch (error) {
@@ -91,13 +97,14 @@ function formatInvalid(value: unknown, drawnSeed: number): string | undefined {
   }
 }
 
-function run(built: Scenario, seed: number, checks: readonly Property[]): SampleRun {
+export function runOnce(built: Scenario, seed: number, checks: readonly Property[]): SampleRun {
   const added = checks.map((check) => ({ ...holds(check), isRequired: true as const }));
   const cases = built.cases.map((each) => ({ ...each, expect: [...each.expect, ...added] }));
   const scenario = checks.length === 0 ? built : { ...built, cases };
   return {
     scenario,
     result: simulate(scenario, { seed }),
+    source: descriptionSources.get(built),
     formatFile: () => formatAsFile(built, seed),
   };
 }

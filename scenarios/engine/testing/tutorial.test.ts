@@ -27,9 +27,11 @@ test("every code block of the tutorial is a passing test", (t) => {
   t.regex(printed, /# fail 0\n/);
 });
 
-test("every arbitrary in the tutorial's table is exported", async (t) => {
+test("every arbitrary that the tutorial lists is exported", async (t) => {
   const api: Readonly<Record<string, unknown>> = { ...(await import("../../../api/index.ts")) };
-  const rows = [...page.matchAll(/^\| `(\w+)\(/gm)].map(([, name = ""]) => name);
+  const rows = [.../^These \[arbitraries.*/m.exec(page)![0].matchAll(/`(\w+)\(/g)].map(
+    ([, name = ""]) => name,
+  );
   t.true(rows.length >= 7);
   for (const name of rows) t.is(typeof api[name], "function", name);
 });

@@ -1,0 +1,91 @@
+/** Tries to break the expectations that passed although the system does not guarantee them. */
+
+import { getCheckName } from "../../properties/results/check-aliases.ts";
+import type { PropertyResult } from "../../properties/results/run-result.ts";
+import { addReadBack } from "./read-back-rerun.ts";
+import { runOnce, type Sample, type SampleRun } from "./sample.ts";
+
+/** How many passing draws of each system are repeated. */
+const rerunsPerSystem = 3;
+
+interface Pass {
+  readonly caseIndex: number;
+  readonly row: PropertyResult;
+}
+
+export class UnguaranteedPasses {
+  private readonly reruns = new Map<string, number>();
+  /** The first pass of each check, with the name of its case. */
+  private readonly examples = new Map<string, { row: PropertyResult; caseName: string }>();
+  private readonly repeatedChecks = new Set<string>();
+
+  /** Returns the failure of the draw's repetition, or else the draw. */
+  challenge(sample: Sample): Sample {
+    if (sample.kind !== "holds") return sample;
+    const { cases } = sample.result;
+    const passes = listPasses(sample);
+    for (const { row, caseIndex } of passes)
+      if (!this.examples.has(row.name))
+        this.examples.set(row.name, { row, caseName: cases[caseIndex]!.name });
+    const system = cases.map(({ name }) => name).join("; ");
+    const count = this.reruns.get(system) ?? 0;
+    const repeated = count < rerunsPerSystem ? repeatWithReadBack(sample) : undefined;
+    if (repeated === undefined) return sample;
+    this.reruns.set(system, count + 1);
+    for (const { row } of passes) this.repeatedChecks.add(row.name);
+    return repeated;
+  }
+
+  /** Returns one line for each check that never failed. */
+  describe(): readonly string[] {
+    return [...this.examples.values()].map(({ row, caseName }) => {
+      const advice = concernsLoss(row)
+        ? "write often, and add a network partition that cuts the leader off"
+        : this.repeatedChecks.has(row.name)
+          ? "use a few keys, or add a network partition"
+          : "add workload.readBack, use a few keys, or add a network partition";
+      return `quorate: ${getCheckName(row.name)} passed, but is not guaranteed (${caseName}), because ${row.notGuaranteed}. To look for a violation, ${advice}.`;
+    });
+  }
+}
+
+/**
+ * Repeats a pass with a read right after each write. Only its unguaranteed consistency checks are
+ * taken from that run, because the added reads change what the others measure.
+ *
+ * @returns the failure, the draw itself if there is none, or undefined if nothing was repeated
+ */
+export function repeatWithReadBack(sample: Sample): Sample | undefined {
+  if (sample.kind !== "holds") return undefined;
+  const passes = listPasses(sample).filter(({ row }) => !concernsLoss(row));
+  const cases = new Set(passes.map(({ caseIndex }) => caseIndex));
+  const changed = cases.size > 0 ? addReadBack(sample, cases) : undefined;
+  if (changed === undefined) return undefined;
+  const run = runOnce(changed, sample.result.seed, []);
+  for (const { caseIndex, row: passed } of passes) {
+    const row = run.result.cases[caseIndex]!.properties.find(({ name }) => name === passed.name);
+    if (row?.verdict !== "broken") continue;
+    const failed = { chosen: changed.cases[caseIndex]!, row };
+    return { ...run, kind: "broken", failed, hasAddedReadBack: true };
+  }
+  return sample;
+}
+
+/** A limit above 0 describes the user's own workload, and no database guarantees a limit on outages. */
+const listPasses = ({ scenario, result }: SampleRun): readonly Pass[] =>
+  result.cases.flatMap(({ properties }, caseIndex) =>
+    properties
+      .filter(
+        ({ name, kind, aspect, verdict, expected, notGuaranteed, upperLimit }) =>
+          notGuaranteed !== undefined &&
+          verdict === "holds" &&
+          expected === "holds" &&
+          aspect !== "availability" &&
+          (kind === "history" || upperLimit === 0) &&
+          scenario.cases[caseIndex]!.expect.some(({ property }) => property.name === name),
+      )
+      .map((row) => ({ caseIndex, row })),
+  );
+
+const concernsLoss = ({ aspect, metric }: PropertyResult): boolean =>
+  aspect === "loss" || metric === "lost";

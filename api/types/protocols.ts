@@ -74,6 +74,7 @@ export type {
   MachineEffect,
 } from "../../sim/kernel/fault.ts";
 export type {
+  FalseFlush,
   MachineChange,
   MessageRecord,
   QueueLoad,

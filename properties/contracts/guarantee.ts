@@ -4,6 +4,7 @@ import type { History, Operation } from "../../sim/client/history.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import { type FaultSpec, getFaultEnd } from "../../sim/faults/schedule.ts";
 import type { ModelVersion } from "../../sim/kernel/model-version.ts";
+import type { FalseFlush } from "../../sim/kernel/observer.ts";
 import { type Duration, minutes, ms } from "../../sim/kernel/time.ts";
 import type { MachineSpec } from "../../sim/kernel/topology.ts";
 import type { FinalProperty, HistoryProperty, World } from "./property.ts";
@@ -31,7 +32,12 @@ export interface Guarantee {
   readonly scope: string;
   /** False if the run does not use the feature, such as a GSI. The result then does not mention the check. */
   isRelevant?(run: RunConditions): boolean;
-  /** Why the system does not give this guarantee in this run, or undefined if it does. */
+  /**
+   * Why the system does not give this guarantee in this run, or undefined if it does. It must be
+   * pure, because the runner also calls it with only the earlier `faults` and `falseFlushes`. A
+   * violation of linearizability, isolation or consistency is not excused if its `operations` had
+   * ended before the faults that give a reason began.
+   */
   exemption?(run: RunConditions): string | undefined;
   /**
    * Why a pass is no promise although the run has no exemption, as for a write that is safe only
@@ -68,7 +74,10 @@ export interface InvariantExemption {
    * time in µs, and `run` lacks the later faults.
    */
   exemption(
-    run: Pick<RunConditions, "settings" | "faults" | "machines" | "marks">,
+    run: Pick<
+      RunConditions,
+      "settings" | "faults" | "machines" | "marks" | "falseFlushes" | "modelVersion"
+    >,
     failedAt?: number,
   ): string | undefined;
 }
@@ -95,6 +104,8 @@ export interface RunConditions {
   readonly settings: SettingValues;
   /** The faults that started before the workload ended. */
   readonly faults: readonly FaultSpec[];
+  /** When disks held writes that they had falsely reported as flushed, and whether they lost them. */
+  readonly falseFlushes?: readonly FalseFlush[] | undefined;
   readonly machines: readonly MachineSpec[];
   /** True if the roles communicate over TCP connections instead of datagrams. */
   readonly hasConnections?: boolean;
@@ -125,6 +136,20 @@ export interface RunConditions {
   /** Set only in the replay of an earlier release. */
   readonly modelVersion?: ModelVersion | undefined;
 }
+
+/** Returns the run without the faults that began after `time`, and without their harm to disks. */
+export const dropLaterFaults = <Run extends Pick<RunConditions, "faults" | "falseFlushes">>(
+  run: Run,
+  time: number,
+): Run => ({
+  ...run,
+  faults: run.faults.filter(({ from }) => from <= time),
+  falseFlushes: run.falseFlushes
+    ?.filter(({ from }) => from <= time)
+    .map((each) =>
+      (each.until ?? 0) > time ? { ...each, until: undefined, isLost: false } : each,
+    ),
+});
 
 /** The faults that can make a connection retransmit. */
 const stallingKinds = [

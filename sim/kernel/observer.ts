@@ -63,6 +63,17 @@ export interface QueueLoad {
   readonly saturatedUntil: number;
 }
 
+/** A period in which a role had records that its disk had reported as flushed, but not stored. */
+export interface FalseFlush {
+  readonly address: Address;
+  readonly machine: string;
+  readonly from: SimTime;
+  /** Absent while the records are still at risk. */
+  readonly until?: SimTime | undefined;
+  /** True if a crash ended the period, and so lost the records. */
+  readonly isLost: boolean;
+}
+
 export interface World {
   readonly now: SimTime;
   /**
@@ -88,6 +99,8 @@ export interface World {
   traffic(): Traffic;
   /** Lists the queues of all machines, always in the same order. */
   queues?(): readonly QueueLoad[];
+  /** Lists the periods that have begun so far, oldest first. */
+  falseFlushes?(): readonly FalseFlush[];
 }
 
 /**

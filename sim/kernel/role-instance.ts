@@ -1,6 +1,6 @@
 import type { Shadow } from "./check-mode/checked.ts";
 import { assertSynchronous } from "./effect-buffer.ts";
-import { DiskLog } from "./hardware/disk-log.ts";
+import { DiskLog, type FalseFlushListener } from "./hardware/disk-log.ts";
 import type { Link } from "./hardware/link.ts";
 import type { Machine } from "./hardware/machine.ts";
 import type { RoleView } from "./observer.ts";
@@ -19,7 +19,7 @@ export interface RoleInstanceSpec {
 }
 
 /** A role placed on a machine, together with its state, timers and on-disk log. */
-export class RoleInstance {
+export class RoleInstance implements FalseFlushListener {
   readonly index: number;
   readonly address: Address;
   readonly role: AnyRole;
@@ -82,7 +82,7 @@ export class RoleInstance {
     this.setup = spec.setup;
     this.lazy = spec.lazy ?? false;
     this.machine = machine;
-    this.log = new DiskLog(spec.disk ?? []);
+    this.log = new DiskLog(spec.disk ?? [], this);
     this.crashesBefore = crashesBefore;
     this.epoch = (predecessor?.epoch ?? 0) + 1;
     this.links = predecessor?.links ?? new Map();
@@ -116,6 +116,17 @@ export class RoleInstance {
   /** Draws from `picks`, so that a role that never picks needs no stream. */
   below(count: number): number {
     return this.picks.below(count);
+  }
+
+  beginFalseFlushes(): void {
+    const { address, machine, run } = this;
+    run.falseFlushes.push({ address, machine: machine.name, from: run.now, isLost: false });
+  }
+
+  endFalseFlushes(isLost: boolean): void {
+    const { falseFlushes, now } = this.run;
+    const index = falseFlushes.findLastIndex(({ address }) => address === this.address);
+    falseFlushes[index] = { ...falseFlushes[index]!, until: now, isLost };
   }
 
   /** Returns the disk contents to pass to the current start. */

@@ -65,6 +65,7 @@ export class RoleRegistry {
   unhost(instance: RoleInstance): void {
     const { instances } = instance.machine;
     instance.stop(this.run);
+    instance.log.clearFalseFlushes(false);
     instance.epoch++;
     instance.present = false;
     instances.splice(instances.indexOf(instance), 1);

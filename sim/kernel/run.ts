@@ -1,3 +1,4 @@
+import type { FalseFlush } from "./observer.ts";
 import type { Observers } from "./observers.ts";
 import { PendingEvents } from "./pending-events.ts";
 import type { DrawSource } from "./random/draw-source.ts";
@@ -22,6 +23,7 @@ export class Run {
   /** Incremented whenever a running role stops because of a crash or an unhost. */
   generation = 0;
   readonly pending = new PendingEvents();
+  readonly falseFlushes: FalseFlush[] = [];
   readonly streams: Streams;
   readonly recorder: Recorder;
   readonly observers: Observers;

@@ -1,6 +1,14 @@
 import type { EffectBuffer } from "./effect-buffer.ts";
 import type { Network } from "./hardware/network.ts";
-import type { QueueLoad, RoleStep, RoleView, Step, Traffic, World } from "./observer.ts";
+import type {
+  FalseFlush,
+  QueueLoad,
+  RoleStep,
+  RoleView,
+  Step,
+  Traffic,
+  World,
+} from "./observer.ts";
 import type { Address, AnyEvent, AnyMessage, AnyRole, Effect, Role } from "./role.ts";
 import type { RoleInstance } from "./role-instance.ts";
 import type { RoleRegistry } from "./role-registry.ts";
@@ -96,6 +104,10 @@ export class RunningWorld implements World {
       }
     }
     return loads;
+  }
+
+  falseFlushes(): readonly FalseFlush[] {
+    return this.run.falseFlushes.slice();
   }
 
   private forgetStopped(): void {

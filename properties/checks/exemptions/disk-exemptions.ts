@@ -1,39 +1,68 @@
-import { stopsMachine } from "../../../sim/faults/schedule.ts";
+import type { LostUnsyncedWrites } from "../../../sim/faults/lost-unsynced-writes.ts";
+import { type FaultSpec, stopsMachine } from "../../../sim/faults/schedule.ts";
+import { predates } from "../../../sim/kernel/model-version.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import type { RunConditions } from "../../contracts/guarantee.ts";
 
-/**
- * Returns a reason to skip a guarantee if a machine crashed while its disk could lose writes that
- * it had reported as flushed (`confirmedToo`). This applies to protocols that trust a completed
- * flush.
- */
-export function explainLyingDisk({
-  faults,
-  machines,
-}: Pick<RunConditions, "faults" | "machines">): string | undefined {
-  for (const disk of faults) {
-    if (disk.kind !== "lost-unsynced-writes" || !disk.confirmedToo) continue;
-    const zone = machines.find(({ name }) => name === disk.machine)?.zone;
-    const crashes = faults.some(
-      (fault) =>
-        (fault.kind === "zone-outage"
-          ? fault.zone === zone
-          : stopsMachine(fault) && fault.machine === disk.machine) &&
-        fault.from >= disk.from &&
-        fault.from <= disk.until,
-    );
-    if (crashes) return `the disk of ${disk.machine} lost writes that it had reported as flushed`;
-  }
-  return undefined;
+export type DiskConditions = Pick<RunConditions, "faults" | "falseFlushes" | "modelVersion">;
+
+const isLyingDisk = (fault: FaultSpec): fault is LostUnsyncedWrites =>
+  fault.kind === "lost-unsynced-writes" && fault.confirmedToo;
+
+/** The crash can come after the fault, because the writes stay at risk until the next real flush. */
+const hasLostWrites = (disk: LostUnsyncedWrites, { falseFlushes = [] }: DiskConditions): boolean =>
+  falseFlushes.some(
+    ({ machine, from, until, isLost }) =>
+      isLost && machine === disk.machine && from <= disk.until && disk.from <= until!,
+  );
+
+/** Lists the faults that lost flushed writes. Up to 0.6.0, every lying disk counted. */
+export const listLossyDisks = (run: DiskConditions): LostUnsyncedWrites[] =>
+  run.faults
+    .filter(isLyingDisk)
+    .filter((disk) => predates(run.modelVersion, "0.7.0") || hasLostWrites(disk, run));
+
+/** Lists the machines that were wiped or lost flushed writes. */
+export function listDamagedMachines(run: DiskConditions): string[] {
+  const lossy = new Set<FaultSpec>(listLossyDisks(run));
+  const faults = run.faults.filter((fault) => fault.kind === "wipe" || lossy.has(fault));
+  return [...new Set(faults.flatMap((fault) => ("machine" in fault ? fault.machine : [])))];
 }
 
-/** Returns a reason if a disk lied about its flushes, whether or not a crash followed. */
-export function explainFalseFlushes({ faults }: Pick<RunConditions, "faults">): string | undefined {
-  for (const disk of faults) {
-    if (disk.kind === "lost-unsynced-writes" && disk.confirmedToo)
-      return `the disk of ${disk.machine} reported writes as flushed before they were durable`;
-  }
-  return undefined;
+/**
+ * Returns a reason to skip a guarantee if a crash lost writes that a disk had reported as flushed
+ * (`confirmedToo`). This applies to protocols that trust a completed flush.
+ */
+export function explainLyingDisk(
+  run: DiskConditions & Pick<RunConditions, "machines">,
+): string | undefined {
+  const disk = listLossyDisks(run).find(
+    (each) => !predates(run.modelVersion, "0.7.0") || crashesDuring(each, run),
+  );
+  return disk && `the disk of ${disk.machine} lost writes that it had reported as flushed`;
+}
+
+function crashesDuring(
+  disk: LostUnsyncedWrites,
+  { faults, machines }: Pick<RunConditions, "faults" | "machines">,
+): boolean {
+  const zone = machines.find(({ name }) => name === disk.machine)?.zone;
+  return faults.some(
+    (fault) =>
+      (fault.kind === "zone-outage"
+        ? fault.zone === zone
+        : stopsMachine(fault) && fault.machine === disk.machine) &&
+      fault.from >= disk.from &&
+      fault.from <= disk.until,
+  );
+}
+
+/** Returns a reason if a disk held a falsely flushed record at `time`, or had lost one by then. */
+export function explainFalseFlushes(run: DiskConditions, time = 0): string | undefined {
+  const disk = predates(run.modelVersion, "0.7.0")
+    ? run.faults.find(isLyingDisk)
+    : run.falseFlushes?.find(({ until = time, isLost }) => isLost || until >= time);
+  return disk && `the disk of ${disk.machine} reported writes as flushed before they were durable`;
 }
 
 /** Few flushes take longer than this on a healthy disk. */

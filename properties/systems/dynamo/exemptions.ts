@@ -8,6 +8,7 @@ import { node } from "../../../sim/systems/dynamo/node.ts";
 import type { NodeSetup } from "../../../sim/systems/dynamo/state.ts";
 import type { Version } from "../../../sim/systems/dynamo/versions.ts";
 import { allowForDiskBacklog } from "../../checks/exemptions/disk-backlog.ts";
+import { listLossyDisks } from "../../checks/exemptions/disk-exemptions.ts";
 import {
   dropEarlierDiskFaults,
   type Exemption,
@@ -31,8 +32,8 @@ export const getSetup = ({ world }: RunConditions): NodeSetup =>
 export const countWiped = ({ faults }: Pick<RunConditions, "faults">): number =>
   new Set(faults.flatMap((fault) => (fault.kind === "wipe" ? [fault.machine] : []))).size;
 
-const explainLostFlushedWrites = ({ faults }: RunConditions): string | undefined =>
-  faults.some((fault) => fault.kind === "lost-unsynced-writes" && fault.confirmedToo)
+const explainLostFlushedWrites = (run: RunConditions): string | undefined =>
+  listLossyDisks(run).length > 0
     ? "a disk that loses flushed writes makes its machine reuse version numbers"
     : undefined;
 

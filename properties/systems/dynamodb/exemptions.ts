@@ -7,10 +7,10 @@
 import { precedes } from "../../../sim/client/event-order.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { isWrite } from "../../../sim/client/history.ts";
-import { type FaultSpec, getFaultEnd } from "../../../sim/faults/schedule.ts";
 import { predates } from "../../../sim/kernel/model-version.ts";
 import { groupBy } from "../../../sim/parts/collections/group-by.ts";
 import { listSortedEntries } from "../../../sim/parts/collections/ordered-map.ts";
+import { getBallotRound } from "../../../sim/parts/replication/ballot.ts";
 import type { PreparedPart } from "../../../sim/systems/dynamodb/messages/transactions.ts";
 import { replica } from "../../../sim/systems/dynamodb/replication-group/replica.ts";
 import { listPreparedParts } from "../../../sim/systems/dynamodb/replication-group/transactions/prepared-parts.ts";
@@ -18,6 +18,11 @@ import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/c
 import { getConsumerBug } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import { transactionCoordinator } from "../../../sim/systems/dynamodb/transactions/coordinator.ts";
 import { isLedger, parseLedgerEntry } from "../../../sim/systems/dynamodb/transactions/ledger.ts";
+import {
+  type DiskConditions,
+  listDamagedMachines,
+  listLossyDisks,
+} from "../../checks/exemptions/disk-exemptions.ts";
 import type { ItemLoss } from "../../checks/exemptions/item-exemptions.ts";
 import {
   dropEarlierDiskFaults,
@@ -26,9 +31,9 @@ import {
 } from "../../checks/exemptions/item-exemptions.ts";
 import { classifyFinalReads } from "../../checks/histories/recovers-after-healing.ts";
 import type { RunConditions } from "../../contracts/guarantee.ts";
-import { getDestroyedMachine, isClockFault } from "../../generators/fault-atlas.ts";
 import { getRegionlessItemName } from "../../history-analysis/global-item-name.ts";
 import { splitTransactions } from "../../history-analysis/single-item-operations.ts";
+import { maxClockDivergence } from "./clock-divergence.ts";
 import { locateFleetItems } from "./groups/fleet-groups.ts";
 import { listReplicationGroups } from "./groups/replication-groups.ts";
 import { readDuration } from "./timing.ts";
@@ -43,15 +48,17 @@ export const weakWrites = ({ settings }: Pick<RunConditions, "settings">) =>
     ? "with writeQuorum=1, a failover can lose acknowledged writes"
     : undefined;
 
-export const unsafeQuorum: Exemption = ({ faults, settings }) => {
-  if (settings.writeQuorum === "1" && faults.length > 0) return weakWrites({ settings });
-  const lostFlushFault = faults.find(
-    (fault) => fault.kind !== "wipe" && getDestroyedMachine(fault)?.startsWith("storage-"),
-  );
-  return (
-    lostFlushFault &&
-    `the disk of ${getDestroyedMachine(lostFlushFault)} loses writes that it reported as flushed`
-  );
+const hadFailover = ({ world }: RunConditions): boolean =>
+  world
+    .instancesOf(replica)
+    .some(({ starts, state }) => starts > 1 || getBallotRound(state.promised) > 1);
+
+export const unsafeQuorum: Exemption = (run) => {
+  const isExposed = weakWrites(run) !== undefined && run.faults.length > 0;
+  if (isExposed && (predates(run.modelVersion, "0.7.0") || hadFailover(run)))
+    return weakWrites(run);
+  const disk = listLossyDisks(run).find(({ machine }) => machine.startsWith("storage-"));
+  return disk && `the disk of ${disk.machine} loses writes that it reported as flushed`;
 };
 
 export const unsafeLeases = ({ faults, settings }: Pick<RunConditions, "faults" | "settings">) =>
@@ -110,20 +117,18 @@ export const drainedGroup: Exemption = ({ world }) => {
  * Applies if a machine other than a storage node lost data that has no other copy. The model keeps
  * one copy of a consumer's state and of the archive, and at least two of a stream record.
  */
-export const lostOnlyCopy: Exemption = ({ faults, modelVersion }) => {
-  const lost = [...new Set(faults.flatMap((fault) => getDestroyedMachine(fault) ?? []))];
-  const replicated = predates(modelVersion, "0.7.0")
+export const lostOnlyCopy: Exemption = (run) => {
+  const replicated = predates(run.modelVersion, "0.7.0")
     ? /^storage-/
     : /^(storage|streams|replicator)-/;
-  const machine = lost.find((name) => !replicated.test(name));
+  const machine = listDamagedMachines(run).find((name) => !replicated.test(name));
   if (machine !== undefined) return `${machine} lost its disk, which is not replicated`;
-  return explainLostShards({ faults });
+  return explainLostShards(run);
 };
 
 /** Applies if two stream servers of a Region lost their disks, which can be the only two with a record. */
-export function explainLostShards({ faults }: Pick<RunConditions, "faults">): string | undefined {
-  const lost = [...new Set(faults.flatMap((fault) => getDestroyedMachine(fault) ?? []))];
-  const servers = lost.filter((name) => name.startsWith("streams-"));
+export function explainLostShards(run: DiskConditions): string | undefined {
+  const servers = listDamagedMachines(run).filter((name) => name.startsWith("streams-"));
   const regions = groupBy(servers, (name) => name.slice(0, name.lastIndexOf("-")));
   const pair = [...regions.values()].find(({ length }) => length > 1);
   return pair && `${pair.join(" and ")} lost their disks, so a stream record can have no copy left`;
@@ -283,37 +288,3 @@ export const skippedWrites: Exemption = ({ settings, history }) =>
   )
     ? "thomasWriteRule ordered a transaction before a write that was already committed"
     : undefined;
-
-/** Returns an upper bound, in µs, on how far two storage clocks can diverge within any window of this length. */
-function maxClockDivergence(faults: readonly FaultSpec[], window: number): number {
-  const clockFaults = faults
-    .filter(isClockFault)
-    .filter(({ machine }) => machine.startsWith("storage-"));
-  const faultBoundaries = clockFaults.flatMap((fault) => [fault.from, getFaultEnd(fault)]);
-  let max = 0;
-  for (const start of faultBoundaries.flatMap((edge) => [edge, edge - window])) {
-    const errors = new Map<string, number>();
-    for (const fault of clockFaults) {
-      const error = computeClockError(fault, start, start + window);
-      errors.set(fault.machine, (errors.get(fault.machine) ?? 0) + error);
-    }
-    const [largest = 0, secondLargest = 0] = [...errors.values()].sort((one, other) => other - one);
-    max = Math.max(max, largest + secondLargest);
-  }
-  return max;
-}
-
-/** Returns the clock error, in µs, that one fault adds between `start` and `end`. */
-function computeClockError(
-  fault: Extract<FaultSpec, { kind: `clock-${string}` }>,
-  start: number,
-  end: number,
-): number {
-  if (fault.kind === "clock-drift") {
-    const overlap = Math.max(0, Math.min(end, fault.until) - Math.max(start, fault.from));
-    return (overlap * Math.abs(fault.partsPerMillion)) / 1_000_000;
-  }
-  return [fault.from, getFaultEnd(fault)].some((edge) => start <= edge && edge <= end)
-    ? Math.abs(fault.by)
-    : 0;
-}

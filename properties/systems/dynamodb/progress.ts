@@ -15,9 +15,9 @@ import { requestRouter } from "../../../sim/systems/dynamodb/request-path/reques
 import { findShardServer } from "../../../sim/systems/dynamodb/streams/shard-placement.ts";
 import { streamServer } from "../../../sim/systems/dynamodb/streams/stream-server.ts";
 import { soleTable } from "../../../sim/systems/dynamodb/tables.ts";
+import { listDamagedMachines } from "../../checks/exemptions/disk-exemptions.ts";
 import { defineProgressGuarantee } from "../../checks/histories/progress-during-faults.ts";
 import type { Connectivity, RunConditions } from "../../contracts/guarantee.ts";
-import { getDestroyedMachine } from "../../generators/fault-atlas.ts";
 import { isMajority } from "../../history-analysis/rules/majority.ts";
 import { unsafeQuorum } from "./exemptions.ts";
 import { findKeySalt } from "./groups/fleet-groups.ts";
@@ -110,9 +110,7 @@ function canPublish(run: RunConditions, core: ReadonlySet<string>, state: Readon
   const hasRecords = (server: Address) =>
     (run.world.at(server, streamServer)?.state.shardsByPartition.get(partition)?.upTo ?? 0) >=
     (state.publishing?.durableUpTo ?? getConsumerPosition(state, streamName));
-  const hasLostDisk = run.faults.some((fault) =>
-    servers.includes(getDestroyedMachine(fault) as Address),
-  );
+  const hasLostDisk = listDamagedMachines(run).some((name) => servers.includes(name as Address));
   return isMajority(servers.length, streams.length) && (!hasLostDisk || servers.some(hasRecords));
 }
 

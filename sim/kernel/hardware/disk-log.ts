@@ -14,6 +14,13 @@ interface PendingWrite {
   readonly checkpoint: boolean;
 }
 
+/** Learns when a log begins and ceases to hold falsely acknowledged records. */
+export interface FalseFlushListener {
+  beginFalseFlushes(): void;
+  /** @param isLost true if a crash lost the records */
+  endFalseFlushes(isLost: boolean): void;
+}
+
 /**
  * One role's on-disk data: an append-only log that checkpoints truncate. A record is in one of
  * three states: being written, falsely acknowledged as flushed (and so lost in a crash), or
@@ -33,8 +40,10 @@ export class DiskLog {
   private readonly writing = new Fifo<PendingWrite>();
   /** The writes that were acknowledged as flushed but are not durable. */
   private falselyAcknowledged: PendingWrite[] = [];
+  private readonly listener: FalseFlushListener | undefined;
 
-  constructor(records: readonly unknown[]) {
+  constructor(records: readonly unknown[], listener?: FalseFlushListener) {
+    this.listener = listener;
     this.durable = records.slice();
   }
 
@@ -46,12 +55,12 @@ export class DiskLog {
   flush(isFlushFaked: boolean): unknown {
     const write = this.writing.shift();
     if (isFlushFaked) {
-      this.falselyAcknowledged.push(write);
+      if (this.falselyAcknowledged.push(write) === 1) this.listener?.beginFalseFlushes();
       return write.record;
     }
     // A real flush writes the whole cache, so falsely acknowledged records become durable too.
     for (const earlier of this.falselyAcknowledged) this.settle(earlier);
-    if (this.falselyAcknowledged.length > 0) this.falselyAcknowledged = [];
+    if (this.falselyAcknowledged.length > 0) this.clearFalseFlushes(false);
     this.settle(write);
     return write.record;
   }
@@ -68,7 +77,7 @@ export class DiskLog {
     if (this.falselyAcknowledged.length > 0) {
       // The lost records leave a gap in the log, so the in-progress writes after them are unusable
       // too.
-      this.falselyAcknowledged = [];
+      this.clearFalseFlushes(true);
       return;
     }
     if (keep === "nothing" || interrupted.length === 0) return;
@@ -82,20 +91,26 @@ export class DiskLog {
   writeBack(): void {
     for (const write of [...this.falselyAcknowledged, ...this.writing.toArray()])
       this.settle(write);
-    this.falselyAcknowledged = [];
+    this.clearFalseFlushes(false);
     this.writing.clear();
     this.lastDone = 0;
   }
 
   wipe(): void {
     this.durable = [];
-    this.falselyAcknowledged = [];
+    this.clearFalseFlushes(false);
     this.torn = undefined;
   }
 
   /** Returns the log contents that recovery finds. The role instance adds the `restarted` flag. */
   survived(): Omit<RecoveredDisk<unknown>, "restarted"> {
     return { records: this.durable.slice(), torn: this.torn };
+  }
+
+  clearFalseFlushes(isLost: boolean): void {
+    if (this.falselyAcknowledged.length === 0) return;
+    this.falselyAcknowledged = [];
+    this.listener?.endFalseFlushes(isLost);
   }
 
   /** Makes a write durable. */

@@ -77,10 +77,11 @@ export function inspectFinalState(
     ...(finalState && { finalState: { ...finalState, overridesFinalReads, at: now } }),
   });
   const run = { history: history.history(), world, marks };
-  const { expect, guarantees, skipped, explainNoGuarantee } = selectChecks(
+  const { expect, guarantees, skipped, explainNoGuarantee, historyFindings } = selectChecks(
     scenarioCase,
     assembled,
     watch,
+    isComplete,
   );
   const staleCause = checks.explainStaleReads?.(watch.describeRun());
   const finalFindings =
@@ -97,6 +98,7 @@ export function inspectFinalState(
     ...run,
     guarantees,
     explainNoGuarantee,
+    historyFindings,
     invariants,
     hasLocalVersions,
     ...(finalFindings && { finals: finalFindings }),

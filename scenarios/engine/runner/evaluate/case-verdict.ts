@@ -42,6 +42,8 @@ export interface CaseEvidence {
   readonly world: World;
   /** Results of the final-state checks, if `world` no longer holds the states. */
   readonly finals?: FinalFindings;
+  /** Results of the history checks that have already run. */
+  readonly historyFindings?: ReadonlyMap<Property, Finding>;
   /** How many times each coverage mark was reached. */
   readonly marks: ReadonlyMap<string, number>;
   readonly measures: Measures;
@@ -291,7 +293,7 @@ function downgradePartialPass(finding: Finding): Finding {
 function evaluateFinishedRun(property: Property, evidence: CaseEvidence): Finding {
   switch (property.kind) {
     case "history":
-      return runCheck(property, evidence.history);
+      return evidence.historyFindings?.get(property) ?? runCheck(property, evidence.history);
     case "final":
       return evidence.finals?.get(property) ?? runCheck(property, evidence.world, evidence.marks);
     case "figure":

@@ -3,13 +3,20 @@
 import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
 import { messagesConserved } from "../../../../properties/checks/invariants/messages-conserved.ts";
 import type { Guarantee, RunConditions } from "../../../../properties/contracts/guarantee.ts";
-import type { Invariant } from "../../../../properties/contracts/property.ts";
+import {
+  type Finding,
+  type Invariant,
+  type Property,
+  runCheck,
+} from "../../../../properties/contracts/property.ts";
 import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import type { SkippedCheck } from "../../../../properties/results/verdict.ts";
+import { isValidForPrefix } from "../../overrides/shorten-scenario.ts";
 import { isBrokenOnPurpose } from "../../overrides/under-random-faults.ts";
 import { type Case, type Expectation, holds } from "../../scenario.ts";
 import type { Assembled } from "../prepare/assemble.ts";
 import type { GuaranteeWatch } from "../simulate/guarantee-watch.ts";
+import { findExemptionStart, isViolatedBefore } from "./exemption-start.ts";
 import { guardTimeline } from "./required-expectations.ts";
 import { deriveStandings, type ExplainNoGuarantee } from "./standing.ts";
 import { guardUnresolvedTable } from "./unresolved-expectations.ts";
@@ -20,6 +27,8 @@ export interface SelectedChecks {
   /** The guarantees that the scenario does not already name. */
   readonly guarantees: readonly Expectation[];
   readonly skipped: readonly SkippedCheck[];
+  /** The results of the history checks that had to run to decide whether they are exempt. */
+  readonly historyFindings: ReadonlyMap<Property, Finding>;
   /** Works for any check, also after the states of the roles have been released. */
   readonly explainNoGuarantee: ExplainNoGuarantee;
 }
@@ -36,14 +45,35 @@ export function selectChecks(
   scenarioCase: Case,
   assembled: Assembled,
   watch: GuaranteeWatch,
+  isComplete: boolean,
 ): SelectedChecks {
   const run = watch.describeRun();
   const systemChecks = getSystemChecks(assembled.system);
   const declared = systemChecks.guarantees ?? [];
   const relevant = declared.filter((each) => each.isRelevant?.(run) !== false);
+  const selected = new Map<Guarantee, Property>();
+  const selectCheck = (each: Guarantee): Property => {
+    if (!selected.has(each)) selected.set(each, each.withHints?.(run) ?? each.property);
+    return selected.get(each)!;
+  };
+  const historyFindings = new Map<Property, Finding>();
+  const failsBefore = (start: number, each: Guarantee): boolean => {
+    const isNamed = scenarioCase.expect.some(({ property }) => property === each.property);
+    const isSkipped = explainControlRun(scenarioCase) ?? explainLongHistory(each, run);
+    if (!relevant.includes(each) || (isSkipped && !isNamed)) return false;
+    const check = isNamed ? each.property : selectCheck(each);
+    if (check.kind !== "history" || !(isComplete || isValidForPrefix(check))) return false;
+    historyFindings.set(check, runCheck(check, run.history));
+    return isViolatedBefore(start, historyFindings.get(check), run.history.operations);
+  };
   const exemptions = new Map<Guarantee, Skip | undefined>();
+  const exemptionStarts = new Map<Guarantee, number | undefined>();
   const findExemption = (each: Guarantee): Skip | undefined => {
-    if (!exemptions.has(each)) exemptions.set(each, explainExemption(each, run));
+    if (exemptions.has(each)) return exemptions.get(each);
+    const skip = explainExemption(each, run);
+    const start = skip && findExemptionStart(each, run);
+    exemptionStarts.set(each, start);
+    exemptions.set(each, start !== undefined && failsBefore(start, each) ? undefined : skip);
     return exemptions.get(each);
   };
   const skipped = [...(scenarioCase.modified?.dropped ?? [])];
@@ -84,16 +114,14 @@ export function selectChecks(
       : each;
   };
   const checked = new Set(guarantees.map(({ property }) => property.name));
-  const selected = new Map(
-    guarantees.map((each) => [each, each.withHints?.(run) ?? each.property]),
-  );
   const assessed = declared
     .filter((each) => relevant.includes(each) || each.covers !== undefined)
     .map((guarantee) => ({
       guarantee,
-      check: selected.get(guarantee) ?? guarantee.property,
+      check: guarantees.includes(guarantee) ? selectCheck(guarantee) : guarantee.property,
       isRelevant: relevant.includes(guarantee),
       exemption: findExemption(guarantee)?.reason,
+      exemptionStart: exemptionStarts.get(guarantee),
       caveat: guarantee.caveat?.(run) || undefined,
     }));
   return {
@@ -102,7 +130,8 @@ export function selectChecks(
       ...guardUnresolvedTable(expect.map(addHints), scenarioCase, run.history),
       ...guardTimeline(scenarioCase, assembled),
     ],
-    guarantees: [...selected.values()].map((check) => holds(check)),
+    guarantees: guarantees.map((each) => holds(selectCheck(each))),
+    historyFindings,
     skipped: skipped.filter(({ name }) => !checked.has(name)),
   };
 }

@@ -2,13 +2,18 @@
 
 import { acknowledgedWritesSurvive } from "../../../../properties/checks/histories/acknowledged-writes-survive.ts";
 import { linearizable } from "../../../../properties/checks/histories/linearizable.ts";
-import type { Guarantee, RunConditions } from "../../../../properties/contracts/guarantee.ts";
+import {
+  dropLaterFaults,
+  type Guarantee,
+  type RunConditions,
+} from "../../../../properties/contracts/guarantee.ts";
 import type { Finding, Property } from "../../../../properties/contracts/property.ts";
 import { explainWeakLevel } from "../../../../properties/contracts/read-checks.ts";
 import type { SystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import { findStaleShare } from "../../../../properties/metrics/staleness/stale-shares.ts";
 import { getCheckName } from "../../../../properties/results/check-aliases.ts";
 import { isWeak, type Operation } from "../../../../sim/client/history.ts";
+import { isViolatedBefore } from "./exemption-start.ts";
 
 /**
  * Returns why the system does not guarantee a check in this run, or undefined if it does. Without a
@@ -23,6 +28,8 @@ export interface AssessedGuarantee {
   readonly check: Property;
   readonly isRelevant: boolean;
   readonly exemption: string | undefined;
+  /** When the exemption begins. Undefined if it covers the whole run. */
+  readonly exemptionStart: number | undefined;
   readonly caveat: string | undefined;
 }
 
@@ -64,13 +71,23 @@ const needDeclaration = [
 export function deriveStandings(
   { invariantExemptions = [], explainWeakRead = explainWeakLevel }: SystemChecks,
   assessed: readonly AssessedGuarantee[],
-  { settings, faults, machines, marks, history: { operations } }: RunConditions,
+  {
+    settings,
+    faults,
+    falseFlushes,
+    machines,
+    marks,
+    modelVersion,
+    history: { operations },
+  }: RunConditions,
 ): ExplainNoGuarantee {
   const findGuarantee = (id: string) =>
     assessed.find(({ isRelevant, check }) => isRelevant && check.name === id) ??
     assessed.find(({ guarantee }) => guarantee.covers?.includes(id));
-  const explain = (found: AssessedGuarantee | undefined) =>
-    found ? (found.exemption ?? found.caveat) : undeclared;
+  const findExemption = ({ exemption, exemptionStart }: AssessedGuarantee, finding?: Finding) =>
+    isViolatedBefore(exemptionStart, finding, operations) ? undefined : exemption;
+  const explain = (found: AssessedGuarantee | undefined, finding?: Finding) =>
+    found ? (findExemption(found, finding) ?? found.caveat) : undeclared;
   const linearizability = findGuarantee(linearizable.name);
 
   function explainWeakReads(examines?: (read: Operation) => boolean): string | undefined {
@@ -86,22 +103,23 @@ export function deriveStandings(
 
   function explainImplied(
     name: string,
+    finding: Finding | undefined,
     found = findGuarantee(name),
     examines?: (read: Operation) => boolean,
   ) {
     const reason =
-      explain(linearizability) ??
+      explain(linearizability, finding) ??
       (impliedByLinearizability.get(name) ? explainWeakReads(examines) : undefined);
     // A guarantee of its own, such as overlapping quorums, needs no linearizability.
-    return reason && found && found !== linearizability ? explain(found) : reason;
+    return reason && found && found !== linearizability ? explain(found, finding) : reason;
   }
 
   function explainInvariant(name: string, failedAt: number | undefined) {
     for (const { invariants, exemption } of invariantExemptions) {
       if (!invariants.includes(name)) continue;
       // A fault cannot excuse a violation that preceded it.
-      const earlier = faults.filter(({ from }) => from <= (failedAt ?? from));
-      const reason = exemption({ settings, machines, marks, faults: earlier }, failedAt);
+      const run = { settings, faults, falseFlushes, machines, marks, modelVersion };
+      const reason = exemption(dropLaterFaults(run, failedAt ?? Infinity), failedAt);
       if (reason) return reason;
     }
     return undefined;
@@ -113,21 +131,23 @@ export function deriveStandings(
     const found = findGuarantee(check.name);
     const isAsDeclared = [found?.check, found?.guarantee.property, linearizable].includes(check);
     if (found && finding && isAsDeclared)
-      return finding.verdict === "broken" ? found.exemption : explain(found);
+      return finding.verdict === "broken" ? findExemption(found, finding) : explain(found);
     const share = findStaleShare(check);
-    if (share) return explainImplied(share.check, undefined, share.counts);
+    if (share) return explainImplied(share.check, finding, undefined, share.counts);
     if (check.metric === "lost" && check.upperLimit !== undefined)
       return explain(findGuarantee(acknowledgedWritesSurvive.name));
     if (check.kind !== "history") return found && explain(found);
 
-    if (impliedByLinearizability.has(name)) return explainImplied(name, found);
+    if (impliedByLinearizability.has(name)) return explainImplied(name, finding, found);
     if (updateChecks.includes(name)) {
       const hasTransactions = operations.some(({ parts }) => parts !== undefined);
       const basis = hasTransactions ? findGuarantee("transactions-serializable") : found;
-      return explainUnsafeUpdates(operations) ?? explain(basis ?? linearizability);
+      return explainUnsafeUpdates(operations) ?? explain(basis ?? linearizability, finding);
     }
     const isServiceLimit = check.isNumeric && check.aspect === "availability";
-    return found || isServiceLimit || needDeclaration.includes(name) ? explain(found) : undefined;
+    return found || isServiceLimit || needDeclaration.includes(name)
+      ? explain(found, finding)
+      : undefined;
   };
 }
 

@@ -139,10 +139,12 @@ export class GuaranteeWatch {
   describeRun(): RunConditions {
     const { system, schedule, deployment, clientGroups, phases, modelVersion } = this.assembled;
     const { loadEnds, auditAt, end, usesEarlierWaits } = phases;
+    const observations = this.observe();
     return {
-      ...this.observe(),
+      ...observations,
       settings: getSettingValues(system),
       faults: schedule.filter(({ from }) => from < loadEnds),
+      falseFlushes: observations.world.falseFlushes?.(),
       machines: deployment.machines,
       hasConnections: this.assembled.network.connections !== undefined,
       workloads: clientGroups.map(({ workload }) => workload),

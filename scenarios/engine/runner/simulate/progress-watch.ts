@@ -5,6 +5,7 @@ import { boundSlowFlushes } from "../../../../properties/checks/exemptions/disk-
 import {
   type Connectivity,
   type CoreProgress,
+  dropLaterFaults,
   getHealingTime,
   type RunConditions,
 } from "../../../../properties/contracts/guarantee.ts";
@@ -17,6 +18,7 @@ import { getDrainTime } from "../../../../properties/facts/machine-load.ts";
 import { client } from "../../../../sim/client/client.ts";
 import type { FaultPeriod, Operation } from "../../../../sim/client/history.ts";
 import { type FaultSpec, getFaultEnd } from "../../../../sim/faults/schedule.ts";
+import { predates } from "../../../../sim/kernel/model-version.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import type { SimTime } from "../../../../sim/kernel/time.ts";
 import { lengthText } from "../../../../sim/parts/text/number-text.ts";
@@ -61,7 +63,8 @@ export function* watchProgress(
     const inspections: (CoreProgress | string)[][] = [];
     for (const time of times) {
       yield time as SimTime;
-      const run = describeRun();
+      const whole = describeRun();
+      const run = predates(whole.modelVersion, "0.7.0") ? whole : dropLaterFaults(whole, time);
       inspections.push(cores.map((core) => inspectCore(run, core, links)));
     }
     const run = describeRun();

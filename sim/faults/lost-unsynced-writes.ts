@@ -16,7 +16,7 @@ export interface LostUnsyncedWrites {
 
 /**
  * Makes a crash between `from` and `until` lose all unflushed writes and, with `confirmedToo`, also
- * writes that the disk reported as flushed.
+ * writes that the disk reported as flushed. These stay at risk until their role's next real flush.
  *
  * @throws RangeError if a field is invalid
  */
@@ -37,8 +37,8 @@ export const lostUnsyncedWritesKind = defineFaultKind<LostUnsyncedWrites>({
   kind: "lost-unsynced-writes",
   description:
     "A crash, kill or restart during this fault loses all unflushed writes. With `confirmedToo`, the " +
-    "disk also reports writes as flushed that a crash then loses. Otherwise the fault " +
-    "has no effect.",
+    "disk also reports writes as flushed that a crash then loses. These stay at risk after the " +
+    "fault, until their role's next flush. Without a crash, clients see no effect.",
   source: "Jepsen with lazyfs; FoundationDB AsyncFileNonDurable",
   fields: {
     machine: machineField("the machine whose disk is affected"),

@@ -21,6 +21,7 @@ import {
   removePath,
 } from "./file-data.test-helper.ts";
 import type { FileRun } from "./file-run.test-helper.ts";
+import { checkLateFault } from "./late-fault-oracle.test-helper.ts";
 import { checkMatrixCell } from "./matrix-oracle.test-helper.ts";
 import { checkCutOff, checkEqualHistories } from "./outage-oracles.test-helper.ts";
 import { checkOutcome } from "./outcome-oracle.test-helper.ts";
@@ -251,4 +252,5 @@ export const rerunOracles: Readonly<Record<string, (run: FileRun) => Complaints>
   "cut-off": checkCutOff,
   overview: checkOverview,
   matrix: checkMatrixCell,
+  "late-fault": checkLateFault,
 };

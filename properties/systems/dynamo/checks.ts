@@ -89,8 +89,14 @@ export const dynamoChecks: SystemChecks = {
   ],
   invariantExemptions: [
     {
-      // A machine that has lost its version counter reuses version numbers.
-      invariants: ["dynamo-version-ids-are-unique", "dynamo-vector-clocks-match-context"],
+      // A machine that has lost its version counter reuses version numbers, so a new version
+      // can be mistaken for an old one. The lost writes can also be all copies of a version.
+      invariants: [
+        "dynamo-version-ids-are-unique",
+        "dynamo-vector-clocks-match-context",
+        "dynamo-reads-merge-r-replicas",
+        "dynamo-acknowledged-versions-survive",
+      ],
       exemption: explainLyingDisk,
     },
   ],

@@ -18,6 +18,7 @@ import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/c
 import { getConsumerBug } from "../../../sim/systems/dynamodb/streams/consumer/spec.ts";
 import { transactionCoordinator } from "../../../sim/systems/dynamodb/transactions/coordinator.ts";
 import { isLedger, parseLedgerEntry } from "../../../sim/systems/dynamodb/transactions/ledger.ts";
+import { maxClockDivergence } from "../../checks/exemptions/clock-exemptions.ts";
 import {
   type DiskConditions,
   listDamagedMachines,
@@ -33,7 +34,6 @@ import { classifyFinalReads } from "../../checks/histories/recovers-after-healin
 import type { RunConditions } from "../../contracts/guarantee.ts";
 import { getRegionlessItemName } from "../../history-analysis/global-item-name.ts";
 import { splitTransactions } from "../../history-analysis/single-item-operations.ts";
-import { maxClockDivergence } from "./clock-divergence.ts";
 import { locateFleetItems } from "./groups/fleet-groups.ts";
 import { listReplicationGroups } from "./groups/replication-groups.ts";
 import { readDuration } from "./timing.ts";
@@ -169,8 +169,20 @@ export const explainLoss: Exemption = (run, all) => {
   );
   const isLocal = members.length > 0 && run.settings.writeQuorum !== "1";
   const local = isLocal ? dropEarlierDiskFaults(keepFaultsOf(members, run), lost) : run;
-  return anyOf(unsafeQuorum, lostGroup)(local) ?? lostRemoteGroup(run, lost);
+  return (
+    anyOf(unsafeQuorum, lostGroup)(local) ??
+    lostRemoteGroup(run, lost) ??
+    explainLostSplit(keepFaultsOf(members, run))
+  );
 };
+
+/** A parent that has forgotten a split accepts later writes to the keys of its child. */
+function explainLostSplit(run: RunConditions): string | undefined {
+  if (!run.marks.has("split-applied") || predates(run.modelVersion, "0.7.0")) return undefined;
+  const splitAt = run.lastMarked.get("split-applied")!;
+  const faults = listLossyDisks(run).filter(({ from }) => from <= splitAt);
+  return faults[0] && `the disk of ${faults[0].machine} may have lost the record of a split`;
+}
 
 function listMembers({ world }: RunConditions, items: readonly ItemLoss["item"][]): string[] {
   const partitions = new Set(items.map(locateFleetItems(world)));

@@ -1,5 +1,6 @@
 /** What DynamoDB guarantees, at which consistency level and under which faults. */
 
+import { predates } from "../../../sim/kernel/model-version.ts";
 import { archive } from "../../../sim/systems/dynamodb/archive/archive.ts";
 import { storageNode } from "../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import { streamConsumer } from "../../../sim/systems/dynamodb/streams/consumer/consumer.ts";
@@ -39,7 +40,7 @@ import {
   unsafeReadTimestamps,
   weakWrites,
 } from "./exemptions.ts";
-import { expiredItemsAreGone } from "./finals/expired-items-are-gone.ts";
+import { createExpiryCheck, expiredItemsAreGone } from "./finals/expired-items-are-gone.ts";
 import { groupsRecover } from "./finals/groups-recover.ts";
 import { indexesConverge } from "./finals/indexes-converge.ts";
 import { logArchiveIsComplete } from "./finals/log-archive-is-complete.ts";
@@ -99,9 +100,9 @@ const strongReadExemption = anyOf(unsafeQuorum, unsafeLeases, (run) =>
 const recoveryExemption = anyOf(unsafeQuorum, lostGroup, drainedGroup);
 
 const strongScope =
-  "any faults except disks that lie about flushes and clock error above leaseSafetyMargin; not on eventually consistent global tables";
+  "any faults except disks that lose flushed writes and clock error above leaseSafetyMargin; not on eventually consistent global tables";
 const healedScope =
-  "after faults have healed, unless a disk lied about flushes or a group lost two disks at once";
+  "after faults have healed, unless a disk lost flushed writes or a group lost two disks at once";
 
 /**
  * A replica measures its timeouts on its own clock, so a long step backward postpones its return to
@@ -120,6 +121,11 @@ function explainPostponedTimeouts(run: RunConditions): string | undefined {
     ? "a clock stepped so far back that a replica's timeouts had not expired when the run ended"
     : undefined;
 }
+
+/** GSIs, streams and other Regions get their changes from the groups, and wait for them. */
+const propagationExemption = anyOf(recoveryExemption, (run) =>
+  predates(run.modelVersion, "0.7.0") ? undefined : explainPostponedTimeouts(run),
+);
 
 const afterHealing = {
   scope: healedScope,
@@ -168,7 +174,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     kind: "durability",
     property: acknowledgedWritesSurvive,
     scope:
-      "Applies to all writes, under any faults except disks that lie about flushes and two lost disks in a group. On global tables, an item that several Regions write is covered only for unconditional puts of distinct values without clock skew.",
+      "Applies to all writes, under any faults except disks that lose flushed writes and two lost disks in a group. On global tables, an item that several Regions write is covered only for unconditional puts of distinct values without clock skew.",
     exemption: exemptEachItem(explainLoss),
     caveat: (run) =>
       hasGlobalTable(run) ? "the last writer wins if Regions write the same item" : weakWrites(run),
@@ -177,7 +183,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     kind: "durability",
     property: logArchiveIsComplete,
     scope:
-      "Applies to archived logs, under any faults except disks that lie about flushes and the loss of the archive.",
+      "Applies to archived logs, under any faults except disks that lose flushed writes and the loss of the archive.",
     isRelevant: ({ world }) =>
       world.instancesOf(archive).some(({ state }) => state.segments.size > 0),
     exemption: anyOf(unsafeQuorum, lostOnlyCopy, explainPostponedTimeouts),
@@ -217,7 +223,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     property: indexesConverge,
     scope: `GSIs; ${healedScope}`,
     isRelevant: hasTable(({ indexes = [] }) => indexes.some(isGlobal)),
-    exemption: recoveryExemption,
+    exemption: propagationExemption,
     dueAt: getConvergenceDueTime,
   },
   {
@@ -225,7 +231,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     property: regionsConverge,
     scope: `Applies to global tables. It holds ${healedScope}.`,
     isRelevant: hasGlobalTable,
-    exemption: anyOf(recoveryExemption, lostOnlyCopy, expiredRecords),
+    exemption: anyOf(propagationExemption, lostOnlyCopy, expiredRecords),
     dueAt: getConvergenceDueTime,
     precedesFinalReads: true,
   },
@@ -235,13 +241,15 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope: `Applies to up to two correct consumers per stream. It holds ${healedScope}.`,
     isRelevant: ({ world }) =>
       world.instancesOf(streamConsumer).some(({ state }) => state.setup.replication === undefined),
-    exemption: anyOf(recoveryExemption, lostOnlyCopy, expiredRecords, limitedConsumers),
+    exemption: anyOf(propagationExemption, lostOnlyCopy, expiredRecords, limitedConsumers),
     dueAt: getConvergenceDueTime,
     covers: ["consumers-caught-up"],
   },
   {
     kind: "convergence",
     property: expiredItemsAreGone,
+    withHints: ({ modelVersion }) =>
+      modelVersion ? createExpiryCheck(modelVersion) : expiredItemsAreGone,
     scope: `Applies to tables with TTL. It holds ${healedScope}.`,
     isRelevant: hasTable(({ expiry }) => expiry !== undefined),
     exemption: anyOf(unsafeQuorum, lostGroup, drainedGroup),

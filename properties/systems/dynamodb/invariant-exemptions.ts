@@ -27,6 +27,25 @@ export const invariantExemptions: readonly InvariantExemption[] = [
   // Paxos assumes that an acceptor remembers its ballot.
   { invariants: ["promises-are-kept", "one-leader-per-ballot"], exemption: explainLyingDisk },
   {
+    // Once a committed record is replaced, replicas differ, and a split or a step of a transaction
+    // can be undone after others have acted on it.
+    invariants: [
+      "items-match-the-log",
+      "records-commit-in-ballot-order",
+      "keys-have-one-owner",
+      "timestamps-increase",
+      "write-timestamps-follow-reads",
+      "transactions-follow-the-ledger",
+      "transactions-are-atomic",
+      "stream-images-match",
+      "replicated-writes-are-committed",
+      "consumers-keep-order",
+      "consumers-read-whole-shards",
+      "only-expired-items-are-removed",
+    ],
+    exemption: explainLyingDisk,
+  },
+  {
     // A new leader reuses the positions of lost commits, which a GSI or a stream may already have.
     invariants: [
       "leader-has-all-committed",
@@ -52,7 +71,7 @@ export const invariantExemptions: readonly InvariantExemption[] = [
   },
   {
     // A replaced leader serves, without the later commits, for as long as its clock shows a lease.
-    invariants: ["lease-exclusion", "leader-has-all-committed"],
+    invariants: ["lease-exclusion", "leader-has-all-committed", "followers-honor-leases"],
     exemption: (run, failedAt) =>
       unsafeLeases(keepRecentClockFaults(run, readDuration(run.settings, "leaderLease"), failedAt)),
   },

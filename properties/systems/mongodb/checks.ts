@@ -1,13 +1,19 @@
 import { itemKey } from "../../../sim/parts/items/primary-key.ts";
 import { itemName } from "../../../sim/parts/requests/item-key.ts";
+import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { clientDriver } from "../../../sim/systems/mongodb/driver/client-driver.ts";
 import {
   type ClusterMap,
   mapDocumentName,
 } from "../../../sim/systems/mongodb/sharding/cluster-map.ts";
 import { router } from "../../../sim/systems/mongodb/sharding/router.ts";
+import {
+  keepRecentClockFaults,
+  maxClockDivergence,
+} from "../../checks/exemptions/clock-exemptions.ts";
 import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
 import { groupByRole } from "../../contracts/fault-target-checks.ts";
+import type { InvariantExemption } from "../../contracts/guarantee.ts";
 import type { SystemChecks } from "../../contracts/system-checks.ts";
 import {
   describeMongodbCopies,
@@ -55,6 +61,22 @@ const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world }) 
   };
 };
 
+/**
+ * A primary measures the election timeout on its own clock. The invariant allows half a timeout for
+ * the primary to notice.
+ */
+const explainSlowClock: InvariantExemption["exemption"] = (run, failedAt) => {
+  const timeout = parseDuration(run.settings.electionTimeout!)!;
+  const slowdowns = keepRecentClockFaults(run, 2 * timeout, failedAt).faults.filter((fault) =>
+    fault.kind === "clock-drift"
+      ? fault.partsPerMillion < 0
+      : fault.kind !== "clock-jump" || fault.by < 0,
+  );
+  return maxClockDivergence(slowdowns, 2 * timeout) > timeout / 2
+    ? "a clock fell behind by more than half of electionTimeout, which delays a primary's step-down"
+    : undefined;
+};
+
 export const mongodbChecks: SystemChecks = {
   invariants: [
     mongodbWritesMeetWriteConcern,
@@ -75,15 +97,19 @@ export const mongodbChecks: SystemChecks = {
   invariantExemptions: [
     {
       // Elections and the commit point assume that journaled entries and stored votes survive a crash.
+      // Otherwise, two primaries can write different entries with the same optime.
       invariants: [
         "mongodb-documents-match-oplog",
         "mongodb-commit-point-is-safe",
         "mongodb-majority-writes-survive",
         "mongodb-votes-are-binding",
         "mongodb-one-primary-per-term",
+        "mongodb-responses-match-oplog",
+        "mongodb-writes-apply-once",
       ],
       exemption: explainLyingDisk,
     },
+    { invariants: ["mongodb-isolated-primaries-step-down"], exemption: explainSlowClock },
   ],
   guarantees: mongodbGuarantees,
   readFinalState,

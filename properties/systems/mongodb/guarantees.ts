@@ -85,7 +85,7 @@ const uses =
     history.operations.some(({ kind }) => kinds.includes(kind));
 
 const majorityScope =
-  "journaled write concern majority under any fault except a disk that lies about flushes; weaker write concerns until a failover";
+  "journaled write concern majority under any fault except a disk that loses flushed writes; weaker write concerns until a failover";
 const healingScope =
   "any fault, unless a majority of a replica set loses its disks or no electable member can catch up";
 

@@ -87,7 +87,7 @@ function withoutAutocommitSnapshots(operations: readonly Operation[]): readonly 
 }
 
 const commitScope =
-  "synchronous commits (on or remote_apply) under any fault except a disk that lies about flushes or, without strict mode, the loss of the disk of a primary that has no synchronous standby; other commits until a failover";
+  "synchronous commits (on or remote_apply) under any fault except a disk that loses flushed writes or, without strict mode, the loss of the disk of a primary that has no synchronous standby; other commits until a failover";
 const healingScope =
   "any fault, unless lost disks or replication lag leave no server that may be promoted";
 

@@ -1,11 +1,12 @@
 import test from "ava";
 import { clockJump } from "../../../sim/faults/clock-jump.ts";
+import { crash } from "../../../sim/faults/crash.ts";
 import { lostUnsyncedWrites } from "../../../sim/faults/lost-unsynced-writes.ts";
 import type { FaultSpec } from "../../../sim/faults/schedule.ts";
 import { wipe } from "../../../sim/faults/wipe.ts";
 import type { Address, Role } from "../../../sim/kernel/role.ts";
 import type { System } from "../../../sim/kernel/system.ts";
-import { ms, seconds } from "../../../sim/kernel/time.ts";
+import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
 import { place } from "../../../sim/kernel/topology.ts";
 import leaderCrash from "../../catalog/generated/leader-crash.generated.ts";
 import { runScenario } from "../../engine/run.ts";
@@ -61,10 +62,12 @@ test("only a clock error above the bound exempts linearizability, and never dura
   t.is(outcome("acknowledged-writes-survive"), "holds");
 });
 
-test("a disk that lies about flushes exempts durability", (t) => {
-  const { outcome } = run([
-    lostUnsyncedWrites({ machine: "storage-a", confirmedToo: true, ...during }),
-  ]);
+test("a disk that lies about flushes exempts durability only if it loses writes", (t) => {
+  const machine = "storage-a";
+  const lyingDisk = lostUnsyncedWrites({ machine, confirmedToo: true, ...during });
+  t.is(run([lyingDisk]).outcome("acknowledged-writes-survive"), "holds");
+  const from = (during.until - ms(1)) as Duration;
+  const { outcome } = run([lyingDisk, crash({ machine, from, until: during.until })]);
   t.regex(outcome("acknowledged-writes-survive"), /reported as flushed/);
 });
 

@@ -12,6 +12,24 @@ function createLog(flushed: number, writing: number): DiskLog {
   return log;
 }
 
+test("a log reports each period in which it holds falsely flushed records", (t) => {
+  const events: string[] = [];
+  const log = new DiskLog([], {
+    beginFalseFlushes: () => events.push("held"),
+    endFalseFlushes: (isLost) => events.push(isLost ? "lost" : "safe"),
+  });
+  const write = (isFaked: boolean) => {
+    log.append(1, false);
+    log.flush(isFaked);
+  };
+  for (const isFaked of [false, true, true, false, false, true]) write(isFaked);
+  log.writeBack();
+  log.crash("nothing", random);
+  write(true);
+  log.crash("nothing", random);
+  t.deepEqual(events, ["held", "safe", "held", "safe", "held", "lost"]);
+});
+
 test("a crash keeps all flushed records and a prefix of the rest, and every prefix length occurs", (t) => {
   const lengths = new Set<number>();
   for (let round = 0; round < 200; round++) {

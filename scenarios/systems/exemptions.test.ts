@@ -54,8 +54,8 @@ for (const database of databaseNames) {
         ...own.faults,
         lostUnsyncedWrites({ machine, confirmedToo: true, from, until }),
       ];
-      // A clock jump can cause a violation that comes after it, or that has no time.
-      if (alarms.some(({ at = from }) => at < from - seconds(1)))
+      // A clock jump can affect a later violation, and a lost write is dated by its acknowledgment.
+      if (alarms.some(({ at = from, aspect }) => aspect !== "loss" && at < from - seconds(1)))
         faults.push(clockJump({ machine, by: seconds(1), from }));
       if (simulate({ ...scenario, faults }, options).verdict !== "broken") hidden.push(bug);
     }

@@ -30,8 +30,8 @@ export async function* checkLateFault({
   const faults = [
     ...(own.faults ?? []),
     { at, "lost-unsynced-writes": "follower", confirmedToo: true, for: "1ms" },
-    // A clock jump can cause a violation that comes after it, or that has no time.
-    ...(failures.some((it) => (it.at ?? from) < from - 1e6)
+    // A clock jump can affect a later violation, and a lost write is dated by its acknowledgment.
+    ...(failures.some((it) => it.aspect !== "loss" && (it.at ?? from) < from - 1e6)
       ? [{ at, "clock-jump": "follower", by: "1s" }]
       : []),
   ];

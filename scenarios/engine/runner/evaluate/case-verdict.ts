@@ -58,10 +58,7 @@ export interface CaseEvidence {
   readonly guarantees?: readonly Expectation[];
   /** By default, every check is guaranteed. */
   readonly explainNoGuarantee?: ExplainNoGuarantee;
-  /**
-   * True if the versions in responses are not positions in a single log, so that they cannot refute
-   * linearizability.
-   */
+  /** True if versions are not positions in a single log, and so cannot refute linearizability. */
   readonly hasLocalVersions?: boolean | undefined;
   /** How many random faults were injected. Absent if none were requested. */
   readonly randomFaults?: number | undefined;

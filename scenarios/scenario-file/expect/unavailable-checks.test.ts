@@ -22,7 +22,7 @@ const formatList = (names: Iterable<string>): string =>
     .join("")
     .replaceAll(/.{1,96}(?= |$)/g, "\n $&")}\n]`;
 
-test("check-systems.generated.ts lists the checks of each database; UPDATE_GOLDEN=1 rewrites it", (t) => {
+test("check-systems.ts lists the checks of each database; UPDATE_GOLDEN=1 rewrites it", (t) => {
   const lists = listSystems().map(
     ({ name, system }) => `"${name}": ${formatList(listChecks(system).keys())}`,
   );
@@ -34,7 +34,7 @@ export const checksBySystem: Readonly<Record<string, readonly string[]>> = { ${l
 // biome-ignore format: several names per line
 export const fuzzChecks: readonly string[] = ${formatList(detailedInvariants.map(({ name }) => getCheckName(name)))};
 `;
-  const file = new URL("check-systems.generated.ts", import.meta.url);
+  const file = new URL("check-systems.ts", import.meta.url);
   if (process.env.UPDATE_GOLDEN === "1") writeFileSync(file, source);
   t.is(readFileSync(file, "utf8"), source);
 });

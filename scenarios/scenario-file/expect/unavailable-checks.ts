@@ -1,7 +1,7 @@
 /** Explains why a file cannot name a documented check, and what it can use instead. */
 
 import { oneOf } from "../../../sim/parts/text/nearest.ts";
-import { checksBySystem, fuzzChecks } from "./check-systems.generated.ts";
+import { checksBySystem, fuzzChecks } from "./check-systems.ts";
 
 /** The checks of no database's list. A pattern covers all values of a check's parameters. */
 const reasons: readonly (readonly [names: RegExp, reason: string])[] = [

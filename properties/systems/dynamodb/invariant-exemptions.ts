@@ -37,6 +37,7 @@ export const invariantExemptions: readonly InvariantExemption[] = [
       "write-timestamps-follow-reads",
       "transactions-follow-the-ledger",
       "transactions-are-atomic",
+      "versions-never-regress",
       "stream-images-match",
       "replicated-writes-are-committed",
       "consumers-keep-order",

@@ -42,8 +42,8 @@ export class UnguaranteedPasses {
       const advice = concernsLoss(row)
         ? "write often, and add a network partition that cuts the leader off"
         : this.repeatedChecks.has(row.name)
-          ? "use a few keys, or add a network partition"
-          : "add workload.readBack, use a few keys, or add a network partition";
+          ? "use a few keys, and long faults such as network partitions"
+          : "use workload.readBack, a few keys, and long faults such as network partitions";
       return `quorate: ${getCheckName(row.name)} passed, but is not guaranteed (${caseName}), because ${row.notGuaranteed}. To look for a violation, ${advice}.`;
     });
   }

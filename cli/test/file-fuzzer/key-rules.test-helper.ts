@@ -284,7 +284,8 @@ const workloadRules: Record<string, KeyRule> = {
     chance: 0.5,
   },
   "workload.readBack": {
-    when: (file) => hasRequest(file, /put|add-one|delete/),
+    // An auto scaled table needs a plan, which does not count these reads.
+    when: (file) => hasRequest(file, /put|add-one|delete/) && !isProvisioned(file),
     chance: 0.15,
     value: (draw, file) => ({
       after: draw.pick(["0ms", "5ms", "200ms"]),

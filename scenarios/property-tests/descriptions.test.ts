@@ -135,7 +135,7 @@ test("a lag at the end of the workload is decided", async (t) => {
       table: { indexes: [{ partitionKey: "state" }] },
       workload: { rate: "20/s", requests: "put", items: 0 },
       duration: "2s",
-      faults: [{ at: "1500ms", crash: "index-leaders" }],
+      faults: [{ at: "1500ms", crash: "index-leaders", for: "500ms" }],
       expect: { metrics: { indexLagMax: { max } } },
     });
   t.notThrows(lag("10s"));

@@ -122,8 +122,8 @@ function explainPostponedTimeouts(run: RunConditions): string | undefined {
     : undefined;
 }
 
-/** GSIs, streams and other Regions get their changes from the groups, and wait for them. */
-const propagationExemption = anyOf(recoveryExemption, (run) =>
+/** Final reads, GSIs, streams and other Regions all wait for a group to recover. */
+const lateGroupExemption = anyOf(recoveryExemption, (run) =>
   predates(run.modelVersion, "0.7.0") ? undefined : explainPostponedTimeouts(run),
 );
 
@@ -192,7 +192,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     kind: "recovery",
     property: recoversAfterHealing,
     scope: healedScope,
-    exemption: anyOf(unsafeQuorum, lostGroup, drainedGroup, blockedFinalReads),
+    exemption: anyOf(lateGroupExemption, blockedFinalReads),
   },
   { kind: "recovery", property: groupsRecover, ...afterHealing },
   {
@@ -223,7 +223,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     property: indexesConverge,
     scope: `GSIs; ${healedScope}`,
     isRelevant: hasTable(({ indexes = [] }) => indexes.some(isGlobal)),
-    exemption: propagationExemption,
+    exemption: lateGroupExemption,
     dueAt: getConvergenceDueTime,
   },
   {
@@ -231,7 +231,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     property: regionsConverge,
     scope: `Applies to global tables. It holds ${healedScope}.`,
     isRelevant: hasGlobalTable,
-    exemption: anyOf(propagationExemption, lostOnlyCopy, expiredRecords),
+    exemption: anyOf(lateGroupExemption, lostOnlyCopy, expiredRecords),
     dueAt: getConvergenceDueTime,
     precedesFinalReads: true,
   },
@@ -241,7 +241,7 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     scope: `Applies to up to two correct consumers per stream. It holds ${healedScope}.`,
     isRelevant: ({ world }) =>
       world.instancesOf(streamConsumer).some(({ state }) => state.setup.replication === undefined),
-    exemption: anyOf(propagationExemption, lostOnlyCopy, expiredRecords, limitedConsumers),
+    exemption: anyOf(lateGroupExemption, lostOnlyCopy, expiredRecords, limitedConsumers),
     dueAt: getConvergenceDueTime,
     covers: ["consumers-caught-up"],
   },

@@ -25,7 +25,10 @@ export const invariantExemptions: readonly InvariantExemption[] = [
   { invariants: ["acknowledged-is-durable", "commits-reach-a-quorum"], exemption: weakWrites },
   { invariants: ["stream-has-each-change-once"], exemption: explainLostShards },
   // Paxos assumes that an acceptor remembers its ballot.
-  { invariants: ["promises-are-kept", "one-leader-per-ballot"], exemption: explainLyingDisk },
+  {
+    invariants: ["promises-are-kept", "one-leader-per-ballot", "followers-honor-leases"],
+    exemption: explainLyingDisk,
+  },
   {
     // Once a committed record is replaced, replicas differ, and a split or a step of a transaction
     // can be undone after others have acted on it.
@@ -37,6 +40,7 @@ export const invariantExemptions: readonly InvariantExemption[] = [
       "write-timestamps-follow-reads",
       "transactions-follow-the-ledger",
       "transactions-are-atomic",
+      "one-transaction-per-item",
       "versions-never-regress",
       "stream-images-match",
       "replicated-writes-are-committed",

@@ -4,9 +4,10 @@
  * charges that follow from the table's definition.
  */
 
+import { splitTransactions } from "../../properties/history-analysis/single-item-operations.ts";
 import { billedUnits } from "../../properties/metrics/cost-measures.ts";
 import type { Usage, UsedUnits } from "../../properties/results/bills.ts";
-import type { Operation } from "../../sim/client/history.ts";
+import { isWrite, type Operation } from "../../sim/client/history.ts";
 import { countArrivals } from "../../sim/client/workload/arrivals.ts";
 import type { MixKind } from "../../sim/client/workload/mix.ts";
 import { isRecorded, type Workload } from "../../sim/client/workload/workload.ts";
@@ -99,13 +100,15 @@ function computeExpectedUnits({
 }: TableRun): readonly UsedUnits[] {
   const listPlannedUnits = () => (planned ? scalePlannedUnits(planned, usage) : usage.units);
   if (usage.throttled > 0 || planned?.growingReads) return listPlannedUnits();
-  const expectedCounts = countExpectedRequests(workloads, usage.length);
-  if (expectedCounts === undefined) return usage.units;
   const actualCounts = new Map<OperationKind, number>();
   for (const { kind, phase, retryOf, range } of operations) {
     if (phase !== "load" || retryOf !== undefined || range?.pageOf !== undefined) continue;
     actualCounts.set(kind, (actualCounts.get(kind) ?? 0) + 1);
   }
+  const expectedCounts = workloads.some(({ readBack }) => readBack)
+    ? addOmittedReadBacks(actualCounts, workloads, operations, usage.length)
+    : countExpectedRequests(workloads, usage.length);
+  if (expectedCounts === undefined) return usage.units;
   if ([...expectedCounts].some(([kind, count]) => count > 0 && !actualCounts.has(kind)))
     return listPlannedUnits();
   const measured = { read: 0, write: 0 };
@@ -126,6 +129,28 @@ function computeExpectedUnits({
 }
 
 type OperationKind = Operation["kind"];
+
+/** The last writes of a run are not read back, but those of a month are. */
+function addOmittedReadBacks(
+  counts: ReadonlyMap<OperationKind, number>,
+  workloads: readonly Workload[],
+  operations: readonly Operation[],
+  length: number,
+): ReadonlyMap<OperationKind, number> | undefined {
+  const delays = new Set(workloads.map(({ readBack }) => readBack?.after));
+  // The history does not say which workload a write belongs to.
+  if (delays.size > 1) return undefined;
+  const [after = 0] = delays;
+  const omitted = splitTransactions(operations).filter(
+    (each) =>
+      each.phase === "load" &&
+      each.outcome === "ok" &&
+      isWrite(each) &&
+      each.completed! + after >= length,
+  );
+  const kind = workloads.some((each) => !isRecorded(each) && each.queries?.index) ? "query" : "get";
+  return new Map([[kind, (counts.get(kind) ?? 0) + omitted.length]]);
+}
 
 /** The request types that send exactly one operation, not counting retries and later pages. */
 const operationKinds: { readonly [Kind in MixKind]?: OperationKind } = {
@@ -150,8 +175,7 @@ function countExpectedRequests(
 ): ReadonlyMap<OperationKind, number> | undefined {
   const counts = new Map<OperationKind, number>();
   for (const workload of workloads) {
-    if (isRecorded(workload) || workload.arrivals.kind !== "open" || workload.readBack)
-      return undefined;
+    if (isRecorded(workload) || workload.arrivals.kind !== "open") return undefined;
     const weights = (Object.entries(workload.mix) as [MixKind, number][]).filter(
       ([, weight]) => weight > 0,
     );
@@ -160,8 +184,9 @@ function countExpectedRequests(
     for (const [type, weight] of weights) {
       const kind = operationKinds[type];
       if (kind === undefined) return undefined;
-      const segments = type === "scan" ? (workload.scans?.segments ?? 1) : 1;
-      counts.set(kind, (counts.get(kind) ?? 0) + (requests * segments * weight) / total);
+      const batch = type === "get" || type === "put" || type === "delete" ? workload.batch : 1;
+      const operations = (type === "scan" ? workload.scans?.segments : batch) ?? 1;
+      counts.set(kind, (counts.get(kind) ?? 0) + (requests * operations * weight) / total);
     }
   }
   return counts;

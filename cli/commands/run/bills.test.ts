@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test from "ava";
 import {
@@ -84,4 +84,31 @@ test("the bill for a table with an index and a stream matches the run's metrics"
   t.true(line("storage").run > 30 && line("storage").run < 30.1);
   t.true(line("storage").onDemand >= 1.25 && line("storage").onDemand < 1.28);
   t.deepEqual(untold, ["the index storage that existed before the run"]);
+});
+
+test("the monthly bill counts each item of a batch, and every read of readBack", async (t) => {
+  const { type, directory } = createTestCli(t);
+  const getMonthlyCost = async (workload: string): Promise<number> => {
+    const file = `systems: dynamodb
+table: { partitionKey: id }
+workload: { rate: 100, requests: put, itemBytes: 500B, ${workload} }
+duration: 4s`;
+    writeFileSync(join(directory, "file.yaml"), file);
+    const { out } = await type(
+      "run",
+      "file.yaml",
+      "--seed",
+      "1",
+      "--no-report",
+      "--bill",
+      "--json",
+    );
+    return JSON.parse(out).bill.cases[0].month.onDemand;
+  };
+  const isNear = (one: number, other: number) => Math.abs(one / other - 1) < 0.03;
+  t.true(isNear(await getMonthlyCost("batch: 10"), await getMonthlyCost("keys: 1000")));
+  const [early, late] = ["0ms", "3s"].map(
+    (after) => `reads: strong, readBack: { after: ${after} }`,
+  );
+  t.true(isNear(await getMonthlyCost(early!), await getMonthlyCost(late!)));
 });

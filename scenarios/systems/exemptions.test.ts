@@ -63,3 +63,13 @@ for (const database of databaseNames) {
     t.deepEqual(hidden, []);
   });
 }
+
+const earlierAlarms = [
+  [2_006, "a leader with a slow clock may serve keys that a split has moved"],
+  [2_017, "the final reads wait for a Region whose clock stepped back"],
+] as const;
+
+for (const [seed, title] of earlierAlarms)
+  test(title, (t) =>
+    t.deepEqual(listAlarms(simulate(drawExemptRun("dynamodb", seed), { seed })), []),
+  );

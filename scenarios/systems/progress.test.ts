@@ -147,3 +147,14 @@ test("a stream may lag in a run that exceeds its event budget", (t) => {
   const released = mapScenario(scenario, getReleaseAdapter({ version: "0.6.0" }).adaptScenario);
   t.is(simulate(released, { seed: 840_815 }).verdict, "unknown");
 });
+
+const lateRecoveries = [
+  ["dynamodb", 971_062, "a distant replica that is still catching up"],
+  ["dynamo", 971_252, "a probe of a peer whose half-open connection a final read found"],
+  ["mongodb", 971_137, "a primary that was asked to step down and has no successor"],
+] as const;
+
+for (const [name, seed, subject] of lateRecoveries)
+  test(`a run waits for ${subject}`, (t) => {
+    t.is(simulate(fuzzScenario(name, fuzzGenerators.get(name)!), { seed }).verdict, "holds");
+  });

@@ -4,6 +4,7 @@
  * "ring-joined". `config.copies`, `config.reads` and `config.writes` are N, R and W.
  */
 
+import { predates } from "../../../sim/kernel/model-version.ts";
 import { node } from "../../../sim/systems/dynamo/node.ts";
 import type { NodeSetup } from "../../../sim/systems/dynamo/state.ts";
 import type { Version } from "../../../sim/systems/dynamo/versions.ts";
@@ -45,6 +46,17 @@ export function getRecoveryDueTime(run: RunConditions): number {
   const lastJoin = joinTimes ? Math.max(...Object.values(joinTimes)) : config.joinAfter;
   const joinDelay = Math.max(0, lastJoin + boundClockSkew(run.faults) - run.loadEnds);
   return recovered + joinDelay + computeGossipTime(config, machines.length);
+}
+
+/** A final read can be the first to use a half-open connection, and so mark a healthy peer as failed. */
+export function getPeerRecoveryDueTime(run: RunConditions): number {
+  const failedAt = predates(run.modelVersion, "0.7.0")
+    ? undefined
+    : run.lastMarked.get("peer-failed");
+  const { peerProbeInterval, peerTimeout } = getSetup(run).config;
+  const probedAt =
+    Math.min(failedAt ?? -Infinity, run.plannedEnd) + peerProbeInterval + peerTimeout;
+  return Math.max(getRecoveryDueTime(run), probedAt);
 }
 
 const mayHaveMissedWrites = ({ faults, marks }: RunConditions): boolean =>

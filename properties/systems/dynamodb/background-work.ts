@@ -3,6 +3,7 @@
  * how long a run waits for the system to converge. A mark is a named event that a role reports.
  */
 
+import { predates } from "../../../sim/kernel/model-version.ts";
 import { minutes, type SimTime, seconds, toSeconds } from "../../../sim/kernel/time.ts";
 import { visitBetween } from "../../../sim/parts/collections/ordered-map.ts";
 import { recordAt } from "../../../sim/parts/replication/replicated-log.ts";
@@ -87,9 +88,28 @@ export const getTransactionDueTime = (run: RunConditions): number =>
  */
 const replicationWeight = 100;
 
-/** Counts the changes and items that GSIs lack and the stream records that consumers have not processed. */
+/** Counts the committed records that replicas have yet to learn. A distant one can take long. */
+function countMissingRecords(world: World): number {
+  const groups = new Map<string | undefined, { last: number; members: number; total: number }>();
+  for (const { state } of world.instancesOf(replica)) {
+    const { committed, setup } = state;
+    if (predates(setup.config.modelVersion, "0.7.0")) return 0;
+    const { last = 0, members = 0, total = 0 } = groups.get(setup.partition) ?? {};
+    const group = {
+      last: Math.max(last, committed),
+      members: members + 1,
+      total: total + committed,
+    };
+    groups.set(setup.partition, group);
+  }
+  let missing = 0;
+  for (const { last, members, total } of groups.values()) missing += last * members - total;
+  return missing;
+}
+
+/** Counts what replicas and GSIs lack, and the stream records that consumers have not processed. */
 export function measureBacklog(world: World, usesEarlierWaits = false): number {
-  let backlog = 0;
+  let backlog = countMissingRecords(world);
   for (const { state } of world.instancesOf(streamConsumer)) {
     if (isStandingBy(state)) continue;
     const weight = state.setup.replication === undefined ? 1 : replicationWeight;

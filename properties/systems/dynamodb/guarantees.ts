@@ -108,21 +108,24 @@ const healedScope =
  * A replica measures its timeouts on its own clock, so a long step backward postpones its return to
  * the group. The run still waits until convergence is due.
  */
-function explainPostponedTimeouts(run: RunConditions): string | undefined {
-  const { faults, settings, world } = run;
-  const isBehind = faults.some(
-    (fault) =>
-      fault.kind === "clock-jump" &&
-      fault.machine.startsWith("storage-") &&
-      -fault.by > dynamodbTiming(settings).failover &&
-      fault.from - fault.by + dynamodbTiming(settings).recovery > world.now,
+function findPostponedRecovery({ faults, settings }: RunConditions): number {
+  const { failover, recovery } = dynamodbTiming(settings);
+  const ends = faults.flatMap((fault) =>
+    fault.kind === "clock-jump" && fault.machine.startsWith("storage-") && -fault.by > failover
+      ? fault.from - fault.by + recovery
+      : [],
   );
-  return isBehind && world.now >= getConvergenceDueTime(run)
+  return Math.max(...ends);
+}
+
+function explainPostponedTimeouts(run: RunConditions): string | undefined {
+  const { now } = run.world;
+  return now < findPostponedRecovery(run) && now >= getConvergenceDueTime(run)
     ? "a clock stepped so far back that a replica's timeouts had not expired when the run ended"
     : undefined;
 }
 
-/** Final reads, GSIs, streams and other Regions all wait for a group to recover. */
+/** Final reads, GSIs and streams all wait for a group to recover. */
 const lateGroupExemption = anyOf(recoveryExemption, (run) =>
   predates(run.modelVersion, "0.7.0") ? undefined : explainPostponedTimeouts(run),
 );
@@ -231,8 +234,12 @@ export const dynamodbGuarantees: readonly Guarantee[] = [
     property: regionsConverge,
     scope: `Applies to global tables. It holds ${healedScope}.`,
     isRelevant: hasGlobalTable,
-    exemption: anyOf(lateGroupExemption, lostOnlyCopy, expiredRecords),
-    dueAt: getConvergenceDueTime,
+    exemption: anyOf(recoveryExemption, lostOnlyCopy, expiredRecords),
+    // Final reads that did not wait would take a write that is still on its way for a lost one.
+    dueAt: (run) =>
+      predates(run.modelVersion, "0.7.0")
+        ? getConvergenceDueTime(run)
+        : Math.max(getConvergenceDueTime(run), findPostponedRecovery(run)),
     precedesFinalReads: true,
   },
   {

@@ -76,7 +76,13 @@ export const invariantExemptions: readonly InvariantExemption[] = [
   },
   {
     // A replaced leader serves, without the later commits, for as long as its clock shows a lease.
-    invariants: ["lease-exclusion", "leader-has-all-committed", "followers-honor-leases"],
+    // That includes the keys that a later split has given to another partition.
+    invariants: [
+      "lease-exclusion",
+      "leader-has-all-committed",
+      "followers-honor-leases",
+      "keys-have-one-owner",
+    ],
     exemption: (run, failedAt) =>
       unsafeLeases(keepRecentClockFaults(run, readDuration(run.settings, "leaderLease"), failedAt)),
   },

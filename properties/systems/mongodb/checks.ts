@@ -21,7 +21,7 @@ import {
   groupReplicaSets,
   locateDocuments,
 } from "./copies.ts";
-import { mongodbGuarantees, mongodbTiming } from "./guarantees.ts";
+import { mongodbGuarantees } from "./guarantees.ts";
 import { mongodbCommitPointIsSafe } from "./invariants/mongodb-commit-point-is-safe.ts";
 import { mongodbDocumentsMatchOplog } from "./invariants/mongodb-documents-match-oplog.ts";
 import { mongodbIsolatedPrimariesStepDown } from "./invariants/mongodb-isolated-primaries-step-down.ts";
@@ -38,6 +38,7 @@ import { mongodbWritesApplyOnce } from "./invariants/mongodb-writes-apply-once.t
 import { mongodbWritesMeetWriteConcern } from "./invariants/mongodb-writes-meet-write-concern.ts";
 import { recordMongodb } from "./metrics.ts";
 import { recordReplicaLag } from "./replica-lag.ts";
+import { mongodbTiming } from "./timing.ts";
 import * as pictures from "./visualization.ts";
 
 /**

@@ -2,11 +2,10 @@
 
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
 import { stopsMachine } from "../../../sim/faults/schedule.ts";
-import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
-import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
+import { seconds } from "../../../sim/kernel/time.ts";
 import { clientDriver } from "../../../sim/systems/mongodb/driver/client-driver.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
-import { boundSlowFlushes, explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
+import { explainLyingDisk } from "../../checks/exemptions/disk-exemptions.ts";
 import {
   dropEarlierDiskFaults,
   exemptEachItem,
@@ -21,14 +20,8 @@ import { recoversAfterHealing } from "../../checks/histories/recovers-after-heal
 import { scansAreComplete } from "../../checks/histories/scans-are-complete.ts";
 import { transactionsSerializable } from "../../checks/histories/transactions-serializable.ts";
 import type { LoggedWrite } from "../../checks/linearizability/logged-order.ts";
-import {
-  type Guarantee,
-  getHealingTime,
-  type RunConditions,
-  type SettingValues,
-} from "../../contracts/guarantee.ts";
+import { type Guarantee, getHealingTime, type RunConditions } from "../../contracts/guarantee.ts";
 import type { World } from "../../contracts/property.ts";
-import type { Timing } from "../../contracts/timing.ts";
 import { onRewrittenHistory } from "../../history-analysis/history-rewrite.ts";
 import { splitTransactions } from "../../history-analysis/single-item-operations.ts";
 import { toCheckId } from "../../results/check-aliases.ts";
@@ -37,33 +30,7 @@ import { mongodbMembersConverge } from "./finals/mongodb-members-converge.ts";
 import { trackOplogs } from "./oplog-tree.ts";
 import { mongodbProgress } from "./progress.ts";
 import { getDefaultWriteConcern, isWriteMajority } from "./rules/write-concern.ts";
-
-export function mongodbTiming(settings: SettingValues): Timing {
-  const read = (name: string): Duration => parseDuration(settings[name]!)!;
-  const [electionTimeout, buffer] = [read("electionTimeout"), read("oplogTimeoutBuffer")];
-  // After a silent failure, the new primary can wait for a heartbeat to time out, and the other
-  // secondaries wait for their fetch and its retry. A heartbeat then reports their position.
-  const catchUp = electionTimeout + read("heartbeatTimeout");
-  const sourceChange = Math.round(electionTimeout / 2) + 2 * buffer + read("oplogRetryTimeout");
-  const failover = (Math.max(catchUp, sourceChange) +
-    read("memberHeartbeatInterval") +
-    read("stepUpTime")) as Duration;
-  // A request to a silent member hangs until the driver's monitor times out.
-  const monitorTimeout = read("heartbeatFrequency") + read("connectTimeout");
-  return {
-    failover,
-    // The extra 1.5 s allows for driver discovery and the split votes that short election timeouts
-    // cause.
-    recovery: (Math.max(3 * failover, monitorTimeout) +
-      read("maxApplyDelay") +
-      read("journalCommitInterval") +
-      ms(1_500)) as Duration,
-    rebuild: (3 * failover) as Duration,
-    // Allow large clock faults, because no guarantee depends on clocks.
-    clockStep: failover,
-    clockDrift: 100_000,
-  };
-}
+import { getConvergenceDueTime, getDueTime } from "./timing.ts";
 
 /**
  * Marks all writes and transactions as linearizable. Transactions are linearizable for each
@@ -147,7 +114,7 @@ export const mongodbGuarantees: readonly Guarantee[] = [
     property: mongodbMembersConverge,
     scope: healingScope,
     exemption: explainNoRecovery,
-    dueAt: (run) => getDueTime(run, run.loadEnds),
+    dueAt: getConvergenceDueTime,
   },
   {
     kind: "recovery",
@@ -282,16 +249,6 @@ function explainNoRecovery(run: RunConditions): string | undefined {
     }
   }
   return explainLyingDisk(run);
-}
-
-/** A graceful shutdown or a slow flush can outlast its fault, and recovery begins only afterward. */
-function getDueTime(run: RunConditions, from: number): number {
-  const { faults, settings } = run;
-  const shutdown = parseDuration(settings.shutdownTimeout!)!;
-  const shutdowns = faults.flatMap((fault) =>
-    fault.kind === "restart" ? fault.from + shutdown : [],
-  );
-  return Math.max(from, boundSlowFlushes(run), ...shutdowns) + mongodbTiming(settings).recovery;
 }
 
 /**

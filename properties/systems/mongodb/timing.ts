@@ -1,0 +1,56 @@
+/** How long MongoDB may take to fail over and to recover. */
+
+import { predates } from "../../../sim/kernel/model-version.ts";
+import { type Duration, ms, seconds } from "../../../sim/kernel/time.ts";
+import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
+import { boundSlowFlushes } from "../../checks/exemptions/disk-exemptions.ts";
+import type { RunConditions, SettingValues } from "../../contracts/guarantee.ts";
+import type { Timing } from "../../contracts/timing.ts";
+
+export function mongodbTiming(settings: SettingValues): Timing {
+  const read = (name: string): Duration => parseDuration(settings[name]!)!;
+  const [electionTimeout, buffer] = [read("electionTimeout"), read("oplogTimeoutBuffer")];
+  // After a silent failure, the new primary can wait for a heartbeat to time out, and the other
+  // secondaries wait for their fetch and its retry. A heartbeat then reports their position.
+  const catchUp = electionTimeout + read("heartbeatTimeout");
+  const sourceChange = Math.round(electionTimeout / 2) + 2 * buffer + read("oplogRetryTimeout");
+  const failover = (Math.max(catchUp, sourceChange) +
+    read("memberHeartbeatInterval") +
+    read("stepUpTime")) as Duration;
+  // A request to a silent member hangs until the driver's monitor times out.
+  const monitorTimeout = read("heartbeatFrequency") + read("connectTimeout");
+  return {
+    failover,
+    // The extra 1.5 s allows for driver discovery and the split votes that short election timeouts
+    // cause.
+    recovery: (Math.max(3 * failover, monitorTimeout) +
+      read("maxApplyDelay") +
+      read("journalCommitInterval") +
+      ms(1_500)) as Duration,
+    rebuild: (3 * failover) as Duration,
+    // Allow large clock faults, because no guarantee depends on clocks.
+    clockStep: failover,
+    clockDrift: 100_000,
+  };
+}
+
+/** A graceful shutdown or a slow flush can outlast its fault, and recovery begins only afterward. */
+export function getDueTime(run: RunConditions, from: number): number {
+  const { faults, settings } = run;
+  const shutdown = parseDuration(settings.shutdownTimeout!)!;
+  const shutdowns = faults.flatMap((fault) =>
+    fault.kind === "restart" ? fault.from + shutdown : [],
+  );
+  return Math.max(from, boundSlowFlushes(run), ...shutdowns) + mongodbTiming(settings).recovery;
+}
+
+/** The default of `secondaryCatchUpPeriodSecs` in replSetStepDown. */
+const catchUpPeriod = seconds(10);
+
+/** A primary that is asked to step down and finds no successor accepts no write for a while. */
+export function getConvergenceDueTime(run: RunConditions): number {
+  const stepDowns = (predates(run.modelVersion, "0.7.0") ? [] : run.faults).flatMap((fault) =>
+    fault.kind === "step-down" ? fault.from + catchUpPeriod : [],
+  );
+  return getDueTime(run, Math.max(run.loadEnds, ...stepDowns));
+}

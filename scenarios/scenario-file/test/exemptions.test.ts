@@ -132,3 +132,15 @@ duration: 10s`);
   for (const drift of [-10_000, 950_000])
     t.like(await findStepDown(drift), { verdict: "holds", notGuaranteed: undefined });
 });
+
+test("a lying disk had an effect if a crash after the fault lost its writes", async (t) => {
+  const { verdict, cases } = await run(`systems: [postgres]
+workload: { rate: 10/s, writes: 100%, keys: 300 }
+faults:
+  - { at: 1s, lost-unsynced-writes: [storage-a, storage-b, storage-c], confirmedToo: true, for: 2s }
+  - { at: 3005ms, crash: [storage-a, storage-b, storage-c], for: 1s }
+duration: 5s
+expect: { metrics: { lost: { min: 1 } } }`);
+  t.is(verdict, "holds");
+  t.notRegex(cases[0]!.warnings?.join() ?? "", /no effect/);
+});

@@ -1,5 +1,6 @@
 /** Reports the scenario's own faults that affected nothing, so that no expectation passes untested. */
 
+import { listLossyDisks } from "../../../../properties/checks/exemptions/disk-exemptions.ts";
 import type { CaseFacts } from "../../../../properties/results/case-facts.ts";
 import { getMetrics } from "../../../../properties/results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../../../../properties/results/run-result.ts";
@@ -28,11 +29,15 @@ export function listFaultEffects(
   simulation: Simulation,
 ): FaultEffects {
   const counts = simulation.countFaultEffects();
+  // A crash can lose falsely flushed writes after the fault has ended.
+  const falseFlushes = simulation.world.falseFlushes?.();
+  const lossy = new Set<FaultSpec>(listLossyDisks({ faults: schedule, falseFlushes }));
   const finished = schedule.flatMap((spec, position) => {
     const { index = Number.POSITIVE_INFINITY, written = spec } = origins?.get(spec) ?? {};
     const hasEnded =
       spec.from < loadEnds && Math.min(getFaultEnd(spec), loadEnds) <= simulation.now;
-    return index < writtenFaults && hasEnded ? { written, count: counts[position]! } : [];
+    const count = counts[position]! || Number(lossy.has(spec));
+    return index < writtenFaults && hasEnded ? { written, count } : [];
   });
   const empty = emptyFaults.map((written) => ({ written, count: 0 }));
   // An entry with a list of machines or zones gives faults that differ only in their target.

@@ -93,6 +93,7 @@ export type {
   CaseRecording,
   FaultBand,
   Headings,
+  IdenticalRun,
   MeasuredCase,
   RunCapacity,
   RunChange,

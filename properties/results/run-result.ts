@@ -159,6 +159,7 @@ export interface CaseResult {
   readonly identicalTo?: IdenticalRun;
 }
 
+/** An earlier case with the same fingerprint and metrics. */
 export interface IdenticalRun {
   /** The earlier case, as the output names it. */
   readonly label: string;

@@ -105,7 +105,7 @@ test("initial items are not counted as acknowledged writes", async (t) => {
   const file = createWipeFile("3s").replace("writes: 1, keys: 3", "keys: 100, items: 100");
   t.regex(
     await print(t, `${file}expect: { holds: acknowledged-writes-survive }`),
-    /lost \d+ of \d\d acknowledged writes and \d+ preloaded items/,
+    /lost \d+ among \d\d acknowledged writes and \d+ preloaded items/,
   );
 });
 

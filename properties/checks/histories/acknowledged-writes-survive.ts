@@ -52,7 +52,7 @@ export const acknowledgedWritesSurvive = defineHistoryCheck({
       verdict: "broken",
       checked,
       count: lost.length,
-      reason: `lost ${lost.length} of ${counted(readBack, "acknowledged write")}${preloadNote}; ${evidence}`,
+      reason: `lost ${lost.length} ${preloaded === 0 ? "of" : "among"} ${counted(readBack, "acknowledged write")}${preloadNote}; ${evidence}`,
       ...(first.completed === undefined ? {} : { at: first.completed }),
       operations: lost.slice(0, 10).map(({ request }) => request),
     };

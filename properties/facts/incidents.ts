@@ -181,8 +181,9 @@ function draftStaleReads({
   history,
   result,
 }: IncidentInputs): readonly IncidentDraft[] {
-  const { lags = [] } = result.facts;
-  const isAsynchronous = lags.some(({ kind }) => kind === "index");
+  const { lags = [], queries = [] } = result.facts;
+  const isAsynchronous =
+    lags.some(({ kind }) => kind === "index") && !queries.some(({ isLocal }) => isLocal);
   const rolledBack: ReadonlySet<number> | undefined = history.scopes?.rolledBack;
   const isLost = ({ missed = -1 }: StaleRequest) => rolledBack?.has(missed);
   return [...groupBy(stale, (read) => `${read.source} ${isLost(read)}`)].flatMap(([, reads]) => {

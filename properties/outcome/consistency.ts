@@ -224,7 +224,9 @@ function listStaleReads(
       createProblem(
         describeStaleQueries(each),
         "staleness",
-        each.source === "index" && isIndexLagging ? qualify(staleCauses.index, "index") : undefined,
+        each.source === "index" && !each.isLocal && isIndexLagging
+          ? qualify(staleCauses.index, "index")
+          : undefined,
       ),
     );
   // Results from earlier releases have only curves, which cover too few reads to quote a share.

@@ -191,6 +191,8 @@ export interface QueryFacts {
   readonly unchecked: number;
   /** Set if none observed an item that the workload had written. */
   readonly lacksEvidence?: true;
+  /** Set if all of them read an LSI, so that no index lag explains a stale one. */
+  readonly isLocal?: true;
 }
 
 export interface StalenessFacts {

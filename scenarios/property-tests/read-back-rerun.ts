@@ -14,15 +14,17 @@ import { type SampleRun, tryToBuild } from "./sample.ts";
  * stale even at Cassandra's QUORUM.
  *
  * @param chosen the positions of the cases that need the repetition
+ * @param isSession the checks concern what one client sees, so the writer itself must read
  * @returns undefined if the reads would change what the property states
  */
 export function addReadBack(
   { scenario, source }: SampleRun,
   chosen: ReadonlySet<number>,
+  isSession: boolean,
 ): Scenario | undefined {
   const cases = scenario.cases.filter((_, index) => chosen.has(index));
   if (!cases.every((each) => readsAtRandom(scenario, each))) return undefined;
-  const remote = scenario.cases.every((each) => hasClientsInRegions(scenario, each));
+  const remote = !isSession && scenario.cases.every((each) => hasRemoteClients(scenario, each));
   if (source !== undefined)
     return tryToBuild(changeDescription(source.data, remote), source.options);
   const change = (workload: Workload): Workload => {
@@ -55,12 +57,14 @@ function readsAtRandom(scenario: Scenario, scenarioCase: Case): boolean {
   );
 }
 
-function hasClientsInRegions(scenario: Scenario, scenarioCase: Case): boolean {
+function hasRemoteClients(scenario: Scenario, scenarioCase: Case): boolean {
   const { tenants, topology } = listClientGroups(scenario, scenarioCase);
   const hasClients = (name: string) =>
     topology.zones.some((zone) => zone.name === name && zone.clients) ||
     tenants.some(({ zones }) => zones[name]);
-  return Object.values(topology.regions ?? {}).filter((zones) => zones.some(hasClients)).length > 1;
+  const regions = Object.values(topology.regions ?? {});
+  const sites = regions.length > 1 ? regions : topology.zones.map(({ name }) => [name]);
+  return sites.filter((zones) => zones.some(hasClients)).length > 1;
 }
 
 function changeDescription(description: JsonObject, remote: boolean): JsonObject {

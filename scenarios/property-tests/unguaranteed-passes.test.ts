@@ -75,6 +75,15 @@ test("Dynamo at R = W = 1 has stale reads, in a case with its own workload", asy
   await requireRerunFailure(t, draw({ systems: "dynamo:R1W1", cases, expect: fresh }));
 });
 
+test("another zone reads, unless the check is about one client's session", async (t) => {
+  const getReadBack = async (systems: string, expect: object) =>
+    (await requireRerunFailure(t, draw({ systems, workload: { rate: 20 }, expect }))).workload
+      .readBack;
+  t.like(await getReadBack("cassandra:ONE", limit("staleReads", 0)), { remote: true });
+  const session = { holds: "eventual-reads-are-causal" };
+  t.deepEqual(await getReadBack("dynamodb:eventual", session), { after: "0ms" });
+});
+
 test("a scenario in code is repeated too", (t) => {
   const built = buildScenario({ systems: "dynamodb:eventual", duration: "4s", expect: fresh });
   const property = () =>

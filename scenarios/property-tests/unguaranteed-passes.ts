@@ -8,6 +8,8 @@ import { runOnce, type Sample, type SampleRun } from "./sample.ts";
 /** How many passing draws of each system are repeated. */
 const rerunsPerSystem = 3;
 
+const sessionChecks = /-reads-are-(causal|monotonic)$/;
+
 interface Pass {
   readonly caseIndex: number;
   readonly row: PropertyResult;
@@ -59,7 +61,8 @@ export function repeatWithReadBack(sample: Sample): Sample | undefined {
   if (sample.kind !== "holds") return undefined;
   const passes = listPasses(sample).filter(({ row }) => !concernsLoss(row));
   const cases = new Set(passes.map(({ caseIndex }) => caseIndex));
-  const changed = cases.size > 0 ? addReadBack(sample, cases) : undefined;
+  const isSession = passes.some(({ row }) => sessionChecks.test(getCheckName(row.name)));
+  const changed = cases.size > 0 ? addReadBack(sample, cases, isSession) : undefined;
   if (changed === undefined) return undefined;
   const run = runOnce(changed, sample.result.seed, []);
   for (const { caseIndex, row: passed } of passes) {

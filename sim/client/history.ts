@@ -212,6 +212,8 @@ export interface IndexDefinition {
   readonly table: string | undefined;
   readonly name: string;
   readonly isKeysOnly?: boolean;
+  /** An LSI, which each write updates together with its item. */
+  readonly isLocal?: boolean;
   /** Returns undefined if the attributes of the put or update give the item no entry. */
   findEntry(write: Operation): Pick<PageItem, "key" | "sort"> | undefined;
 }

@@ -43,9 +43,11 @@ export function checkQueries(
   if (queries.size === 0) return { facts: [], stale, missing, revisedPages };
   const items = indexWrittenItems(history);
   const views = new Map<string, View>();
+  const findIndex = ({ item, range }: Operation) =>
+    indexes.find(({ table, name }) => name === range?.index && table === item?.table);
   const checkPages = (pages: readonly Operation[]): Findings => {
     const { item, range, kind } = pages[0]!;
-    const index = indexes.find(({ table, name }) => name === range!.index && table === item?.table);
+    const index = findIndex(pages[0]!);
     const name = `${kind} ${item?.table} ${range!.index}`;
     const view = views.get(name) ?? new View(items, pages[0]!, index);
     views.set(name, view);
@@ -76,6 +78,7 @@ export function checkQueries(
       incomplete: count(({ omitted }) => omitted?.count),
       withoutOwnWrite: count(({ omitted }) => omitted?.own),
       unchecked: count(({ omitted }) => omitted === undefined),
+      ...(group.every(([first]) => findIndex(first!)?.isLocal) && { isLocal: true }),
       ...(stale.length === before &&
         !hasObservedWrite(history.operations, group.flat()) && { lacksEvidence: true }),
     };

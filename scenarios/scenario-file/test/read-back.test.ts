@@ -1,4 +1,5 @@
 import test from "ava";
+import { describeCaseOutcome } from "../../../properties/outcome/outcome.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { ms } from "../../../sim/kernel/time.ts";
 import { compare } from "../../comparison/compare.ts";
@@ -88,6 +89,21 @@ test("the workload's index is queried for the written key, and a delete gets a g
       name,
     );
     t.is(metric("indexQueriesMissingItems"), 0);
+  }
+});
+
+test("a stale query of an LSI is not blamed on the lag of the table's GSI", async (t) => {
+  const indexes = "[{ name: gsi, partitionKey: title }, { name: lsi, sortKey: language }]";
+  const rest = `table: { partitionKey: id, sortKey: part, indexes: ${indexes} }\nduration: 2s`;
+  for (const index of ["gsi", "lsi"]) {
+    const workload = `rate: 50, requests: put, index: ${index}, readBack: { after: 0ms }`;
+    const [result] = simulate(await parseScenario(file("dynamodb", workload, rest))).cases;
+    t.true(result!.metrics!.staleQueries! > 0);
+    const output = JSON.stringify([
+      describeCaseOutcome(result!).consistency,
+      result!.facts!.incidents,
+    ]);
+    t.is(output.includes("updated asynchronously"), index === "gsi");
   }
 });
 

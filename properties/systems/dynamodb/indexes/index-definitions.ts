@@ -20,6 +20,7 @@ export const listIndexes = ({ world }: RunConditions): readonly IndexDefinition[
         (index): IndexDefinition => ({
           table,
           name: index.name,
+          isLocal: index.kind === "local",
           isKeysOnly: index.projection === "keys-only",
           findEntry(write) {
             const { key, sort } = getOperationItem(write);

@@ -47,7 +47,7 @@ export function setUpReadBack(
   if (readers.length > 0) return { ...local, ...readers[peer % readers.length]! };
   throw new RangeError(
     hasRegions
-      ? "readBack.remote needs clients in two Regions: add clients to another one, as allRegions does for a table"
+      ? "readBack.remote needs clients in two Regions: add a tenant or clients in another one, or give the table allRegions"
       : "readBack.remote needs clients in two zones: add clients to another one",
   );
 }

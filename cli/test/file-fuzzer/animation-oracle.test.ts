@@ -55,7 +55,7 @@ test("a Region's lag ends with the write's arrival, and embedded text has displa
   };
   const recording = (await recordCases({ file, seed: 5 }))[0]!;
   const { text } = recording.films!["lag-1"]!.steps.at(-1)!;
-  t.regex(text, /receives it [678]\.\d+\ss after/);
+  t.regex(text, /receives it 5\.7\d\ss after/);
   const html = "<p>client-ap_south_1-ap_south_1-a-2\nap_south_1:my-table";
   t.regex(renderData("part", html, recording).markup, /client-ap-south-1-a-2\\nap-south-1:my/);
 });

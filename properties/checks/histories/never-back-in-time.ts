@@ -1,4 +1,5 @@
-import type { History } from "../../../sim/client/history.ts";
+import type { History, Operation } from "../../../sim/client/history.ts";
+import { predates } from "../../../sim/kernel/model-version.ts";
 import { toSeconds } from "../../../sim/kernel/time.ts";
 import { counted } from "../../../sim/parts/text/counted.ts";
 import {
@@ -15,6 +16,8 @@ import {
   type SessionGuarantee,
   type SessionViolation,
 } from "../../history-analysis/session-reads.ts";
+import { checkQueries } from "../../history-analysis/staleness/stale-queries.ts";
+import { checkReads as checkStaleReads } from "../../history-analysis/staleness/stale-reads.ts";
 import { toCheckId } from "../../results/check-aliases.ts";
 
 const readDescriptions: Readonly<Record<ReadType, string>> = {
@@ -100,15 +103,39 @@ function checkReads(
       isIncomplete: true,
     };
   }
-  const checked = itemsRead[type];
+  const absent = listReadsWithoutOwnItem(history, type);
+  const checked = itemsRead[type] + absent.length;
   if (checked === 0 && unversioned === 0) {
     return { verdict: "unknown", checked, reason: `no ${type} read returned an item` };
   }
   const violations = all.filter((one) => one.type === type && guarantees.includes(one.guarantee));
+  if (violations.length === 0 && absent[0] !== undefined) {
+    const { process, request, invoked, completed = invoked } = absent[0];
+    return {
+      verdict: "broken",
+      checked,
+      reason: `${absent.length} of ${counted(checked, "read")} did not find an item that the client had written; the first was by ${process} (r${request}, ${toSeconds(invoked)} s)`,
+      at: completed,
+      operations: [request],
+    };
+  }
   const problem = "returned an older version than the client had already seen";
   const finding = createFinding(violations, { checked, unversioned }, "read", problem);
   const reads = operations.filter((each) => getReadType(each) === type);
   return requireObservedWrite(finding, operations, reads, `${type} read`);
+}
+
+/** A missing item has no version, but is older than the client's own write. */
+function listReadsWithoutOwnItem(history: History, type: ReadType): readonly Operation[] {
+  if (predates(history.modelVersion, "0.7.0")) return [];
+  const gets = checkStaleReads(history).stale.filter(({ missing }) => missing === "own");
+  const pages = checkQueries(history, history.indexDefinitions ?? []).missing.filter(
+    ({ own }) => own > 0,
+  );
+  const requests = new Set([...gets, ...pages].map(({ request }) => request));
+  return history.operations.filter(
+    (each) => each.phase === "load" && requests.has(each.request) && getReadType(each) === type,
+  );
 }
 
 function createFinding(

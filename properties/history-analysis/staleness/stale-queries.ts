@@ -54,7 +54,8 @@ export function checkQueries(
     if (index?.isKeysOnly) for (const page of pages) revisedPages.set(page, view.revise(page));
     const omitted = view.findOmitted(pages);
     const type = getReadType(pages[0]!);
-    if (type && omitted?.count) missing.push({ type, count: omitted.count, own: omitted.own });
+    if (type && omitted?.count)
+      missing.push({ request: pages[0]!.request, type, count: omitted.count, own: omitted.own });
     const missed = view.findMissedWrite(pages);
     return { isOutdated: missed !== undefined, omitted, missed: missed ?? omitted?.write };
   };
@@ -256,6 +257,8 @@ class View {
 
 /** The items that a read should have returned and did not. They have no version to compare. */
 export interface MissingItems {
+  /** For a query or scan, its first page. */
+  readonly request?: number;
   readonly type: ReadType;
   readonly count: number;
   /** Those that the read's own client had written. */

@@ -185,7 +185,7 @@ const statedLimits: readonly (readonly [RegExp, Partial<NumericKey>])[] = [
   [/[bB]andwidth #MB/, { min: 1e-6, max: 8e9 }],
   [/(failBackAfter|repair) /, { min: 1e-6, max: 9e9 }],
   [/^faults.0.at|app.until/, { min: 1e-6, max: 2.999_999 }],
-  [/app.from|rate .*:#s/, { max: 2.999_999 }],
+  [/app.from|readBack.after|rate .*:#s/, { max: 2.999_999 }],
   [/^faults.0.(for|every)/, { max: 1.999_999 }],
   [/^faults.0.until/, { min: 1, max: 3 }],
   [/^faults.0.(delay|jitter|slow-link)/, { max: 1_800 }],

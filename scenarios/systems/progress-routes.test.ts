@@ -108,3 +108,8 @@ test("a fuzz run of version 0.5.0 keeps its lasting outage and gets no lasting o
   t.like(listFaults(fuzzGenerators, 7).at(-1), { kind: "one-way-cut" });
   t.deepEqual(listFaults(databases, 7), listFaults(fuzzGenerators, 7).slice(0, -1));
 });
+
+test("a Dynamo coordinator that receives forwarded writes but cannot respond is no false alarm", (t) => {
+  const scenario = fuzzScenario("dynamo", fuzzGenerators.get("dynamo")!);
+  for (const seed of [973_042, 973_100]) t.is(simulate(scenario, { seed }).verdict, "holds");
+});

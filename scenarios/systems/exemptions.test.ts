@@ -65,11 +65,15 @@ for (const database of databaseNames) {
 }
 
 const earlierAlarms = [
-  [2_006, "a leader with a slow clock may serve keys that a split has moved"],
-  [2_017, "the final reads wait for a Region whose clock stepped back"],
+  ["dynamodb", 2_006, "a leader with a slow clock may serve keys that a split has moved"],
+  ["dynamodb", 2_017, "the final reads wait for a Region whose clock stepped back"],
+  ["dynamodb", 3_008, "a group that lost two disks cannot publish its last changes"],
+  ["dynamodb", 3_016, "a Region with a slow clock may serve strong reads past its lease"],
+  ["relational", 3_014, "a lock server whose disk lost a flushed record may forget its grant"],
+  ["relational", 3_042, "convergence waits for a delayed standby whose clock stepped back"],
 ] as const;
 
-for (const [seed, title] of earlierAlarms)
+for (const [database, seed, title] of earlierAlarms)
   test(title, (t) =>
-    t.deepEqual(listAlarms(simulate(drawExemptRun("dynamodb", seed), { seed })), []),
+    t.deepEqual(listAlarms(simulate(drawExemptRun(database, seed), { seed })), []),
   );

@@ -81,6 +81,7 @@ export const invariantExemptions: readonly InvariantExemption[] = [
       "lease-exclusion",
       "leader-has-all-committed",
       "followers-honor-leases",
+      "quorum-reads-respect-leases",
       "keys-have-one-owner",
     ],
     exemption: (run, failedAt) =>

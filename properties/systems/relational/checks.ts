@@ -43,6 +43,8 @@ export const relationalChecks: SystemChecks = {
       invariants: ["relational-synchronous-commits-survive"],
       exemption: explainLyingDisk,
     },
+    // The lock service, like etcd, knows after a restart only what its log has kept.
+    { invariants: ["relational-leader-lock-is-honored"], exemption: explainLyingDisk },
     {
       // A primary fences itself by its own clock.
       invariants: ["relational-old-primaries-are-fenced", "relational-promotions-are-safe"],

@@ -5,6 +5,7 @@
 
 import { isWrite, type Operation } from "../../../sim/client/history.ts";
 import { getFaultEnd } from "../../../sim/faults/schedule.ts";
+import { predates } from "../../../sim/kernel/model-version.ts";
 import { type Duration, seconds } from "../../../sim/kernel/time.ts";
 import { recordsBetween } from "../../../sim/parts/replication/replicated-log.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
@@ -142,7 +143,7 @@ export const relationalGuarantees: readonly Guarantee[] = [
     property: relationalServersConverge,
     scope: healingScope,
     exemption: explainNoRecovery,
-    dueAt: (run) => getDueTime(run, run.loadEnds),
+    dueAt: (run) => getDueTime(run, Math.max(run.loadEnds, findPostponedReplay(run))),
   },
   {
     kind: "recovery",
@@ -163,6 +164,13 @@ export const relationalGuarantees: readonly Guarantee[] = [
 
 const getDueTime = (run: RunConditions, from: number): number =>
   Math.max(from, boundSlowFlushes(run)) + relationalTiming(run.settings).recovery;
+
+/** A standby measures its replay delay on its own clock, so a step backward postpones the replay. */
+function findPostponedReplay({ faults, settings, modelVersion }: RunConditions): number {
+  if (parseDuration(settings.applyDelay!) === 0 || predates(modelVersion, "0.7.0")) return 0;
+  const ends = faults.flatMap((each) => (each.kind === "clock-jump" ? each.from - each.by : []));
+  return Math.max(0, ...ends);
+}
 
 /** True if there was a promotion after the initial one. A restart of the primary is one too. */
 const hadFailover = ({ marks }: RunConditions): boolean => (marks.get("promoted") ?? 0) > 1;

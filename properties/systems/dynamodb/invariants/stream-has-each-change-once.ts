@@ -7,6 +7,7 @@ import type { StreamRecord } from "../../../../sim/systems/dynamodb/streams/mess
 import type { PartitionShards } from "../../../../sim/systems/dynamodb/streams/shards.ts";
 import { streamServer } from "../../../../sim/systems/dynamodb/streams/stream-server.ts";
 import { defineInvariant, findFirstError } from "../../../contracts/invariant.ts";
+import type { World } from "../../../contracts/property.ts";
 import { toCheckId } from "../../../results/check-aliases.ts";
 import { withStream } from "../groups/replica-filters.ts";
 import {
@@ -91,7 +92,7 @@ export const streamHasEachChangeOnce = defineInvariant({
         for (const [name, partition] of partitions) {
           const { changes, isEnabled } = partition;
           const publishedCount = countPublished(partition);
-          if (isEnabled && publishedCount < changes.length) {
+          if (isEnabled && publishedCount < changes.length && !hasLostLog(world, name)) {
             const { sequence, key } = changes[publishedCount]!;
             return `the stream of ${name} is missing ${counted(changes.length - publishedCount, "change")}; the first is sequence number ${sequence}, for ${key}`;
           }
@@ -101,6 +102,13 @@ export const streamHasEachChangeOnce = defineInvariant({
     };
   },
 });
+
+/** A replica that lost its disk needs all others to recover, so with two, no leader can publish. */
+const hasLostLog = (world: World, partition: string): boolean =>
+  world
+    .instancesOf(replica)
+    .filter(({ state }) => state.setup.partition === partition && state.role === "recovering")
+    .length > 1;
 
 /** A change that the stream should hold. */
 type Change = Pick<StreamRecord, "sequence" | "key" | "event">;

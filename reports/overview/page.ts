@@ -1,6 +1,5 @@
 /** The page of `run A B C`: each scenario's question, answer, main picture and key columns. */
 
-import { listWarnings } from "../../properties/outcome/case-warnings.ts";
 import { explainVerdict } from "../../properties/outcome/expectations.ts";
 import { describeOutcome, formatDetail } from "../../properties/outcome/outcome.ts";
 import { createBriefScorecard, summarizeRuns } from "../../properties/outcome/run-scorecard.ts";
@@ -12,7 +11,7 @@ import { renderPlainPage } from "../layout/html-page.ts";
 import { toDataUrl } from "../layout/inputs-panel.ts";
 import { renderAnswer, renderPageHeader } from "../layout/page-header.ts";
 import { renderVerdictBadge } from "../layout/verdict-badge.ts";
-import { renderAnnouncements } from "../panels/announcements.ts";
+import { renderAnnouncements, renderWarnings } from "../panels/announcements.ts";
 import { describeRunAnswer } from "../panels/banner.ts";
 import { renderScorecard } from "../panels/scorecard-table.ts";
 import { embedFragment } from "../site/excerpts.ts";
@@ -88,9 +87,8 @@ function renderSection(run: OverviewRun, id: string, metrics?: readonly string[]
     cells: row.cells.map((cell) => cell && shortenCell(cell)),
     link: `${report}${row.link ?? ""}`,
   }));
-  const warnings = listWarnings(result.cases);
   return markup`<section class="scenario" id="${id}">${result.question && markup`<p class="eyebrow">${result.scenario}</p>`}<h2>${result.question || result.scenario}</h2>
-${renderAnnouncements(result)}${renderRunAnswer(result)}${warnings.map((text) => markup`<p class="warning small"><b>Warning:</b> ${text}</p>`)}
+${renderAnnouncements(result)}${renderRunAnswer(result)}${renderWarnings(result.cases)}
 <div class="picture">${embedFragment(trusted(picture), `${id}-`, report)}</div>
 ${renderScorecard({ ...scorecard, rows })}
 <p class="actions">${playground && markup`<a class="button primary" href="${playground}">Change this scenario</a>`}<a class="button" href="${report}">Open the report</a>${file && markup`<a class="button" download="${file.name}" href="${toDataUrl(file.text)}">Save the scenario file</a>`}${isLesson(result) && markup`<span class="small soft">${explainVerdict(result)}</span>`}</p>

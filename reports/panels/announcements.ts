@@ -1,5 +1,7 @@
+import { listWarnings } from "../../properties/outcome/case-warnings.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import { capitalizeFirst } from "../layout/verdict-badge.ts";
 import { groupBy } from "../statistics/collections.ts";
 import { type Markup, markup } from "../text/escape.ts";
@@ -21,6 +23,17 @@ export function renderAnnouncements(result: RunResult): Markup | undefined {
     ? undefined
     : markup`<ul class="announced">${rows}</ul>
 `;
+}
+
+/** Further warnings are collapsed. */
+const maxWarnings = 3;
+
+export function renderWarnings(cases: RunResult["cases"]): Markup {
+  const all = listWarnings(cases).map(
+    (text) => markup`<p class="small warning"><b>Warning:</b> ${text}</p>`,
+  );
+  const others = all.slice(maxWarnings);
+  return markup`${all.slice(0, maxWarnings)}${others.length > 0 && markup`<details><summary>${countOf(others.length, "more warning")}</summary>${others}</details>`}`;
 }
 
 interface InjectedBug {

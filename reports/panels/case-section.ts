@@ -16,6 +16,7 @@ import type { SeriesRow } from "../viewer/chart.ts";
 import { buildFaultBands, renderChart } from "../viewer/figure.ts";
 import { chooseScaleMax, seriesLooks, thinSamples } from "../viewer/series.ts";
 import { hasAdmission, renderAdmissionPanel } from "./admission-panel.ts";
+import { renderWarnings } from "./announcements.ts";
 import { renderCheckTable } from "./check-table.ts";
 import { renderConfiguration } from "./configuration.ts";
 import { renderEvidenceList } from "./evidence-list.ts";
@@ -41,22 +42,13 @@ export function renderCaseSection(
   ];
   // A single case needs no heading, because the page's headline covers it.
   return markup`<article class="case" id="case-${view.number}">
-${run.cases.length > 1 && renderCaseHeading(run, result)}${renderWarnings(result)}${panels}</article>
+${run.cases.length > 1 ? renderCaseHeading(run, result) : renderWarnings([result])}${panels}</article>
 `;
 }
 
 function renderCaseHeading(run: RunResult, result: CaseResult): Markup {
   const { tone, label } = describeCaseOutcome(result);
   return markup`<div class="case-heading"><h2>${getCaseLabel(run, result)}</h2>${renderOutcomeBadge(tone, label)}</div>${result.verdict !== "holds" && markup`<p class="case-summary small soft">${result.sentence}</p>`}`;
-}
-
-/** Further warnings are collapsed. */
-const maxWarnings = 3;
-
-function renderWarnings({ warnings = [] }: CaseResult): Markup {
-  const all = warnings.map((text) => markup`<p class="small warning"><b>Warning:</b> ${text}</p>`);
-  const others = all.slice(maxWarnings);
-  return markup`${all.slice(0, maxWarnings)}${others.length > 0 && markup`<details><summary>${countOf(others.length, "more warning")}</summary>${others}</details>`}`;
 }
 
 function renderChecksPanel({ recording: { result }, number }: CaseView): Markup {

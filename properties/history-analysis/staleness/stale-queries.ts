@@ -3,7 +3,7 @@
  * began: they returned an outdated or deleted item, or omitted one. All pages count as one query.
  */
 
-import { getStart } from "../../../sim/client/event-order.ts";
+import { getStart, toTime } from "../../../sim/client/event-order.ts";
 import type { Operation } from "../../../sim/client/history.ts";
 import { type History, isPaged } from "../../../sim/client/history.ts";
 import { appendTo, groupBy } from "../../../sim/parts/collections/group-by.ts";
@@ -54,8 +54,10 @@ export function checkQueries(
     if (index?.isKeysOnly) for (const page of pages) revisedPages.set(page, view.revise(page));
     const omitted = view.findOmitted(pages);
     const type = getReadType(pages[0]!);
-    if (type && omitted?.count)
-      missing.push({ request: pages[0]!.request, type, count: omitted.count, own: omitted.own });
+    if (type && omitted?.count) {
+      const { count, own, ages = [] } = omitted;
+      missing.push({ request: pages[0]!.request, type, count, own, ages });
+    }
     const missed = view.findMissedWrite(pages);
     return { isOutdated: missed !== undefined, omitted, missed: missed ?? omitted?.write };
   };
@@ -90,7 +92,9 @@ export function checkQueries(
 interface Findings {
   readonly isOutdated: boolean;
   /** Undefined if the items that belong in the result are unknown. */
-  readonly omitted: { count: number; own: number; write?: Operation | undefined } | undefined;
+  readonly omitted:
+    | { count: number; own: number; write?: Operation | undefined; ages?: number[] }
+    | undefined;
   readonly missed: Operation | undefined;
 }
 
@@ -234,7 +238,10 @@ class View {
       if (states.listCurrent(span).some(isOutside)) continue;
       seen.add(states);
       omitted.count += 1;
-      omitted.write ??= states.findOutdated(first, isOutside)?.replacedBy;
+      const outdated = states.findOutdated(first, isOutside);
+      omitted.write ??= outdated?.replacedBy;
+      omitted.ages ??= [];
+      if (outdated) omitted.ages.push(invoked - toTime(outdated.until));
       if (states.hasOwnWrite(first, isOutside)) omitted.own += 1;
     }
     return omitted;
@@ -263,4 +270,6 @@ export interface MissingItems {
   readonly count: number;
   /** Those that the read's own client had written. */
   readonly own: number;
+  /** For a query or scan, how long before it each missing write was acknowledged, in µs. */
+  readonly ages?: readonly number[];
 }

@@ -79,6 +79,12 @@ export function computeStaleness(
     if (hasWeakReads) recordReads(tallies, part, index);
   };
   const reads = checkReads({ ...history, operations }, onPart);
+  // Without the items that a query omitted, a curve would show only the writes that were found.
+  for (const { type, ages: omitted = [] } of hasWeakReads ? missing : [])
+    for (const age of omitted) {
+      tallies[type].noteRead(1);
+      tallies[type].noteWrite(age, false);
+    }
   const absent = reads.stale.flatMap(({ missing: writer, isEventual }): MissingItems[] =>
     writer
       ? [{ type: isEventual ? "eventual" : "strong", count: 1, own: Number(writer === "own") }]

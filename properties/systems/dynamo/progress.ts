@@ -14,7 +14,9 @@ export const dynamoProgress = defineProgressGuarantee({
     const coordinators = world
       .instancesOf(node)
       .filter(({ machine }) => !core.has(machine) && [...core].some((it) => connects(it, machine)));
-    const clientMachines = new Map(world.instancesOf(client).map((it) => [it.address, it.machine]));
+    const clientMachines = new Map<string, string>(
+      world.instancesOf(client).map((it) => [it.address, it.machine]),
+    );
     return {
       findPartition({ key, process }) {
         const nodes = preferenceList(ring, key);

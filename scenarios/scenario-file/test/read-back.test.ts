@@ -210,3 +210,13 @@ test("a read-back that cannot happen is rejected", async (t) => {
   for (const [workload, message] of rejections)
     await t.throwsAsync(runFile(file("dynamodb", workload)), { message });
 });
+
+test("the visibility curve counts the items that a query of the index did not find", async (t) => {
+  const workload = "rate: 50, requests: put, index: by-email, readBack: { after: 10ms }";
+  const text = file("dynamodb", workload, `${emailTable}\nduration: 2s`);
+  const { staleness, facts } = simulate(await parseScenario(text), { seed: 1 }).cases[0]!;
+  const { total, incomplete } = facts!.queries![0]!;
+  const [, items, current] = staleness!.find(({ reads }) => reads === "index")!.visibility[0]!;
+  t.true(incomplete > total / 4);
+  t.deepEqual([items, items - current], [total, incomplete]);
+});

@@ -25,7 +25,8 @@ export const dynamoProgress = defineProgressGuarantee({
           (sloppyQuorum ? nodes : replicas).filter(isReachable).length >= writeQuorumSize;
         const hasFallbacks = sloppyQuorum && replicas.some((it) => !core.has(it));
         const receivesForwards = (machine: string) =>
-          nodes.length > replicationFactor && (hasFallbacks || replicas.includes(machine));
+          nodes.length > replicationFactor &&
+          (hasFallbacks || replicas.some((it) => it === machine));
         const canCoordinate = ({ machine }: { readonly machine: string }) =>
           hasQuorum((it) => connects(machine, it)) &&
           (!receivesForwards(machine) || connects(machine, clientMachines.get(process)!));

@@ -16,7 +16,7 @@ const reservedWidth = 52;
 
 /**
  * Renders the columns that fit. If some do not, those with one value for all rows become a line
- * below the table, which also names any other omitted column that has a problem.
+ * below the table, and any others that have a problem become a second table.
  */
 export function renderScorecardText(
   { subject, columns, rows }: Scorecard,
@@ -48,7 +48,8 @@ export function renderScorecardText(
     rows.some(({ cells }) => isProblem(cells[index]));
   const varied = all.filter((each) => !uniform.includes(each));
   let shown: typeof all = [];
-  for (const column of varied) if (getSpare([...shown, column]) >= 0) shown.push(column);
+  for (const column of varied)
+    if (shown.length === 0 || getSpare([...shown, column]) >= 0) shown.push(column);
   let omitted = varied.filter((each) => !shown.includes(each) && hasProblem(each));
   if (omitted.length > 0 && !isGrid) {
     // Every problem may still fit if cells wrap earlier, and columns of good results give way.
@@ -70,29 +71,35 @@ export function renderScorecardText(
         sized.map((each) => each.width),
       ),
     );
-  const lines = rows.map(({ name, group, absence, cells }) => {
+  const lines = rows.map((row) => {
+    const { name, group, absence, cells } = row;
     const values = shown.map(({ index }) => paintCell(cells[index], paint));
     const heading = group
       ? `\n${renderParagraph(`${group.name}: ${group.answer}`, width, paint.bold)}`
       : "";
     if (absence) return heading + indented(renderParagraph(`${name}: ${absence}`, width - 2));
-    return heading + getSymbol(cells) + render([{ text: name }, ...values]).slice(1);
+    return heading + getSymbol(row) + render([{ text: name }, ...values]).slice(1);
   });
-  const note = [
+  const note =
     uniform.length > 0 &&
-      `In every row: ${uniform.map(({ heading, texts }) => `${heading} ${texts[0]}`).join("; ")}.`,
-    omitted.length > 0 &&
-      `Omitted columns with problems: ${omitted.map(({ heading }) => heading).join("; ")}.`,
-    ...new Set(
-      [...shown, ...uniform].flatMap(({ index }) => rows.map(({ cells }) => cells[index]?.legend)),
-    ),
-  ]
-    .filter(Boolean)
-    .join(" ");
+    `In every row: ${uniform.map(({ heading, texts }) => `${heading} ${texts[0]}`).join("; ")}.`;
+  const rest = {
+    subject,
+    columns: omitted.map(({ index }) => columns[index]!),
+    rows: rows
+      .filter(({ absence }) => !absence)
+      .map(({ name, cells }) => ({
+        name,
+        cells: omitted.map(({ index }) => cells[index]),
+        isMarked: false,
+      })),
+    notes: [],
+  };
   return [
     render(sized.map(({ heading }) => ({ text: heading, paint: paint.dim }))),
     ...lines,
-    note && indented(renderParagraph(note, width - 2)),
+    note ? indented(renderParagraph(note, width - 2)) : "",
+    omitted.length > 0 ? `\n${renderScorecardText(rest, paint, width, isGrid)}` : "",
   ].join("");
 }
 
@@ -104,13 +111,9 @@ const paintCell = (cell: ScorecardCell | undefined, paint: Paint): Cell => ({
   ...(isProblem(cell) && { paint: paint.verdict[toneColors[cell!.tone!]] }),
 });
 
-/** Marks a row with its worst problem, so that color is never the only indicator. */
-function getSymbol(cells: ScorecardRow["cells"]): string {
-  const worst = (["bad", "degraded"] as const).find((tone) =>
-    cells.some((cell) => cell?.tone === tone),
-  );
-  return worst ? toneSymbols[worst] : " ";
-}
+/** Only lost data and wrong results are marked. The cells state every other problem in words. */
+const getSymbol = ({ cells, isMarked }: ScorecardRow): string =>
+  (isMarked ?? cells.some((cell) => cell?.tone === "bad")) ? toneSymbols.bad : " ";
 
 /** Returns a column's minimum width, and the widths at which its cells and its heading wrap less. */
 function measureColumn(heading: string, texts: readonly string[], maxWidth: number) {

@@ -1,7 +1,7 @@
 /** Selects the findings of a cell's run that the grid shows, and classifies the cell by the worst. */
 
 import { slowWait } from "../../sim/client/outage-attempts.ts";
-import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
+import { countOf, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
 import { listNotableLags } from "../facts/notable-lags.ts";
 import { describeUnavailableZones, nameClients } from "../facts/place-names.ts";
 import { countFailures, describeOutages, describeReadOutage } from "../outcome/fact-text.ts";
@@ -38,7 +38,7 @@ export function summarizeImpact(
   };
   // Release 0.5.0 stored only the impact.
   const interruptions = facts
-    ? listInterruptions(facts, scorecard, clients)
+    ? listInterruptions(facts, clients)
     : [
         describeTime("recovery", (time) => `recovers after ${time}`),
         describeTime("afterRepair", (time) => `affected up to ${time} after the repair`),
@@ -96,20 +96,21 @@ export function summarizeImpact(
 }
 
 /** Conflicts and invalid requests are left out, because a working database has them too. */
-function listInterruptions(
-  facts: CaseFacts,
-  { requestsServed, throttling }: NonNullable<CellRun["scorecard"]>,
-  clients: readonly ZoneImpact[],
-) {
+function listInterruptions(facts: CaseFacts, clients: readonly ZoneImpact[]) {
   const { requests } = facts;
-  const throttled = Boolean(requests?.throttledAttempts) && `${throttling!.text} throttled`;
+  const describeShare = (cause: "failed" | "throttled") =>
+    countFailures(requests, cause) > 0 &&
+    `${shareText(countFailures(requests, cause) / requests!.total)} of requests ${cause}`;
+  const attempts = requests?.throttledAttempts ?? 0;
+  const throttled =
+    describeShare("throttled") || (attempts > 0 && `${countOf(attempts, "attempt")} throttled`);
   // The length of an outage until the repair only repeats that of the fault.
   if (clients.some(({ share }) => share) && !clients.some(({ recovery }) => recovery))
     return [throttled];
   const texts = [describeOutages(facts), describeReadOutage(facts), throttled];
   if (texts.some(Boolean)) return texts;
-  if (countFailures(requests, "failed") > 0) return [`${requestsServed!.text} served`];
   return [
-    requests?.isDelayedByFault && `requests waited up to ${lengthText(requests.longestWait)}`,
+    describeShare("failed") ||
+      (requests?.isDelayedByFault && `requests waited up to ${lengthText(requests.longestWait)}`),
   ];
 }

@@ -2,7 +2,7 @@
 
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { countOf, lengthText } from "../../sim/parts/text/number-text.ts";
-import { capDefinition } from "../outcome/cap.ts";
+import { formatCapLabel } from "../outcome/cap.ts";
 import type { Scorecard, ScorecardCell, ScorecardRow } from "../outcome/scorecard.ts";
 import { getCellTone, healthyRow } from "./matrix.ts";
 import { type FaultMatrix, type MatrixCell, machineFaultNouns } from "./matrix-types.ts";
@@ -23,7 +23,7 @@ export function createMatrixScorecards(
       // A check's reason follows its label.
       const isStated = summary.split("; ").some((part) => reason?.endsWith(part));
       const failure = verdict === "holds" ? "" : ` (${verdict}${isStated ? "" : `: ${reason}`})`;
-      const text = `${otherRole !== undefined && cell.role ? `(${cell.role}) ` : ""}${cap ? `${cap.text}: ` : ""}${summary}${failure}`;
+      const text = `${otherRole !== undefined && cell.role ? `(${cell.role}) ` : ""}${cap ? `${formatCapLabel(cap.text)}: ` : ""}${summary}${failure}`;
       const replay = formatReplay && { file: cell.file, command: formatReplay(cell) };
       const shown = { tone: getCellTone(cell), text, brief: text, replay };
       if (cell.class !== "recovers" || verdict !== "holds") return shown;
@@ -59,7 +59,6 @@ export function createMatrixScorecards(
       `${countOf(pairs.length, "other pair")} caused no loss or lasting harm beyond their parts.`,
     yearly?.length &&
       `Write downtime per year at your failure rates, if faults are independent: ${yearly.join("; ")}.`,
-    cells.some(({ cap }) => cap) && capDefinition,
   ].filter((each) => typeof each === "string");
   const grid = { subject: "Fault", columns, notes: [...sentences, ...notes] };
   const notable = rows.filter(isNotable);

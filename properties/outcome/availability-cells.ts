@@ -1,120 +1,144 @@
-/** The scorecard's cells that give each side of a network partition its own figure. */
+/** The scorecard's cells about outages. Each side of a network partition has its own columns. */
 
 import { getLength, minOutage } from "../../sim/client/outage.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
-import { lengthText, shareText } from "../../sim/parts/text/number-text.ts";
+import { countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
 import { describePlaces } from "../facts/place-names.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
-import { areClose, type Bounds, formatBounds } from "../metrics/bounds.ts";
+import { overlaps } from "../history-analysis/periods.ts";
+import { type Bounds, formatBounds } from "../metrics/bounds.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { OutageFacts } from "../results/incident.ts";
 import type { MeasuredCase } from "../results/run-result.ts";
 import type { SideFacts } from "../results/table-facts.ts";
 import { describeOutages, getOutageBounds } from "./fact-text.ts";
-import type { ScorecardCell } from "./scorecard.ts";
+import { capitalize } from "./findings.ts";
+import type { ScorecardCell, ScorecardColumn } from "./scorecard.ts";
 
-/** Unlike the metric `longestOutage`, it includes a minority side. */
-export function describeOutageCell(result: MeasuredCase): ScorecardCell | undefined {
-  const facts = getCaseFacts(result);
-  const { outage, localOutage, minorityOutage, sides = [], possibleOutage = 0 } = facts;
-  const longest = findLongest([outage, localOutage, minorityOutage]);
-  if (sides.some((side) => side.outage)) return describeOutagesBySide(facts, longest);
-  if (longest === undefined) return describeNoOutage(facts);
-  // Another outage may have been longer than this one, although its lower bound is not.
-  const { lower, upper } = getOutageBounds(longest);
-  const bounds = { lower, upper: facts.endsInOutage ? Infinity : Math.max(upper, possibleOutage) };
-  const explanation = describeOutages(facts)!;
-  const isPlain =
-    explanation === `writes unavailable for ${formatBounds({ lower, upper }, lengthText)}`;
-  return {
-    tone: "degraded",
-    text: formatBounds(bounds, lengthText),
-    brief: formatBriefly(bounds),
-    ...(!isPlain && { detail: qualifyOutage(longest), explanation }),
-  };
-}
+type Column = ScorecardColumn<MeasuredCase>;
 
-/** A cell has one figure. Its explanation has the others. */
-function qualifyOutage({
-  places,
-  partitions,
-  isPartial,
-  hasRolledBackWrites,
-  series,
-}: OutageFacts) {
-  const qualifiers = [
-    places && `from ${describePlaces(places)}`,
-    (partitions || isPartial) && "some keys",
-    hasRolledBackWrites && "unavailable or rolled back",
-    series && "longest of several",
+/** An outage has no upper bound if no later write showed that it had ended. */
+export const formatOutageBounds = (bounds: Bounds): string =>
+  Number.isFinite(bounds.upper)
+    ? formatBounds(bounds, lengthText)
+    : `unfinished after ${lengthText(bounds.lower)}`;
+
+/** For example, "1.92 s", "301 ms to 2.18 s with rollback" or "None seen". */
+export function formatOutageCell(outage: OutageFacts | undefined): ScorecardCell {
+  if (outage === undefined) return { tone: "good", text: "None seen" };
+  const { places, partitions, isPartial, hasRolledBackWrites, series } = outage;
+  const words = [
+    formatOutageBounds(getOutageBounds(outage)),
+    hasRolledBackWrites && "with rollback",
+    places && `in ${describePlaces(places)}`,
+    (partitions || isPartial) && "for some keys",
+    series && `(longest of ${countText(series.count)})`,
   ];
-  return qualifiers.filter(Boolean).join(", ") || "details";
+  return { tone: "degraded", text: capitalize(words.filter(Boolean).join(" ")) };
 }
 
-const findLongest = (outages: readonly (OutageFacts | undefined)[]): OutageFacts | undefined =>
+const findLongest = <Outage extends OutageFacts>(outages: readonly (Outage | undefined)[]) =>
   outages
     .filter((each) => each !== undefined)
     .sort((one, other) => getLength(other) - getLength(one))[0];
 
-const formatBriefly = (bounds: Bounds): string =>
-  `${areClose(bounds) ? "" : "≥\u00a0"}${lengthText(bounds.lower)}`;
+const findLongestOutage = ({ outage, localOutage, minorityOutage }: CaseFacts) =>
+  findLongest([outage, localOutage, minorityOutage]);
 
-function describeNoOutage(facts: CaseFacts): ScorecardCell | undefined {
-  const { writes, endsInOutage, possibleOutage = 0 } = facts;
-  if (writes.acknowledged === 0) return undefined;
-  if (endsInOutage) return { tone: "unknown", text: "Unknown" };
-  if (possibleOutage < minOutage) return { tone: "good", text: "None" };
-  const length = lengthText(possibleOutage);
-  return { tone: "unknown", text: `At most ${length}`, brief: `≤\u00a0${length}` };
+/** Unlike the metric `longestOutage`, it includes a minority side. */
+export function describeOutageCell(result: MeasuredCase): ScorecardCell | undefined {
+  const facts = getCaseFacts(result);
+  const { writes, endsInOutage, possibleOutage = 0, minorityOutage } = facts;
+  const longest = findLongestOutage(facts);
+  if (longest === undefined) {
+    if (writes.acknowledged === 0) return undefined;
+    return describeNoOutage(endsInOutage ? Infinity : possibleOutage);
+  }
+  const cell = formatOutageCell(longest);
+  const side = longest === minorityOutage && !longest.places ? " on the minority side" : "";
+  const isOtherOpen = endsInOutage && Number.isFinite(getOutageBounds(longest).upper);
+  const text = `${cell.text}${side}${isOtherOpen ? ", and one unfinished" : ""}`;
+  const explanation = describeOutages(facts)!;
+  const isPlain = explanation === `writes unavailable for ${text}`;
+  return { ...cell, text, ...(!isPlain && { detail: "details", explanation }) };
 }
 
-function describeOutagesBySide(facts: CaseFacts, longest?: OutageFacts): ScorecardCell {
-  const outages = groupSides(facts)
-    .filter(([, own]) => own.some(({ writes, outage }) => outage || writes.sent > 0))
-    .map(([name, own]) => ({ name, own, outage: findLongest(own.map((side) => side.outage)) }));
-  // A longer outage can lie outside the network partition.
-  if (findLongest([...outages.map(({ outage }) => outage), longest]) === longest)
-    outages.push({ name: "overall", own: [], outage: longest });
-  const figures = outages.map(({ name, own, outage }) => ({
-    name,
-    text: outage ? formatBriefly(getOutageBounds(outage)) : formatPossibleOutage(own),
-  }));
-  return { ...joinFigures(figures), tone: "degraded", explanation: describeOutages(facts) };
+/** @param upper the length of an outage that the requests neither show nor rule out */
+function describeNoOutage(upper: number): ScorecardCell {
+  const cell = formatOutageCell(undefined);
+  if (upper < minOutage) return cell;
+  const explanation = Number.isFinite(upper)
+    ? `the requests do not rule out an outage of up to ${lengthText(upper)}`
+    : "the requests do not rule out an outage at the end of the workload";
+  return { ...cell, tone: "unknown", detail: "details", explanation };
 }
 
-function formatPossibleOutage(sides: readonly SideFacts[]): string {
-  const upper = Math.max(0, ...sides.map(({ possibleOutage = 0 }) => possibleOutage ?? Infinity));
-  if (upper === 0) return "none";
-  return Number.isFinite(upper) ? `≤\u00a0${lengthText(upper)}` : "unknown";
-}
+export const outageColumn: Column = { heading: "Write outage", describe: describeOutageCell };
 
-/** The share of each side's requests that was served before the network partition healed. */
-export function describeServedBySide(result: MeasuredCase): ScorecardCell | undefined {
-  const figures = groupSides(getCaseFacts(result)).flatMap(([name, own]) => {
-    const sum = (field: "sent" | "served") =>
-      own.reduce((total, { reads, writes }) => total + reads[field] + writes[field], 0);
-    return sum("sent") > 0 ? { name, text: shareText(sum("served") / sum("sent")) } : [];
-  });
-  return figures.length > 0 ? joinFigures(figures) : undefined;
-}
-
-function groupSides({ sides = [] }: CaseFacts) {
+/** Groups the sides by the words that follow a column's subject, such as ", majority side". */
+function groupSides(result: MeasuredCase): ReadonlyMap<string, readonly SideFacts[]> {
+  const { sides = [] } = getCaseFacts(result);
   const hasMajority = sides.some(({ position }) => position === "majority");
-  const groups = groupBy(sides, ({ position, places }) =>
+  return groupBy(sides, ({ position, places }) =>
     hasMajority && (position === "majority" || position === "minority")
-      ? position
-      : describePlaces(places),
+      ? `, ${position} side`
+      : ` in ${describePlaces(places)}`,
   );
-  return [...groups].sort(([one], [other]) => (one < other ? -1 : 1));
 }
 
-function joinFigures(figures: readonly { name: string; text: string }[]): ScorecardCell {
-  const detail = figures.map(({ name }) => name).join(" / ");
-  return {
-    text: figures.map(({ text }) => text).join(" / "),
-    detail,
-    ...(detail === "majority / minority"
-      ? { legend: `Two figures are for the ${detail} side.` }
-      : { brief: figures.map(({ name, text }) => `${name} ${text}`).join(", ") }),
-  };
+const listSideNames = (cases: readonly MeasuredCase[]): readonly string[] =>
+  [...new Set(cases.flatMap((each) => [...groupSides(each).keys()]))].sort();
+
+const createSideColumn = (
+  subject: string,
+  name: string,
+  describe: (sides: readonly SideFacts[]) => ScorecardCell | undefined,
+): Column => ({
+  heading: subject + name,
+  describe: (result) => describe(groupSides(result).get(name) ?? []),
+});
+
+function describeSideOutage(sides: readonly SideFacts[]): ScorecardCell | undefined {
+  const longest = findLongest(sides.map(({ outage }) => outage));
+  if (longest === undefined)
+    return sides.some(({ writes }) => writes.sent > 0)
+      ? describeNoOutage(Math.max(...sides.map(({ possibleOutage: it = 0 }) => it ?? Infinity)))
+      : undefined;
+  const { places, ...outage } = longest;
+  const own = sides.find((side) => side.outage === longest)!;
+  const isWholeSide = own.places.names.every((name) => places?.names.includes(name));
+  return formatOutageCell(isWholeSide ? outage : longest);
 }
+
+/** Has a column for all clients only if the columns of the sides would leave something out. */
+export function listOutageColumns(cases: readonly MeasuredCase[]): readonly Column[] {
+  const needsOverall = cases.some((each) => {
+    const facts = getCaseFacts(each);
+    const longest = findLongestOutage(facts);
+    if (!facts.sides?.length) return describeOutageCell(each) !== undefined;
+    return longest && !facts.sides.some(({ outage }) => outage && overlaps(outage, longest));
+  });
+  return [
+    ...(needsOverall ? [outageColumn] : []),
+    ...listSideNames(cases).map((it) => createSideColumn("Write outage", it, describeSideOutage)),
+  ];
+}
+
+/**
+ * The share of a side's requests that was not served before the network partition healed. They need
+ * not have failed, because some clients wait.
+ */
+export function createUnservedColumn(name: string, access?: "reads" | "writes"): Column {
+  return createSideColumn(`${capitalize(access ?? "requests")} not served`, name, (sides) => {
+    const counts = sides.flatMap((side) => (access ? side[access] : [side.reads, side.writes]));
+    const sum = (field: "sent" | "served") => counts.reduce((total, it) => total + it[field], 0);
+    if (sum("sent") === 0) return undefined;
+    const detail = `of ${countText(sum("sent"))} while partitioned`;
+    return sum("served") === sum("sent")
+      ? { tone: "good", text: "None", detail }
+      : { tone: "degraded", text: shareText(1 - sum("served") / sum("sent")), detail };
+  });
+}
+
+export const listUnservedColumns = (cases: readonly MeasuredCase[]): readonly Column[] =>
+  listSideNames(cases).map((name) => createUnservedColumn(name));

@@ -23,7 +23,7 @@ const notableShare = 0.01;
 /** Without a fault, a wait of this many µs is mentioned. */
 const notableWait = 1_000_000;
 /** A wait of this many µs also degrades the outcome. */
-const degradingWait = 5_000_000;
+export const degradingWait = 5_000_000;
 
 export interface AvailabilityFindings {
   readonly entry: Availability;

@@ -33,5 +33,8 @@ export function classifyCap(facts: CaseFacts): ScorecardCell | undefined {
     : { text: "neither", detail: "gave up both availability and consistency" };
 }
 
+export const formatCapLabel = (label: string): string =>
+  label === "neither" ? "neither CP nor AP" : label;
+
 export const withCapLabel = (name: string, cap: ScorecardCell | undefined): string =>
-  cap ? `${name} (${cap.text})` : name;
+  cap ? `${name} (${formatCapLabel(cap.text)})` : name;

@@ -4,9 +4,16 @@ import { countOf, countText, lengthText, shareText } from "../../sim/parts/text/
 import { listNotableLags } from "../facts/notable-lags.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
 import { getMetrics } from "../results/metric-aliases.ts";
+import { metricRecords } from "../results/metric-records/metric-records.ts";
 import type { OutcomeEntry } from "../results/outcome-result.ts";
 import type { MeasuredCase } from "../results/run-result.ts";
-import { describeOutageCell, describeServedBySide } from "./availability-cells.ts";
+import { degradingWait } from "./availability.ts";
+import {
+  createUnservedColumn,
+  listOutageColumns,
+  listUnservedColumns,
+  outageColumn,
+} from "./availability-cells.ts";
 import { classifyCap } from "./cap.ts";
 import { describeCaseOutcome } from "./case-outcome.ts";
 import { guaranteeNames } from "./consistency.ts";
@@ -16,32 +23,47 @@ import {
   describeStaleness,
   describeUnsent,
   groupFailures,
+  sumFailures,
 } from "./fact-text.ts";
 import { capitalize, formatProblem, lowerFirst } from "./findings.ts";
 import { isAssumed } from "./lag-text.ts";
-import type { ScorecardCell, ScorecardColumn } from "./scorecard.ts";
+import { isProblem, type ScorecardCell, type ScorecardColumn } from "./scorecard.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
 
-type Describe = ScorecardColumn<MeasuredCase>["describe"];
+type Column = ScorecardColumn<MeasuredCase>;
+type Describe = Column["describe"];
 
-const describeServed: Describe = (result) => {
+/** @param isShare whether the cell gives the share of served requests instead of failed ones */
+function describeRequests(result: MeasuredCase, isShare: boolean): ScorecardCell | undefined {
   const facts = getCaseFacts(result);
   if (facts.requests === undefined) return undefined;
   const { served, total, failures } = facts.requests;
-  const shares = groupFailures(failures, "cause").map(
-    ({ name, count }) => `${shareText(count / total)} ${name}`,
-  );
+  // Throttling has its own column.
+  const counted = failures.filter(({ cause }) => isShare || cause !== "throttled");
+  const groups = groupFailures(counted, "cause");
+  const shares = groups.map(({ name, count }) => `${shareText(count / total)} ${name}`);
   const { machine, saturated } = facts.busiestResource ?? {};
   const problems = [
     describeReadOutage(facts),
     describeUnsent(facts.requests),
     saturated && `${machine} saturated`,
   ].filter(Boolean);
+  const isOneCause = !isShare && groups.length === 1;
+  const conflicts = isOneCause && groups[0]!.name === "aborted" ? " aborted" : "";
+  const failed = groups.length === 0 ? "None" : shareText(sumFailures(counted) / total) + conflicts;
   return {
-    tone: served < total || problems.length > 0 ? "degraded" : "good",
-    text: shareText(served / total),
-    detail: [`of ${countText(total)}`, ...shares, ...problems].join("; "),
+    tone: groups.length + problems.length > 0 ? "degraded" : "good",
+    text: isShare ? shareText(served / total) : failed,
+    detail: [`of ${countText(total)}`, ...(isOneCause ? [] : shares), ...problems].join("; "),
   };
+}
+
+const describeWait: Describe = (result) => {
+  const { requests } = getCaseFacts(result);
+  if (requests === undefined) return undefined;
+  const { longestWait, isDelayedByFault } = requests;
+  const isLong = isDelayedByFault || longestWait >= degradingWait;
+  return { ...(isLong && { tone: "degraded" }), text: lengthText(longestWait) };
 };
 
 /** Only a guaranteed pass gets the tone of a good result. */
@@ -49,12 +71,7 @@ function withStanding({ notGuaranteed, ...entry }: OutcomeEntry): ScorecardCell 
   if (notGuaranteed === undefined) return entry;
   const explanation = entry.detail ?? notGuaranteed;
   return entry.tone === "good"
-    ? {
-        text: entry.text,
-        detail: "not guaranteed",
-        explanation,
-        legend: '"Seen" means not guaranteed.',
-      }
+    ? { text: entry.text, detail: "not guaranteed", explanation }
     : { ...entry, detail: "not guaranteed", explanation };
 }
 
@@ -67,7 +84,7 @@ const describeReads: Describe = (result) => {
     return { ...cell, brief: brief.replace(guaranteeNames["strong-reads"], "no stale reads") };
   }
   return staleness && cell?.text === capitalize(describeStaleness(staleness))
-    ? { ...cell, brief: `${shareText(staleness.share)} stale` }
+    ? { ...cell, brief: `${shareText(staleness.share)} of reads stale` }
     : cell;
 };
 
@@ -104,7 +121,7 @@ const describeLag: Describe = (result) => {
   ];
   return {
     ...(listNotableLags(facts).includes(lag) && { tone: "degraded" }),
-    text: `${lag.pending || lag.isLowerBound ? "≥\u00a0" : ""}${lengthText(lag.max)}`,
+    text: `${lag.pending || lag.isLowerBound ? "At least " : ""}${lengthText(lag.max)}`,
     detail: isAssumed(lag, facts) ? `${subject}, with an assumed delay` : subject,
   };
 };
@@ -115,7 +132,10 @@ const describeThrottling: Describe = (result) => {
   const { total, throttledAttempts } = requests;
   if (throttledAttempts > 0) {
     const count = countFailures(requests, "throttled");
-    const text = count > 0 ? shareText(count / total) : countOf(throttledAttempts, "attempt");
+    const text =
+      count > 0
+        ? shareText(count / total)
+        : `${countOf(throttledAttempts, "attempt")}, then served`;
     return { tone: "degraded", text, detail: describeThrottlingCauses(throttling) };
   }
   if (failsCapacity === "later")
@@ -126,26 +146,53 @@ const describeThrottling: Describe = (result) => {
 
 export const describeCap: Describe = (result) => classifyCap(getCaseFacts(result));
 
-export const sideColumn = { heading: "Served while partitioned", describe: describeServedBySide };
+/** A count shows how small the sample is. */
+const describeStaleQueries: Describe = (result) => {
+  const { queries = [] } = getCaseFacts(result);
+  const sum = (field: "stale" | "total" | "unchecked") =>
+    queries.reduce((total, each) => total + each[field], 0);
+  if (sum("total") === 0) return undefined;
+  const text = `${countText(sum("stale"))} of ${countText(sum("total"))}`;
+  if (sum("stale") === 0) return { text };
+  return { tone: "degraded", text: sum("unchecked") > 0 ? `At least ${text}` : text };
+};
 
-/** A column whose key is the name of a metric replaces that metric's column. */
+/** A column whose key is the name of a metric replaces that metric's column. A matrix stores the keys. */
 export const standardColumns = {
-  requestsServed: {
-    heading: "Requests served",
-    describe: describeServed,
-    problem: "unserved requests",
-  },
-  longestOutage: {
-    heading: "Longest write outage",
-    describe: describeOutageCell,
-    problem: "a write outage",
-  },
-  consistency: {
-    heading: "Consistency",
-    describe: describeReads,
-    problem: "consistency anomalies",
-  },
-  lost: { heading: "Lost writes", describe: describeLoss, problem: "lost writes" },
-  lag: { heading: "Max lag", describe: describeLag, problem: "a long lag" },
-  throttling: { heading: "Throttled", describe: describeThrottling, problem: "throttling" },
-} as const;
+  requestsServed: { heading: "Requests served", describe: (it) => describeRequests(it, true) },
+  requestsFailed: { heading: "Requests failed", describe: (it) => describeRequests(it, false) },
+  longestWait: { heading: "Longest wait", describe: describeWait },
+  longestOutage: outageColumn,
+  consistency: { heading: "Consistency", describe: describeReads },
+  lost: { heading: "Lost writes", describe: describeLoss },
+  lag: { heading: "Longest lag", describe: describeLag },
+  throttling: { heading: "Requests throttled", describe: describeThrottling },
+} as const satisfies Readonly<Record<string, Column>>;
+
+/** The columns that a scenario can name in `metrics`. */
+export const namedColumns: ReadonlyMap<string, Column> = new Map([
+  ...Object.entries(standardColumns),
+  ["staleQueries", { heading: "Stale queries", describe: describeStaleQueries }],
+  ["majorityWritesNotServed", createUnservedColumn(", majority side", "writes")],
+  ["minorityWritesNotServed", createUnservedColumn(", minority side", "writes")],
+]);
+
+/** True for the name of a column that is not also the name of a metric. */
+export const isColumnName = (name: string): boolean =>
+  namedColumns.has(name) && !metricRecords.has(name);
+
+/** Lists the default columns that have something to show, the most important first. */
+export function listStandardColumns(cases: readonly MeasuredCase[]): readonly Column[] {
+  const { requestsFailed, longestWait, consistency, lost, lag, throttling } = standardColumns;
+  const isThrottled = cases.map(throttling.describe).some(isProblem);
+  return [
+    requestsFailed,
+    ...(isThrottled ? [throttling] : []),
+    longestWait,
+    ...listOutageColumns(cases),
+    consistency,
+    lost,
+    lag,
+    ...listUnservedColumns(cases),
+  ].filter(({ describe }) => cases.some(describe));
+}

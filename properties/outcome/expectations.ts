@@ -26,6 +26,10 @@ export const describeNoFailure = (cases: readonly CaseResult[]): string =>
     ? "No guaranteed check failed"
     : "No check failed";
 
+/** True if the scenario states its own answer and met its expectations. Its problems are intended. */
+export const isLesson = ({ verdict, subject, capacity }: RunResult): boolean =>
+  verdict === "holds" && subject !== undefined && !capacity?.missesTargets;
+
 /** The text of the `verdict:` line. After a bad outcome, it says why the verdict still holds. */
 export function explainVerdict(result: RunResult): string {
   const { verdict, sentence, cases, checkSummary = `${describeVerdict(result)}.` } = result;
@@ -33,7 +37,10 @@ export function explainVerdict(result: RunResult): string {
   const { tone, caseName } = describeOutcome(result);
   const main = cases.find(({ name }) => name === caseName) ?? cases[0]!;
   if (tone !== "bad" && !main?.facts?.failsCapacity) return checkSummary;
-  return `${checkSummary} ${explainBadOutcome(result, main)}`;
+  // The outcome can be bad because of another case that its sentence mentions.
+  const mentioned = [main, ...(result.subject?.cases ?? []).map((index) => cases[index]!)];
+  const worst = mentioned.find((each) => examineCase(each).outcome.tone === "bad") ?? main;
+  return `${checkSummary} ${explainBadOutcome(result, worst)}`;
 }
 
 function explainBadOutcome(result: RunResult, main: CaseResult): string {

@@ -86,9 +86,11 @@ function findAffectedCase(findings: readonly CaseFindings[]): number {
   return unavailable >= 0 ? unavailable : findings.findIndex(({ problems }) => problems.length > 0);
 }
 
+export const tonesBySeverity: readonly OutcomeTone[] = ["good", "unknown", "degraded", "bad"];
+
 /** Uses the scenario's answer as the label, and a serious problem that it omits as the detail. */
 function labelSubject(
-  { clauses, covers }: RunSubject,
+  { clauses, covers, cases = [] }: RunSubject,
   { outcome, problems }: CaseFindings,
   verdict: Verdict,
   caseLabel: string | undefined,
@@ -107,9 +109,11 @@ function labelSubject(
   const isInAllCases = others.every((text) =>
     all.every((each) => each.problems.some((problem) => problem.text === text)),
   );
+  const tones = [outcome.tone, ...cases.map((index) => all[index]?.outcome.tone)];
+  const worst = tonesBySeverity.findLast((each) => tones.includes(each))!;
   return {
     label,
-    tone: verdict === "broken" && outcome.tone === "good" ? "degraded" : outcome.tone,
+    tone: verdict === "broken" && worst === "good" ? "degraded" : worst,
     detail: others.join(", "),
     ...(!isInAllCases && scope),
   };

@@ -1,32 +1,15 @@
-/** Builds the scorecard of the cases of a run, and the sentences of an overview. */
+/** Builds the scorecard of the cases of a run. */
 
-import { countOf } from "../../sim/parts/text/number-text.ts";
-import { getCaseFacts } from "../facts/stored-facts.ts";
-import { getBounds } from "../metrics/bounds.ts";
-import {
-  findMetricRecord,
-  formatMetric,
-  getMetricLabel,
-  isHarmfulValue,
-  listKeyMetrics,
-} from "../metrics/metric-labels.ts";
-import { getCaseLabel, getCheckLabel } from "../results/lead.ts";
-import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
-import type { CaseResult, MeasuredCase, RunResult } from "../results/run-result.ts";
-import { capDefinition, withCapLabel } from "./cap.ts";
-import { describeCap, isLongestLag, sideColumn, standardColumns } from "./case-cells.ts";
+import { findMetricRecord, listKeyMetrics } from "../metrics/metric-labels.ts";
+import { expectsFailure, getCaseLabel } from "../results/lead.ts";
+import { toStandardMetric } from "../results/metric-aliases.ts";
+import type { CaseResult, RunResult } from "../results/run-result.ts";
+import { withCapLabel } from "./cap.ts";
+import { describeCap, listStandardColumns, standardColumns } from "./case-cells.ts";
 import { describeEarlyStop } from "./case-outcome.ts";
-import { listWarnings } from "./case-warnings.ts";
-import { guaranteeNames } from "./consistency.ts";
-import { describeVerdict, isControlRun } from "./expectations.ts";
-import { capitalize } from "./findings.ts";
-import {
-  describeCaseOutcome,
-  describeOutcome,
-  findEarlyStop,
-  formatHeadline,
-  nameCapacityAnswer,
-} from "./outcome.ts";
+import { describeVerdict, isControlRun, isLesson } from "./expectations.ts";
+import { listMetricColumns } from "./metric-columns.ts";
+import { describeCaseOutcome, findEarlyStop } from "./outcome.ts";
 import { isProblem, type Scorecard, type ScorecardColumn, type ScorecardRow } from "./scorecard.ts";
 
 type Column = ScorecardColumn<CaseResult>;
@@ -34,184 +17,147 @@ type Column = ScorecardColumn<CaseResult>;
 /** Lists the cases in the order of their rows. */
 const listScoredCases = ({ cases, baseline = [] }: RunResult) => [...cases, ...baseline];
 
-/** The metrics that the scenario chose answer its question, so they precede the standard columns. */
-export const createRunScorecard = (run: RunResult): Scorecard =>
-  createScorecard(run, listRunColumns(run));
+const listFinishedCases = (run: RunResult) =>
+  listScoredCases(run).filter((each) => !findEarlyStop(each));
 
-function listRunColumns(run: RunResult): readonly Column[] {
-  const { lead, figures, capacity } = run;
-  const others = (lead?.metrics ? [] : (figures ?? listKeyMetrics(run))).filter((name) => {
-    const { topic, states } = findMetricRecord(name) ?? {};
-    const isStandard =
-      states === "outage" || topic === "throttling" || topic === "sides" || name.endsWith("LagMax");
-    // The capacity answer states the cost in the table's own mode.
-    return !isStandard && !(capacity && topic === "on-demand-cost");
-  });
-  return [
-    ...listMetricColumns(run, lead?.metrics ?? []),
-    ...Object.values(standardColumns),
-    ...(lead?.metrics ? [] : [sideColumn]),
-    ...listMetricColumns(run, others),
-  ];
-}
-
-/** Keeps the chosen metrics, and the columns that differ between the cases or show a problem. */
-export function createBriefScorecard(run: RunResult, metrics: readonly string[] = []): Scorecard {
-  const cases = listScoredCases(run);
-  const finished = cases.filter((each) => !findEarlyStop(each));
-  // A single case has no other to differ from, so it keeps its key metrics.
-  const chosen = [
-    ...metrics,
-    ...(run.lead?.metrics ?? (cases.length > 1 ? [] : (run.figures ?? []))),
-  ];
-  const chosenColumns = listMetricColumns({ ...run, cases }, [...new Set(chosen)]);
-  const others = listRunColumns(run).filter(({ heading, describe }) => {
-    if (chosenColumns.some((column) => column.heading === heading)) return false;
-    const cells = finished.flatMap((each) => describe(each) ?? []);
-    // Two passes do not differ, even if only one is guaranteed.
-    const isPass = cells.every(({ tone, explanation }) => tone === "good" || explanation);
-    return cells.some((cell) => isProblem(cell) || (!isPass && cell.text !== cells[0]!.text));
-  });
-  const columns = [...chosenColumns, ...others];
-  return createScorecard(run, columns.length > 0 ? columns : [standardColumns.requestsServed]);
-}
-
-/** Returns the answer that the terminal prints above a brief scorecard. */
-export function summarizeAnswer(run: RunResult): string {
-  const { capacity, subject, baseline, explanation, cases } = run;
-  const outcome = describeOutcome(run);
-  // The rows show the details of an outcome, but not a file's own answer.
-  const changes = (run.changes ?? []).map(({ name, text }) => `${capitalize(name)}: ${text}.`);
-  const sentences = [
-    ...changes,
-    changes.length > 0 && "Your options apply to every case, so a case may not match its name.",
-    `${formatHeadline(subject ? outcome : { label: outcome.label, ...(outcome.caseLabel && { caseLabel: outcome.caseLabel }) })}.`,
-    (baseline || !subject) && explanation,
-    capacity &&
-      (capacity.missesTargets || !capacity.isYes) &&
-      `${capitalize(nameCapacityAnswer(run))}: ${capacity.sentence}`,
-    ...listWarnings(cases).map((text) => `Warning: ${text}`),
-  ];
-  return sentences.filter(Boolean).join(" ");
-}
-
-/** Returns the worst verdict of the runs, and a sentence that explains it. */
-export function summarizeRuns(runs: readonly RunResult[]) {
-  const verdict = (["broken", "unknown"] as const).find((it) =>
-    runs.some((run) => run.verdict === it),
+/** A scenario that names its metrics gets only those, and the columns that show unexpected harm. */
+export function createRunScorecard(run: RunResult): Scorecard {
+  const names = run.lead?.metrics ?? [];
+  const chosen = selectColumns(run, listMetricColumns(run, names));
+  return createScorecard(
+    run,
+    chosen.length === 0 ? listDefaultColumns(run) : [...chosen, ...listHarmColumns(run, names)],
   );
-  const failures = runs
-    .filter((run) => run.verdict !== "holds")
-    .map((run) => `${run.scenario}: ${run.sentence}`);
-  return {
-    verdict: verdict ?? "holds",
-    sentence:
-      failures.join(" ") || `No check failed unexpectedly in ${countOf(runs.length, "scenario")}.`,
-  } as const;
+}
+
+function listDefaultColumns(run: RunResult): readonly Column[] {
+  const { lead, figures, capacity, cases, descriptionHash } = run;
+  const limited = cases.flatMap(({ properties }) => properties.flatMap((it) => it.metric ?? []));
+  const isOwn = (name: string) =>
+    (figures !== undefined && descriptionHash === undefined) ||
+    limited.map(toStandardMetric).includes(name);
+  const others = (lead?.metrics ? [] : (figures ?? listKeyMetrics(run))).filter((name) => {
+    const { topic, shown = "if-nonzero" } = findMetricRecord(name) ?? {};
+    // The capacity answer states the cost in the table's own mode.
+    if (isRepeated(name) || (capacity && topic === "on-demand-cost")) return false;
+    return shown === "if-nonzero" || isOwn(name);
+  });
+  return [...listStandardColumns(listFinishedCases(run)), ...listMetricColumns(run, others)];
+}
+
+const repeatedMetrics = /^(requestsServed|throttledShare|stale(Reads|EventualReadShare))$|LagMax$/;
+
+/** True if a standard column shows what the metric measures. */
+function isRepeated(name: string): boolean {
+  const { topic, states, isDamage } = findMetricRecord(name) ?? {};
+  if (topic === "throttling" || topic === "sides" || states === "outage") return true;
+  return repeatedMetrics.test(name) || (topic === "outcome" && isDamage === true);
+}
+
+/** Lists the standard columns with a kind of harm that neither the answer nor the metrics cover. */
+function listHarmColumns(run: RunResult, names: readonly string[]): readonly Column[] {
+  const cases = listFinishedCases(run);
+  const covered = new Set(
+    names.flatMap((each) => toStandardMetric(each).split("|")).map(classifyMetric),
+  );
+  return listStandardColumns(cases).filter((column) =>
+    cases.some((each) => {
+      const cell = column.describe(each);
+      if (!isProblem(cell)) return false;
+      const kind = classifyColumn(column);
+      if (cell!.tone !== "bad") return !isLesson(run) && !covered.has(kind);
+      if (kind === "loss") return !covered.has(kind);
+      // Lost writes explain why the history is not consistent.
+      return !expectsFailure(each) && standardColumns.lost.describe(each)?.tone !== "bad";
+    }),
+  );
+}
+
+function classifyColumn(column: Column): string {
+  const { lost, consistency, lag, throttling } = standardColumns;
+  const kinds = { loss: lost, staleness: consistency, lag, throttling };
+  return Object.entries(kinds).find(([, each]) => each === column)?.[0] ?? "availability";
+}
+
+/** Returns the kind of harm that the metric's column cannot fail to show, if there is one. */
+function classifyMetric(name: string): string | undefined {
+  if (/^(requestsServed|requestsFailed|longestWait|longestOutage)$/.test(name))
+    return "availability";
+  if (/^(lost|acknowledgedRolledBack)$/.test(name)) return "loss";
+  if (/^(requestsThrottled|throttledShare|throttling)$/.test(name)) return "throttling";
+  if (/^(consistency|stale(Reads|EventualReadShare|Queries))$/.test(name)) return "staleness";
+  return /^lag$|LagMax$/.test(name) ? "lag" : undefined;
+}
+
+/**
+ * The table of an overview. Without chosen metrics, it keeps the columns that differ between the
+ * cases or show a problem.
+ *
+ * @param metrics the names of further metrics, which come first
+ */
+export function createBriefScorecard(run: RunResult, metrics: readonly string[] = []): Scorecard {
+  const { lead, figures = [] } = run;
+  const finished = listFinishedCases(run);
+  // A single case has no other to differ from, so it keeps its key metrics.
+  const names = [...metrics, ...(lead?.metrics ?? (finished.length > 1 ? [] : figures))];
+  const others = lead?.metrics?.length
+    ? listHarmColumns(run, names)
+    : listDefaultColumns(run).filter((column) => {
+        const cells = finished.flatMap((each) => column.describe(each) ?? []);
+        // Two passes do not differ, even if only one is guaranteed, and short waits always do.
+        const isPass =
+          column === standardColumns.longestWait ||
+          cells.every(({ tone, explanation }) => tone === "good" || explanation);
+        return cells.some((cell) => isProblem(cell) || (!isPass && cell.text !== cells[0]!.text));
+      });
+  const columns = selectColumns(run, [...listMetricColumns(run, names), ...others]);
+  const { requestsFailed, longestWait } = standardColumns;
+  const scorecard = createScorecard(
+    run,
+    columns.length > 0 ? columns : [requestsFailed, longestWait],
+  );
+  // The answer above the table already says which cases went wrong, and why.
+  const rows = scorecard.rows.map((row) => (isLesson(run) ? { ...row, isMarked: false } : row));
+  return { ...scorecard, rows };
 }
 
 function createScorecard(run: RunResult, candidates: readonly Column[]): Scorecard {
-  const finished = listScoredCases(run).filter((each) => !findEarlyStop(each));
-  const columns = selectColumns(candidates, finished);
+  const columns = selectColumns(run, candidates);
   return {
     subject: "Case",
     columns: columns.map(({ heading }) => heading),
     rows: listScoredCases(run).map((each) => createRow(run, each, columns)),
-    notes: listDefinitions(finished),
+    notes: [],
   };
 }
 
 /** Keeps the first column of each fact, if it has something to show for one of the cases. */
-export const selectColumns = <Result extends MeasuredCase>(
-  candidates: readonly ScorecardColumn<Result>[],
-  cases: readonly Result[],
-): readonly ScorecardColumn<Result>[] =>
+const selectColumns = (run: RunResult, candidates: readonly Column[]): readonly Column[] =>
   candidates.filter(
-    (column, index) =>
-      candidates.findIndex(({ describe }) => describe === column.describe) === index &&
-      cases.map(column.describe).some(column === standardColumns.throttling ? isProblem : Boolean),
+    ({ heading, describe }, index) =>
+      candidates.findIndex((it) => it.describe === describe || it.heading === heading) === index &&
+      listFinishedCases(run).some(describe),
   );
-
-/** Explains the terms in the cells and labels of these cases. */
-export const listDefinitions = (cases: readonly MeasuredCase[]): readonly string[] => [
-  ...(cases.some(describeCap) ? [capDefinition] : []),
-  ...(cases.some(hasOnlyFreshReads) ? ['"No stale reads" does not imply linearizability.'] : []),
-];
-
-const hasOnlyFreshReads = (result: MeasuredCase): boolean =>
-  describeCaseOutcome(result).consistency?.text === capitalize(guaranteeNames["fresh-reads"]);
 
 function createRow(run: RunResult, result: CaseResult, columns: readonly Column[]): ScorecardRow {
   const number = run.cases.indexOf(result) + 1;
   const { verdict } = result;
   const absence = describeEarlyStop(result);
   const cap = absence ? undefined : describeCap(result);
+  const { tone, otherViolations } = describeCaseOutcome(result);
   const details = [
     cap?.detail,
     isControlRun(run, result) && "control run",
     verdict !== "holds" && describeVerdict({ verdict, cases: [result] }),
-    describeCaseOutcome(result).otherViolations?.text,
+    otherViolations?.text,
   ];
+  const label = getCaseLabel(run, result) + (number ? "" : ", no faults");
   return {
-    name: withCapLabel(getCaseLabel(run, result) + (number ? "" : ", no faults"), cap),
+    name: withCapLabel(label, run.lead?.metrics?.length ? undefined : cap),
     detail: details.filter(Boolean).join("; "),
     link: number ? `#case-${number}` : undefined,
     cells: columns.map(({ describe }) => (absence ? undefined : describe(result))),
+    isMarked: tone === "bad",
     absence,
   };
-}
-
-/** A name is that of a check or a metric, or lists equivalent metrics, as in "a|b". */
-function listMetricColumns(
-  { cases, baseline = [], lead }: Pick<RunResult, "cases" | "baseline" | "lead">,
-  names: readonly string[],
-): readonly Column[] {
-  const hasMinority = cases.some((each) => getCaseFacts(each).minorityOutage);
-  const namesByLabel = new Map<string, string>();
-  // Two systems may report the same quantity under different names.
-  for (const name of names) {
-    const label = getMetricLabel(name, lead, [...cases, { hasMinority }]);
-    namesByLabel.set(label, [namesByLabel.get(label) ?? [], name].flat().join("|"));
-  }
-  return [...namesByLabel].map(([label, name]): Column => {
-    const standard = new Map(Object.entries(standardColumns)).get(toStandardMetric(name));
-    if (standard && label === findMetricRecord(name)?.label) return standard;
-    if (isLongestLag(toStandardMetric(name), [...cases, ...baseline]))
-      return { heading: capitalize(label), describe: standardColumns.lag.describe };
-    const check = cases.flatMap(({ properties }) => properties).find((each) => each.name === name);
-    return {
-      heading: capitalize(check ? getCheckLabel(check, lead) : label),
-      describe(result) {
-        const text = formatValue(result, name, cases);
-        return text === undefined
-          ? undefined
-          : { text, brief: text.replace("at least ", "≥\u00a0") };
-      },
-    };
-  });
-}
-
-function formatValue(
-  result: CaseResult,
-  name: string,
-  cases: RunResult["cases"],
-): string | undefined {
-  const metrics = getMetrics(result);
-  const check = result.properties.find((each) => each.name === name);
-  if (check !== undefined) return { holds: "yes", broken: "no", unknown: "?" }[check.verdict];
-  const metric = name.split("|").find((each) => Object.hasOwn(metrics, each));
-  if (metric === undefined) {
-    // A system omits a metric of errors that is 0, so show 0 if another case of the system reports it.
-    const { harmfulAbove, isZeroIfAbsent } = findMetricRecord(name) ?? {};
-    const unit = cases
-      .filter((each) => each.system === result.system)
-      .map((each) => getMetrics(each)[name]?.unit)
-      .find((each) => each === "count" || (each === "share" && isZeroIfAbsent && metrics.requests));
-    return unit && harmfulAbove === 0 ? formatMetric(name, { value: 0, unit }) : undefined;
-  }
-  const measure = metrics[metric]!;
-  const isOrdinaryWait =
-    findMetricRecord(metric)?.states === "outage" &&
-    !isHarmfulValue(metric, { ...measure, value: getBounds(measure).upper });
-  return isOrdinaryWait ? "none" : formatMetric(metric, measure);
 }

@@ -8,7 +8,7 @@ export interface Scorecard {
   /** The most important comes first, because a narrow terminal omits the last ones. */
   readonly columns: readonly string[];
   readonly rows: readonly ScorecardRow[];
-  /** Definitions and assumptions, as sentences. */
+  /** Assumptions and omissions, as sentences. */
   readonly notes: readonly string[];
 }
 
@@ -21,6 +21,8 @@ export interface ScorecardRow {
   readonly group?: { readonly name: string; readonly answer: string };
   /** One for each column. A cell is undefined if the run did not measure it. */
   readonly cells: readonly (ScorecardCell | undefined)[];
+  /** Whether the terminal marks the row with ✖. By default, it does if a cell is bad. */
+  readonly isMarked?: boolean;
   /** Replaces the cells with the reason that the row has no results. */
   readonly absence?: string | undefined;
 }
@@ -33,7 +35,7 @@ export interface ScorecardCell {
   readonly text: string;
   /** A shorter text for the terminal. */
   readonly brief?: string | undefined;
-  /** A sentence that explains the cell below the terminal's table, which has no details. */
+  /** @deprecated Only the results of earlier releases have it. */
   readonly legend?: string | undefined;
   /** A second line on pages. */
   readonly detail?: string | undefined;

@@ -286,6 +286,8 @@ export interface RunSubject {
   readonly clauses: readonly string[];
   /** The aspects of the main case that the clauses state, so that the outcome does not repeat them. */
   readonly covers: readonly Topic[];
+  /** The indexes of the cases that the clauses mention. Absent in the results of earlier releases. */
+  readonly cases?: readonly number[];
 }
 
 export interface RunCapacity extends CapacityAnswer {

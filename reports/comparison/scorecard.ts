@@ -1,12 +1,16 @@
 /** Summarizes a comparison as a table of the availability, consistency and loss of each database. */
 
+import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { withCapLabel } from "../../properties/outcome/cap.ts";
-import { describeCap, sideColumn, standardColumns } from "../../properties/outcome/case-cells.ts";
+import {
+  describeCap,
+  listStandardColumns,
+  standardColumns,
+} from "../../properties/outcome/case-cells.ts";
 import { describeCaseOutcome, describeEarlyStop } from "../../properties/outcome/case-outcome.ts";
 import { getColumnResult } from "../../properties/outcome/column-result.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
-import { listDefinitions, selectColumns } from "../../properties/outcome/run-scorecard.ts";
 import {
   isProblem,
   type Scorecard,
@@ -16,7 +20,7 @@ import {
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import type { FaultBand, MeasuredCase } from "../../properties/results/run-result.ts";
 import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
-import { countOf, countText, instantText } from "../../sim/parts/text/number-text.ts";
+import { countOf, instantText } from "../../sim/parts/text/number-text.ts";
 import { groupBy } from "../statistics/collections.ts";
 import { describeFaultBand } from "../text/fault-descriptions.ts";
 import { describeMissingFeatures } from "./column-text.ts";
@@ -30,7 +34,7 @@ export function createScorecard({
 }: Comparison): Scorecard & { readonly headline: string } {
   const compared = systems.filter((each) => explainAbsence(each) === undefined);
   const results = compared.map(getColumnResult);
-  const columns = selectColumns([...Object.values(standardColumns), sideColumn], results);
+  const columns = listStandardColumns(results);
   // A comparison that an earlier release saved has only metrics for throttling and lag.
   const saved = compared.some(({ result }) => !result)
     ? ["throttledRequestShare", "indexLagP50"]
@@ -42,7 +46,7 @@ export function createScorecard({
     getMetricLabel(name, undefined, [{ deadline: deadline * 1_000 }]),
   );
   return {
-    headline: writeHeadline(results, columns) + countCapLabels(results),
+    headline: writeHeadline(compared),
     subject: "Database",
     columns: [...columns.map(({ heading }) => heading), ...labels.map(capitalize)],
     rows: systems.map((system) => {
@@ -56,12 +60,12 @@ export function createScorecard({
           ...columns.map((each) => result && markAssumption(each.describe(result), each, system)),
           ...values.map((text) => (text === undefined ? undefined : { text })),
         ],
+        isMarked: result !== undefined && describeCaseOutcome(result).tone === "bad",
         absence: explainAbsence(system),
       };
     }),
     notes: [
       ...describeFaults(faults),
-      ...listDefinitions(results),
       ...(columns.includes(standardColumns.throttling)
         ? ["Throttling is not an outage, and only DynamoDB has capacity limits."]
         : []),
@@ -89,31 +93,61 @@ function markAssumption(
     : cell;
 }
 
-function countCapLabels(results: readonly MeasuredCase[]): string {
-  const labels = groupBy(
-    results.flatMap((each) => describeCap(each) ?? []),
-    ({ text, detail }) => `${detail} (${text})`,
+/** Names the databases, grouped by what they gave up. */
+function writeHeadline(systems: readonly ComparedSystem[]): string {
+  if (systems.length === 0) return "None of these databases completed the workload.";
+  const findings = systems.flatMap((system) =>
+    listSacrifices(getColumnResult(system)).map((text, rank) => ({
+      name: system.name,
+      text,
+      rank,
+    })),
   );
-  const counts = [...labels].map(([label, { length }]) => `${length} ${label}`);
-  return counts.length === 0 ? "" : ` By the end of the network partition, ${joinWithAnd(counts)}.`;
+  const stated = findings.filter(({ text }) => text).sort((one, other) => one.rank - other.rank);
+  return [...groupBy(stated, ({ text }) => text)]
+    .map(([text, group]) =>
+      group.length === systems.length && group.length > 2
+        ? `All ${group.length} configurations ${text}.`
+        : `${joinWithAnd(group.map(({ name }) => name))} ${text}.`,
+    )
+    .join(" ");
 }
 
-/** Counts the problems in each column. It says "none" only if no result there is undecided. */
-function writeHeadline(
-  results: readonly MeasuredCase[],
-  columns: readonly ScorecardColumn<MeasuredCase>[],
-): string {
-  if (results.length === 0) return "None of these databases completed the workload.";
-  const counts = Object.values(standardColumns)
-    .filter((each) => columns.includes(each))
-    .flatMap(({ describe, problem }) => {
-      const cells = results.map(describe);
-      const { length } = cells.filter(isProblem);
-      if (length > 0) return `${countText(length)} had ${problem}`;
-      return cells.every((cell) => cell && cell.tone !== "unknown") ? `none had ${problem}` : [];
-    });
-  const findings = joinWithAnd(counts) || "none showed a problem";
-  return `Of ${countOf(results.length, "configuration")}, ${findings} in this run.`;
+/** Each kind of problem has its own place in the list, so that the sentences have a fixed order. */
+function listSacrifices(result: MeasuredCase): readonly (string | undefined)[] {
+  const { requestsFailed, longestWait, longestOutage, consistency, lost, lag, throttling } =
+    standardColumns;
+  const findProblem = (column: ScorecardColumn<MeasuredCase>, text: string) =>
+    isProblem(column.describe(result)) ? text : undefined;
+  const { tone, otherViolations } = describeCaseOutcome(result);
+  const { requests, staleness, queries = [] } = getCaseFacts(result);
+  const cap = describeCap(result);
+  const hasFailures = requests?.failures.some(({ cause }) => cause !== "throttled");
+  const isStale = staleness?.share || queries.some(({ stale }) => stale > 0);
+  const tradeOffs = cap
+    ? [`${cap.detail}${cap.text === "neither" ? "" : ` (${cap.text})`}`, undefined]
+    : [
+        findProblem(longestOutage, "had a write outage") ??
+          findProblem(requestsFailed, hasFailures ? "failed requests" : "had degraded service") ??
+          findProblem(longestWait, "delayed requests"),
+        findProblem(
+          consistency,
+          isStale ? "returned stale reads" : "returned inconsistent results",
+        ),
+      ];
+  const problems = [
+    ...tradeOffs,
+    findProblem(lost, "lost writes"),
+    findProblem(throttling, "throttled requests"),
+    findProblem(lag, "had a long lag"),
+    otherViolations && "failed a check",
+  ];
+  const otherwise = { good: "showed no problem", unknown: "had an undecided result" };
+  if (problems.some(Boolean)) return problems;
+  return [
+    ...problems,
+    tone === "good" || tone === "unknown" ? otherwise[tone] : "had degraded service",
+  ];
 }
 
 /** Longer lists of settings are left to the page's Setup panel. */

@@ -1,8 +1,9 @@
 /** The page of `run A B C`: each scenario's question, answer, main picture and key columns. */
 
-import { explainVerdict } from "../../properties/outcome/expectations.ts";
-import { describeOutcome, formatDetail } from "../../properties/outcome/outcome.ts";
-import { createBriefScorecard, summarizeRuns } from "../../properties/outcome/run-scorecard.ts";
+import { explainVerdict, isLesson } from "../../properties/outcome/expectations.ts";
+import { describeOutcome, formatHeadline } from "../../properties/outcome/outcome.ts";
+import { createBriefScorecard } from "../../properties/outcome/run-scorecard.ts";
+import { describeLesson, summarizeRuns } from "../../properties/outcome/run-summary.ts";
 import type { ScorecardCell } from "../../properties/outcome/scorecard.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
@@ -96,18 +97,14 @@ ${file && markup`<details><summary>Show ${file.name}</summary><pre><code>${file.
 `;
 }
 
-/** Keeps a detail that names the sides or qualifies the figure. The report has the others. */
+/** Keeps a detail that qualifies the figure. The report has the others. */
 const shortenCell = ({ explanation, detail, ...cell }: ScorecardCell): ScorecardCell =>
   explanation || cell.tone === undefined ? { ...cell, detail } : cell;
 
-/** True if the scenario states its own answer and met its expectations. Its problems are intended. */
-const isLesson = ({ verdict, subject, capacity }: RunResult): boolean =>
-  verdict === "holds" && subject !== undefined && !capacity?.missesTargets;
-
 function renderRunAnswer(result: RunResult): Markup {
-  const answer = describeRunAnswer(result);
-  if (!isLesson(result)) return renderAnswer(answer);
-  const outcome = describeOutcome(result);
-  const details = answer.details?.filter((text) => text && text !== explainVerdict(result));
-  return markup`<div class="lesson"><p><b>${answer.label}.</b></p>${details?.map((text) => markup`<p>${text}</p>`)}${outcome.detail && markup`<p>${!outcome.detailCaseLabel && "Also: "}${formatDetail(outcome)}.</p>`}</div>`;
+  if (!isLesson(result)) return renderAnswer(describeRunAnswer(result));
+  const [answer, ...reasons] = describeLesson(result) ?? [
+    `${formatHeadline(describeOutcome(result))}.`,
+  ];
+  return markup`<div class="lesson"><p><b>${answer}</b></p>${reasons.map((text) => markup`<p>${text}</p>`)}</div>`;
 }

@@ -1,5 +1,6 @@
 /** Reads the keys that choose what the output says about a run. */
 
+import { isColumnName, namedColumns } from "../../properties/outcome/case-cells.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
 import { getCheckName } from "../../properties/results/check-aliases.ts";
 import { toStandardMetric } from "../../properties/results/metric-aliases.ts";
@@ -17,15 +18,15 @@ export function readPresentation(
   { metrics, answer, headline, labels, source, demonstration }: FileSetup["fields"],
   { lead, cases, name, file }: Scenario,
 ): Partial<Scenario> {
-  const checks = listCheckNames(cases);
+  const columns = [...listCheckNames(cases), ...[...namedColumns.keys()].filter(isColumnName)];
   const names = metrics?.oneOrMore("a list such as [longestOutage, lost]", limits.shownMetrics, 0);
   for (const entry of names ?? [])
     for (const each of entry.string("the name of a metric").split("|"))
-      checkName(entry, each, cases, checks);
+      checkName(entry, each, cases, columns);
   const shown = names?.map((entry) => entry.string());
   const ownLabels = labels?.entries("a mapping from metrics or checks to text").map((entry) => {
     if (findBoundedMetric(entry.key) === undefined)
-      for (const each of entry.key.split("|")) checkName(entry, each, cases, checks);
+      for (const each of entry.key.split("|")) checkName(entry, each, cases, columns);
     return [entry.key, entry.line()];
   });
   const [main, contrast] =
@@ -34,7 +35,7 @@ export function readPresentation(
   // The bounds of a demonstration say what it is about, so other metrics must not displace them.
   const usual = demonstration?.value && bounded.length > 0 ? [] : answerMetrics;
   const figures =
-    shown?.filter((it) => !checks.includes(it)).flatMap((it) => it.split("|")) ??
+    shown?.filter((it) => !columns.includes(it)).flatMap((it) => it.split("|")) ??
     (file?.hasCases ? [...new Set([...bounded, ...usual])] : []);
   const changes = {
     ...(main && {

@@ -1,9 +1,7 @@
 /** The terminal output of `run A B C`. */
 
-import {
-  createBriefScorecard,
-  summarizeAnswer,
-} from "../../../properties/outcome/run-scorecard.ts";
+import { createBriefScorecard } from "../../../properties/outcome/run-scorecard.ts";
+import { summarizeAnswer } from "../../../properties/outcome/run-summary.ts";
 import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import type { Io } from "../../terminal/io.ts";
@@ -25,19 +23,20 @@ export function renderScenarioAnswer(io: Io, result: RunResult, flags: RunFlags)
   ].join("");
 }
 
-/** Renders the definitions and the summary of the checks, which apply to all scenarios. */
+/** Renders what applies to all scenarios. The tally of checks is news only if one went wrong. */
 export function renderOverviewNotes(
   io: Io,
   results: readonly RunResult[],
-  { metrics }: RunFlags,
+  { metrics, verbose }: RunFlags,
 ): string {
   if (results.length === 0) return "";
   const cases = results.flatMap((each) => each.cases);
   const missing = metrics?.filter((name) => !cases.some((each) => name in getMetrics(each)));
   return [
     ...formatRequestedMetrics({ cases }, missing).map((field) => field.join(": ")),
-    ...new Set(results.flatMap((result) => createBriefScorecard(result).notes)),
-    summarizeChecks({ cases }),
+    ...(verbose || results.some((each) => each.verdict !== "holds")
+      ? [summarizeChecks({ cases })]
+      : []),
   ]
     .map((text) => renderParagraph(text, getOutputWidth(io.out)))
     .join("");

@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { summarizeRuns } from "../../../properties/outcome/run-scorecard.ts";
+import { summarizeRuns } from "../../../properties/outcome/run-summary.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
 import { countOf } from "../../../sim/parts/text/number-text.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
@@ -44,7 +44,8 @@ export async function runOverview(io: Io, requests: readonly RunRequest[]): Prom
     ? summarizeInterruption(results, requests.length)
     : summarizeRuns(results);
   const paint = createPaint(io.out, io, flags.color);
-  const ending = `${renderVerdict(verdict, printable(sentence), paint)}replay: ${printable(replay)}\n`;
+  const hint = verdict === "holds" && !flags.verbose && !flags.quiet ? " Checks: --verbose" : "";
+  const ending = `${renderVerdict(verdict, printable(sentence) + hint, paint)}replay: ${printable(replay)}\n`;
   if (flags.json) {
     const summary = { verdict, sentence, ...(isInterrupted && { interrupted: true }) };
     const documents = runs.map(({ json }) => json);

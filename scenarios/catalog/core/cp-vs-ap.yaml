@@ -24,18 +24,17 @@ answer:
   outcome: DynamoDB {cap of DynamoDB}, Dynamo {cap of Dynamo R1W1}, and Cassandra {cap of Cassandra ONE}
   result:
     - case: DynamoDB
-      text: DynamoDB served {majorityWritesServed} of the majority side's writes, and {minorityWritesServed} of the minority side's.
-    - case: Dynamo R1W1
-      text: Dynamo served {majorityWritesServed} and {minorityWritesServed}, but {staleReads} of its reads were stale.
+      text: DynamoDB rejected the minority side's writes (CP).
+    - case: [Dynamo R1W1, Cassandra ONE]
+      text: Dynamo and Cassandra accepted them and returned stale reads (AP).
   cause:
     - case: DynamoDB
       text: A replica that cannot reach the others must either reject requests or risk stale results.
     - case: Cassandra ONE
-      text: Under AP, requests can still time out until Dynamo's load balancer or Cassandra's driver detects the partition.
+      text: Cassandra's driver sent requests to unreachable nodes until it detected the partition.
 headline: [DynamoDB, Dynamo R1W1]
 picture: partition
-metrics: [majorityWritesServed, minorityWritesServed]
-labels: { majorityWritesServed: majority writes served, minorityWritesServed: minority writes served }
+metrics: [majorityWritesNotServed, minorityWritesNotServed, staleReads]
 demonstration:
   { comparedQuestion: "In a network partition, which databases stay available, and which stay consistent?" }
 

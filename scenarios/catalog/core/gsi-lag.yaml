@@ -32,17 +32,18 @@ cases:
 
 answer:
   outcome: >-
-    GSI lag was {indexLagP50 of healthy GSI} (assumed median), and up to {indexLagMax of GSI leader crash} after the GSI's leader crashed.
+    GSI lag was {indexLagP50 of healthy GSI} (median, from an assumed delay), and up to {indexLagMax of GSI leader crash} after the GSI's leader crashed.
     An underprovisioned GSI throttled {throttledShare of underprovisioned GSI} of the table's requests
   result: >-
-    Of the GSI's queries, {staleQueries of healthy GSI} were stale when it was healthy, and {staleQueries of underprovisioned GSI}
-    when it was underprovisioned. Of the table's strong reads, {staleReads of underprovisioned GSI} were stale.
+    By {indexLagP50 of healthy GSI} when healthy (the median, from an assumed delay), and by up to {indexLagMax of GSI leader crash}
+    after its leader crashed.
   cause:
     case: GSI leader crash
-    text: The table acknowledges a write before the GSI has it. Updates wait in a queue, and a full queue throttles the table.
+    text: Updates wait in a queue, and a full queue throttles the table's writes.
 headline: [GSI leader crash, underprovisioned GSI]
 picture: lag
-metrics: [indexLagP50, indexLagP99]
+metrics: [indexLagP50, indexLagMax, staleQueries, throttling]
+labels: { indexLagP50: median lag, indexLagMax: longest lag }
 demonstration: { compared: healthy GSI, comparedQuestion: Can a query of an index miss an acknowledged write? }
 
 catalog: { topic: core, seeds: 50, metrics: [indexLagP50, indexLagMax, staleQueries] }

@@ -18,9 +18,13 @@ answer:
   outcome: >-
     the table served {writesServed of one hot key} of the writes to one key, and
     {writesServed of key in 50 shards} with the key in 50 shards
+  result:
+    case: one hot key
+    text: One key lives in one partition, which sustains 1,000 WCU after a brief burst.
   cause:
     case: one hot key
-    text: One key lives in one partition, which sustains at most 1,000 WCU after a brief burst, whatever the table's capacity is.
+    text: The table has 10,000, and the key needs 2,000.
+metrics: [throttling]
 picture: throttling
 demonstration: true
 

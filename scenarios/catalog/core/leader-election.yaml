@@ -21,11 +21,14 @@ answer:
   outcome: >-
     a leader's crash left {outage of leader crash}, and a follower's crash left {outage of follower crash}.
     Cutting a follower off from the leader caused {failovers as failover of follower cut off}
+  result:
+    case: leader crash
+    text: For {longestOutage} if it is the leader, because the new leader must wait for the old lease to expire.
   cause:
-    - case: leader crash
-      text: The other replicas elect a leader, which must wait for the old leader's lease to expire.
+    - case: follower crash
+      text: A follower's failure does not stop them.
     - case: follower cut off
-      text: A follower first asks its peer, and starts no election if the peer still hears from the leader.
+      text: A follower that is cut off asks its peer first, so it starts no election.
 metrics: [longestOutage, failovers]
 demonstration: { comparedQuestion: How long do writes stop when the leader crashes? }
 

@@ -30,13 +30,15 @@ answer:
   outcome: >-
     a failover left {loss of W=1, failover} at W=1 and {loss of W=2, failover} at W=2.
     At W=3, one crash left {outage of W=3, one down}
-  result: At W=2, one failed follower left {outage of W=2, one down}, and two left {outage of W=2, two down}.
+  result:
+    - With one, a failover lost {lost of W=1, failover as acknowledged write}.
+    - With three, one crash stopped writes for {longestOutage of W=3, one down}.
   cause:
     case: W=2, one down
-    text: A write is acknowledged once W replicas have it on disk. With two, every majority has the write, and one replica can fail.
+    text: With two, every majority has the write, and one replica can fail.
 headline: ["W=2, one down", "W=1, failover"]
 picture: animation
-metrics: [lost, longestOutage]
+metrics: [lost, requestsFailed]
 demonstration:
   comparedQuestion: Does a failover lose acknowledged writes?
   # Several databases do not fail over in 3 s, so their leader is partitioned briefly and then crashes.

@@ -196,7 +196,7 @@ export const scenarioFileSchema = {
       2,
     ),
     metrics: {
-      description: "The metrics and checks that the output shows.",
+      description: "The metrics, checks and default columns that the table of cases shows.",
       anyOf: [metric, { type: "array", items: metric, maxItems: limits.shownMetrics }],
     },
     labels: {

@@ -178,10 +178,11 @@ export function buildAnswer(
   return sentences[0] ? sentences : undefined;
 }
 
-/** Returns the texts that apply, the topics that they state, and the names that a case lacks. */
+/** Returns the texts that apply, their topics and cases, and the names that a case lacks. */
 export function renderParts(parts: readonly AnswerPart[], cases: readonly AnsweredCase[]) {
   const topics = cases.map(() => new Set<Topic>());
   const unknownNames = new Set<string>();
+  const mentioned = new Set<number>();
   const texts = parts.flatMap(({ cases: names, text }) => {
     const indexes = names.length === 0 ? [0] : names.map((name) => findCaseIndex(cases, name));
     if (indexes.some((index) => cases[index] === undefined)) return [];
@@ -192,9 +193,10 @@ export function renderParts(parts: readonly AnswerPart[], cases: readonly Answer
     if (formatters.some(({ isMissing }) => isMissing())) return [];
     for (const [position, { statedTopics }] of formatters.entries())
       for (const topic of statedTopics) topics[indexes[position]!]!.add(topic);
+    for (const index of indexes) mentioned.add(index);
     return withPlainSpaces(rendered);
   });
-  return { texts, topics, unknownNames };
+  return { texts, topics, unknownNames, mentioned };
 }
 
 /** Ordinary spaces keep the text searchable in files and terminals. */

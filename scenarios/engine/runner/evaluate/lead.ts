@@ -6,8 +6,9 @@
 
 import { getSystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import { getCaseFacts } from "../../../../properties/facts/stored-facts.ts";
+import { isColumnName } from "../../../../properties/outcome/case-cells.ts";
 import { isControlRun } from "../../../../properties/outcome/expectations.ts";
-import { describeCaseOutcome, type OutcomeTone } from "../../../../properties/outcome/outcome.ts";
+import { describeCaseOutcome, tonesBySeverity } from "../../../../properties/outcome/outcome.ts";
 import {
   getCheckName,
   isSameCheck,
@@ -71,8 +72,6 @@ function addSystemLabels(
   return { ...lead, labels: { ...Object.fromEntries(labels), ...lead?.labels } };
 }
 
-const severities: readonly OutcomeTone[] = ["good", "unknown", "degraded", "bad"];
-
 /**
  * Returns the lead of a run. Unless the scenario names its main case, a case that lost data or
  * violated a guarantee becomes the main case. In a scenario file, the system with the worst outcome
@@ -88,7 +87,7 @@ export function chooseLead(
   const isScenarioFile = scenario.cases.every(({ column }) => column !== undefined);
   const ranks = cases.map((each) => {
     const { tone } = describeCaseOutcome(each);
-    if (isScenarioFile) return [severities.indexOf(tone), ...measureHarm(each)];
+    if (isScenarioFile) return [tonesBySeverity.indexOf(tone), ...measureHarm(each)];
     return [tone === "bad" && !isControlRun({ cases }, each) ? 1 : 0];
   });
   // Ranks are compared element by element.
@@ -132,7 +131,7 @@ export function listUnknownLeadNames(
   const parts = hasParts(answer) ? [answer.outcome ?? [], answer.result, answer.cause ?? []] : [];
   const answerNames = renderParts(parts.flat(), cases).unknownNames;
   return [...new Set([...names, ...answerNames])]
-    .filter((name) => !metrics.some((each) => isSameCheck(each, name)))
+    .filter((name) => !isColumnName(name) && !metrics.some((each) => isSameCheck(each, name)))
     .map((stored) => {
       const name = toStandardMetric(stored);
       // Some metrics exist only for each Region, tenant or phase.

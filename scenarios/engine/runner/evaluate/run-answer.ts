@@ -128,9 +128,11 @@ export const listOverriddenSettings = (
 function buildSubject({ answer }: Scenario, run: RunCases): RunResult["subject"] {
   if (!hasParts(answer)) return undefined;
   const passed = run.cases.filter((each) => !lacksExpectedFailure(each));
-  const { texts, topics } = renderParts(answer.outcome ?? [], passed);
+  const { texts, topics, mentioned } = renderParts(answer.outcome ?? [], passed);
   const main = passed.indexOf(run.cases[selectLeadCases(run)[0] ?? 0]!);
-  return texts.length === 0 ? undefined : { clauses: texts, covers: [...(topics[main] ?? [])] };
+  if (texts.length === 0) return undefined;
+  const cases = [...mentioned].map((index) => run.cases.indexOf(passed[index]!));
+  return { clauses: texts, covers: [...(topics[main] ?? [])], cases };
 }
 
 function explainFailover(run: RunCases): string | undefined {

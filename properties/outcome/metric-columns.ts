@@ -1,0 +1,86 @@
+/** The scorecard's columns for the metrics and checks that a scenario or a flag names. */
+
+import { minOutage } from "../../sim/client/outage.ts";
+import { getBounds } from "../metrics/bounds.ts";
+import { findMetricRecord, formatMetric, getMetricLabel } from "../metrics/metric-labels.ts";
+import { findLeadLabel, getCheckLabel } from "../results/lead.ts";
+import type { Measure } from "../results/measure.ts";
+import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
+import type { CaseResult, RunResult } from "../results/run-result.ts";
+import { formatOutageBounds, listOutageColumns } from "./availability-cells.ts";
+import { isLongestLag, namedColumns, standardColumns } from "./case-cells.ts";
+import { capitalize } from "./findings.ts";
+import type { ScorecardCell, ScorecardColumn } from "./scorecard.ts";
+
+type Column = ScorecardColumn<CaseResult>;
+type ScoredRun = Pick<RunResult, "cases" | "baseline" | "lead">;
+
+/** A name is that of a check, a column or a metric, or lists equivalent metrics, as in "a|b". */
+export function listMetricColumns(run: ScoredRun, names: readonly string[]): readonly Column[] {
+  const namesByLabel = new Map<string, string>();
+  // Two systems may report the same quantity under different names.
+  for (const name of new Set(names)) {
+    const label = getMetricLabel(name, run.lead, run.cases);
+    namesByLabel.set(label, [namesByLabel.get(label) ?? [], name].flat().join("|"));
+  }
+  return [...namesByLabel].flatMap(([label, name]) => createColumns(run, name, label));
+}
+
+function createColumns(run: ScoredRun, name: string, label: string): readonly Column[] {
+  const { cases, baseline = [], lead } = run;
+  const all = [...cases, ...baseline];
+  const metric = toStandardMetric(name);
+  const hasOwnLabel = findLeadLabel(lead, name) ?? findLeadLabel(lead, metric);
+  if (metric === "longestOutage" || metric === "minorityOutage") {
+    const columns = listOutageColumns(all);
+    const isDivided = columns.some((each) => each !== standardColumns.longestOutage);
+    if (isDivided && !hasOwnLabel) return columns;
+  }
+  const named = isLongestLag(metric, all) ? standardColumns.lag : namedColumns.get(metric);
+  if (named !== undefined) {
+    const keepsHeading = !hasOwnLabel && namedColumns.has(metric);
+    return [keepsHeading ? named : { heading: capitalize(label), describe: named.describe }];
+  }
+  const check = cases.flatMap(({ properties }) => properties).find((each) => each.name === name);
+  const heading = capitalize(check ? getCheckLabel(check, lead) : label);
+  return [{ heading, describe: (result) => describeValue(result, name, cases) }];
+}
+
+function describeValue(
+  result: CaseResult,
+  name: string,
+  cases: RunResult["cases"],
+): ScorecardCell | undefined {
+  const metrics = getMetrics(result);
+  const check = result.properties.find((each) => each.name === name);
+  if (check !== undefined)
+    return { text: { holds: "yes", broken: "no", unknown: "undecided" }[check.verdict] };
+  const metric = name.split("|").find((each) => Object.hasOwn(metrics, each));
+  if (metric !== undefined) return describeMeasure(metric, metrics[metric]!);
+  // A system omits a metric of errors that is 0, so show that if another case of the system reports it.
+  const { harmfulAbove, isZeroIfAbsent } = findMetricRecord(name) ?? {};
+  const unit = cases
+    .filter((each) => each.system === result.system)
+    .map((each) => getMetrics(each)[name]?.unit)
+    .find((each) => each === "count" || (each === "share" && isZeroIfAbsent && metrics.requests));
+  return unit && harmfulAbove === 0 ? describeMeasure(name, { value: 0, unit }) : undefined;
+}
+
+/** Shows what clients saw. The bounds of what they did not see belong to limits and JSON. */
+export function describeMeasure(name: string, measure: Measure): ScorecardCell {
+  const { states, topic, harmfulAbove, isDamage } = findMetricRecord(name) ?? {};
+  const { value, unit } = measure;
+  const { lower, upper } = getBounds(measure);
+  if (states === "outage") {
+    const bounds = { lower: 1_000 * lower, upper: 1_000 * upper };
+    return bounds.lower < minOutage
+      ? { text: "None seen" }
+      : { tone: "degraded", text: capitalize(formatOutageBounds(bounds)) };
+  }
+  // The value of a latency is that of the served requests.
+  if (topic === "latency" || /Latency\w+FaultsP\d\d$/.test(name))
+    return { text: formatMetric(name, { value, unit }) };
+  if (harmfulAbove !== 0) return { text: formatMetric(name, measure) };
+  if (value === 0) return { text: upper === 0 ? "None" : "None seen" };
+  return { tone: isDamage ? "bad" : "degraded", text: formatMetric(name, measure) };
+}

@@ -1,0 +1,56 @@
+/** The sentences of an overview, which covers several runs. */
+
+import { countOf } from "../../sim/parts/text/number-text.ts";
+import type { RunResult } from "../results/run-result.ts";
+import { listWarnings } from "./case-warnings.ts";
+import { isLesson } from "./expectations.ts";
+import { capitalize } from "./findings.ts";
+import { describeOutcome, formatDetail, formatHeadline, nameCapacityAnswer } from "./outcome.ts";
+
+/** Returns the scenario's own answer, its reason, and any serious problem that they omit. */
+export function describeLesson(run: RunResult): readonly string[] | undefined {
+  if (!isLesson(run) || run.explanation === undefined) return undefined;
+  const outcome = describeOutcome(run);
+  const detail =
+    outcome.detail && `${outcome.detailCaseLabel ? "" : "Also: "}${formatDetail(outcome)}.`;
+  return [run.sentence, run.cause, detail].filter((text): text is string => Boolean(text));
+}
+
+/** Returns the answer that the terminal prints above a brief scorecard. */
+export function summarizeAnswer(run: RunResult): string {
+  const { capacity, subject, explanation, cause, cases } = run;
+  const outcome = describeOutcome(run);
+  // The rows show the details of an outcome, but not a file's own answer.
+  const { detail: _, ...brief } = outcome;
+  const changes = (run.changes ?? []).map(({ name, text }) => `${capitalize(name)}: ${text}.`);
+  const sentences = [
+    ...changes,
+    changes.length > 0 && "Your options apply to every case, so a case may not match its name.",
+    ...(describeLesson(run) ?? [
+      `${formatHeadline(subject ? outcome : brief)}.`,
+      explanation ?? cause,
+    ]),
+    capacity &&
+      (capacity.missesTargets || !capacity.isYes) &&
+      `${capitalize(nameCapacityAnswer(run))}: ${capacity.sentence}`,
+    ...listWarnings(cases).map((text) => `Warning: ${text}`),
+  ];
+  return sentences.filter(Boolean).join(" ");
+}
+
+/** Returns the worst verdict of the runs, and a sentence that explains it. */
+export function summarizeRuns(runs: readonly RunResult[]) {
+  const verdict = (["broken", "unknown"] as const).find((it) =>
+    runs.some((run) => run.verdict === it),
+  );
+  const failures = runs
+    .filter((run) => run.verdict !== "holds")
+    .map((run) => `${run.scenario}: ${run.sentence}`);
+  const success = runs.every(isLesson)
+    ? "Every case behaved as its scenario expects."
+    : `No check failed unexpectedly in ${countOf(runs.length, "scenario")}.`;
+  return {
+    verdict: verdict ?? "holds",
+    sentence: failures.join(" ") || success,
+  } as const;
+}

@@ -25,6 +25,7 @@ import {
 import { describeMissedFaults, describeSurvivors } from "./fact-text.ts";
 import {
   capitalize,
+  degraded,
   formatProblem,
   lowerFirst,
   type Problem,
@@ -36,6 +37,7 @@ import { listLoadProblems } from "./load-text.ts";
 import { describeSurvival, listLosses, summarizeLosses } from "./loss.ts";
 import { areRegionsWritable } from "./side-text.ts";
 import { describeStanding } from "./standing-text.ts";
+import { burstName, summarizeBurst } from "./throttling-text.ts";
 import { describeUntestedEvent } from "./topology-text.ts";
 import { listViolations, type Violation } from "./violations.ts";
 
@@ -59,7 +61,7 @@ interface Aspects {
   readonly availability: AvailabilityFindings | undefined;
   readonly consistency: ConsistencyFindings;
   readonly losses: readonly Problem[];
-  /** Includes the backlog of a saturated machine. */
+  /** Includes the backlog of a saturated machine, and a load that relied on burst capacity. */
   readonly lags: readonly Problem[];
   /** Failed checks that are not about availability, consistency or loss, such as invariants. */
   readonly otherViolations: readonly Violation[];
@@ -83,7 +85,13 @@ export function examineCase(result: MeasuredCase): CaseFindings {
   const otherViolations = violations.filter(({ aspect }) => aspect === "other");
   const lags = earlyStop
     ? []
-    : [...listLagProblems(facts), ...listLoadProblems(facts, Boolean(result.faults?.length))];
+    : [
+        ...listLagProblems(facts),
+        ...listLoadProblems(facts, Boolean(result.faults?.length)),
+        ...(facts.bursts ?? [])
+          .slice(0, 1)
+          .map((each) => degraded(burstName, "availability", summarizeBurst(each))),
+      ];
   const aspects = { facts, availability, consistency, losses, lags, otherViolations };
 
   const label = chooseLabel(result, aspects, earlyStop);

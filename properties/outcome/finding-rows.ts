@@ -19,6 +19,7 @@ import { describeBusiestResource, describeReplicaLag } from "./load-text.ts";
 import { describeQueryCounts, querySubjects } from "./query-text.ts";
 import { describeSide } from "./side-text.ts";
 import {
+  describeBurst,
   describeHotKey,
   describeNoSplit,
   describeSplits,
@@ -79,10 +80,12 @@ export const describeAssumedTimeout = ({ assumedTimeout }: CaseFacts): readonly 
         `attempts timed out after an assumed ${lengthText(assumedTimeout)}; set client.sdk or client.timeout`,
       ];
 
-function listThrottlingRows({ throttling = [], splits = [] }: CaseFacts): readonly RowGroup[] {
+function listThrottlingRows(facts: CaseFacts): readonly RowGroup[] {
+  const { throttling = [], bursts = [], splits = [] } = facts;
   const noSplits = throttling.flatMap(({ noSplit }) => (noSplit ? describeNoSplit(noSplit) : []));
   return [
     ["throttling", throttling.map(describeThrottling), throttling.map(summarizeThrottling)],
+    ["burst", bursts.map(describeBurst)],
     ["hot key", throttling.flatMap((each) => describeHotKey(each) ?? [])],
     ["split", splits.length > 0 ? splits.map(describeSplits) : [...new Set(noSplits)]],
   ];

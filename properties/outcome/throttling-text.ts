@@ -8,6 +8,7 @@ import {
   shareText,
 } from "../../sim/parts/text/number-text.ts";
 import type {
+  BurstFacts,
   NoSplitReason,
   ResourceName,
   SplitFacts,
@@ -19,11 +20,13 @@ function nameResource({ kind, name, region }: ResourceName): string {
   return region === undefined ? subject : `${subject} in ${region}`;
 }
 
-export const formatUnits = (units: number, { access }: ThrottlingFacts): string =>
+type Demand = Pick<ThrottlingFacts, "access">;
+
+export const formatUnits = (units: number, { access }: Demand): string =>
   `${plainText(units)}\u00a0${access === "read" ? "RCU" : "WCU"}`;
 
 /** Rounds to two digits, so that random variation does not look like a different request rate. */
-export const formatDemand = (demand: number, facts: ThrottlingFacts): string =>
+export const formatDemand = (demand: number, facts: Demand): string =>
   `about ${formatUnits(Number(demand.toPrecision(2)), facts)}`;
 
 /** For example, "a partition's limit of 1,000 WCU". */
@@ -124,6 +127,18 @@ export function describeHotKey(facts: ThrottlingFacts): string | undefined {
     ? key
     : `${key}, with a demand of ${formatDemand(hotKey.demand, facts)}`;
 }
+
+export const burstName = "the load relied on burst capacity";
+
+/** For example, "about 1,500 WCU, mostly on key-0, exceeded a partition's limit of 1,000 WCU". */
+export function summarizeBurst(facts: BurstFacts): string {
+  const { limit, resource, demand, capacity, key } = facts;
+  const owner = limit === "partition" ? "a partition's" : `${nameResource(resource)}'s`;
+  return `${formatDemand(demand, facts)}${key ? `, mostly on ${key},` : ""} exceeded ${owner} limit of ${formatUnits(capacity, facts)}`;
+}
+
+export const describeBurst = (facts: BurstFacts): string =>
+  `${summarizeBurst(facts)} for ${lengthText(facts.until - facts.from)}; requests are throttled once the saved capacity is spent`;
 
 export function describeNoSplit(reason: NoSplitReason): string {
   switch (reason.kind) {

@@ -7,6 +7,7 @@ import type { Failure } from "../../sim/client/request-classes.ts";
 import type { MembershipChange } from "../../sim/kernel/system.ts";
 import type { Incident, LossKind, OutageFacts } from "./incident.ts";
 import type {
+  BurstFacts,
   LagFacts,
   RepairFacts,
   SideFacts,
@@ -20,6 +21,7 @@ export interface SystemFacts {
   readonly lags?: readonly LagFacts[];
   /** The limit that throttled the most attempts of clients comes first. */
   readonly throttling?: readonly ThrottlingFacts[];
+  readonly bursts?: readonly BurstFacts[];
   readonly splits?: readonly SplitFacts[];
   readonly repairs?: readonly RepairFacts[];
   /** Present if even the most current other replica fell 1 s behind. `nearestMax` is its lag. */

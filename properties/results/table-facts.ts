@@ -91,6 +91,21 @@ export interface ThrottlingFacts {
   readonly noSplit?: NoSplitReason;
 }
 
+/** Demand above a sustained limit that saved capacity served, so that nothing was throttled. */
+export interface BurstFacts {
+  readonly limit: "table" | "partition";
+  readonly resource: ResourceName;
+  readonly access: "read" | "write";
+  /** The sustained limit and the demand, in units per second. */
+  readonly capacity: number;
+  readonly demand: number;
+  /** The period in which the demand exceeded the limit by the most units. */
+  readonly from: number;
+  readonly until: number;
+  /** The partition key of most requests to the partition. */
+  readonly key?: string;
+}
+
 export type NoSplitReason =
   | { readonly kind: "single-item" | "sequential-keys" | "disabled" | "in-progress" }
   | { readonly kind: "too-short"; readonly splitAfter: number };

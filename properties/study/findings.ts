@@ -11,6 +11,7 @@ import { notLinearizable } from "../outcome/consistency.ts";
 import { getOutageBounds, groupFailures, lossWordings } from "../outcome/fact-text.ts";
 import { findAssumedDelay, findAssumedLag } from "../outcome/lag-text.ts";
 import { getLossTone } from "../outcome/loss.ts";
+import { burstName } from "../outcome/throttling-text.ts";
 import type { Violation } from "../outcome/violations.ts";
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { LossKind } from "../results/incident.ts";
@@ -160,6 +161,7 @@ function listMeasuredFindings(metrics: Measures, facts: CaseFacts): SampleFindin
   reportRequests("requests not sent", measure(requests?.notSent, "count"), "requestsNotSent");
   const throttled = measure(requests?.throttledAttempts, "count");
   reportRequests("throttled attempts", throttled, "throttledShare");
+  if (facts.bursts) findings.push({ name: burstName, topic: "availability", tone: "degraded" });
   for (const { kind, max, isLowerBound } of listNotableLags(facts)) {
     const { name, metric } = lagKinds[kind];
     reportAs("lag")(name, measure(max / 1_000, "ms", isLowerBound), metric);

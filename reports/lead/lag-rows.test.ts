@@ -29,8 +29,8 @@ test("distributions have exact quantiles, and both cases share an axis", (t) => 
   t.deepEqual(
     charts.map(({ rows }) => rows[0]!.markers!.map(({ at }) => at)),
     [
-      [500, 990, 1_000],
-      [50_000, 99_000, 100_000],
+      [500, 1_000],
+      [50_000, 100_000],
     ],
   );
   t.deepEqual(charts[0]!.span, charts[1]!.span);

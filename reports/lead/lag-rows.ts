@@ -25,8 +25,8 @@ export const nameLag = ({ kind, index = "lag", region }: LagDistribution): strin
     stale: "Age of stale reads",
   })[kind];
 
-const listQuantiles = ({ p50, p99, max }: LagDistribution): Marker[] =>
-  Object.entries({ median: p50, p99, max }).map(([name, at]) => ({
+const listQuantiles = ({ p50, max }: LagDistribution): Marker[] =>
+  Object.entries({ median: p50, max }).map(([name, at]) => ({
     at,
     label: `${name} ${lengthText(at)}`,
   }));
@@ -39,7 +39,7 @@ export function buildLagRows({ recording: { lags = [], result } }: CaseView): Se
     const backfill = result.facts?.lags?.find(({ name }) => name === index)?.backfill;
     const brackets = (result.facts?.incidents ?? []).flatMap(({ from, until, scope }) =>
       scope.lag?.kind === kind && scope.lag.name === (index ?? region)
-        ? { from, until, label: `lag of up to ${lengthText(scope.lag.max)}`, tone: "ink" }
+        ? { from, until, label: `lag of up to ${lengthText(scope.lag.max)}`, tone: "unknown" }
         : [],
     );
     if (backfill)

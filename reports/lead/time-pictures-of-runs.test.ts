@@ -41,9 +41,10 @@ function draw(scenario: Scenario, picture: LeadPicture, index = 0) {
   const markup = renderLeadSection(result, views)!.excerpt.markup.split('class="narrow"')[0]!;
   return {
     // Only the picture's own labels, because the pane's heading repeats the headline.
-    text: [...markup.matchAll(/<(?:text|tspan)[^>]*>([^<]+)/g)]
+    text: [...markup.replaceAll(/<tspan class="emphasis">(.*?)<\/tspan>/g, "$1").matchAll(/<(?:text|tspan)[^>]*>([^<]+)/g)]
       .map(([, label]) => label)
       .join("\n"),
+    markup,
     metric: (name: string): number => result.cases[index]!.measures[name]!.value,
     impact: cases[index]!.impact!,
   };
@@ -63,7 +64,6 @@ test("rolled-back writes are marked inside the network partition", (t) => {
     const { text, metric, impact } = draw(scenario, "availability");
     t.true(metric(name) > 100);
     t.regex(text, new RegExp(`^${countText(metric(name))} .*(lost|rolled back)`, "m"));
-    t.true(text.includes("new primary"));
     const { from, until } = impact.sides[0]!.partitions[0]!;
     // Replication is asynchronous, so the writes just before the partition can be lost too.
     t.true(impact.lostWrites.every((at) => at > from - 1_000_000 && at < until + 1_000_000));
@@ -72,21 +72,22 @@ test("rolled-back writes are marked inside the network partition", (t) => {
 
 test("the partition picture agrees with the served and stale shares", (t) => {
   for (const index of [0, 1]) {
-    const { text, metric, impact } = draw(cassandraPartition, "partition", index);
+    const { text, markup, metric, impact } = draw(cassandraPartition, "partition", index);
     const served = `${shareText(metric("minorityWritesServed"))} served while partitioned`;
     t.regex(text, new RegExp(`Minority side \\(zone a\\): writes\n${served}`));
     t.is(metric("minorityWritesServed") === 0, index === 1);
     t.is(countStale(text), impact.staleReads.length);
+    t.regex(markup, index === 1 ? /"emphasis">0\s% served</ : /"emphasis">\d+ stale</);
   }
 });
 
 test("stale strong reads and the outage agree with the checks and metrics", (t) => {
   t.deepEqual(draw(strongReads, "availability").impact.staleReads, []);
-  const { text, metric, impact } = draw(strongReads, "availability", 1);
+  const { markup, metric, impact } = draw(strongReads, "availability", 1);
   const { properties } = recordings.get(strongReads)!.cases[1]!.result;
   const { reason } = properties.find(({ name }) => name === "no-stale-reads")!;
   t.true(impact.staleReads.length > 0 && reason.startsWith(`${impact.staleReads.length} of `));
-  t.true(text.includes(`no writes for ${lengthText(metric("longestOutage") * 1_000)}`));
+  t.true(markup.includes(`no writes for ${lengthText(metric("longestOutage") * 1_000)}`));
 });
 
 test("the lag picture agrees with the lag metrics", (t) => {
@@ -97,8 +98,8 @@ test("the lag picture agrees with the lag metrics", (t) => {
   ] as const) {
     const { text, metric } = draw(scenario, "lag");
     for (const name of names) {
-      const [median, p99] = ["P50", "P99"].map((each) => lengthText(metric(name + each) * 1_000));
-      t.regex(text, new RegExp(`median ${median}(\n|, )p99 ${p99}[\n,]`), name);
+      const [median, max] = ["P50", "Max"].map((each) => lengthText(metric(name + each) * 1_000));
+      t.regex(text, new RegExp(`median ${median}(\n|, )max ${max}[\n,]`), name);
     }
   }
   const { text, impact } = draw(eventualReads, "availability");

@@ -111,7 +111,7 @@ test("requests that waited for an outage are slow even if they are the majority"
 test("the availability picture labels the fault and its effects", (t) => {
   t.deepEqual(listLabels(recording), [
     "Writes",
-    "80 % of 5 served, 1 slow in the run",
+    "80 % of 5 served",
     // From the write at 1,100 ms to the acknowledgment at 1,702 ms.
     "no writes for 602 ms",
     "Reads",
@@ -144,7 +144,7 @@ test("each outage has a bracket on its own side, and an unidentified loss has no
   );
   t.deepEqual(minority, [
     "Minority side (zone a; had the leader): writes",
-    "66.7 % of 3 served, 1 slow in the run",
+    "66.7 % of 3 served",
     "no writes for at least 2 s",
   ]);
   t.deepEqual(majority, [

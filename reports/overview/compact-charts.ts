@@ -40,7 +40,7 @@ function buildBriefSideRows(view: CaseView): Row[] {
     .map(({ label, note = "", brackets: _, ...row }) => ({
       ...row,
       label: label.replace(/ \(.*\)/, ""),
-      note: note.replace(" while partitioned", "").replace(/, \S+ slow( in the run$)?/, ""),
+      note: note.replace(" while partitioned", ""),
     }))
     .sort((one, other) => isMinority(other) - isMinority(one));
 }

@@ -1,7 +1,7 @@
 /** The styles of a chart's SVG. Together with the theme, they suffice for a standalone file. */
 export const viewerStyle = `
 svg.chart{--black:#000;min-width:0;font:12px system-ui,-apple-system,"Segoe UI",Roboto,Arial,sans-serif;font-variant-numeric:tabular-nums;fill:var(--soft)}
-.chart .halo{fill:var(--ink);stroke:var(--paper);stroke-width:3;stroke-linejoin:round;paint-order:stroke}.chart .name{font-weight:600}.chart .name,.chart .side{fill:var(--ink)}.chart .annotation{font-weight:600}
+.chart .halo{fill:var(--ink);stroke:var(--paper);stroke-width:3;stroke-linejoin:round;paint-order:stroke}.chart .name{font-weight:600}.chart .name,.chart .side{fill:var(--ink)}.chart .annotation,.chart .emphasis{font-weight:600}.chart .emphasis{fill:var(--unknown-ink)}
 .chart .grid{stroke:var(--hair);fill:none}.chart .rule{stroke:var(--faint);fill:none}
 .chart .annotation,.chart .inside,.chart .interval,.chart .shade,.as-area{fill:currentColor}.chart .inside,.hatch,.as-step{pointer-events:none}
 .chart .shade{fill-opacity:.2}.hatch{fill:url(#diagonal) none;opacity:.3}.paper-ink{fill:var(--paper)}

@@ -50,6 +50,8 @@ interface RowBase {
   readonly label: string;
   /** A short finding next to the label, such as "56 % served". */
   readonly note?: string;
+  /** The part of the note that states the result, which is drawn in color. */
+  readonly emphasis?: string;
   /** In pixels, without labels. */
   readonly height?: number;
   /** The row is drawn only after a zoom, or with a selected request. */

@@ -109,3 +109,24 @@ test("a view without requests has only finite coordinates", (t) => {
   for (const kind of ["latency", "outcomes"] as const)
     t.notRegex(drawChart(createChart({ kind, label: "" }), options).markup, /NaN|Infinity/);
 });
+
+test("a plot labels only its first violation and its longest bracket", (t) => {
+  const brackets = [100, 400, 200].map((length, index) => {
+    const from = [0, 200_000, 700_000][index]!;
+    return { from, until: from + 1_000 * length, label: `${length} ms`, tone: "unknown" };
+  });
+  const markers = [
+    { at: 10, label: "new leader" },
+    ...["first", "second"].map((label) => ({ at: 900_000, label, tone: "failed" })),
+  ];
+  const row = { kind: "lane", label: "", intervals: [], brackets } as const;
+  const listLabels = (view: Span) => {
+    const { markup } = drawChart(
+      { ...createChart(row), bands: [], markers },
+      { width: 900, span: view },
+    );
+    return [...markup.matchAll(/class="annotation"[^>]*>(.*?)</g)].map(([, text]) => text);
+  };
+  t.deepEqual(listLabels(span), ["400 ms", "first"]);
+  t.deepEqual(listLabels({ from: 0, until: 150_000 }), ["100 ms", "new leader"]);
+});

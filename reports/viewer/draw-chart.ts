@@ -24,6 +24,7 @@ import {
   isStrong,
   type LegendEntry,
   paint,
+  selectLabeled,
   textFont,
 } from "./labels.ts";
 import { resolveRequestRow } from "./request-rows.ts";
@@ -206,6 +207,20 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
     ({ kind, label }) => kind !== "lane" || measureText(label, textFont) <= left - 6,
   );
   const hasGroups = new Set(chart.rows.flatMap((row) => getLaneGroup(row) ?? [])).size > 1;
+  const shapes = shown.map((row) => ({
+    brackets: selectVisible(row.brackets, span),
+    own: selectVisible(row.markers?.map(toInterval), span),
+  }));
+  const listShapes = (some: typeof shapes) =>
+    some.flatMap(({ brackets, own }) => [...brackets, ...own]);
+  // Each row of a distribution is a plot of its own.
+  const labeled = new Set(
+    chart.axis
+      ? shapes.flatMap((each) => selectLabeled(listShapes([each])))
+      : selectLabeled([...listShapes(shapes), ...markers]),
+  );
+  const isExplained = (marker: Interval) =>
+    marker.tone !== "ink" || [...labeled].some(({ label }) => label === marker.label);
   const rows = shown.map((source, index) => {
     const row = clipRow(source, chart, frame, options.requests);
     const isBeside =
@@ -219,12 +234,16 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
     if (hasGroups && group && group !== getLaneGroup(shown[index - 1]))
       append((below) => drawHeading({ ...row, label: "Replicas", note: `of ${group}` }, below));
     if (!isBeside) append((below) => drawHeading(row, below));
-    const ownMarkers = selectVisible(row.markers?.map(toInterval), span);
+    const { brackets, own: ownMarkers } = shapes[index]!;
     const labeledMarkers = index === 0 ? [...markers, ...ownMarkers] : ownMarkers;
-    const [lowest = [], ...higher] = splitIntoTiers(selectVisible(row.brackets, span));
+    const [lowest = [], ...higher] = splitIntoTiers(brackets);
     for (const tier of [...higher, lowest]) {
+      const candidates = tier === lowest ? [...tier, ...labeledMarkers] : tier;
       append((below) =>
-        drawAnnotations(tier === lowest ? [...tier, ...labeledMarkers] : tier, below),
+        drawAnnotations(
+          candidates.filter((each) => labeled.has(each)),
+          below,
+        ),
       );
       append((below) => drawBrackets(tier, below));
     }
@@ -240,7 +259,8 @@ export function layOutChart(chart: Chart, options: DrawOptions): ChartLayout {
         markup`<text class="side" x="0" y="${(rowTop + top) / 2 + 4}">${row.label}</text>`,
       );
     // A line through every lane would cross out their labels.
-    for (const each of source.kind === "lane" ? labeledMarkers : [...markers, ...ownMarkers])
+    const lines = source.kind === "lane" ? labeledMarkers : [...markers, ...ownMarkers];
+    for (const each of lines.filter(isExplained))
       parts.push(
         markup`<path class="moment" d="M${x(each.from)} ${rowTop}V${top}"${describeShape(each)}/>`,
       );

@@ -3,7 +3,7 @@
 import { createLabelSpace } from "../drawing/label-space.ts";
 import { type Font, fitText, labelFont, measureText, wrapText } from "../drawing/text-fit.ts";
 import { type Markup, markup } from "../text/escape.ts";
-import type { Drawing, Row, RowFrame, Series, Tone } from "./chart.ts";
+import type { Drawing, Interval, Row, RowFrame, Series, Tone } from "./chart.ts";
 
 const lineHeight = 15;
 export const textFont: Font = { size: 12 };
@@ -18,15 +18,24 @@ export const paint = (tone: Tone): Markup => markup` style="color:var(--${tone})
 /** True if the tone has enough contrast with the background for text. */
 export const isStrong = (tone: Tone): boolean => /^(ok|failed|b\d|soft|.*ink)$/.test(tone);
 
-export function drawHeading({ label, note = "" }: Row, { top, width }: RowFrame): Drawing {
+export function drawHeading(row: Row, { top, width }: RowFrame): Drawing {
+  const { label, note = "", emphasis = "" } = row;
+  const emphasize = (text: string) => {
+    const at = emphasis === "" ? -1 : text.indexOf(emphasis);
+    return at < 0
+      ? text
+      : markup`${text.slice(0, at)}<tspan class="emphasis">${emphasis}</tspan>${text.slice(at + emphasis.length)}`;
+  };
+  // Bold text is wider.
+  const room = width - measureText(emphasis, labelFont) + measureText(emphasis, textFont);
   const lines =
-    label !== "" && measureText(label, labelFont) + 10 + measureText(note, textFont) <= width
-      ? [markup`<tspan class="name">${label}</tspan> <tspan dx="6">${note}</tspan>`]
+    label !== "" && measureText(label, labelFont) + 10 + measureText(note, textFont) <= room
+      ? [markup`<tspan class="name">${label}</tspan> <tspan dx="6">${emphasize(note)}</tspan>`]
       : [
           ...fitLines(label, width, labelFont).map(
             (line) => markup`<tspan class="name">${line}</tspan>`,
           ),
-          ...fitLines(note, width, textFont),
+          ...fitLines(note, room, textFont).map(emphasize),
         ];
   return {
     body: lines.map(
@@ -35,6 +44,22 @@ export function drawHeading({ label, note = "" }: Row, { top, width }: RowFrame)
     ),
     height: lines.length * lineHeight + 2,
   };
+}
+
+const maxLabels = 2;
+
+/**
+ * Selects the markers and brackets that get a label: the first violation, the longest brackets and
+ * then the earliest markers. The others have a tooltip, or get a label after a zoom.
+ */
+export function selectLabeled(shapes: readonly Interval[]): readonly Interval[] {
+  const ranked = [
+    ...shapes.filter(({ tone }) => tone === "failed").slice(0, 1),
+    ...shapes.toSorted((one, other) => other.until - other.from - (one.until - one.from)),
+  ];
+  return ranked
+    .filter((shape, index) => ranked.findIndex(({ label }) => label === shape.label) === index)
+    .slice(0, maxLabels);
 }
 
 interface Annotation {

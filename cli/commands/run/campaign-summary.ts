@@ -21,7 +21,7 @@ export interface Campaign extends Pick<Summary, SharedField | "outcome" | "point
   readonly fingerprint: string;
   readonly seeds: SeedRange & { readonly count: number };
   readonly failures: { readonly broken: number; readonly unknown: number };
-  /** The first 100 failures. */
+  /** Up to 100 failures, in the order of their seeds. Broken runs displace unknown ones. */
   readonly failing: readonly Failure[];
   /** The verdict counts of each check in each case. */
   readonly rows: readonly TallyRow[];
@@ -47,7 +47,9 @@ export function summarizeCampaign({ plan, lines, summary, study }: SweepReport):
   }
   const { first } = plan.seeds;
   const last = lines.at(-1)?.seed ?? first - 1;
-  const failing = lines.filter((line) => line.verdict !== "holds").slice(0, maxFailures);
+  const select = (wanted: Verdict) => lines.filter((line) => line.verdict === wanted);
+  const kept = new Set([...select("broken"), ...select("unknown")].slice(0, maxFailures));
+  const failing = lines.filter((line) => kept.has(line));
   return {
     scenario: plan.scenarios[0]!,
     configHash: lines[0]?.configHash ?? "",

@@ -112,7 +112,7 @@ function renderSummary({ flags }: RunRequest, report: SweepReport, paint: Paint)
   const { verdict, sentence, failing } = summarizeCampaign(report);
   const outcome = report.study ? renderStudyOutcome(report.study, paint) : "";
   const verdictLine = outcome + renderVerdict(verdict, sentence, paint);
-  const [first] = failing;
+  const first = failing.find((each) => each.verdict === "broken") ?? failing[0];
   if (flags.quiet)
     return first === undefined ? verdictLine : `replay: ${printable(first.replay)}\n${verdictLine}`;
   const firstFailure =

@@ -5,6 +5,7 @@ import { describeOutageCell } from "../../../properties/outcome/availability-cel
 import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import type { RunRecording } from "../../../properties/results/run-result.ts";
 import { renderLeadSection } from "../../../reports/lead/lead-section.ts";
+import type { Markup } from "../../../reports/text/escape.ts";
 import { createCaseView } from "../../../reports/viewer/case-view.ts";
 import cpVsAp from "../../../scenarios/catalog/generated/cp-vs-ap.generated.ts";
 import gsiLag from "../../../scenarios/catalog/generated/gsi-lag.generated.ts";
@@ -22,6 +23,14 @@ function record(scenario: Scenario) {
   ];
   return { result, cases, lead, listTexts };
 }
+
+/** Returns the most labels of markers and brackets in any chart. Those of faults start at their band. */
+const countLabels = ({ markup }: Markup): number =>
+  Math.max(
+    ...markup
+      .split('<svg class="chart"')
+      .map((svg) => svg.match(/class="annotation"[^>]*"middle"/g)?.length ?? 0),
+  );
 
 test("quorum-writes opens with a write that is acknowledged after two of three disks have it", (t) => {
   const { result, cases, lead } = record(quorumWrites);
@@ -52,7 +61,9 @@ test("quorum-writes opens with a write that is acknowledged after two of three d
 });
 
 test("cp-vs-ap draws every system, and its AP timeouts end once the partition is detected", (t) => {
-  const { result, cases, listTexts } = record(cpVsAp);
+  const { result, cases, lead, listTexts } = record(cpVsAp);
+  t.is(countLabels(lead.content), 2);
+  t.regex(listTexts(/"emphasis">(.*?)</g)[0]!, /^0\s% served$/);
   t.deepEqual(listTexts(/pane-heading"><h3>(.*?)</g), ["DynamoDB", "Dynamo R1W1", "Cassandra ONE"]);
   for (const each of result.cases) {
     const { text, detail } = describeOutageCell(each)!;
@@ -69,6 +80,7 @@ test("cp-vs-ap draws every system, and its AP timeouts end once the partition is
 
 test("gsi-lag has stale queries beside fresh reads, and lanes for the GSI's replicas only", (t) => {
   const { result, lead, listTexts } = record(gsiLag);
+  t.is(countLabels(lead.content), 2);
   t.regex(result.explanation!, /queries, [1-9][\d.]* % were stale.*strong reads, 0 % were stale/);
   t.true(getMetrics(result.cases[0]!).indexLagP99!.value <= 100);
   t.regex(result.subject!.clauses[0]!, /assumed median/);

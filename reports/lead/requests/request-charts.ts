@@ -2,14 +2,12 @@
 
 import { describePlaces } from "../../../properties/facts/place-names.ts";
 import { getCaseFacts } from "../../../properties/facts/stored-facts.ts";
+import { classifyCap } from "../../../properties/outcome/cap.ts";
 import { describeLoss, formatOutageLength } from "../../../properties/outcome/fact-text.ts";
-import { capitalize } from "../../../properties/outcome/findings.ts";
-import { positionNames } from "../../../properties/outcome/side-text.ts";
 import type { NetworkSide } from "../../../properties/results/client-impact.ts";
 import type { Incident } from "../../../properties/results/incident.ts";
-import type { CaseRecording } from "../../../properties/results/run-result.ts";
 import { requestClasses } from "../../../sim/client/request-classes.ts";
-import { countOf, countText, shareText } from "../../../sim/parts/text/number-text.ts";
+import { countText, shareText } from "../../../sim/parts/text/number-text.ts";
 import { groupBy, sum } from "../../statistics/collections.ts";
 import { type Markup, markup } from "../../text/escape.ts";
 import type { CaseView } from "../../viewer/case-view.ts";
@@ -23,8 +21,9 @@ import {
   renderLeadPanes,
   renderPaneCharts,
 } from "../lead-picture.ts";
-import { findLeaderTitle, listTurningPoints } from "./events.ts";
+import { listTurningPoints } from "./events.ts";
 import { buildNodeLanes } from "./node-lanes.ts";
+import { describeSide } from "./side-names.ts";
 
 const accesses = ["write", "read"] as const;
 type Access = (typeof accesses)[number];
@@ -81,7 +80,8 @@ export function buildTimeline(
 type Outage = Pick<Incident, "scope" | "outage">;
 
 function buildOutageBrackets(view: CaseView, access: Access, side?: NetworkSide): Interval[] {
-  const { incidents, outage: longest } = getCaseFacts(view.recording.result);
+  const facts = getCaseFacts(view.recording.result);
+  const { incidents, outage: longest } = facts;
   // A recording from an earlier version has only its longest outage.
   const outages: readonly Outage[] =
     incidents?.filter(({ outage }) => !outage?.series) ??
@@ -100,7 +100,14 @@ function buildOutageBrackets(view: CaseView, access: Access, side?: NetworkSide)
       `for ${formatOutageLength(outage)}`,
     ];
     const label = words.filter(Boolean).join(" ");
-    return { from: outage.from, until: outage.until, label, tone: "unknown" };
+    // The color is on what the system gave up, which is not an outage that the side recovered from.
+    const hasRecovered = side && classifyCap(facts) && getSideFacts(view, side)?.isAvailable;
+    return {
+      from: outage.from,
+      until: outage.until,
+      label,
+      tone: hasRecovered ? "soft" : "unknown",
+    };
   });
 }
 
@@ -126,15 +133,19 @@ export function buildOutcomeRows(view: CaseView, height: number, side?: NetworkS
     );
     if (own.length === 0) return [];
     const count = (mask: number) => own.reduce((total, each) => total + (each & mask ? 1 : 0), 0);
-    const partitioned = side && getSideFacts(view, side)?.[`${access}s`];
-    const served = partitioned?.sent
-      ? `${shareText(partitioned.served / partitioned.sent)} served while partitioned`
+    const sideFacts = side && getSideFacts(view, side);
+    const { sent = 0, served: servedCount = 0 } = sideFacts?.[`${access}s`] ?? {};
+    const share = sent > 0 && `${shareText(servedCount / sent)} served`;
+    const served = share
+      ? `${share} while partitioned`
       : `${shareText(1 - count(failed | throttled) / own.length)} of ${countText(own.length)} served`;
-    const problems = (["slow", "lost", "stale"] as const).flatMap((problem) =>
+    const problems = (["lost", "stale"] as const).flatMap((problem) =>
       count(requestFlags[problem]) > 0
         ? `${countText(count(requestFlags[problem]))} ${problem}`
         : [],
     );
+    const isUnavailable = sideFacts?.isAvailable === false && servedCount < sent;
+    const emphasis = side && ((isUnavailable && share) || problems[0]);
     const name = access === "write" ? "Writes" : "Reads";
     return {
       kind: "outcomes",
@@ -142,6 +153,7 @@ export function buildOutcomeRows(view: CaseView, height: number, side?: NetworkS
       height,
       label: side ? `${describeSide(side, view.recording)}: ${access}s` : name,
       note: problems.length > 0 ? `${served}, ${problems.join(", ")} in the run` : served,
+      ...(emphasis && { emphasis }),
       brackets: buildOutageBrackets(view, access, side),
       ...(side && { clients: side.clients }),
     };
@@ -278,47 +290,3 @@ export const renderLossLead = createRenderer("Lost and overwritten writes over t
     ...buildOutcomeRows(view, 50),
   ];
 });
-
-// Names the sides of a network partition.
-
-function describeSide(side: NetworkSide, recording: CaseRecording): string {
-  const { regions, nodes } = side;
-  const position = findFixedPosition(side);
-  if (regions !== undefined && position === "region")
-    return `Region${regions.length > 1 ? "s" : ""} ${regions.join(", ")}`;
-  if (nodes.length === 0 && position === "outside") return "Clients that reach both sides";
-  const allNodes = (recording.impact?.sides ?? []).flatMap((each) => each.nodes);
-  const notes = [describeMembers(side), ...describeRole(side, allNodes, recording)];
-  return `${capitalize(positionNames[position ?? "bridged"])} (${notes.join("; ")})`;
-}
-
-/** Returns the side's position, such as "minority", if it is the same in all network partitions. */
-const findFixedPosition = ({ partitions }: NetworkSide) =>
-  partitions.every(({ position }) => position === partitions[0]!.position)
-    ? partitions[0]?.position
-    : undefined;
-
-function describeMembers({ zones, regions, otherNodes, clients }: NetworkSide): string {
-  const zoneList =
-    zones.length === 0 ? [] : `zone${zones.length > 1 ? "s" : ""} ${zones.join(", ")}`;
-  return [regions ?? zoneList, otherNodes].flat().join(", ") || countOf(clients.length, "client");
-}
-
-/** Notes how often the side was the minority if that varied, or else whether it had the leader. */
-function describeRole(
-  side: NetworkSide,
-  allNodes: readonly string[],
-  recording: CaseRecording,
-): readonly string[] {
-  const { nodes, partitions } = side;
-  if (findFixedPosition(side) === undefined) {
-    const count = partitions.filter(({ position }) => position === "minority").length;
-    return [`minority in ${count} of ${countOf(partitions.length, "partition")}`];
-  }
-  const { from } = partitions[0]!;
-  const nodesElsewhere = allNodes.filter((node) => !nodes.includes(node));
-  // With several replication groups, every side may have leaders.
-  if (findLeaderTitle(recording, nodesElsewhere, from) !== undefined) return [];
-  const title = findLeaderTitle(recording, nodes, from);
-  return title === undefined ? [] : [`had the ${title}`];
-}

@@ -258,7 +258,7 @@ export const listFirstAttempts = (resource: Resource, run: ObservedRun): readonl
   listAttempts(resource, run).filter(({ attempt }) => attempt === 0);
 
 /** Returns the value that more than half of the list has, if there is one. */
-function findMajority(values: readonly (string | undefined)[]): string | undefined {
+export function findMajority(values: readonly (string | undefined)[]): string | undefined {
   const counts = new Map<string | undefined, number>();
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
   return [...counts].find(([, count]) => 2 * count > values.length)?.[0];

@@ -9,6 +9,7 @@ import { requestRouter } from "../../../../sim/systems/dynamodb/request-path/req
 import type { RouterState } from "../../../../sim/systems/dynamodb/request-path/state.ts";
 import { transactionCoordinator } from "../../../../sim/systems/dynamodb/transactions/coordinator.ts";
 import type { Recorder } from "../../../contracts/system-checks.ts";
+import { listBurstFacts } from "../demand/burst-facts.ts";
 import { LimitSamples } from "../demand/limit-samples.ts";
 import { listSplitFacts } from "../demand/split-facts.ts";
 import {
@@ -138,6 +139,7 @@ export function recordThrottling(loadEnds: number): Recorder {
     listAffected: () => ({ limits: log.limitsByAttempt }),
     facts: (run) => ({
       throttling: listThrottlingFacts(log, run),
+      bursts: listBurstFacts(log, samples, run),
       splits: listSplitFacts(log, run),
     }),
   };

@@ -21,6 +21,7 @@ export function collectSystemFacts(
         ? lags
         : lags.map((lag) => relateToFaults(lag, faults, findTimeline(recorders, lag))),
     throttling: parts.flatMap(({ throttling = [] }) => throttling),
+    bursts: parts.flatMap(({ bursts = [] }) => bursts),
     splits: parts.flatMap(({ splits = [] }) => splits),
     repairs: parts.flatMap(({ repairs = [] }) => repairs),
   };

@@ -9,6 +9,7 @@ import type {
   Variation,
 } from "../../properties/results/study-result.ts";
 import { StudyCollector } from "../../properties/study/collector.ts";
+import { toSampleMeasure, unknownCapacityName } from "../../properties/study/findings.ts";
 import { formatRunsCsv } from "../../reports/study/runs-csv.ts";
 import { renderStudy, renderStudyOutcome } from "./study-text.ts";
 import { createPaint } from "./terminal.ts";
@@ -103,15 +104,15 @@ test("an unfinished outage makes the statistics above it lower bounds", (t) => {
         createRuns(5, (seed) => [outage(seed), { case: "b", ...outage(seed + 1, seed === open) }]),
       ),
     );
-  t.regex(renderWith(4), /b +4 s +≥ 6 s +5\n.*b +≥ 4 s +uncertain/s);
-  t.regex(renderWith(1), /b +≥ 4 s +≥ 6 s/);
+  t.regex(renderWith(4), /b +4 s +at least 6 s +5\n.*b +at least 4 s +uncertain/s);
+  t.regex(renderWith(1), /b +median 4 s, worst at least 6 s/);
   t.regex(renderWith(1), /5 of 5 seeds \(worst: at least 6 s\)/);
 });
 
 test("a pause that is only latency is no outage", (t) => {
   t.deepEqual(collect(createRuns(3, () => outage(0.004))).leadMetrics, []);
   const runs = createRuns(3, (seed) => outage(seed === 2 ? 2 : 0.004));
-  t.regex(render(collect(runs)), /▲ a +none \(2 s\)\n/);
+  t.regex(render(collect(runs)), / a +median none seen, worst 2 s\n/);
 });
 
 test("a missing metric is not 0, unless the system omits it while it is 0", (t) => {
@@ -240,6 +241,31 @@ test("the outcome of a shard names its only value", (t) => {
     const runs = createRuns(2, () => loss(lost), { values: { v: "y" } });
     t.regex(collect(runs, { v: ["x", "y"] }).outcome.label, /Case: v=y$/);
   }
+});
+
+test("the worst case is that of the metric that the study is about", (t) => {
+  const create = (served: number, seconds: number): Fields => {
+    const { metrics, findings = [] } = outage(seconds);
+    const amount = { value: served, unit: "share" };
+    return { keyMetrics: ["availability"], metrics: { ...metrics, availability: amount }, findings };
+  };
+  const cases = (seed: number) => [create(0.9, 9), { case: "b", ...create(seed / 10, 2) }];
+  t.like(collect(createRuns(3, cases)), { worst: { point: 1, seed: 1 } });
+  const varied = collectValues(["1", "2"], (v) => (v === "1" ? create(0.9, 9) : create(0.5, 2)));
+  t.regex(render(varied), /outcome: ▲ Served within .* fell .*\(at most 2 s\)\. Worst case: v=2/);
+});
+
+test("an unknown capacity answer does not displace a problem that clients saw", (t) => {
+  const unknown = { name: unknownCapacityName, topic: "other", tone: "unknown" } as const;
+  const study = collectValues(["1", "2"], (v) => (v === "1" ? { findings: [unknown] } : outage(2)));
+  t.regex(render(study), /Worst case: v=2/);
+});
+
+test("a latency is that of the served requests, and the data keeps its lower bound", (t) => {
+  const measure = toSampleMeasure({ value: 1.8, unit: "ms", lower: 151, upper: null });
+  const study = collect(createRuns(2, () => ({ metrics: { writeLatencyP99: measure } })));
+  t.regex(render(study), /^ +a +1.80 ms$/m);
+  t.like(study.points[0]!.metrics.writeLatencyP99, { p50: 151, lowerBounds: 2 });
 });
 
 test("a cost that depends on the values is shown, and a repeated metric is not", (t) => {

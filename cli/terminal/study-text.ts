@@ -5,11 +5,15 @@ import {
   getMetricLabel,
   isHigherBetter,
 } from "../../properties/metrics/metric-labels.ts";
-import { capDefinition } from "../../properties/outcome/cap.ts";
 import { toneColors } from "../../properties/outcome/outcome.ts";
 import type { FormatReplay, Study, StudyPoint } from "../../properties/results/study-result.ts";
+import { withServedLatencies } from "../../properties/study/served-latencies.ts";
 import { sortByWorst, toneOrder } from "../../properties/study/study-outcome.ts";
-import { createStudyScorecard, formatRowName } from "../../properties/study/study-scorecard.ts";
+import {
+  createStudyScorecard,
+  formatRowName,
+  listAnswerMetrics,
+} from "../../properties/study/study-scorecard.ts";
 import {
   describeAnswer,
   describeAssumedDelay,
@@ -43,7 +47,8 @@ export function renderStudyOutcome({ outcome }: Pick<Study, "outcome">, paint: P
 }
 
 /** Renders the scorecard, the result of `expect` and the command that replays the worst run. */
-export function renderStudy(study: Study, options: StudyTextOptions): string {
+export function renderStudy(data: Study, options: StudyTextOptions): string {
+  const study = withServedLatencies(data);
   const { paint, width, formatReplay, verbose, maxLines } = options;
   const { points, worst } = study;
   const assumed = describeAssumedDelay(study);
@@ -64,34 +69,34 @@ export function renderStudy(study: Study, options: StudyTextOptions): string {
     .join("");
   const ranked = rankPoints(study, metrics[0] ?? "");
   // A median and a worst value take about 20 columns, and so does a name.
-  const columns = metrics.slice(0, Math.max(1, width / 22 - 1));
+  const limit = Math.max(1, Math.floor(width / 22) - 1);
+  const columns = (options.metrics ? metrics : listAnswerMetrics(study)).slice(0, limit);
   const total = maxLines ?? 26 - countLines(renderStudyOutcome(study, paint), width);
   const room = total - countLines(footer, width);
-  for (
-    let count = verbose ? points.length : Math.max(2, Math.min(room, points.length));
-    ;
-    count--
-  ) {
+  const renderTable = (count: number, maxColumns = Infinity) => {
     const kept = new Set(ranked.slice(0, count));
-    const scorecard = createStudyScorecard(
-      study,
-      points.filter((each) => kept.has(each)),
-      columns,
-    );
-    const table = metrics.length > 0 ? renderScorecardText(scorecard, paint, width) : "";
-    const notes = [
-      hasSeeds && "Each cell is a median (and the worst value).",
-      table.includes("≥") && "≥ marks a lower bound.",
-      scorecard.notes.includes(capDefinition) && capDefinition,
-      count < points.length &&
-        `Not shown: ${countOf(points.length - count, "case")}. --verbose shows all.`,
-    ]
-      .filter(Boolean)
-      .join(" ");
-    const text = table && `${table}${notes && renderParagraph(notes, width, paint.dim)}\n`;
-    if (verbose || count <= 2 || text.split("\n").length - 1 <= room)
-      return text + statistics + footer;
+    const shown = points.filter((each) => kept.has(each));
+    const scorecard = createStudyScorecard(study, shown, columns);
+    if (scorecard.columns.length === 0) return "";
+    const headings = scorecard.columns.slice(0, maxColumns);
+    const omitted = [
+      count < points.length && countOf(points.length - count, "case"),
+      maxColumns < scorecard.columns.length &&
+        countOf(scorecard.columns.length - maxColumns, "column"),
+    ].filter(Boolean);
+    const note =
+      omitted.length > 0 ? `Not shown: ${omitted.join(" and ")}. --verbose shows all.` : "";
+    return `${renderScorecardText({ ...scorecard, columns: headings }, paint, width)}${note && renderParagraph(note, width, paint.dim)}\n`;
+  };
+  const fits = (text: string) => verbose || text.split("\n").length - 1 <= room;
+  // Fewer columns wrap less, which leaves room for more rows.
+  let count = verbose ? points.length : Math.max(2, Math.min(room, points.length));
+  let table = renderTable(count);
+  for (; !fits(table) && count >= 2; count--) {
+    table = renderTable(count, limit);
+    if (!fits(table) && limit > 2) table = renderTable(count, 2);
   }
+  return table + statistics + footer;
 }
 
 /** Shortens the lists of values until the answer fits into six lines. */
@@ -159,7 +164,7 @@ function renderStatistics({ points }: Study, name: string, options: StudyTextOpt
       !(isNone() && isNone(points[other])) && estimate && formatDifference(name, unit, estimate);
     const mean = interval && formatMetric(name, { value: interval.mean, unit });
     return {
-      mean: isNone() ? "none" : mean && (lowerBounds ? "≥ " : "") + mean,
+      mean: isNone() ? "none seen" : mean && (lowerBounds ? "at least " : "") + mean,
       "vs. first (95 % CI)": compare(difference, point.reference),
       "added by faults (95 % CI)": compare(addedByFaults, point.withoutFaults),
     };

@@ -16,7 +16,38 @@ export interface Variant {
   readonly baseline?: true;
 }
 
-export type SampleMeasure = Measure & { readonly isLowerBound?: true };
+export type SampleMeasure = Measure & {
+  readonly isLowerBound?: true;
+  /** The measured value, if `value` is a lower bound that differs from it. */
+  readonly observed?: number;
+};
+
+/** The words of a scorecard's cell. `brief` is a shorter text for the terminal. */
+interface CellText {
+  readonly text: string;
+  readonly brief?: string;
+  readonly tone?: OutcomeTone;
+}
+
+/** A cell that `run` shows for one run. */
+export interface SampleCell extends CellText {
+  /** The kind of column. The columns of the sides of a network partition share one. */
+  readonly key: string;
+  readonly heading: string;
+  /** Orders the cells of one column. A higher number is worse. */
+  readonly size: number;
+  /** The run shows the column by default. */
+  readonly isStandard?: true;
+}
+
+/** The cells of the median run and of the worst run in one column. */
+export interface CellSpread extends Pick<SampleCell, "key" | "heading"> {
+  readonly isStandard: boolean;
+  /** The number of runs that have the cell. */
+  readonly count: number;
+  readonly median: CellText;
+  readonly worst: CellText;
+}
 
 /** Something that went wrong in one run. */
 export interface SampleFinding {
@@ -64,6 +95,8 @@ export interface CaseSample {
   /** This field and the next are absent in results up to version 0.5.0. */
   readonly fingerprint?: string;
   readonly facts?: CaseFacts;
+  /** Absent in results up to version 0.6.0, and if the run stopped early. */
+  readonly cells?: readonly SampleCell[];
   readonly identicalTo?: IdenticalRun;
   readonly findings?: readonly SampleFinding[];
   readonly metrics: Readonly<Record<string, SampleMeasure>>;
@@ -104,6 +137,10 @@ export interface MetricDistribution {
   readonly lowerBounds?: number;
   /** The statistics that are therefore lower bounds too. */
   readonly atLeast?: readonly Statistic[];
+  /** The upper bound of the run behind each statistic, if its value is a lower bound. Null if it has none. */
+  readonly upper?: Readonly<Partial<Record<Statistic, number | null>>>;
+  /** The distribution for served requests alone, if failed ones left a latency open in the study. */
+  readonly served?: MetricDistribution;
   /** Absent with one run. */
   readonly interval?: MeanEstimate;
   /** The difference from the point's `reference`, paired by seed. */
@@ -131,6 +168,7 @@ export interface StudyPoint
   readonly capLabels?: Readonly<Record<string, number>>;
   /** The number of runs with each verdict of a file's `expect`. */
   readonly expectation?: Readonly<Record<Verdict, number>>;
+  readonly cells?: readonly CellSpread[];
   readonly metrics: Readonly<Record<string, MetricDistribution>>;
 }
 
@@ -145,6 +183,8 @@ export interface PointRuns {
   readonly lowerBounds: Readonly<Record<string, readonly number[]>>;
   /** The upper bounds on those seeds, in the same order. Null if there is none. */
   readonly upperBounds?: Readonly<Record<string, readonly (number | null)[]>>;
+  /** The values for served requests alone, for each latency that has lower bounds. */
+  readonly served?: Readonly<Record<string, readonly number[]>>;
 }
 
 export interface Study {
@@ -157,6 +197,8 @@ export interface Study {
   };
   /** The metrics that answer the question, with the most important first. */
   readonly leadMetrics: readonly string[];
+  /** The metric whose change the outcome states. */
+  readonly answerMetric?: string;
   /** The run to look at first. `point` is an index into `points`. */
   readonly worst?: { readonly point: number; readonly seed: number };
   /** Names the cases and varied values whose runs were identical. Absent if there were none. */

@@ -16,6 +16,8 @@ import type {
 import type { Verdict } from "../results/verdict.ts";
 import { estimateDifference, summarizeMetric } from "./distribution.ts";
 import { IdenticalPoints } from "./identical-points.ts";
+import { withServedMetrics, withServedRuns } from "./served-latencies.ts";
+import { CellCounts } from "./study-cells.ts";
 import { getSeverity, rankFindings, summarizeOutcome } from "./study-outcome.ts";
 
 type PointName = Omit<StudyPoint, "runs" | "metrics">;
@@ -27,10 +29,16 @@ class PointColumns {
   readonly tones: OutcomeTone[] = [];
   readonly metrics = new Map<
     string,
-    { unit: string; values: number[]; open: [seed: number, upper: number | null][] }
+    {
+      unit: string;
+      values: number[];
+      observed: number[];
+      open: [seed: number, upper: number | null][];
+    }
   >();
   readonly findings = new Map<string, FindingCount>();
   readonly capLabels = new Map<string, number>();
+  readonly cells = new CellCounts();
   expectation: Record<Verdict, number> | undefined;
   /** The lowest seed describes the point. */
   first!: { seed: number; position: number; system: string | undefined; name: PointName };
@@ -43,7 +51,7 @@ class PointColumns {
   add({ scenario, values, baseline, seed }: RunSample, sample: CaseSample, position: number): void {
     if (this.rows.has(seed)) return;
     const { verdict, tone, expectation, metrics, findings = [], system, ...rest } = sample;
-    const { fingerprint: _, identicalTo: __, facts, ...description } = rest;
+    const { fingerprint: _, identicalTo: __, facts, cells = [], ...description } = rest;
     const row = this.rows.size;
     if (row === 0 || seed < this.first.seed) {
       const name = { scenario, values, ...(baseline && { baseline }), ...description };
@@ -52,16 +60,20 @@ class PointColumns {
     this.rows.set(seed, row);
     this.verdicts.push(verdict);
     this.tones.push(tone);
+    for (const cell of cells) this.cells.add(cell);
     const label = facts && classifyCap(facts)?.text;
     if (label) this.capLabels.set(label, (this.capLabels.get(label) ?? 0) + 1);
     if (expectation) {
       this.expectation ??= { holds: 0, broken: 0, unknown: 0 };
       this.expectation[expectation] += 1;
     }
-    for (const [name, { value, unit, isLowerBound, upper = null }] of Object.entries(metrics)) {
+    for (const [name, measure] of Object.entries(metrics)) {
+      const { value, unit, isLowerBound, upper = null, observed } = measure;
       if (!Number.isFinite(value)) continue;
-      if (!this.metrics.has(name)) this.metrics.set(name, { unit, values: [], open: [] });
+      if (!this.metrics.has(name))
+        this.metrics.set(name, { unit, values: [], observed: [], open: [] });
       this.metrics.get(name)!.values[row] = value;
+      if (observed !== undefined) this.metrics.get(name)!.observed[row] = observed;
       if (isLowerBound) this.metrics.get(name)!.open.push([seed, upper]);
     }
     for (const each of findings)
@@ -78,22 +90,29 @@ class PointColumns {
     const metrics: Record<string, number[]> = {};
     const lowerBounds: Record<string, number[]> = {};
     const upperBounds: Record<string, (number | null)[]> = {};
+    const served: Record<string, number[]> = {};
     for (const name of [...units.keys()].sort((one, other) => (one < other ? -1 : 1))) {
-      const { values = [], open = [] } = this.metrics.get(name) ?? {};
+      const { values = [], observed = [], open = [] } = this.metrics.get(name) ?? {};
       const isZero = isZeroIfAbsent(name);
       metrics[name] = rows.map(
         (row) => values[row] ?? (isZero && requests?.[row] !== undefined ? 0 : Number.NaN),
       );
       if (open.length === 0) continue;
+      if (isLatency(name))
+        served[name] = rows.map((row, at) => observed[row] ?? metrics[name]![at]!);
       open.sort(([one], [other]) => one - other);
       lowerBounds[name] = open.map(([seed]) => seed);
       upperBounds[name] = open.map(([, upper]) => upper);
     }
     const verdicts = rows.map((row) => this.verdicts[row]!);
     const tones = rows.map((row) => this.tones[row]!);
-    return { runs: { seeds, verdicts, tones, metrics, lowerBounds, upperBounds }, units };
+    const runs = { seeds, verdicts, tones, metrics, lowerBounds, upperBounds };
+    return { runs: Object.keys(served).length > 0 ? { ...runs, served } : runs, units };
   }
 }
+
+/** The other latencies include failed requests. */
+const isLatency = (name: string): boolean => /Latency(?!WithFailures)/.test(name);
 
 const ascending = (one: number, other: number): number => one - other;
 
@@ -180,9 +199,13 @@ export class StudyCollector {
       })
       .map((known, index) => all[index]!.sort(known));
     const columns = sorted.map(({ runs }) => runs);
+    const servedColumns = columns.map(withServedRuns);
     const names = all.map(({ first }) => first.name);
     const points = all.map(
-      ({ first: { name, position }, expectation, findings, capLabels }, index): StudyPoint => {
+      (
+        { first: { name, position }, expectation, findings, capLabels, cells },
+        index,
+      ): StudyPoint => {
         const { runs, units } = sorted[index]!;
         const start = all.find(
           ({ first }) =>
@@ -191,16 +214,23 @@ export class StudyCollector {
             !first.name.baseline,
         );
         const links = name.baseline ? {} : this.link(name, start!.first.name, names);
-        const metrics = Object.keys(runs.metrics).map((metric) => {
+        const summarize = (metric: string, source: readonly PointRuns[]) => {
+          const own = source[index]!;
           const [difference, addedByFaults] = [links.reference, links.withoutFaults].map((other) =>
-            other === undefined ? undefined : estimateDifference(runs, columns[other]!, metric),
+            other === undefined ? undefined : estimateDifference(own, source[other]!, metric),
           );
           const differences = {
             ...(difference && { difference }),
             ...(addedByFaults && { addedByFaults }),
           };
-          return [metric, { ...summarizeMetric(runs, metric, units.get(metric)!), ...differences }];
+          return { ...summarizeMetric(own, metric, units.get(metric)!), ...differences };
+        };
+        const metrics = Object.keys(runs.metrics).map((metric) => {
+          const served =
+            columns.some((each) => each.served?.[metric]) && summarize(metric, servedColumns);
+          return [metric, { ...summarize(metric, columns), ...(served && { served }) }];
         });
+        const spreads = cells.summarize();
         return {
           ...name,
           ...links,
@@ -214,6 +244,7 @@ export class StudyCollector {
           findings: [...findings.values()]
             .map(({ narrowName, ...each }) => ({ ...each, name: narrowName ?? each.name }))
             .sort(rankFindings(name.keyMetrics)),
+          ...(spreads.length > 0 && { cells: spreads }),
           metrics: Object.fromEntries(metrics),
         };
       },
@@ -221,7 +252,7 @@ export class StudyCollector {
     const warnings = this.identical.listWarnings(all.map(({ key }) => key));
     return {
       vary: this.vary,
-      ...summarizeOutcome(points),
+      ...summarizeOutcome(points.map(withServedMetrics)),
       ...(warnings.length > 0 && { warnings }),
       points,
       columns,

@@ -26,6 +26,10 @@ export function summarizeMetric(runs: PointRuns, name: string, unit: string): Me
   const atLeast = (Object.keys(upper) as Statistic[]).filter(
     (each) => !areClose({ lower: statistics[each]!, upper: upper[each]! }),
   );
+  const ownBounds = Object.entries(lowerBounds ? statistics : {}).flatMap(([statistic, value]) => {
+    const at = runs.lowerBounds[name]!.indexOf(runs.seeds[column.indexOf(value)]!);
+    return at < 0 ? [] : [[statistic, runs.upperBounds?.[name]?.[at] ?? null]];
+  });
   const interval = estimateMean([values, values, highest], (each) =>
     clampInterval(computeConfidenceInterval(each, unit)),
   );
@@ -34,7 +38,7 @@ export function summarizeMetric(runs: PointRuns, name: string, unit: string): Me
     count: values.length,
     ...statistics,
     worstSeed: runs.seeds[column.indexOf(statistics.worst)]!,
-    ...(lowerBounds && { lowerBounds, atLeast }),
+    ...(lowerBounds && { lowerBounds, atLeast, upper: Object.fromEntries(ownBounds) }),
     ...(interval && { interval }),
   };
 }

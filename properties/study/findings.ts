@@ -54,6 +54,7 @@ export const topicNames: Readonly<Record<Topic, string>> = {
 };
 
 export const overloadName = "the table cannot sustain the load";
+export const unknownCapacityName = "whether the table can sustain the load is unknown";
 
 const measure = (value: number | undefined, unit: string, isLowerBound?: boolean) =>
   value ? { value, unit, ...(isLowerBound && { isLowerBound }) } : undefined;
@@ -100,7 +101,10 @@ export function listFindings(
     });
   }
   if (facts.failsCapacity) add({ name: overloadName, topic: "availability", tone: "degraded" });
-  if (tone === "unknown") add({ name: "result unknown", topic: "other", tone });
+  const isDecided = result.verdict !== "unknown" && !findEarlyStop(result) && !facts.missedFaults;
+  const unknownName =
+    facts.hasUnknownCapacity && isDecided ? unknownCapacityName : "result unknown";
+  if (tone === "unknown") add({ name: unknownName, topic: "other", tone });
   if (tone !== "good" && findings.length === 0) {
     const name = describeSlowdown(result) ? "faults raised p99 latency" : topicNames.other;
     add({ name, topic: "other", tone });
@@ -198,4 +202,9 @@ function markAssumed(finding: SampleFinding, facts: CaseFacts): SampleFinding {
 export const toSampleMeasure = (measure: Measure): SampleMeasure =>
   isPrecise(measure)
     ? { value: measure.value, unit: measure.unit }
-    : { ...measure, value: measure.lower!, isLowerBound: true };
+    : {
+        ...measure,
+        value: measure.lower!,
+        isLowerBound: true,
+        ...(measure.value !== measure.lower && { observed: measure.value }),
+      };

@@ -9,6 +9,7 @@ import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../results/run-result.ts";
 import type { CaseSample, SampleMeasure } from "../results/study-result.ts";
 import { listFindings, toSampleMeasure } from "./findings.ts";
+import { sampleCells } from "./study-cells.ts";
 
 export function sampleCases(result: RunResult): CaseSample[] {
   return result.cases.map((each, index) => {
@@ -69,6 +70,7 @@ export function sampleCase(result: CaseResult): CaseSample {
     tone: examined.outcome.tone,
     fingerprint,
     facts,
+    ...(!findEarlyStop(result) && { cells: sampleCells(result) }),
     ...(result.identicalTo && { identicalTo: result.identicalTo }),
     findings,
     metrics,

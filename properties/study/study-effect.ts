@@ -47,8 +47,11 @@ export function describeEffect(
     ? [`${start} at ${first.join(", ")}`, `${end} at ${last.join(", ")}`]
     : [`${start} without faults`, `${end} with them`];
   const isConstant = isVaried && size === 0;
+  // "From A to B" would be ambiguous if A or B were a range.
+  const hasRange = [from, to].some((each) => each.metrics[metric]!.upper?.p50 !== undefined);
+  const course = hasRange ? `: it was ${before} and ${after}` : ` from ${before} to ${after}`;
   const claim = isShown
-    ? `${size > 0 ? "rose" : "fell"} from ${before} to ${after}`
+    ? `${size > 0 ? "rose" : "fell"}${course}`
     : isConstant
       ? `did not change with ${Object.keys(to.values).join(" or ")}: it was ${end}`
       : `was ${before} and ${after}`;

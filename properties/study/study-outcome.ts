@@ -2,10 +2,10 @@
 
 import { countOf, countText } from "../../sim/parts/text/number-text.ts";
 import { measureText } from "../metrics/measure-text.ts";
-import { isHigherBetter } from "../metrics/metric-labels.ts";
+import { findMetricRecord, isHigherBetter } from "../metrics/metric-labels.ts";
 import { capitalize } from "../outcome/findings.ts";
 import type { FindingCount, SampleFinding, Study, StudyPoint } from "../results/study-result.ts";
-import { overloadName, topicNames } from "./findings.ts";
+import { overloadName, topicNames, unknownCapacityName } from "./findings.ts";
 import { describeEffect } from "./study-effect.ts";
 import { formatPointName, isOnlyLatency, isSameFinding } from "./study-wording.ts";
 
@@ -18,7 +18,8 @@ export const getSeverity = ({ amount, isShortfall }: SampleFinding): number =>
 /** Among findings that are equally serious, those that the scenario asks about come first. */
 export function rankFindings(keyMetrics: readonly string[] = []) {
   const rank = ({ name, tone, topic, metric = "" }: FindingCount): number =>
-    100 * toneOrder.indexOf(tone) +
+    // As in a single run, a problem that clients saw comes before a doubt about capacity.
+    100 * toneOrder.indexOf(name === unknownCapacityName ? "good" : tone) +
     (topic === "loss" || topic === "consistency" || keyMetrics.includes(metric) ? 0 : 10) +
     // A load that cannot last matters more than its symptoms in a short run.
     (name === overloadName ? -20 : topicOrder.indexOf(topic)) +
@@ -48,7 +49,7 @@ const usualMetrics = [
 export function summarizeOutcome(
   points: readonly StudyPoint[],
   scenario?: string,
-): Pick<Study, "outcome" | "leadMetrics" | "worst"> {
+): Pick<Study, "outcome" | "leadMetrics" | "answerMetric" | "worst"> {
   const all = points.filter(
     (each) => !each.baseline && each.scenario === (scenario ?? each.scenario),
   );
@@ -67,13 +68,8 @@ export function summarizeOutcome(
   const found = [...new Set(findings.flatMap(({ metric }) => metric ?? []))];
   const asked = found.filter((name) => keyMetrics.includes(name));
   const first = [asked, keyMetrics, found].flatMap((names) => names.slice(0, 1));
-  const { main, point, seed } = findWorstRun(subjects, findings, rankFindings(keyMetrics));
-  // A missed target adds nothing to a finding about the same metric.
-  const second = point.findings?.find(
-    ({ name, topic, metric }) =>
-      name !== main!.name && !(topic === "other" && metric && metric === main!.metric),
-  );
-  if (second?.metric) first.push(second.metric);
+  const gravest = findWorstRun(subjects, findings, rankFindings(keyMetrics));
+  first.push(...[findSecond(gravest)?.metric ?? []].flat());
   const costs = new Set(subjects.flatMap(({ metrics }) => metrics.firstMonthCost?.p50 ?? []));
   if (costs.size > 1) first.splice(1, 0, "firstMonthCost");
   // Without an outage, the longest pause between writes is only their latency.
@@ -99,17 +95,21 @@ export function summarizeOutcome(
     new Set(all.flatMap((each) => (each.metrics[name] ? each.scenario : []))).size;
   leadMetrics.sort((one, other) => countScenarios(other) - countScenarios(one));
   const effect = describeEffect(subjects, points, leadMetrics);
+  const { tone = "good", name: gravestName, metric: gravestMetric } = gravest.main ?? {};
+  // Another metric must not displace a loss, violation, overload or unknown result.
+  const isMinor = tone === "good" || (tone === "degraded" && gravestName !== overloadName);
+  const isAnswer = effect?.isAnswer && (isMinor || effect.metric === gravestMetric);
   const createOutcome = (text: string): Study["outcome"] => {
-    const tone = main?.tone ?? "good";
     if (effect === undefined) return { tone, label: text };
-    // An effect on another metric must not displace a loss, violation, overload or unknown result.
-    const isMinor = tone === "good" || (tone === "degraded" && main!.name !== overloadName);
-    return effect.isAnswer && (isMinor || effect.metric === main?.metric)
+    return isAnswer
       ? { tone, label: effect.text, detail: text }
       : { tone, label: text, detail: effect.text };
   };
+  const metrics = { leadMetrics, ...(effect && { answerMetric: effect.metric }) };
+  const subject = isAnswer ? effect.metric : leadMetrics.find((name) => keyMetrics.includes(name));
+  const { main, point, seed } = (isMinor && findWorstIn(subjects, subject, gravest)) || gravest;
   if (main === undefined) {
-    const [name = ""] = leadMetrics;
+    const name = subject ?? leadMetrics[0] ?? "";
     const [worst] = sortByWorst(subjects, name);
     const only =
       all.every(({ values }) => JSON.stringify(values) === JSON.stringify(point.values)) &&
@@ -120,12 +120,13 @@ export function summarizeOutcome(
       outcome: createOutcome(
         `No problem found on ${seeds}${scope}${only ? `. Case: ${only}` : ""}`,
       ),
-      leadMetrics,
+      ...metrics,
       ...(worst && {
         worst: { point: points.indexOf(worst), seed: worst.metrics[name]!.worstSeed },
       }),
     };
   }
+  const second = findSecond({ main, point, seed });
   const baseline = points[point.withoutFaults ?? -1];
   const usual = baseline?.findings?.find((each) => isSameFinding(each, main));
   const clauses = [
@@ -140,7 +141,7 @@ export function summarizeOutcome(
   const bug = point.bug ? `. Deliberate bug: ${point.bug}` : "";
   return {
     outcome: createOutcome(capitalize(clauses.join("; ")) + scope + bug),
-    leadMetrics,
+    ...metrics,
     worst: { point: points.indexOf(point), seed: seed! },
   };
 }
@@ -160,6 +161,34 @@ function findWorstRun(
   // The seed must also have the main finding.
   const seed = (measured && main?.runs === point.runs ? measured : main)?.worstSeed;
   return { main, point, seed };
+}
+
+type WorstRun = ReturnType<typeof findWorstRun>;
+
+/** A missed target adds nothing to a finding about the same metric. */
+const findSecond = ({ main, point }: WorstRun) =>
+  point.findings?.find(
+    ({ name, topic, metric }) =>
+      name !== main!.name && !(topic === "other" && metric && metric === main!.metric),
+  );
+
+/** Returns the worst run in the metric that the study is about, if that metric ranks the runs. */
+function findWorstIn(
+  points: readonly StudyPoint[],
+  name: string | undefined,
+  gravest: WorstRun,
+): WorstRun | undefined {
+  if (name === undefined || name === gravest.main?.metric) return undefined;
+  const [point] = sortByWorst(points, name);
+  const main = point?.findings?.find(({ metric }) => metric === name) ?? point?.findings?.[0];
+  if (point === undefined || main?.tone !== "degraded") return undefined;
+  const { worst, worstSeed, unit } = point.metrics[name]!;
+  const { isSuccessShare, harmfulAbove } = findMetricRecord(name) ?? {};
+  const hasDirection = isSuccessShare || harmfulAbove !== undefined || /^[mµ]?s$/.test(unit);
+  const { min, max } = gravest.point.metrics[name] ?? {};
+  return hasDirection && (min !== worst || max !== worst)
+    ? { main, point, seed: worstSeed }
+    : undefined;
 }
 
 /** Lists the points that have the metric, starting with the worst value. */
@@ -183,5 +212,8 @@ function describeCount(finding: FindingCount | undefined, point: StudyPoint): st
   const [exact, open] = runs > 1 ? [extreme, "worst: at least "] : ["", "at least "];
   const metric = point.metrics[finding?.metric ?? ""];
   const isOpen = amount.isLowerBound || (runs > 1 && metric?.atLeast?.includes("max"));
+  const haveEnded = finding?.topic === "outage" && metric?.interval && !metric.interval.isUncertain;
+  if (isOpen && (haveEnded || typeof amount.upper === "number"))
+    return `${seeds} (${runs > 1 ? "worst: " : ""}${measureText(amount)})`;
   return `${seeds} (${isOpen ? open : exact}${measureText({ value: amount.value, unit: amount.unit })})`;
 }

@@ -2,10 +2,16 @@
 
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import { getMetricLabel } from "../metrics/metric-labels.ts";
-import { capDefinition } from "../outcome/cap.ts";
-import { capitalize } from "../outcome/findings.ts";
-import type { Scorecard, ScorecardCell, ScorecardRow } from "../outcome/scorecard.ts";
-import type { Study, StudyPoint } from "../results/study-result.ts";
+import { formatCapLabel } from "../outcome/cap.ts";
+import { capitalize, lowerFirst } from "../outcome/findings.ts";
+import type {
+  Scorecard,
+  ScorecardCell,
+  ScorecardColumn,
+  ScorecardRow,
+} from "../outcome/scorecard.ts";
+import type { CellSpread, Study, StudyPoint } from "../results/study-result.ts";
+import { columnOrder } from "./study-cells.ts";
 import { confirmsChange } from "./study-effect.ts";
 import { summarizeOutcome } from "./study-outcome.ts";
 import {
@@ -15,18 +21,72 @@ import {
   formatStatistic,
   formatStudyOutcome,
   isOnlyLatency,
+  omitRepeatedMetrics,
 } from "./study-wording.ts";
 
+type Column = ScorecardColumn<StudyPoint>;
+
+/** Lists the metrics that the answer quotes or that the scenarios ask for. */
+export function listAnswerMetrics({ points, leadMetrics, answerMetric }: Study): readonly string[] {
+  // The results of earlier releases have no cells, so their metrics are all that can be shown.
+  const isShown = (name: string) =>
+    [answerMetric, "firstMonthCost"].includes(name) ||
+    points.some(({ keyMetrics }) => keyMetrics?.includes(name)) ||
+    points.every(({ cells }) => !cells);
+  return omitRepeatedMetrics(leadMetrics.filter(isShown), points);
+}
+
+/** The standard columns that would repeat the column of a metric. */
+const repeatedColumns: Readonly<Record<string, RegExp>> = {
+  requestsFailed: /^requestsServed$/,
+  throttling: /^(requestsThrottled|throttledShare)$/,
+  consistency: /^stale(Reads|EventualReadShare|Queries)$/,
+  lost: /^(acknowledgedRolledBack|overwrittenUpdates|lostUpdates|missedByFinalReads)$/,
+  lag: /LagMax$/,
+  notServed: /^m(aj|in)orityWritesServed$/,
+};
+
+function listColumns({ points }: Study, metrics: readonly string[]) {
+  const spreads = points
+    .flatMap(({ cells = [] }) => cells)
+    .sort(
+      (one, other) =>
+        columnOrder.indexOf(one.key) - columnOrder.indexOf(other.key) ||
+        Number(one.heading > other.heading) - Number(one.heading < other.heading),
+    );
+  const toColumn = ({ heading }: CellSpread): Column => ({
+    heading,
+    describe: (point) => describeSpread(point, heading, points),
+  });
+  const subjects = [...points, { hasMinority: points.some((each) => each.metrics.minorityOutage) }];
+  const chosen = metrics.flatMap((name): readonly Column[] => {
+    const key = name === "minorityOutage" ? "longestOutage" : name;
+    const own = spreads.filter(
+      (it) => it.key === key && (it.isStandard || key !== "longestOutage"),
+    );
+    if (own.length > 0) return own.map(toColumn);
+    const heading = capitalize(getMetricLabel(name, undefined, subjects));
+    return [{ heading, describe: (point) => describeMetric(point, name, points) }];
+  });
+  const standard = spreads.filter(({ key, isStandard, worst }) => {
+    const isRepeated = metrics.some((name) => repeatedColumns[key]?.test(name));
+    const hasAnomaly = key === "consistency" && worst.tone === "bad";
+    return isStandard && (hasAnomaly || !isRepeated);
+  });
+  return [
+    ...new Map([...chosen, ...standard.map(toColumn)].map((it) => [it.heading, it])).values(),
+  ];
+}
+
+/** The columns of a single run follow those of the metrics. */
 export function createStudyScorecard(
-  { points }: Study,
+  study: Study,
   shown: readonly StudyPoint[],
   metrics: readonly string[],
 ): Scorecard {
+  const { points } = study;
   const hasGroups = points.some(({ scenario }) => scenario !== points[0]!.scenario);
-  const hasAnomalies = shown.some(describeAnomaly);
-  // A terminal has room for about three columns.
-  const addAnomalies = <Cell>(cells: Cell[], cell: Cell) =>
-    hasAnomalies ? cells.toSpliced(2, 0, cell) : cells;
+  const columns = listColumns(study, metrics);
   const rows = shown.map((point, index): ScorecardRow => {
     const { scenario: name, expectation } = point;
     const answer =
@@ -40,34 +100,10 @@ export function createStudyScorecard(
       ),
       detail: expectation && `expect: ${countMet(point)}`,
       ...(answer && { group: { name, answer } }),
-      cells: addAnomalies(
-        metrics.map((metric) => describeMetric(point, metric, points)),
-        describeAnomaly(point),
-      ),
+      cells: columns.map(({ describe }) => describe(point)),
     };
   });
-  const notes = [
-    shown.some(({ runs }) => runs > 1) && "Values are medians, and colors show the worst seed.",
-    shown.some((each) => metrics.some((name) => each.metrics[name]?.atLeast?.length)) &&
-      "≥ marks a lower bound.",
-    shown.some(({ capLabels }) => capLabels) && capDefinition,
-  ].filter((note) => note !== false);
-  const subjects = [...points, { hasMinority: points.some((each) => each.metrics.minorityOutage) }];
-  const columns = metrics.map((name) => capitalize(getMetricLabel(name, undefined, subjects)));
-  return { subject: "Case", columns: addAnomalies(columns, "Other anomalies"), rows, notes };
-}
-
-/** Names the most serious finding about consistency that no metric shows. */
-function describeAnomaly({ findings = [] }: StudyPoint): ScorecardCell | undefined {
-  const found = findings.find(
-    ({ topic, metric }) => !metric && (topic === "consistency" || topic === "staleness"),
-  );
-  return (
-    found && {
-      tone: found.tone,
-      text: `${capitalize(found.name)} (${countOf(found.runs, "seed")})`,
-    }
-  );
+  return { subject: "Case", columns: columns.map(({ heading }) => heading), rows, notes: [] };
 }
 
 export const formatRowName = (point: StudyPoint, points: readonly StudyPoint[]): string =>
@@ -77,46 +113,66 @@ export const formatRowName = (point: StudyPoint, points: readonly StudyPoint[]):
   formatCapLabels(point);
 
 function formatCapLabels({ capLabels = {}, runs }: StudyPoint): string {
-  const labels = Object.entries(capLabels).map(([label, count]) =>
-    count === runs ? label : `${label} on ${countOf(count, "seed")}`,
+  const labels = Object.entries(capLabels).map(
+    ([label, count]) =>
+      formatCapLabel(label) + (count === runs ? "" : ` on ${countOf(count, "seed")}`),
   );
   return labels.length === 0 ? "" : ` (${labels.join(", ")})`;
 }
 
-function describeMetric(
-  point: StudyPoint,
-  name: string,
+/** @param count the number of runs that have the cell */
+function joinCells(
+  { median, worst, count }: Pick<CellSpread, "median" | "worst" | "count">,
   points: readonly StudyPoint[],
-): ScorecardCell | undefined {
+): ScorecardCell {
+  const isPartial = points.some(({ runs }) => count < runs);
+  const join = (one: string, other: string) =>
+    (one === other ? one : `median ${lowerFirst(one)}, worst ${lowerFirst(other)}`) +
+    (isPartial ? ` (measured on ${countOf(count, "seed")})` : "");
+  return {
+    tone: worst.tone,
+    text: capitalize(join(median.text, worst.text)),
+    brief: join(median.brief ?? lowerFirst(median.text), worst.brief ?? lowerFirst(worst.text)),
+  };
+}
+
+function describeSpread(point: StudyPoint, heading: string, points: readonly StudyPoint[]) {
+  const spread = point.cells?.find((each) => each.heading === heading);
+  if (spread === undefined) return undefined;
+  // No metric describes the column of one side.
+  const isOnly = point.cells!.filter(({ key }) => key === spread.key).length === 1;
+  return { ...joinCells(spread, points), detail: isOnly ? compare(point, spread.key, points) : "" };
+}
+
+function describeMetric(point: StudyPoint, name: string, points: readonly StudyPoint[]) {
+  const { count } = point.metrics[name] ?? {};
+  if (count === undefined) return undefined;
+  const median = { text: formatStatistic(point, name, "p50") };
+  const { tone } = point.findings?.find((each) => each.metric === name) ?? {};
+  const worst = { text: formatStatistic(point, name, "worst"), ...(tone && { tone }) };
+  return { ...joinCells({ median, worst, count }, points), detail: compare(point, name, points) };
+}
+
+/** States the confirmed differences of a metric's median from its reference and its baseline. */
+function compare(point: StudyPoint, name: string, points: readonly StudyPoint[]): string {
   const metric = point.metrics[name];
-  if (metric === undefined) return undefined;
-  const [text = "", worst, min, max] = (["p50", "worst", "min", "max"] as const).map((statistic) =>
-    formatStatistic(point, name, statistic),
-  );
+  if (metric === undefined) return "";
   const isExact = (each: StudyPoint | undefined) =>
     each?.metrics[name] &&
     !each.metrics[name].atLeast?.includes("p50") &&
     !isOnlyLatency(each, name, "p50");
-  const compare = (what: string, index = -1, estimate?: typeof metric.difference) => {
+  const describe = (what: string, index = -1, estimate?: typeof metric.difference) => {
     const other = points[index];
-    if (!isExact(point) || !isExact(other) || formatStatistic(other!, name, "p50") === text) return;
+    if (!isExact(point) || !isExact(other)) return;
+    if (formatStatistic(other!, name, "p50") === formatStatistic(point, name, "p50")) return;
     const change = metric.p50 - other!.metrics[name]!.p50;
     if (point.runs > 1 && !confirmsChange(change, estimate)) return;
     return `${formatChange(name, metric.unit, change)} ${what}`;
   };
-  const isPartial = points.some(({ runs }) => metric.count < runs);
-  const coverage = isPartial && countOf(metric.count, "seed");
-  const spread = [worst !== text && worst, coverage].filter(Boolean).join(", ");
-  const details = [
-    min !== max && `${min} to ${max}`,
-    coverage,
-    compare("vs. first", point.reference, metric.difference),
-    compare("from faults", point.withoutFaults, metric.addedByFaults),
-  ];
-  return {
-    tone: point.findings?.find((each) => each.metric === name)?.tone,
-    text,
-    brief: spread ? `${text} (${spread})` : text,
-    detail: details.filter(Boolean).join("; "),
-  };
+  return [
+    describe("vs. first", point.reference, metric.difference),
+    describe("from faults", point.withoutFaults, metric.addedByFaults),
+  ]
+    .filter(Boolean)
+    .join("; ");
 }

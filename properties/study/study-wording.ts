@@ -2,7 +2,9 @@
 
 import { countOf, countText, plainText, trimZeros } from "../../sim/parts/text/number-text.ts";
 import { findMetricRecord, formatMetric, getMetricLabel } from "../metrics/metric-labels.ts";
+import { lowerFirst } from "../outcome/findings.ts";
 import { describeAssumedSettings } from "../outcome/lag-text.ts";
+import { describeMeasure } from "../outcome/metric-columns.ts";
 import { toneSymbols } from "../outcome/outcome.ts";
 import type {
   MeanEstimate,
@@ -72,17 +74,23 @@ export function describeAssumedDelay({ points }: Study): string | undefined {
 export function isOnlyLatency(point: StudyPoint, name: string, statistic: Statistic): boolean {
   const metric = point.metrics[name];
   if (findMetricRecord(name)?.states !== "outage" || name.includes(".")) return false;
-  if (!metric || !point.findings || metric.atLeast?.includes(statistic)) return false;
+  if (!metric || !point.findings) return false;
   return (
     metric[statistic]! < (point.findings.find((each) => each.metric === name)?.min ?? Infinity)
   );
 }
 
 export function formatStatistic(point: StudyPoint, name: string, statistic: Statistic): string {
-  const { [statistic]: value, unit = "", atLeast } = point.metrics[name] ?? {};
+  const { [statistic]: value, unit = "", atLeast, upper } = point.metrics[name] ?? {};
   if (value === undefined) return "–";
-  if (isOnlyLatency(point, name, statistic)) return "none";
-  return `${atLeast?.includes(statistic) ? "≥ " : ""}${formatMetric(name, { value, unit })}`;
+  if (isOnlyLatency(point, name, statistic)) return "none seen";
+  const bound = upper?.[statistic];
+  const bounds = bound === undefined ? {} : { lower: value, upper: bound };
+  const text = lowerFirst(describeMeasure(name, { value, unit, ...bounds }).text);
+  // Another run may be higher than it seems, but the median outage is that of one run, as in its cell.
+  const isOneRun = statistic === "p50" && findMetricRecord(name)?.states === "outage";
+  const isOpen = atLeast?.includes(statistic) && bound === undefined && !isOneRun && value > 0;
+  return isOpen ? `at least ${text}` : text;
 }
 
 export const formatStudyOutcome = ({ tone, label, detail }: Study["outcome"]): string =>
@@ -100,7 +108,7 @@ export function formatChange(name: string, unit: string, change: number): string
 /** For example, "+1.20 s ± 80 ms". */
 export function formatDifference(name: string, unit: string, estimate: MeanEstimate): string {
   const { mean, low, high, isUncertain } = estimate;
-  if (isUncertain) return "uncertain (lower bounds)";
+  if (isUncertain) return "uncertain";
   if (low === 0 && high === 0) return "no change";
   const error = Math.max(high - mean, mean - low);
   const margin = error < 1e-9 ? "on each seed" : `± ${formatChange(name, unit, error).slice(1)}`;

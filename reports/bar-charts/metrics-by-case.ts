@@ -1,10 +1,8 @@
 /** Bars that compare metrics. They are HTML, so that the browser wraps long names. */
 
-import {
-  findMetricRecord,
-  formatMetric,
-  isHarmfulValue,
-} from "../../properties/metrics/metric-labels.ts";
+import { findMetricRecord, isHarmfulValue } from "../../properties/metrics/metric-labels.ts";
+import { lowerFirst } from "../../properties/outcome/findings.ts";
+import { describeMeasure } from "../../properties/outcome/metric-columns.ts";
 import type { Measure } from "../../properties/results/measure.ts";
 import type { Verdict } from "../../properties/results/verdict.ts";
 import { type Markup, markup } from "../text/escape.ts";
@@ -92,5 +90,5 @@ function drawBar({ name, values }: MetricByCase, row: number, scale: BarScale): 
     markup`<i class="${kind}" style="--length:${share.toFixed(3)}"></i>`;
   const bar = length > 0 && drawPart(length > 1 ? "amount clipped" : "amount", Math.min(length, 1));
   const shortfall = hasShortfall && drawPart("shortfall", scale.getLength(1) - length);
-  return markup`<div class="bar-line${isHarmful && " harmful"}${isHarmful && findMetricRecord(name)?.isDamage && " broken"}">${bar}${shortfall}<b>${formatMetric(name, measure)}</b></div>`;
+  return markup`<div class="bar-line${isHarmful && " harmful"}${isHarmful && findMetricRecord(name)?.isDamage && " broken"}">${bar}${shortfall}<b>${lowerFirst(describeMeasure(name, measure).text)}</b></div>`;
 }

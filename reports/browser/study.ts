@@ -30,8 +30,8 @@ function select(
   const { spreads, unit } = getMetric();
   const runs = spreads[point]?.runs.toSorted(([, one], [, other]) => other - one) ?? [];
   const options = runs.map(
-    ([each, value, isBound]) =>
-      new Option(`seed ${each}: ${isBound ? "≥ " : ""}${measureText({ value, unit })}`, `${each}`),
+    ([each, value, , text = measureText({ value, unit })]) =>
+      new Option(`seed ${each}: ${text}`, `${each}`),
   );
   if (!runs.some(([each]) => each === seed)) options.push(new Option(`seed ${seed}`, `${seed}`));
   getField("run").replaceChildren(...options);

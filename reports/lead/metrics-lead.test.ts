@@ -8,7 +8,11 @@ function render(lead: Lead, figures: readonly string[] = []): string | undefined
   const recording = sampleNothing();
   const [sample] = recording.cases;
   const cases = [0, 7].map((lost, index) => {
-    const measures = { lost: { value: lost, unit: "count" }, retries: { value: 1, unit: "count" } };
+    const measures = {
+      lost: { value: lost, unit: "count" },
+      retries: { value: 1, unit: "count" },
+      longestOutage: { value: 1.89 + lost, unit: "ms" },
+    };
     const name = `${sample!.result.system}, quorum ${index}`;
     return createCaseView({ ...sample!, result: { ...sample!.result, name, measures } }, index + 1);
   });
@@ -25,8 +29,13 @@ test("the default metrics are the key metrics that differ", (t) => {
 });
 
 test("a scenario labels its cases and metrics", (t) => {
-  const labels = { "quorum 0": "two of three", retries: "SDK retries" };
-  t.regex(render({ metrics: ["retries"], labels })!, /SDK retries.*"row">two of three/s);
+  const labels = { "quorum 0": "two of three", lost: "missing rows" };
+  t.regex(render({ metrics: ["lost"], labels })!, /missing rows.*"row">two of three/s);
+});
+
+test("there is no picture of equal values, or of outages that are only latencies", (t) => {
+  t.is(render({ metrics: ["retries", "longestOutage"] }), undefined);
+  t.is(render({}, ["retries", "longestOutage"]), undefined);
 });
 
 test("there is no picture if the run has none of the metrics", (t) => {

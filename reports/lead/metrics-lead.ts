@@ -1,7 +1,9 @@
 /** The lead picture that compares a few metrics across all cases. */
 
-import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
+import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
+import { findMetricRecord, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import { isControlRun } from "../../properties/outcome/expectations.ts";
+import { describeMeasure } from "../../properties/outcome/metric-columns.ts";
 import { getCaseLabel, getCheckLabel } from "../../properties/results/lead.ts";
 import { getMetrics, toStandardMetric } from "../../properties/results/metric-aliases.ts";
 import type { CaseResult } from "../../properties/results/run-result.ts";
@@ -11,7 +13,6 @@ import type { LeadInput, LeadRenderer } from "./lead-picture.ts";
 
 /** More metrics would leave too little space for the bars. */
 const maxColumns = 3;
-const maxRows = 8;
 
 export const renderMetricsLead: LeadRenderer = (input) => {
   const { result, cases, leadCases } = input;
@@ -34,10 +35,20 @@ export const renderMetricsLead: LeadRenderer = (input) => {
 function findValue(result: CaseResult, name: string) {
   const metrics = getMetrics(result);
   const metric = name.split("|").find((each) => Object.hasOwn(metrics, each));
-  return metric === undefined
-    ? result.properties.find((check) => check.name === name)?.verdict
-    : metrics[metric];
+  if (metric === undefined) return result.properties.find((check) => check.name === name)?.verdict;
+  const { outage, localOutage, minorityOutage } = getCaseFacts(result);
+  // Without an outage, the metric is only the latency of a write.
+  const isOnlyLatency =
+    findMetricRecord(metric)?.states === "outage" && !(outage ?? localOutage ?? minorityOutage);
+  return isOnlyLatency ? { value: 0, unit: metrics[metric]!.unit } : metrics[metric];
 }
+
+const differsByCase = ({ name, values }: MetricByCase): boolean =>
+  new Set(values.map((it) => (typeof it === "object" ? describeMeasure(name, it).text : it))).size >
+  1;
+
+const getUnit = ({ values: [value] }: MetricByCase) =>
+  typeof value === "object" && value.value > 0 ? value.unit : undefined;
 
 function selectMetrics({ result, cases }: LeadInput): readonly MetricByCase[] {
   const checks = cases.flatMap(({ recording }) => recording.result.properties);
@@ -53,11 +64,12 @@ function selectMetrics({ result, cases }: LeadInput): readonly MetricByCase[] {
       })
       .filter(({ values }) => values.some((value) => value !== undefined));
   const chosen = readMetrics(result.lead?.metrics);
-  if (chosen.length > 0) return chosen;
-  const keyMetrics = readMetrics(result.figures);
-  if (cases.length === 1) return keyMetrics.slice(0, maxRows);
-  const differing = keyMetrics.filter(
-    ({ values }) => new Set(values.map((value) => JSON.stringify(value))).size > 1,
-  );
-  return (differing.length > 0 ? differing : keyMetrics).slice(0, maxColumns);
+  // Bars that have nothing to compare would only repeat the scorecard.
+  if (cases.length === 1)
+    return chosen.filter(
+      (one) =>
+        getUnit(one) && chosen.some((other) => other !== one && getUnit(other) === getUnit(one)),
+    );
+  if (chosen.length > 0) return chosen.filter(differsByCase);
+  return readMetrics(result.figures).filter(differsByCase).slice(0, maxColumns);
 }

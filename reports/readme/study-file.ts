@@ -2,6 +2,7 @@
 
 import { parseHTML } from "linkedom";
 import type { Study } from "../../properties/results/study-result.ts";
+import { withServedLatencies } from "../../properties/study/served-latencies.ts";
 import {
   drawStudyChart,
   listStudyCharts,
@@ -25,7 +26,7 @@ export function renderStudyFile(
   { title, metric, chart: kind }: { title: string; metric?: string; chart?: StudyChart["kind"] },
 ): string {
   const leadMetrics = metric === undefined ? study.leadMetrics : [metric];
-  const { data } = selectStudyData({ ...study, leadMetrics }, () => "");
+  const { data } = selectStudyData({ ...withServedLatencies(study), leadMetrics }, () => "");
   const shown = data.metrics.find(({ name }) => name === (metric ?? name));
   const charts = shown ? listStudyCharts(data, shown, pictureWidth) : [];
   const chart = charts.find((each) => each.kind === (kind ?? each.kind));

@@ -1,6 +1,8 @@
 /** Selects the data that a study's page embeds. Its size is bounded for any number of runs. */
 
-import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
+import { findMetricRecord, getMetricLabel } from "../../properties/metrics/metric-labels.ts";
+import { lowerFirst } from "../../properties/outcome/findings.ts";
+import { describeMeasure } from "../../properties/outcome/metric-columns.ts";
 import type {
   FormatReplay,
   PointRuns,
@@ -101,14 +103,22 @@ export function selectStudyData(study: Study, formatReplay: FormatReplay) {
 }
 
 function createSpread(name: string, point: StudyPoint, column: PointRuns, limit: number): Spread {
-  const { min, p50, max, worstSeed } = point.metrics[name]!;
+  const { min, p50, max, worstSeed, unit } = point.metrics[name]!;
   const values = column.metrics[name]!;
-  const bounds = new Set(column.lowerBounds[name]);
+  const bounds = new Map(
+    column.lowerBounds[name]?.map((seed, at) => [seed, column.upperBounds?.[name]?.[at] ?? null]),
+  );
+  const isOutage = findMetricRecord(name)?.states === "outage";
   const extremes = [values.indexOf(min), values.indexOf(max), column.seeds.indexOf(worstSeed)];
   const runs = column.seeds.flatMap((seed, index): ChartRun[] => {
     const value = values[index]!;
     if (!Number.isFinite(value) || (index >= limit && !extremes.includes(index))) return [];
-    return [bounds.has(seed) ? [seed, value, 1] : [seed, value]];
+    const upper = bounds.get(seed);
+    if (upper === undefined && !isOutage) return [[seed, value]];
+    const measure = { value, unit, ...(upper !== undefined && { lower: value, upper }) };
+    return [
+      [seed, value, upper === undefined ? 0 : 1, lowerFirst(describeMeasure(name, measure).text)],
+    ];
   });
   const medianText = formatStatistic(point, name, "p50");
   return { min, p50, max, medianText, worstSeed, runs };

@@ -1,7 +1,7 @@
 /** The data that a study's page embeds for its charts. */
 
-/** A tuple keeps the page small. */
-export type ChartRun = readonly [seed: number, value: number, isLowerBound?: 1];
+/** A tuple keeps the page small. `text` replaces a value that is not an exact observation. */
+export type ChartRun = readonly [seed: number, value: number, isLowerBound?: 0 | 1, text?: string];
 
 /** One metric at one point. The statistics cover every run, even if `runs` is a sample. */
 export interface Spread {

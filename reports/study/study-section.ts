@@ -2,8 +2,8 @@
 
 import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
 import type { FormatReplay, Study } from "../../properties/results/study-result.ts";
-import { createStudyScorecard } from "../../properties/study/study-scorecard.ts";
-import { omitRepeatedMetrics } from "../../properties/study/study-wording.ts";
+import { withServedLatencies } from "../../properties/study/served-latencies.ts";
+import { createStudyScorecard, listAnswerMetrics } from "../../properties/study/study-scorecard.ts";
 import { renderScorecard } from "../panels/scorecard-table.ts";
 import { escapeScript, type Markup, markup, trusted } from "../text/escape.ts";
 import { selectStudyData } from "./study-data.ts";
@@ -15,13 +15,14 @@ const style = `
 #study-fields{display:grid;grid-template-columns:repeat(auto-fit,minmax(150px,1fr));gap:4px 12px;margin-bottom:8px;font-size:12px;color:var(--soft)}#study select{display:block;width:100%;font:13px var(--sans);padding:5px;color:var(--ink);background:var(--paper);border:1px solid var(--faint);border-radius:4px}
 `;
 
-const maxColumns = 6;
+const maxMetrics = 3;
 
 /** Returns undefined if no run has a metric. */
-export function renderStudySection(study: Study, formatReplay: FormatReplay): Markup | undefined {
+export function renderStudySection(source: Study, formatReplay: FormatReplay): Markup | undefined {
+  const study = withServedLatencies(source);
   const { data, points, omissions } = selectStudyData(study, formatReplay);
   if (data.metrics.length === 0) return undefined;
-  const metrics = omitRepeatedMetrics(study.leadMetrics, points).slice(0, maxColumns);
+  const metrics = listAnswerMetrics(study).slice(0, maxMetrics);
   const { point, seed } = data.selected;
   const against = data.tradeOff
     .slice(1)

@@ -257,8 +257,8 @@ export function compactLine(line: SeedLine): SeedLine {
     if (line[field] === undefined) continue;
     const values: (number | string)[] = [];
     const json = JSON.stringify(line[field], (key, value) => {
-      // A sample's fingerprint and the shape of its facts differ between seeds too.
-      if (value && (key === "fingerprint" || key === "facts"))
+      // A sample's fingerprint, its cells and the shape of its facts differ between seeds too.
+      if (value && (key === "fingerprint" || key === "facts" || key === "cells"))
         return values.push(JSON.stringify(value)) - 1;
       return typeof value === "number" ? values.push(value) - 1 : value;
     });

@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { measureText } from "../../../properties/metrics/measure-text.ts";
@@ -17,9 +17,11 @@ async function sweep(t: ExecutionContext, file: string, metric: string, ...flags
   }
   singles.sort((one, other) => other.value - one.value);
   const [worst, median] = singles.map((each) => flatten(measureText(each)));
-  const { out } = await type("sweep", "a.yaml", "--seeds", "1..3", "--jobs", "1", ...flags);
+  const { out } = await type("sweep", "a.yaml", "--seeds", "1..3", "--jobs", "1", "--out", "out", ...flags);
   const text = flatten(out);
-  t.true(text.includes(` ${median} (${worst}) `), out);
+  const { points } = JSON.parse(readFileSync(join(directory, "out/summary.json"), "utf8"));
+  t.like(points[0].metrics[metric], { p50: singles[1].value, worst: singles[0].value });
+  t.true(text.includes(`median ${median}`) && text.includes(`worst ${worst}`), out);
   t.true(text.includes(`run a.yaml --seed ${singles[0].seed} `), out);
   t.notRegex(text, /read back|fewer than 100/);
   const affected = singles.filter(({ value }) => value > 0).length;
@@ -65,7 +67,7 @@ faults: [{ at: 1s, isolate: index-leader, for: 4s }]
 duration: 6s
 expect: { metrics: { indexLagMax: { max: 5s } } }`;
   const { text } = await sweep(t, file, "indexLagMax");
-  t.regex(text, /case index lag max .* expect: met on 3 of 3 seeds/);
+  t.regex(text, /case (index lag max|longest lag) .* expect: met on 3 of 3 seeds/);
 });
 
 test("a study reports an overload that burst capacity hides", async (t) => {
@@ -77,4 +79,51 @@ duration: 2s`;
   writeFileSync(join(directory, "a.yaml"), file);
   const { out } = await type("run", "a.yaml", "--seeds", "1..2", "--jobs", "1", "--no-report");
   t.regex(out, /outcome: ▲ The table cannot sustain the load on 2 of 2 seeds/);
+});
+
+async function runFile(t: ExecutionContext, file: string, flags: string) {
+  const { type, directory } = createTestCli(t);
+  writeFileSync(join(directory, "a.yaml"), file);
+  return (await type("run", "a.yaml", "--no-report", ...flags.split(" "))).out;
+}
+
+const pause = `systems: [dynamo:R2W2, cassandra:QUORUM]
+faults: [{ at: 2s, pause: storage-b, for: 4s }]
+duration: 12s`;
+
+const partition = `systems: [dynamodb, dynamo:R1W1]
+workload: { rate: 10/s }
+faults: [{ at: 1s, partition: [a, [b, c]], for: 5s }]
+duration: 7s`;
+
+test("a study of one seed has the table of that run", async (t) => {
+  for (const file of [pause, partition]) {
+    const [single, study] = [
+      await runFile(t, file, "--seed 1"),
+      await runFile(t, file, "--seeds 1..1 --jobs 1"),
+    ].map((out) => /^ {2}case .*?\n\n/ms.exec(out)![0]);
+    t.is(study, single);
+    t.regex(study!, file === pause ? /cassandra:QUORUM .* none seen +no stale/ : /write outage,/);
+  }
+});
+
+test("a study shows the range of an outage that few requests measured", async (t) => {
+  const file = "systems: [dynamodb]\nfaults: [{ at: 10s, crash: leader, for: 20s }]\nduration: 40s";
+  const out = await runFile(t, file, "--vary workload.rate=1/s,10/s --seeds 1..5 --jobs 1");
+  t.regex(out, /rate=1\/s +median 301 ms to/);
+  t.regex(out, /outage was 301 ms to 3.80 s at workload.rate=1\/s and 1.98 s to 2.44 s at 10\/s/);
+  t.notRegex(out, /[≥≤]|at least/);
+});
+
+test("the first failure is a broken seed, even if an earlier one is unknown", async (t) => {
+  const file = `systems: [dynamodb]
+workload: { rate: 1/s }
+faults: [{ at: 10s, crash: leader, for: 20s }]
+duration: 40s
+expect: { maxOutage: 1s }`;
+  const flags = "--seeds 1..5 --jobs 1";
+  const { failing } = JSON.parse(await runFile(t, file, `${flags} --json`));
+  t.is(failing[0].verdict, "unknown");
+  const { seed } = failing.find(({ verdict }: { verdict: string }) => verdict === "broken");
+  t.regex(await runFile(t, file, flags), new RegExp(`first failure: .*\\nreplay: .* --seed ${seed}\\n`));
 });

@@ -97,7 +97,7 @@ function groupServedAccesses(operations: ObservedRun["history"]["operations"], a
 
 /** Finds the period in which the units exceeded the capacity by the most. */
 export function findBurst(
-  accesses: readonly Pick<ItemAccess, "invoked" | "units">[],
+  accesses: readonly { readonly invoked: number; readonly units: number | undefined }[],
   capacity: number,
   loadEnds: number,
 ) {

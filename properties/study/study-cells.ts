@@ -1,0 +1,122 @@
+/** Keeps the scorecard cells of each run, and selects the median and the worst of each column. */
+
+import { getLength } from "../../sim/client/outage.ts";
+import { describePlaces } from "../facts/place-names.ts";
+import { getCaseFacts } from "../facts/stored-facts.ts";
+import { listOutageColumns } from "../outcome/availability-cells.ts";
+import { listStandardColumns, namedColumns } from "../outcome/case-cells.ts";
+import { countFailures } from "../outcome/fact-text.ts";
+import type { CaseFacts } from "../results/case-facts.ts";
+import type { MeasuredCase } from "../results/run-result.ts";
+import type { CellSpread, SampleCell } from "../results/study-result.ts";
+import type { SideFacts } from "../results/table-facts.ts";
+
+const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
+const findMax = (values: readonly number[]) => Math.max(0, ...values);
+
+const measureOutages = (outages: readonly CaseFacts["outage"][]) =>
+  findMax(outages.flatMap((each) => (each ? getLength(each) : [])));
+
+function measureUnserved(sides: readonly SideFacts[]): number {
+  const counts = sides.flatMap(({ reads, writes }) => [reads, writes]);
+  return 1 - sum(counts.map(({ served }) => served)) / sum(counts.map(({ sent }) => sent));
+}
+
+const getUnserved = ({ requests }: CaseFacts) => 1 - requests!.served / requests!.total;
+const getThrottled = ({ requests }: CaseFacts) =>
+  countFailures(requests, "throttled") / requests!.total;
+
+/** The amount of harm in each column, in the order of the columns. */
+const measures: Readonly<Record<string, (facts: CaseFacts) => number>> = {
+  requestsServed: getUnserved,
+  requestsFailed: (facts) => getUnserved(facts) - getThrottled(facts),
+  // Any throttled request is worse than attempts whose retries were served.
+  throttling: (facts) => getThrottled(facts) || -1 / (1 + facts.requests!.throttledAttempts),
+  longestWait: ({ requests }) => requests!.longestWait,
+  longestOutage: (facts) => measureOutages([facts.outage, facts.localOutage, facts.minorityOutage]),
+  consistency: ({ staleness }) => staleness?.share ?? 0,
+  staleQueries: ({ queries = [] }) =>
+    sum(queries.map(({ stale }) => stale)) / sum(queries.map(({ total }) => total)),
+  lost: ({ writes }) => sum(writes.losses.map(({ count }) => count)),
+  lag: ({ lags = [] }) => findMax(lags.map(({ max }) => max)),
+};
+
+export const columnOrder = [...Object.keys(measures), "notServed"];
+
+/** Returns the standard cells of a run, and those that a metric or another run may call for. */
+export function sampleCells(result: MeasuredCase): readonly SampleCell[] {
+  const facts = getCaseFacts(result);
+  const standard = listStandardColumns([result]);
+  const named = new Map(Object.keys(measures).map((key) => [namedColumns.get(key)!, key]));
+  const outages = listOutageColumns([result]).map(({ heading }) => heading);
+  return [...new Set([...named.keys(), ...standard])].flatMap((column): SampleCell | [] => {
+    const { heading, describe } = column;
+    const { text, brief, tone } = describe(result) ?? {};
+    if (text === undefined) return [];
+    const sides = (facts.sides ?? []).filter(
+      ({ position, places }) =>
+        heading.endsWith(`, ${position} side`) || heading.endsWith(` in ${describePlaces(places)}`),
+    );
+    const key = named.get(column) ?? (outages.includes(heading) ? "longestOutage" : "notServed");
+    const size = named.has(column)
+      ? measures[key]!(facts)
+      : key === "notServed"
+        ? measureUnserved(sides)
+        : measureOutages(sides.map(({ outage }) => outage));
+    return {
+      ...{ key, heading, text, size: size || 0 },
+      ...(brief && { brief }),
+      ...(tone && { tone }),
+      ...(standard.includes(column) && { isStandard: true }),
+    };
+  });
+}
+
+const toneRanks = { good: 0, unknown: 1, degraded: 2, bad: 3 };
+
+function compareCells(one: SampleCell, other: SampleCell): number {
+  const [first, second] = [one, other].map(({ tone = "good" }) => toneRanks[tone]);
+  return (
+    Number(one.tone === "bad") - Number(other.tone === "bad") ||
+    one.size - other.size ||
+    first! - second! ||
+    (one.text < other.text ? -1 : 1)
+  );
+}
+
+/** Counts equal cells together, so that its size hardly grows with the number of seeds. */
+export class CellCounts {
+  private readonly columns = new Map<string, Map<string, { cell: SampleCell; runs: number }>>();
+
+  add(cell: SampleCell): void {
+    const counts = this.columns.get(cell.heading) ?? new Map();
+    this.columns.set(cell.heading, counts);
+    const id = JSON.stringify({ ...cell, size: undefined });
+    const { cell: earlier = cell, runs = 0 } = counts.get(id) ?? {};
+    counts.set(id, { cell: earlier.size > cell.size ? earlier : cell, runs: runs + 1 });
+  }
+
+  summarize(): readonly CellSpread[] {
+    return [...this.columns.keys()].sort().map((heading) => {
+      const counts = [...this.columns.get(heading)!]
+        .sort(([one], [other]) => (one < other ? -1 : 1))
+        .map(([, each]) => each)
+        .sort((one, other) => compareCells(one.cell, other.cell));
+      const count = sum(counts.map(({ runs }) => runs));
+      let rank = 0;
+      const median = counts.find(({ cell, runs }) => {
+        rank += runs;
+        // Of two middle runs, a metric's median is the one with the lower value.
+        return cell.key === "requestsServed" ? 2 * rank > count : 2 * rank >= count;
+      })!.cell;
+      const isStandard = counts.some(({ cell }) => cell.isStandard);
+      const show = ({ text, brief, tone }: SampleCell) => ({
+        text,
+        ...(brief && { brief }),
+        ...(tone && { tone }),
+      });
+      const worst = show(counts.at(-1)!.cell);
+      return { key: median.key, heading, isStandard, count, median: show(median), worst };
+    });
+  }
+}

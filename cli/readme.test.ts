@@ -93,20 +93,29 @@ test.serial("the README's animation shows the run that `npm start` produces", (t
 
 const leaseStudy = `$ npx quorate run docs/example/study-lease.yaml --vary leaderLease=1s,2s,3s,4s
 …
-  case            longest write outage  requests served  write p99
-▲ leaderLease=1s  ≥ 1.09 s (≥ 1.47 s)   100 % (97.1 %)   1.16 s (≥ 1.47 s)
-▲ leaderLease=2s  1.89 s (≥ 2.35 s)     94 % (85.4 %)    ≥ 1.55 s (≥ 1.94 s)
-▲ leaderLease=3s  2.79 s (≥ 3.18 s)     81.6 % (72.2 %)  ≥ 1.57 s (≥ 2.58 s)
-▲ leaderLease=4s  3.88 s (≥ 4.38 s)     67.1 % (52.3 %)  ≥ 1.57 s (≥ 3.10 s)
+  case            write outage             requests failed    longest wait       consistency  lost
+                                                                                              writes
+  leaderLease=1s  median 1.09 s to         median none,       median 1.19 s,     no reads     none
+                  1.49 s, worst 1.47 s     worst 2.94 %       worst 1.50 s
+  leaderLease=2s  median 1.89 s to         median 4.26 %,     median 1.57 s,     no reads     none
+                  2.30 s, worst 2.35 s to  worst 14.6 %       worst 1.95 s
+                  2.93 s
+  leaderLease=3s  median 2.79 s,           median 18.3 %,     median 1.57 s,     no reads     none
+                  worst 3.18 s to 3.59 s   worst 27.8 %       worst 2.58 s
+  leaderLease=4s  median 3.88 s,           median 30.8 %,     median 1.57 s,     no reads     none
+                  worst 4.38 s             worst 47.7 %       worst 3.14 s
 …
 worst seed: npx quorate run docs/example/study-lease.yaml --seed 2 --set leaderLease=4s
 …`;
 
 const baselineStudy = `$ npx quorate run docs/example/isolated-region.yaml --baseline --seeds 1..5
 …
-  case                 updates overwritten  cross-Region lag max  requests served
-✖ dynamodb (AP)        318 (335)            20.7 s (20.8 s)       100 %
-✖ dynamodb, no faults  242 (250)            613 ms (663 ms)       100 %
+  case                 updates overwritten    longest wait                   longest lag
+✖ dynamodb (AP)        median 318, worst 335  median 3.48 ms, worst 3.61 ms  median 20.7 s,
+                                                                             worst 20.8 s
+✖ dynamodb, no faults  median 242, worst 250  median 3.30 ms, worst 3.46 ms  median 613 ms,
+                                                                             worst 663 ms
+  In every row: requests failed none; write outage none seen; consistency not linearizable.
 …`;
 
 /** Runs the study of an example file as docs/topics.md shows it, and checks any transcript. */

@@ -247,7 +247,11 @@ test("the worst case is that of the metric that the study is about", (t) => {
   const create = (served: number, seconds: number): Fields => {
     const { metrics, findings = [] } = outage(seconds);
     const amount = { value: served, unit: "share" };
-    return { keyMetrics: ["availability"], metrics: { ...metrics, availability: amount }, findings };
+    return {
+      keyMetrics: ["availability"],
+      metrics: { ...metrics, availability: amount },
+      findings,
+    };
   };
   const cases = (seed: number) => [create(0.9, 9), { case: "b", ...create(seed / 10, 2) }];
   t.like(collect(createRuns(3, cases)), { worst: { point: 1, seed: 1 } });

@@ -183,8 +183,8 @@ function findWorstIn(
   const main = point?.findings?.find(({ metric }) => metric === name) ?? point?.findings?.[0];
   if (point === undefined || main?.tone !== "degraded") return undefined;
   const { worst, worstSeed, unit } = point.metrics[name]!;
-  const { isSuccessShare, harmfulAbove } = findMetricRecord(name) ?? {};
-  const hasDirection = isSuccessShare || harmfulAbove !== undefined || /^[mµ]?s$/.test(unit);
+  const isHarmful = findMetricRecord(name)?.harmfulAbove !== undefined;
+  const hasDirection = isHigherBetter(name) || isHarmful || /^[mµ]?s$/.test(unit);
   const { min, max } = gravest.point.metrics[name] ?? {};
   return hasDirection && (min !== worst || max !== worst)
     ? { main, point, seed: worstSeed }

@@ -41,7 +41,11 @@ function draw(scenario: Scenario, picture: LeadPicture, index = 0) {
   const markup = renderLeadSection(result, views)!.excerpt.markup.split('class="narrow"')[0]!;
   return {
     // Only the picture's own labels, because the pane's heading repeats the headline.
-    text: [...markup.replaceAll(/<tspan class="emphasis">(.*?)<\/tspan>/g, "$1").matchAll(/<(?:text|tspan)[^>]*>([^<]+)/g)]
+    text: [
+      ...markup
+        .replaceAll(/<tspan class="emphasis">(.*?)<\/tspan>/g, "$1")
+        .matchAll(/<(?:text|tspan)[^>]*>([^<]+)/g),
+    ]
       .map(([, label]) => label)
       .join("\n"),
     markup,

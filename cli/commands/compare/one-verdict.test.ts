@@ -136,7 +136,7 @@ test("a single run and a study name the label and a history that is not lineariz
   );
   t.regex(
     await print("run", "--seeds=1..2"),
-    /other anomalies.*required by the scenario, but not guaranteed/,
+    /consistency.*not linearizable.*required by the scenario, but not guaranteed/,
   );
   t.regex(await print("compare", "--seed=1"), /verdict: broken/);
 });

@@ -34,7 +34,8 @@ test("a load below the limits, spread over partitions or throttled has no such n
 });
 
 test("a load above a table's provisioned capacity names that limit", async (t) => {
-  const file = "table: { wcu: 10, rcu: 10, start: in-service }\nworkload: { rate: 30/s, writes: 100% }\nduration: 3s";
+  const file =
+    "table: { wcu: 10, rcu: 10, start: in-service }\nworkload: { rate: 30/s, writes: 100% }\nduration: 3s";
   const { text } = await run(t, file, "--seed 1 --no-report");
   t.regex(text, /relied on burst capacity \(about \d+ WCU exceeded table \S+ limit of 10 WCU\)/);
 });

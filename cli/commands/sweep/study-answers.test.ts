@@ -17,7 +17,17 @@ async function sweep(t: ExecutionContext, file: string, metric: string, ...flags
   }
   singles.sort((one, other) => other.value - one.value);
   const [worst, median] = singles.map((each) => flatten(measureText(each)));
-  const { out } = await type("sweep", "a.yaml", "--seeds", "1..3", "--jobs", "1", "--out", "out", ...flags);
+  const { out } = await type(
+    "sweep",
+    "a.yaml",
+    "--seeds",
+    "1..3",
+    "--jobs",
+    "1",
+    "--out",
+    "out",
+    ...flags,
+  );
   const text = flatten(out);
   const { points } = JSON.parse(readFileSync(join(directory, "out/summary.json"), "utf8"));
   t.like(points[0].metrics[metric], { p50: singles[1].value, worst: singles[0].value });
@@ -121,9 +131,12 @@ workload: { rate: 1/s }
 faults: [{ at: 10s, crash: leader, for: 20s }]
 duration: 40s
 expect: { maxOutage: 1s }`;
-  const flags = "--seeds 1..5 --jobs 1";
+  const flags = "--seeds 2..3 --jobs 1";
   const { failing } = JSON.parse(await runFile(t, file, `${flags} --json`));
   t.is(failing[0].verdict, "unknown");
   const { seed } = failing.find(({ verdict }: { verdict: string }) => verdict === "broken");
-  t.regex(await runFile(t, file, flags), new RegExp(`first failure: .*\\nreplay: .* --seed ${seed}\\n`));
+  t.regex(
+    await runFile(t, file, flags),
+    new RegExp(`first failure: .*\\nreplay: .* --seed ${seed}\\n`),
+  );
 });

@@ -27,7 +27,7 @@ const getThrottled = ({ requests }: CaseFacts) =>
   countFailures(requests, "throttled") / requests!.total;
 
 /** The amount of harm in each column, in the order of the columns. */
-const measures: Readonly<Record<string, (facts: CaseFacts) => number>> = {
+const sizes: Readonly<Record<string, (facts: CaseFacts) => number>> = {
   requestsServed: getUnserved,
   requestsFailed: (facts) => getUnserved(facts) - getThrottled(facts),
   // Any throttled request is worse than attempts whose retries were served.
@@ -41,13 +41,13 @@ const measures: Readonly<Record<string, (facts: CaseFacts) => number>> = {
   lag: ({ lags = [] }) => findMax(lags.map(({ max }) => max)),
 };
 
-export const columnOrder = [...Object.keys(measures), "notServed"];
+export const columnOrder = [...Object.keys(sizes), "notServed"];
 
 /** Returns the standard cells of a run, and those that a metric or another run may call for. */
 export function sampleCells(result: MeasuredCase): readonly SampleCell[] {
   const facts = getCaseFacts(result);
   const standard = listStandardColumns([result]);
-  const named = new Map(Object.keys(measures).map((key) => [namedColumns.get(key)!, key]));
+  const named = new Map(Object.keys(sizes).map((key) => [namedColumns.get(key)!, key]));
   const outages = listOutageColumns([result]).map(({ heading }) => heading);
   return [...new Set([...named.keys(), ...standard])].flatMap((column): SampleCell | [] => {
     const { heading, describe } = column;
@@ -59,7 +59,7 @@ export function sampleCells(result: MeasuredCase): readonly SampleCell[] {
     );
     const key = named.get(column) ?? (outages.includes(heading) ? "longestOutage" : "notServed");
     const size = named.has(column)
-      ? measures[key]!(facts)
+      ? sizes[key]!(facts)
       : key === "notServed"
         ? measureUnserved(sides)
         : measureOutages(sides.map(({ outage }) => outage));
@@ -97,26 +97,28 @@ export class CellCounts {
   }
 
   summarize(): readonly CellSpread[] {
-    return [...this.columns.keys()].sort().map((heading) => {
-      const counts = [...this.columns.get(heading)!]
-        .sort(([one], [other]) => (one < other ? -1 : 1))
-        .map(([, each]) => each)
-        .sort((one, other) => compareCells(one.cell, other.cell));
-      const count = sum(counts.map(({ runs }) => runs));
-      let rank = 0;
-      const median = counts.find(({ cell, runs }) => {
-        rank += runs;
-        // Of two middle runs, a metric's median is the one with the lower value.
-        return cell.key === "requestsServed" ? 2 * rank > count : 2 * rank >= count;
-      })!.cell;
-      const isStandard = counts.some(({ cell }) => cell.isStandard);
-      const show = ({ text, brief, tone }: SampleCell) => ({
-        text,
-        ...(brief && { brief }),
-        ...(tone && { tone }),
+    return [...this.columns.keys()]
+      .sort((one, other) => (one < other ? -1 : 1))
+      .map((heading) => {
+        const counts = [...this.columns.get(heading)!]
+          .sort(([one], [other]) => (one < other ? -1 : 1))
+          .map(([, each]) => each)
+          .sort((one, other) => compareCells(one.cell, other.cell));
+        const count = sum(counts.map(({ runs }) => runs));
+        let rank = 0;
+        const median = counts.find(({ cell, runs }) => {
+          rank += runs;
+          // Of two middle runs, a metric's median is the one with the lower value.
+          return cell.key === "requestsServed" ? 2 * rank > count : 2 * rank >= count;
+        })!.cell;
+        const isStandard = counts.some(({ cell }) => cell.isStandard);
+        const show = ({ text, brief, tone }: SampleCell) => ({
+          text,
+          ...(brief && { brief }),
+          ...(tone && { tone }),
+        });
+        const worst = show(counts.at(-1)!.cell);
+        return { key: median.key, heading, isStandard, count, median: show(median), worst };
       });
-      const worst = show(counts.at(-1)!.cell);
-      return { key: median.key, heading, isStandard, count, median: show(median), worst };
-    });
   }
 }

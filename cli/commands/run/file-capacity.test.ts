@@ -159,10 +159,13 @@ test("a comparison has the capacity answer of a run", async (t) => {
   t.regex(await compare("--seeds 1..2"), /▲.*cannot sustain/);
 });
 
-test("a closed loop on burst capacity has an unknown outcome", async (t) => {
+test("a closed loop on burst capacity says so, and has an unknown capacity answer", async (t) => {
   const text = overloaded.replace("rate: 10/s", "workers: 1, thinkTime: 500ms");
   const { run, json } = withFile(t, text);
-  t.like(await json("run a.yaml"), { outcome: { tone: "unknown" }, capacity: { isUnknown: true } });
+  const outcome = { tone: "degraded", label: "Available, but the load relied on burst capacity" };
+  t.like(await json("run a.yaml"), { outcome, capacity: { isUnknown: true } });
+  const slow = withFile(t, text.replace("wcu: 2", "wcu: 200"));
+  t.like(await slow.json("run a.yaml"), { outcome: { tone: "unknown" } });
   t.regex((await run("run a.yaml --max-throttled 1%")).err, /a plan needs a request rate/);
 });
 

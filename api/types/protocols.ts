@@ -7,6 +7,11 @@ export type {
   PropagatedUpdate,
 } from "../../properties/contracts/animation-checks.ts";
 export type {
+  ElectionRules,
+  FailoverStatus,
+  ReplicaQuorum,
+} from "../../properties/contracts/failover-status.ts";
+export type {
   FaultTargetChecks,
   MachineGroup,
   PartitionQuery,

@@ -25,6 +25,7 @@ import type { TableFeature } from "../results/metric-records/metric-scope.ts";
 import type { IndexTimeline } from "../results/recorded-timelines.ts";
 import type { CaseRecording, Headings, StalenessCurve } from "../results/run-result.ts";
 import type { AnimationChecks } from "./animation-checks.ts";
+import type { FailoverStatus } from "./failover-status.ts";
 import type { FaultTargetChecks } from "./fault-target-checks.ts";
 import type {
   Guarantee,
@@ -48,9 +49,9 @@ export interface SystemUnderTest extends System {
 export interface SystemChecks extends AnimationChecks, ReadChecks {
   /**
    * The role's current status on the timeline, or undefined if the role has no row. If omitted, the
-   * timeline has no rows.
+   * timeline has no rows. `clock` is the role's local time, and is passed only to explain outages.
    */
-  status?(role: AnyRole, state: unknown): RoleStatus | undefined;
+  status?(role: AnyRole, state: unknown, clock?: LocalTime): RoleStatus | undefined;
   /**
    * Classifies a message kind, so that diagrams draw related messages alike. Requests and responses
    * need no classification.
@@ -143,7 +144,7 @@ export interface SystemChecks extends AnimationChecks, ReadChecks {
   readonly smallGroup?: SmallGroup;
 }
 
-export interface RoleStatus {
+export interface RoleStatus extends FailoverStatus {
   /** One or two words, such as "leader", "coordinator" or "joining". */
   readonly text: string;
   readonly state: "serving" | "standby" | "electing" | "recovering";
@@ -160,13 +161,6 @@ export interface RoleStatus {
    * the leader".
    */
   readonly does?: string;
-  /**
-   * Set on the winner of an election until it serves: what delays it, such as "waiting for the old
-   * lease".
-   */
-  readonly afterElection?: string;
-  /** Set on a leader whose requests wait for other replicas, at least until its first write commits. */
-  readonly awaitsReplicas?: true;
   /** The replication group, if the system has several and does not define `member`. */
   readonly group?: string;
   /** Omitted if the system has no elections. */

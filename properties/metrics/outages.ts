@@ -102,25 +102,32 @@ function describeWriteOutage(
   hasMinority: boolean,
   explain: OutageContext["explain"],
 ): OutageFacts {
-  const { from, until, places, partitions, maxLength = 0, isLowerBound, isUnfinished } = facts;
+  const { from, until, places, maxLength = 0, isLowerBound, isUnfinished } = facts;
   const sides = scopes?.isolatedSides?.filter((side) => overlaps(side, facts)) ?? [];
   const ownSides = sides.filter(
     ({ clients, hasOtherClients }) =>
       !hasOtherClients && attempts.some(({ operation }) => clients.has(operation.process)),
   );
   const sideCount = places ? new Set(ownSides.map(({ clients }) => [...clients].join())).size : 0;
-  const group = partitions && attempts.at(-1)!.partition;
-  const phases = !isLowerBound && !isUnfinished && explain?.(from, until, group, from + maxLength);
-  const areClientsIsolated =
-    phases &&
-    phases.retries >= minOutage &&
-    ownSides.some((side) => side.until >= until - phases.retries / 2);
+  const operations = attempts.map(({ operation }) => operation);
+  const { causes, phases } =
+    explain?.({
+      from,
+      until,
+      resumedBy: isUnfinished ? undefined : from + maxLength,
+      group: attempts.findLast(({ partition }) => partition !== undefined)?.partition,
+      clients: [...new Set(operations.map(({ process }) => process))],
+      rollbacks: operations.flatMap(({ request, outcome, completed }) =>
+        outcome === "ok" && scopes?.rolledBack?.has(request) ? completed! : [],
+      ),
+    }) ?? {};
   return {
     ...facts,
     ...(sideCount > 0 && { isOneSide: true }),
     ...(sideCount > 1 && { sideCount }),
     ...(hasMinority && !sides.some((side) => side.hasOtherClients) && { isOutsidePartition: true }),
-    ...(phases && { phases: { ...phases, ...(areClientsIsolated && { areClientsIsolated }) } }),
+    ...(causes && { causes }),
+    ...(phases && !isLowerBound && { phases }),
   };
 }
 

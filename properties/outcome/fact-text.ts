@@ -18,6 +18,7 @@ import type {
 } from "../results/case-facts.ts";
 import type { LossKind, OutageFacts } from "../results/incident.ts";
 import type { SideFacts } from "../results/table-facts.ts";
+import { describeReason, listReleasedPhases, unexplainedPhrase } from "./reason-text.ts";
 
 export const sumFailures = (failures: readonly FailureCount[]): number =>
   failures.reduce((sum, { count }) => sum + count, 0);
@@ -87,8 +88,12 @@ export function getOutageBounds(outage: OutageFacts): Bounds {
 export const formatOutageLength = (outage: OutageFacts): string =>
   formatBounds(getOutageBounds(outage), lengthText);
 
-export function describeSeries({ from, until, series, intermittent }: OutageFacts): string {
+const unfinishedNote = "unfinished when the workload ended";
+
+export function describeSeries(outage: OutageFacts): string {
+  const { from, until, series, intermittent, isUnfinished } = outage;
   const notes = [
+    isUnfinished && unfinishedNote,
     intermittent &&
       !areClose({ lower: until - from, upper: intermittent.until - intermittent.from }) &&
       `intermittently for ${lengthText(intermittent.until - intermittent.from)}`,
@@ -191,6 +196,7 @@ function describeSideOutages(facts: CaseFacts, sides: readonly SideOutage[]): st
     const notes = [
       places && `from ${describePlaces(places)}`,
       describeKeys(outage, facts),
+      outage.isUnfinished && unfinishedNote,
       outage.intermittent && "recurring",
       count > 1 && `longest of ${countOf(count, "outage")}`,
     ].filter(Boolean);
@@ -220,28 +226,30 @@ function describeKeys({ partitions, isPartial }: OutageFacts, { leadership }: Ca
     : `${bound}${countText(affected)} of ${countOf(total, "written partition")}`;
 }
 
-/** For example, "1.09 s of failure detection, 4 ms of election, …". Empty phases are left out. */
-export function describePhases({ phases, hasRolledBackWrites }: OutageFacts): string | undefined {
-  if (phases === undefined) return undefined;
-  const { detection, leaderless = 0, election, takeover, takeoverActivity, retries } = phases;
-  const parts = [
-    [
-      detection - leaderless,
-      hasRolledBackWrites ? "rolled-back writes or failure detection" : "failure detection",
-    ],
-    [leaderless, "waiting for an election after the leader stepped down"],
-    [phases.withoutMajority ?? 0, "waiting for a majority of the replicas"],
-    [election, "election"],
-    [takeover, takeoverActivity],
-    [phases.replication ?? 0, "waiting for replication to resume"],
-    [retries, phases.areClientsIsolated ? "client isolation" : "reaching the new leader"],
-  ] as const;
+/** A reason that lasted for less than this share of an outage is left out. */
+const negligibleShare = 0.02;
+
+/**
+ * For example, "1.09 s of failure detection and 416 ms of waiting for the old lease". Returns
+ * undefined if no reason was recorded. An outage of uncertain length gets its reasons without lengths.
+ */
+export function describePhases(outage: OutageFacts): string | undefined {
+  const { causes, phases, isLowerBound } = outage;
+  const parts =
+    causes?.map((each) => [describeReason(each), getLength(each)] as const) ??
+    (phases ? listReleasedPhases(phases) : []);
+  const minLength = getLength(outage) * negligibleShare;
+  const totals = [...groupBy(parts, ([name]) => name)]
+    .map(([name, own]) => ({ name, length: own.reduce((sum, [, each]) => sum + each, 0) }))
+    .filter(({ length }) => length >= minLength);
+  if (totals.every(({ name }) => name === unexplainedPhrase)) return undefined;
   const text = joinWithAnd(
-    parts.flatMap(([length, name]) => (length > 0 ? `${lengthText(length)} of ${name}` : [])),
+    totals.map(({ name, length }) => (isLowerBound ? name : `${lengthText(length)} of ${name}`)),
   );
-  return phases.remaining === undefined
+  const remaining = phases?.remaining ?? 0;
+  return remaining < minLength
     ? text
-    : `${text} until the last failed write; the failover finished ${lengthText(phases.remaining)} later`;
+    : `${text} (the failover finished ${lengthText(remaining)} after the last failed write)`;
 }
 
 export const lossWordings: Readonly<Record<LossKind, readonly [noun: string, fate: string]>> = {

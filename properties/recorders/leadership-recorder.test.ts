@@ -6,10 +6,15 @@ import { recordLeadership } from "./leadership-recorder.ts";
 
 const role = { name: "replica" } as AnyRole;
 
-const inTerm = (number: number) => ({ epoch: { name: "term", number, text: String(number) } });
+const rules = { voters: ["a", "b", "c"], detectionTime: 1_000 };
+const inTerm = (number: number) => ({
+  rules,
+  epoch: { name: "term", number, text: String(number) },
+});
 const follower = (term: number): RoleStatus => ({
   text: "secondary",
   state: "standby",
+  obstacle: "detection",
   ...inTerm(term),
 });
 const candidate = (term: number): RoleStatus => ({
@@ -49,7 +54,9 @@ function record(...changes: readonly Change[]) {
     replicas.set(name, actor);
     onStep({ actor, by: () => ({}) } as unknown as Step, { now } as World);
   }
-  return recorder;
+  const explain = (from: number, until: number, resumedBy = until) =>
+    recorder.explain({ from, until, resumedBy });
+  return { ...recorder, explain };
 }
 
 const startup: readonly Change[] = [
@@ -76,7 +83,7 @@ test("the election at startup is not a failover", (t) => {
     takeovers: [],
     failovers: 0,
   });
-  t.is(recorder.explain(0, 10), undefined);
+  t.is(recorder.explain(0, 10).phases, undefined);
 });
 
 test("each partition elects its first leader without a failover", (t) => {
@@ -90,7 +97,7 @@ test("each partition elects its first leader without a failover", (t) => {
 test("a failover is divided into detection, election, takeover and retries", (t) => {
   const recorder = record(...failover);
   t.like(recorder.summarize(), { takeovers: [{ machine: "b", at: 2_400 }], failovers: 1 });
-  t.deepEqual(recorder.explain(1_000, 2_430), {
+  t.deepEqual(recorder.explain(1_000, 2_430).phases, {
     detection: 900,
     election: 80,
     takeover: 420,
@@ -102,7 +109,7 @@ test("a failover is divided into detection, election, takeover and retries", (t)
 test("the phases add up to the outage, whenever its first write arrived", (t) => {
   const recorder = record(...failover);
   for (let from = 1_000; from < 2_400; from += 10) {
-    const { detection, election, takeover, retries } = recorder.explain(from, 2_430)!;
+    const { detection, election, takeover, retries } = recorder.explain(from, 2_430).phases!;
     t.is(detection + election + takeover + retries, 2_430 - from);
     t.true(Math.min(detection, election, takeover, retries) >= 0);
   }
@@ -112,17 +119,24 @@ test("a takeover explains an outage whose last failed write preceded it", (t) =>
   const { detection, election, takeover, retries, remaining } = record(...failover).explain(
     1_000,
     2_000,
-    undefined,
     2_430,
-  )!;
+  ).phases!;
   t.deepEqual([detection, election, takeover, retries, remaining], [900, 80, 20, 0, 400]);
 });
 
-test("a takeover does not explain an outage at another time or in another partition", (t) => {
+test("a takeover does not explain an outage at another time", (t) => {
   const recorder = record(...failover);
-  t.is(recorder.explain(1_000, 2_000), undefined);
-  t.is(recorder.explain(2_500, 3_000), undefined);
-  t.is(recorder.explain(1_000, 2_430, "another"), undefined);
+  t.is(recorder.explain(1_000, 2_000).phases, undefined);
+  t.is(recorder.explain(2_500, 3_000).phases, undefined);
+});
+
+test("time that no failure detector covers is unexplained", (t) => {
+  const { causes, phases } = record(...failover).explain(100, 2_430);
+  t.deepEqual(causes!.slice(0, 2), [
+    { reason: "unexplained", from: 100, until: 900 },
+    { reason: "detection", from: 900, until: 1_900 },
+  ]);
+  t.like(phases, { detection: 1_000, other: 800 });
 });
 
 test("a leader that is elected again takes over without a failover", (t) => {

@@ -1,94 +1,94 @@
 /**
- * Records the leaders of each replication group, and the phases of each failover. An epoch is a
- * ballot or term. A takeover is a leader starting to serve in a new epoch, and it is a failover if
- * the machine differs from that of the previous leader.
+ * Records the leaders of each replication group, and the statuses that explain its outages. An epoch
+ * is a ballot or term. A takeover is a leader starting to serve in a new epoch, and it is a failover
+ * if the machine differs from that of the previous leader.
  */
 
-import type { Observer } from "../../sim/kernel/observer.ts";
+import type { Fault } from "../../sim/kernel/fault.ts";
+import type { MachineChange, Observer } from "../../sim/kernel/observer.ts";
 import type { AnyRole } from "../../sim/kernel/role.ts";
 import { getStepSelection } from "../../sim/kernel/subscription.ts";
 import type { RoleStatus, SystemChecks } from "../contracts/system-checks.ts";
 import type { LeadershipFacts } from "../results/case-facts.ts";
-import type { FailoverPhases } from "../results/incident.ts";
+import type {
+  FailoverPhases,
+  OutageCause,
+  OutageFacts,
+  OutageReason,
+} from "../results/incident.ts";
+import {
+  detectorReasons,
+  type FaultLog,
+  type GroupLog,
+  isLeading,
+  listCauses,
+  type ObservedOutage,
+  type StatusChange,
+  type Takeover,
+} from "./outage-causes.ts";
 
 export interface LeadershipRecorder {
   readonly observer: Observer;
   /** Returns undefined if no role served in an epoch, as in a leaderless system. */
   summarize(): LeadershipFacts | undefined;
-  /**
-   * Divides an outage into phases, or returns undefined if no failover ended it.
-   *
-   * @param group the replication group that was unavailable, if it was only one
-   * @param resumedAt when a write was next served. The last failed write can precede the takeover.
-   */
-  explain(
-    from: number,
-    until: number,
-    group?: string,
-    resumedAt?: number,
-  ): FailoverPhases | undefined;
+  /** Returns nothing if the outage has no replication group with epochs. */
+  explain(outage: ObservedOutage): Pick<OutageFacts, "causes" | "phases">;
 }
 
-type SeparationTest = (one: string, other: string, time: number) => boolean;
-
-type Leader = { readonly machine: string; readonly epoch: number; steppedDownAt?: number };
-
-interface Group {
-  readonly name: string;
+interface Group extends GroupLog {
   /** The epoch in which the group was first seen. It is above 0 if the run started with a leader. */
   readonly firstEpoch: number;
-  leader?: Leader;
-  /** The times at which replicas began an election since the last takeover. */
-  electionStarts: number[];
-  readonly machines: Set<string>;
-  /** When a fault last ended while no running machine could reach a majority of the group. */
-  majorityReturned?: number;
+  leader?: { readonly machine: string; readonly epoch: number };
 }
 
 interface Replica {
   readonly role: AnyRole | undefined;
   status?: RoleStatus;
-  elected?: { readonly at: number; readonly activity: string };
 }
 
-interface Takeover {
-  readonly group: string;
-  readonly machine: string;
-  readonly at: number;
-  readonly isFailover: boolean;
-  readonly electionStarts: readonly number[];
-  readonly majorityReturned: number | undefined;
-  readonly steppedDownAt: number | undefined;
-  readonly elected: Replica["elected"];
-  /** The times at which the leader stopped waiting for other replicas. */
-  readonly replicatedAt: number[];
-}
-
-interface LeaderLog {
-  /** The machines that led at the start. */
-  readonly first: Set<string>;
-  readonly takeovers: Takeover[];
-  readonly faultStarts: number[];
+interface Network {
+  /** True if a network partition lies between two machines at that time. */
+  readonly areSeparated?: FaultLog["areSeparated"];
+  /** Returns the machine of a client, or of a role that has taken no step. */
+  readonly locate?: (address: string) => string | undefined;
 }
 
 /**
  * @param roles the roles that may have a status
  * @param loadEnds the run heals all faults at this time, so later elections are not reported
- * @param areSeparated true if a network partition lies between two machines at that time
  */
 export function recordLeadership(
   { status: readStatus, member }: SystemChecks,
   roles: readonly AnyRole[],
   loadEnds = Number.POSITIVE_INFINITY,
-  areSeparated: SeparationTest = () => false,
+  { areSeparated = () => false, locate }: Network = {},
 ): LeadershipRecorder {
   const watches = member === undefined ? roles : [member.role];
   const replicas = new WeakMap<object, Replica>();
+  const machines = new Map<string, string>();
   const groups = new Map<string, Group>();
-  const log: LeaderLog = { first: new Set(), takeovers: [], faultStarts: [] };
-  const { first, takeovers, faultStarts } = log;
-  const { onMachine, onRepair } = watchMajorities(groups, areSeparated);
+  /** The machines that led at the start. */
+  const first = new Set<string>();
+  const takeovers: (Takeover & { readonly group: Group })[] = [];
+  const { onMachine, onFault, ...faultLog } = recordFaults();
+  const faults: FaultLog = {
+    ...faultLog,
+    areSeparated,
+    locate: (address) => machines.get(address) ?? locate?.(address) ?? address,
+  };
   let title: string | undefined;
+
+  const recordLeader = (group: Group, machine: string, epoch: number, at: number): void => {
+    const { leader: previous, firstEpoch } = group;
+    if (previous !== undefined && epoch <= previous.epoch) return;
+    group.leader = { machine, epoch };
+    // An idle leader takes no step, so it can fail without ever having been seen.
+    const hadUnseenLeader = faults.changes.length > 0 && firstEpoch > 0 && epoch > firstEpoch;
+    if (previous === undefined && !hadUnseenLeader) return void first.add(machine);
+    const takeover = { group, machine, at, isFailover: previous?.machine !== machine };
+    takeovers.push(takeover);
+    group.takeovers.push(takeover);
+  };
 
   const onStep: Observer["onStep"] = (step, { now }) => {
     const { actor } = step;
@@ -96,35 +96,23 @@ export function recordLeadership(
     if (replica === undefined) {
       replica = { role: watches.find((role) => step.by(role) !== undefined) };
       replicas.set(actor, replica);
+      machines.set(actor.address, actor.machine);
     }
-    const before = replica.status;
-    const status = replica.role && readStatus?.(replica.role, actor.state);
-    if (status?.epoch === undefined || isSameStatus(before, status)) return;
+    const status = replica.role && readStatus?.(replica.role, actor.state, actor.clock);
+    if (status?.epoch === undefined || isSameStatus(replica.status, status)) return;
     replica.status = status;
+    const [{ machine }, epoch] = [actor, status.epoch.number];
     const name = member?.group(actor.state) ?? status.group ?? "";
-    const group = groups.get(name) ?? createGroup(name, status.epoch.number);
-    groups.set(name, group);
-    group.machines.add(actor.machine);
-    if (actor.machine === group.leader?.machine) {
-      if (status.state === "serving") delete group.leader.steppedDownAt;
-      else group.leader.steppedDownAt ??= now;
-    }
-    if (status.state === "serving") {
-      title = status.text;
-      recordLeader(
-        log,
-        group,
-        { machine: actor.machine, epoch: status.epoch.number },
-        now,
-        replica,
-      );
-      const takeover = before?.awaitsReplicas && takeovers.findLast((each) => each.group === name);
-      if (takeover?.machine === actor.machine) takeover.replicatedAt.push(now);
-    } else if (status.state === "electing" && actor.machine !== group.leader?.machine) {
-      group.electionStarts.push(now);
-    }
-    if (status.afterElection === undefined) delete replica.elected;
-    else replica.elected ??= { at: now, activity: status.afterElection };
+    if (!groups.has(name))
+      groups.set(name, { firstEpoch: epoch, statuses: new Map(), tenures: [], takeovers: [] });
+    const group = groups.get(name)!;
+    if (!group.statuses.has(machine)) group.statuses.set(machine, []);
+    appendStatus(group.statuses.get(machine)!, status, now);
+    if (isLeading(status) && epoch > (group.tenures.at(-1)?.epoch ?? -1))
+      group.tenures.push({ at: now, machine, epoch });
+    if (status.state !== "serving") return;
+    title = status.text;
+    recordLeader(group, machine, epoch, now);
   };
 
   return {
@@ -135,10 +123,7 @@ export function recordLeadership(
         subscriptions: getStepSelection(readStatus).subscriptions ?? [],
       }),
       onMachine,
-      onFault(_fault, phase, now) {
-        if (phase === "begin") faultStarts.push(now);
-        else onRepair(now);
-      },
+      onFault,
     },
     summarize: () =>
       title === undefined
@@ -151,79 +136,38 @@ export function recordLeadership(
               .map(({ machine, at }) => ({ machine, at })),
             failovers: takeovers.filter(({ isFailover, at }) => isFailover && at < loadEnds).length,
           },
-    explain: (from, until, group, resumedAt = until) =>
-      explainOutage(takeovers, from, until, group) ??
-      explainOutage(takeovers, from, until, group, resumedAt),
+    explain(outage) {
+      const { from, until, resumedBy } = outage;
+      const listDuring = <Each extends Takeover>(all: readonly Each[]) => {
+        const during = all.filter(({ at }) => at > from && at <= (resumedBy ?? until));
+        return during.some(({ at }) => at <= until)
+          ? during.filter(({ at }) => at <= until)
+          : during;
+      };
+      const group =
+        groups.get(outage.group ?? "") ??
+        (groups.size === 1 ? [...groups.values()][0] : listDuring(takeovers).at(-1)?.group);
+      if (group === undefined) return {};
+      const causes = listCauses(group, faults, outage);
+      // The phases of one failover do not describe an outage that outlasted an earlier one.
+      const [takeover, second] = listDuring(group.takeovers);
+      return takeover?.isFailover && second === undefined && resumedBy !== undefined
+        ? { causes, phases: sumPhases(causes, takeover.at - until) }
+        : { causes };
+    },
   };
 }
 
-function recordLeader(
-  { first, takeovers, faultStarts }: LeaderLog,
-  group: Group,
-  leader: Leader,
-  at: number,
-  { elected }: Replica,
-): void {
-  const { leader: previous, name, firstEpoch, electionStarts, majorityReturned } = group;
-  const { machine, epoch } = leader;
-  if (previous !== undefined && epoch <= previous.epoch) return;
-  group.leader = leader;
-  group.electionStarts = [];
-  // An idle leader takes no step, so it can fail without ever having been seen.
-  const hadUnseenLeader = faultStarts.length > 0 && firstEpoch > 0 && epoch > firstEpoch;
-  if (previous === undefined && !hadUnseenLeader) return void first.add(machine);
-  const isFailover = previous?.machine !== machine;
-  const election = {
-    electionStarts,
-    majorityReturned,
-    elected,
-    steppedDownAt: previous?.steppedDownAt,
-  };
-  takeovers.push({ group: name, machine, at, isFailover, ...election, replicatedAt: [] });
-}
+/** Every write waits for a disk and for replicas, so a shorter wait, in µs, is not recorded. */
+const minWait = 50_000;
 
-function explainOutage(
-  takeovers: readonly Takeover[],
-  from: number,
-  until: number,
-  group?: string,
-  latest = until,
-): FailoverPhases | undefined {
-  const during = takeovers.filter(
-    (each) => each.at > from && each.at <= latest && (group ?? each.group) === each.group,
-  );
-  const takeover = during.at(-1);
-  // The phases of one failover do not explain an outage that outlasted an earlier one.
-  if (during.some((each) => each !== takeover && each.group === takeover?.group)) return undefined;
-  // If the old leader returned, the outage lasted as long as its fault.
-  return takeover?.isFailover ? divideOutage(takeover, from, until) : undefined;
-}
-
-const createGroup = (name: string, firstEpoch: number): Group => ({
-  name,
-  firstEpoch,
-  electionStarts: [],
-  machines: new Set(),
-});
-
-function watchMajorities(groups: ReadonlyMap<string, Group>, areSeparated: SeparationTest) {
-  const down = new Set<string>();
-  const onRepair = (now: number): void => {
-    for (const group of groups.values()) {
-      const running = [...group.machines].filter((each) => !down.has(each));
-      const reachesMajority = (one: string) =>
-        2 * running.filter((other) => !areSeparated(one, other, now - 1)).length >
-        group.machines.size;
-      if (!running.some(reachesMajority)) group.majorityReturned = now;
-    }
-  };
-  const onMachine: Observer["onMachine"] = (machine, change, now) => {
-    if (change === "crash" || change === "pause") down.add(machine);
-    if ((change !== "restart" && change !== "resume") || !down.has(machine)) return;
-    onRepair(now);
-    down.delete(machine);
-  };
-  return { onMachine, onRepair };
+function appendStatus(changes: StatusChange[], status: RoleStatus, at: number): void {
+  const last = changes.at(-1);
+  const isWaiting =
+    last?.status.state === "serving" && (last.status.obstacle ?? last.status.awaitsReplicas);
+  if (isWaiting && at - last.at < minWait && changes.at(-2)?.status.state === "serving")
+    changes.pop();
+  if (!isSameStatus(changes.at(-1)?.status, status)) changes.push({ at, status });
 }
 
 const isSameStatus = (one: RoleStatus | undefined, other: RoleStatus): boolean =>
@@ -231,37 +175,77 @@ const isSameStatus = (one: RoleStatus | undefined, other: RoleStatus): boolean =
   (one?.text === other.text &&
     one.afterElection === other.afterElection &&
     one.awaitsReplicas === other.awaitsReplicas &&
-    one.epoch?.number === other.epoch?.number);
+    one.obstacle === other.obstacle &&
+    one.epoch?.number === other.epoch?.number &&
+    one.quorum?.size === other.quorum?.size &&
+    areEqual(one.quorum?.members, other.quorum?.members) &&
+    areEqual(one.concerns, other.concerns) &&
+    areEqual(one.rules?.voters, other.rules?.voters));
 
-function divideOutage(
-  {
-    at: servedAt,
-    electionStarts,
-    elected,
-    majorityReturned = 0,
-    replicatedAt,
-    steppedDownAt,
-  }: Takeover,
-  from: number,
-  until: number,
-): FailoverPhases {
-  const wonAt = Math.max(from, elected?.at ?? servedAt);
-  const suspectedAt = electionStarts.find((time) => time >= from && time <= wonAt) ?? from;
-  const clip = (time: number) => Math.min(time, until);
-  const [detectedAt, electedAt, at] = [clip(suspectedAt), clip(wonAt), clip(servedAt)];
-  const withoutMajority =
-    majorityReturned > wonAt ? 0 : Math.max(0, clip(majorityReturned) - detectedAt);
-  const replication = (replicatedAt.findLast((time) => time <= until) ?? at) - at;
-  const leaderless = detectedAt - Math.max(from, steppedDownAt ?? detectedAt);
+const areEqual = (one: readonly string[] | undefined, other: readonly string[] | undefined) =>
+  one === other || one?.join() === other?.join();
+
+const partitionFaults: readonly string[] = ["cut", "one-way-cut", "bridge"];
+
+/** True for a fault that slows or drops some work, which `isDown` and `areSeparated` do not show. */
+const isDegrading = ({ name, affects, filter }: Fault): boolean =>
+  affects === "disk-operations" || (!affects && !!filter && !partitionFaults.includes(name));
+
+function recordFaults() {
+  const changes: number[] = [];
+  const begun: Fault[] = [];
+  const events = new Map<string, { readonly change: MachineChange; readonly at: number }[]>();
   return {
-    detection: detectedAt - from,
-    ...(leaderless > 0 && { leaderless }),
-    ...(withoutMajority > 0 && { withoutMajority }),
-    election: electedAt - detectedAt - withoutMajority,
-    takeover: at - electedAt,
-    takeoverActivity: elected?.activity ?? "taking over",
-    ...(replication > 0 && { replication }),
-    retries: until - at - replication,
-    ...(servedAt > until && { remaining: servedAt - until }),
+    changes,
+    onFault(fault: Fault, phase: "begin" | "end", now: number): void {
+      changes.push(now);
+      if (phase === "begin") begun.push(fault);
+    },
+    onMachine(machine: string, change: MachineChange, at: number): void {
+      if (change === "wipe") return;
+      changes.push(at);
+      events.set(machine, [...(events.get(machine) ?? []), { change, at }]);
+    },
+    isDown(machine: string, time: number): boolean {
+      const change = events.get(machine)?.findLast(({ at }) => at <= time)?.change;
+      return change === "crash" || change === "pause";
+    },
+    hasCrashed: (machine: string, from: number, until: number): boolean =>
+      (events.get(machine) ?? []).some(
+        ({ change, at }) => change === "crash" && at >= from && at <= until,
+      ),
+    isDisturbed: (since: number, time: number): boolean =>
+      begun.some(
+        (fault) =>
+          fault.from <= time && (fault.from > since || (fault.until > time && isDegrading(fault))),
+      ),
+  };
+}
+
+function sumPhases(causes: readonly OutageCause[], remaining: number): FailoverPhases {
+  const sum = (...reasons: readonly OutageReason[]): number =>
+    causes
+      .filter(({ reason }) => reasons.includes(reason))
+      .reduce((total, { from, until }) => total + until - from, 0);
+  const required = {
+    detection: sum(...detectorReasons),
+    election: sum("election"),
+    takeover: sum("takeover"),
+    retries: sum("retries", "client-isolation"),
+  };
+  const optional = {
+    withoutMajority: sum("no-majority", "lock-service", "all-down"),
+    replication: sum("replication", "write-quorum", "synchronous-standby"),
+  };
+  const other = Object.values({ ...required, ...optional }).reduce(
+    (rest, length) => rest - length,
+    sum(...causes.map(({ reason }) => reason)),
+  );
+  const extras = { ...optional, leaderless: sum("leaderless"), other, remaining };
+  return {
+    ...required,
+    takeoverActivity: causes.findLast(({ activity }) => activity)?.activity ?? "taking over",
+    ...Object.fromEntries(Object.entries(extras).filter(([, length]) => length > 0)),
+    ...(sum("client-isolation") > 0 && { areClientsIsolated: true }),
   };
 }

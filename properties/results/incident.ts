@@ -160,12 +160,58 @@ export interface OutageFacts {
   readonly isOutsidePartition?: true;
   /** Set if some writes were acknowledged in that time and later rolled back. */
   readonly hasRolledBackWrites?: true;
-  /** Set if a failover ended the outage. The phases add up to its length. */
+  /** Set for the write outages of a system with a leader. They cover the outage, in order. */
+  readonly causes?: readonly OutageCause[];
+  /** Set if a failover ended the outage. The phases are sums of `causes`, and add up to its length. */
   readonly phases?: FailoverPhases;
 }
 
+export interface OutageCause {
+  readonly reason: OutageReason;
+  readonly from: number;
+  readonly until: number;
+  /** The replicas that were missing or awaited. */
+  readonly machines?: readonly string[];
+  /** What the winner of an election did during a "takeover", such as "waiting for the old lease". */
+  readonly activity?: string;
+}
+
+export type OutageReason =
+  /** A follower's failure detector was running. It is "leaderless" if the leader had stepped down. */
+  | "detection"
+  | "leaderless"
+  | "lock-expiry"
+  /** The leader was down or isolated, and returned before a failover. */
+  | "leader-away"
+  | "all-down"
+  | "no-majority"
+  | "lock-service"
+  | "election"
+  /** A candidate deferred to a server with a longer log. */
+  | "yielding"
+  /** Too few standbys were reachable to show that a candidate had every commit. */
+  | "standby-quorum"
+  /** These four say why no reachable follower was eligible. */
+  | "recovery"
+  | "lag"
+  | "not-synchronous"
+  | "never-promoted"
+  | "takeover"
+  | "handover"
+  /** These four say what the leader's writes waited for. */
+  | "write-quorum"
+  | "synchronous-standby"
+  | "replication"
+  | "disk"
+  /** The leader acknowledged writes that were later rolled back. */
+  | "rollback"
+  | "client-isolation"
+  /** A new leader was serving, but clients had not reached it yet. */
+  | "retries"
+  | "unexplained";
+
 export interface FailoverPhases {
-  /** Until a replica suspected the leader. */
+  /** While a failure detector or the leader's lock was running. */
   readonly detection: number;
   /** The part of `detection` after the old leader had stepped down. */
   readonly leaderless?: number;
@@ -180,6 +226,8 @@ export interface FailoverPhases {
   readonly replication?: number;
   /** Until a client's write reached the new leader and was acknowledged. */
   readonly retries: number;
+  /** The time with any other reason, or without one. */
+  readonly other?: number;
   /** The failover went on for this long after the last failed write, which ends the outage. */
   readonly remaining?: number;
   /** The retries failed because a network partition separated the clients from the new leader. */

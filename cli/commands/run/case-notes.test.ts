@@ -44,6 +44,23 @@ test("a loss is noted below the table, whatever its columns are", (t) => {
   ]);
 });
 
+test("every case's outage has its cause, without a symbol, and equal causes share a line", (t) => {
+  const result = createResult(["one", "two", "three"], []);
+  const cases = result.cases.map((each, index) => {
+    const period = { from: 0, until: 3e6 };
+    const causes = [{ reason: index < 2 ? "no-majority" : "lock-service", ...period }] as const;
+    const writes = { acknowledged: 0, checked: 0, losses: [] };
+    return { ...each, facts: { writes, outage: { causes, ...period } } };
+  });
+  t.deepEqual(
+    listCaseNotes({ ...result, cases }).map((note) => note.replace(/\s/g, " ")),
+    [
+      "one; two: writes unavailable for 3 s: 3 s of waiting for a majority of the replicas",
+      "three: writes unavailable for 3 s: 3 s of waiting for the lock service",
+    ],
+  );
+});
+
 test("no line exceeds the terminal width", (t) => {
   const text = render(createResult(["hot", "c".repeat(50)], ["refusalsEach"]), 60);
   t.true(text.split("\n").every(({ length }) => length <= 60));

@@ -8,6 +8,7 @@ import {
   describePhases,
   describeReadOutage,
   describeUnsent,
+  formatOutageLength,
 } from "../../../properties/outcome/fact-text.ts";
 import { describeAssumedTimeout } from "../../../properties/outcome/finding-rows.ts";
 import { formatProblem } from "../../../properties/outcome/findings.ts";
@@ -16,11 +17,7 @@ import {
   findAssumedDelay,
   lagSubjects,
 } from "../../../properties/outcome/lag-text.ts";
-import {
-  findEarlyStop,
-  type OutcomeTone,
-  toneSymbols,
-} from "../../../properties/outcome/outcome.ts";
+import { findEarlyStop, toneSymbols } from "../../../properties/outcome/outcome.ts";
 import { describeThrottlingCauses } from "../../../properties/outcome/throttling-text.ts";
 import { listTopologyRows } from "../../../properties/outcome/topology-text.ts";
 import { getCaseLabel, selectLeadCases } from "../../../properties/results/lead.ts";
@@ -34,25 +31,26 @@ const noteRanks = {
   explainedOutage: 1,
   mildProblem: 2,
   failures: 3,
-  limit: 4,
-  assumption: 5,
-  topology: 6,
+  otherOutage: 4,
+  limit: 5,
+  assumption: 6,
+  topology: 7,
 };
 
 /**
- * Lists each case's losses, wrong results and stale reads with their causes, and the outages that
- * the table does not show. Cases with the same finding share a line.
+ * Lists each case's losses, wrong results and stale reads with their causes, the causes of its
+ * outage, and the outages that the table does not show. Cases with the same finding share a line.
  */
 export function listCaseNotes(result: RunResult, omitsTopology = false): readonly string[] {
   const { cases, lead } = result;
   const leadCase = cases[selectLeadCases(result)[0] ?? 0];
-  const notes = new Map<string, { tone: OutcomeTone; rank: number; labels: string[] }>();
+  const notes = new Map<string, { rank: number; labels: string[] }>();
   for (const each of cases) {
-    const add = (text: string, tone: OutcomeTone, rank: number): void => {
-      if (!notes.has(text)) notes.set(text, { tone, rank, labels: [] });
+    const add = (text: string, rank: number): void => {
+      if (!notes.has(text)) notes.set(text, { rank, labels: [] });
       notes.get(text)!.labels.push(getCaseLabel(result, each));
     };
-    const { problems, outcome } = examineCase(each);
+    const { problems } = examineCase(each);
     const facts = getCaseFacts(each);
     // Without retries, the column of throttled attempts already gives the share of requests.
     const isThrottlingShown =
@@ -61,55 +59,53 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
     const limits = describeThrottlingCauses(
       facts.throttling?.map(({ hotKey: _, ...rest }) => rest),
     );
-    if (isThrottlingShown && limits) add(`throttled (${limits})`, "degraded", noteRanks.limit);
+    if (isThrottlingShown && limits) add(`throttled (${limits})`, noteRanks.limit);
     // The scorecard shows every case, and a scenario that chooses its headline needs no more causes.
     const explainsCase = lead?.cases?.includes(cases.indexOf(each)) !== false || !result.subject;
     const shown = problems
       .filter(({ failure }) => !isThrottlingShown || failure !== "throttled")
       .filter(({ tone, cause }) => tone === "bad" || (cause && explainsCase))
       .slice(0, 2);
-    if (shown.length > 0)
-      add(
-        shown.map(formatProblem).join(", "),
-        outcome.tone,
-        outcome.tone === "bad" ? noteRanks.severeProblem : noteRanks.mildProblem,
-      );
+    for (const isSevere of [true, false]) {
+      const texts = shown.filter(({ tone }) => (tone === "bad") === isSevere).map(formatProblem);
+      if (texts.length > 0)
+        add(texts.join(", "), isSevere ? noteRanks.severeProblem : noteRanks.mildProblem);
+    }
     for (const [kind, subject] of lagSubjects) {
       const settings = findAssumedDelay(facts, kind);
       if (settings && shown.some(({ aspect }) => aspect === "staleness"))
-        add(
-          `${subject} lag is ${describeAssumedSettings(settings)}`,
-          "degraded",
-          noteRanks.assumption,
-        );
+        add(`${subject} lag is ${describeAssumedSettings(settings)}`, noteRanks.assumption);
     }
-    for (const text of describeAssumedTimeout(facts)) add(text, "degraded", noteRanks.assumption);
+    for (const text of describeAssumedTimeout(facts)) add(text, noteRanks.assumption);
     const unsent = facts.requests && describeUnsent(facts.requests);
-    if (unsent && explainsCase) add(unsent, "degraded", noteRanks.failures);
+    if (unsent && explainsCase) add(unsent, noteRanks.failures);
     const outage = findEarlyStop(each) ? undefined : describeOutages(facts);
-    const phases = each === leadCase && facts.outage && describePhases(facts.outage);
+    const explained = facts.outage ?? facts.localOutage;
+    const phases = explained && describePhases(explained);
     const isPartial = facts.outage?.partitions || facts.outage?.isPartial;
     if (outage && phases)
       add(
-        facts.sides ? `${outage}; the failover took ${phases}` : `${outage} (${phases})`,
-        "degraded",
-        noteRanks.explainedOutage,
+        // Sides and zones have outages of their own, which the cause does not cover.
+        facts.sides || (facts.outage && facts.localOutage)
+          ? `${outage}; the outage of ${formatOutageLength(explained)} consisted of ${phases}`
+          : `${outage}: ${phases}`,
+        each === leadCase ? noteRanks.explainedOutage : noteRanks.otherOutage,
       );
-    else if (outage && explainsCase && isPartial) add(outage, "degraded", noteRanks.failures);
+    else if (outage && explainsCase && isPartial) add(outage, noteRanks.failures);
     const readOutage =
       lead?.metrics === undefined && !findEarlyStop(each) && describeReadOutage(facts);
-    if (readOutage) add(readOutage, "degraded", noteRanks.failures);
+    if (readOutage) add(readOutage, noteRanks.failures);
     for (const [name, text] of omitsTopology ? [] : listTopologyRows(facts))
-      add(`${name}: ${text}`, "unknown", noteRanks.topology);
+      add(`${name}: ${text}`, noteRanks.topology);
   }
   return [...notes]
     .sort(([, one], [, other]) => one.rank - other.rank)
-    .map(([text, { tone, rank, labels }]) => {
+    .map(([text, { rank, labels }]) => {
       const names =
         rank === noteRanks.limit && labels.length > 2
           ? countOf(labels.length, "case")
           : labels.join("; ");
       const subject = labels.length === cases.length && !result.baseline ? "all cases" : names;
-      return `${rank === noteRanks.topology ? "" : `${toneSymbols[tone]} `}${subject}: ${text}`;
+      return `${rank === noteRanks.severeProblem ? `${toneSymbols.bad} ` : ""}${subject}: ${text}`;
     });
 }

@@ -8,7 +8,7 @@ import { collapseSpaces } from "./stored-run.test-helper.ts";
 
 const ms = (value: number) => ({ value, unit: "ms" });
 
-const requests = { total: 952, served: 952, failures: [], throttledAttempts: 0, longestWait: 0 };
+const requests = { total: 952, served: 952, failures: [], throttledAttempts: 0, longestWait: 3e7 };
 const noWrites = { acknowledged: 0, checked: 0, losses: [] };
 
 /** Returns each row as "name: value". */
@@ -36,7 +36,7 @@ test("the rows show served requests, throttled requests by limit, losses, latenc
     writes: { acknowledged: 800, checked: 800, losses: [{ kind: "overwritten", count: 1 }] },
   } as const;
   t.deepEqual(listRows(facts, { measures }), [
-    "requests: 2,406 of 5,950 served, 3,544 throttled (2,599 TableReadProvisionedThroughputExceeded, 945 TableWriteProvisionedThroughputExceeded)",
+    "requests: 2,406 of 5,950 served, 3,544 throttled (2,599 TableReadProvisionedThroughputExceeded, 945 TableWriteProvisionedThroughputExceeded); longest wait 30 s",
     "data loss: 1 update overwritten",
     "consistency: not checked",
     "write latency: p50 2.38 ms, p99 1.65 s, max 4.53 s",
@@ -48,7 +48,7 @@ test("the rows show served requests, throttled requests by limit, losses, latenc
 test("throttled attempts are shown even if every retry succeeded", (t) => {
   t.is(
     listRows({ requests: { ...requests, throttledAttempts: 12 } })[0],
-    "requests: 952 of 952 served; 12 attempts throttled and retried",
+    "requests: 952 of 952 served, none failed; longest wait 30 s; 12 attempts throttled and retried",
   );
 });
 
@@ -99,7 +99,7 @@ test("a failover shows its outage, its phases and the latency around it", (t) =>
   );
   t.deepEqual(rows.slice(1, 4), [
     "outage: writes unavailable for 1.51 s",
-    "cause: 1.09 s of failure detection, 4 ms of election and 416 ms of waiting for the old lease",
+    "cause: 1.09 s of failure detection and 416 ms of waiting for the old lease",
     "failovers: 1",
   ]);
   t.is(rows.at(-1), "write latency: p99 3 ms before faults, 1.42 s during");

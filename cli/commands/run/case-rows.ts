@@ -22,11 +22,11 @@ import { listFindingRows } from "../../../properties/outcome/finding-rows.ts";
 import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts";
 import { describeRecurrences } from "../../../properties/outcome/incidents.ts";
 import { findEarlyStop, type OutcomeEntry } from "../../../properties/outcome/outcome.ts";
-import type { CaseFacts } from "../../../properties/results/case-facts.ts";
+import type { CaseFacts, LeadershipFacts } from "../../../properties/results/case-facts.ts";
 import type { Measures } from "../../../properties/results/measure.ts";
 import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
-import { countOf, countText } from "../../../sim/parts/text/number-text.ts";
+import { countOf, countText, lengthText } from "../../../sim/parts/text/number-text.ts";
 import { type Field, labelFirst } from "../../terminal/terminal.ts";
 
 /** @param isBrief keeps only the first entry of each finding and the first latency, to save lines */
@@ -109,10 +109,13 @@ function listAvailability(facts: CaseFacts, { conditionsFailed }: Measures): rea
   );
   const outages = describeOutages(facts);
   const readOutage = describeReadOutage(facts);
-  const phases = outage && describePhases(outage);
-  const failovers = leadership?.failovers ?? 0;
+  const phases =
+    outage &&
+    (describePhases(outage) ?? (outage.causes && "unexplained: no replica recorded a reason"));
+  const noFailures = failures.length === 0 ? ", none failed" : "";
+  const wait = `; longest wait ${lengthText(requests.longestWait)}`;
   const lines: readonly (Field | false)[] = [
-    ["requests", describeRequests(requests) + retries + conditions],
+    ["requests", describeRequests(requests) + noFailures + wait + retries + conditions],
     retryTexts.length > 0 && ["retries", retryTexts.join("; ")],
     outages !== undefined && ["outage", outages],
     phases !== undefined && [
@@ -120,9 +123,15 @@ function listAvailability(facts: CaseFacts, { conditionsFailed }: Measures): rea
       facts.localOutage && facts.outage ? `for all clients: ${phases}` : phases,
     ],
     readOutage !== undefined && ["read outage", readOutage],
-    failovers > 0 && ["failovers", countText(failovers)],
+    !!leadership?.failovers && ["failovers", describeFailovers(leadership)],
   ];
   return lines.filter((line) => line !== false);
+}
+
+/** The time shows whether a failover ended an outage, or only followed the end of its fault. */
+function describeFailovers({ failovers, takeovers: [only, second] }: LeadershipFacts): string {
+  const detail = only && !second ? ` (to ${only.machine} at ${lengthText(only.at)})` : "";
+  return countText(failovers) + detail;
 }
 
 /** The percentiles of the stream lag cover only processed records, so any others are listed. */

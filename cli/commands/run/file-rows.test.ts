@@ -50,7 +50,8 @@ test("failed conditions are counted beside the requests", async (t) => {
     "systems: dynamodb\nworkload: {rate: 20/s, requests: put-if-absent, keys: 1}\nduration: 1s",
   );
   const [, served, failed] =
-    /(\d+) of \d+ served; (\d+) writes failed a condition/.exec(text) ?? [];
+    /(\d+) of \d+ served[^;]*; longest wait [^;]+; (\d+) writes failed a condition/.exec(text) ??
+    [];
   t.is(Number(served) - Number(failed), 1, text);
 });
 
@@ -192,8 +193,8 @@ faults: [{at: 1s, outage: west, for: 3s}]`,
 workload: {rate: 60/s, clients: 1}
 faults: [{at: 1s, kill: leader, for: 6s}, {at: 1s, kill: followers, for: 6s}]`,
     /was killed.*Times or targets differ/,
-    /▲ dynamodb: [\d.]+ % of requests failed \(the retry quota/,
-    /^(?!(.*▲ dynamodb: [\d.]+ % of requests failed){2})/,
+    /dynamodb: [\d.]+ % of requests failed \(the retry quota/,
+    /^(?!(.*dynamodb: [\d.]+ % of requests failed){2})/,
   ],
   [
     "a large rise in latency is a finding",

@@ -1,6 +1,7 @@
 /** Oracles that compare one case's result with its history and its file. Each yields complaints. */
 
 import { getBounds } from "../../../properties/metrics/bounds.ts";
+import { checkCauses } from "./cause-oracle.test-helper.ts";
 import { type FileData, hasRequest, listRegions } from "./file-data.test-helper.ts";
 import type { CaseRun } from "./file-run.test-helper.ts";
 import {
@@ -313,6 +314,7 @@ export const historyOracles: Readonly<Record<string, (run: CaseRun) => Iterable<
   staleness: checkStaleReads,
   index: checkIndexContents,
   outage: checkOutage,
+  causes: checkCauses,
   "healthy-start": checkHealthyStart,
   headline: checkHeadline,
   "final-reads": checkFinalReads,

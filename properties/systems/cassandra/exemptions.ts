@@ -205,10 +205,14 @@ export function explainWeakReads(run: RunConditions, countsLostCopies = true): s
     if (phase === "load" && (kind === "get" || kind === "query")) levels.add(consistency);
   }
   const weakLevel = [...levels].find((level) => !overlapsAllWrites(run, level, countsLostCopies));
-  return (
-    weakLevel &&
-    `reads at ${resolveLevel(weakLevel, getConfig(run))} can miss every replica that has a write`
-  );
+  if (weakLevel === undefined) return undefined;
+  const reads = `reads at ${resolveLevel(weakLevel, getConfig(run))}`;
+  if (!overlapsAllWrites(run, weakLevel, false))
+    return `${reads} can miss every replica that has a write`;
+  const loss = run.faults.some(({ kind }) => kind === "wipe")
+    ? "with its disk or its unsynced commit log"
+    : "with its unsynced commit log";
+  return `a crashed replica can lose a write ${loss}, so ${reads} can miss it`;
 }
 
 export function explainStaleReads(run: RunConditions): string | undefined {

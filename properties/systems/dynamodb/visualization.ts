@@ -3,8 +3,10 @@
 import type { RoleView } from "../../../sim/kernel/observer.ts";
 import type { Address, AnyMessage, AnyRole } from "../../../sim/kernel/role.ts";
 import { subscribe } from "../../../sim/kernel/subscription.ts";
+import type { LocalTime } from "../../../sim/kernel/time.ts";
 import type { Placement } from "../../../sim/kernel/topology.ts";
 import { lookUp } from "../../../sim/parts/collections/ordered-map.ts";
+import { findUnmetCondition } from "../../../sim/parts/consensus/lease.ts";
 import type { LeaderHealth, Prepare } from "../../../sim/parts/consensus/messages.ts";
 import { readKeySalt } from "../../../sim/parts/items/key-hash.ts";
 import { itemKey } from "../../../sim/parts/items/primary-key.ts";
@@ -31,8 +33,7 @@ const statuses: Readonly<Record<ReplicaState["role"], Omit<RoleStatus, "text" | 
     state: "electing",
     pattern: "striped",
     meaning: "elected, waiting for the old lease to expire",
-    afterElection: "waiting for the old lease",
-    does: "is elected but cannot serve requests until the old leader's lease expires, including the margin for clock error that the old leader leaves unused",
+    does: "is elected but cannot serve requests until a write quorum has its log and the old leader's lease expires, including the margin for clock error",
   },
   candidate: {
     state: "electing",
@@ -44,24 +45,64 @@ const statuses: Readonly<Record<ReplicaState["role"], Omit<RoleStatus, "text" | 
     meaning: "asking peers about the leader",
     does: "has lost contact with the leader and asks the other replicas whether they can reach it",
   },
-  follower: { state: "standby" },
+  follower: { state: "standby", obstacle: "detection" },
   joining: { state: "recovering" },
   recovering: { state: "recovering" },
 };
 
-export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
+const activities = {
+  "first-commit": "replicating the new leader's log",
+  "own-lease": "acquiring the new lease",
+  "old-lease": "waiting for the old lease",
+};
+
+export function status(
+  role: AnyRole,
+  roleState: unknown,
+  clock = 0 as LocalTime,
+): RoleStatus | undefined {
   if (role !== replica) return undefined;
-  const { role: text, promised } = state as ReplicaState;
-  const known = lastStatuses.get(state as ReplicaState);
-  if (known?.text === text && known.epoch?.number === promised) return known;
-  const epoch = { name: "ballot", number: promised, text: formatBallot(promised) };
-  const created = { text, ...statuses[text], epoch };
-  lastStatuses.set(state as ReplicaState, created);
+  const state = roleState as ReplicaState;
+  const { role: text, promised, members, setup } = state;
+  const afterElection =
+    text === "waiting" ? activities[findUnmetCondition(state, clock) ?? "old-lease"] : undefined;
+  const obstacle =
+    (state.successor && "handover") ??
+    (text === "follower" && (setup.kind === "log" || state.draining)
+      ? "never-promoted"
+      : statuses[text].obstacle);
+  const known = lastStatuses.get(state);
+  if (
+    known?.text === text &&
+    known.epoch?.number === promised &&
+    known.afterElection === afterElection &&
+    known.obstacle === obstacle &&
+    known.rules?.voters === members
+  )
+    return known;
+  const { writeQuorum, failureDetectionTimeout, failureDetectionJitter } = setup.config;
+  // The value 2 stands for a majority, which the voters already cover.
+  const needsMore = writeQuorum > 2 && (text === "leader" || text === "waiting");
+  const created = {
+    text,
+    epoch: { name: "ballot", number: promised, text: formatBallot(promised) },
+    rules: { voters: members, detectionTime: failureDetectionTimeout + failureDetectionJitter },
+    quorum: needsMore ? { members, size: Math.min(writeQuorum, members.length) } : undefined,
+    ...statuses[text],
+    ...(obstacle && { obstacle }),
+    ...(afterElection && { afterElection }),
+  };
+  lastStatuses.set(state, created);
   return created;
 }
 
 status.watches = [replica];
-status.subscriptions = [subscribe(replica, { changes: ["role", "promised"] })];
+status.subscriptions = [
+  subscribe(replica, {
+    changes: ["role", "promised", "members", "successor", "draining"],
+    during: { role: ["waiting"] },
+  }),
+];
 
 /** Caches each replica's status, because triggered faults read it after every step. */
 const lastStatuses = new WeakMap<ReplicaState, RoleStatus>();

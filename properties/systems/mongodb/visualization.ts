@@ -4,40 +4,73 @@ import type { Address, AnyMessage, AnyRole } from "../../../sim/kernel/role.ts";
 import { subscribe } from "../../../sim/kernel/subscription.ts";
 import { recordAt } from "../../../sim/parts/replication/replicated-log.ts";
 import { type ItemKey, itemName } from "../../../sim/parts/requests/item-key.ts";
+import { getRequiredCopies } from "../../../sim/systems/mongodb/concerns.ts";
 import { member } from "../../../sim/systems/mongodb/member.ts";
+import type { MemberSetup } from "../../../sim/systems/mongodb/member-setup.ts";
 import type { Vote } from "../../../sim/systems/mongodb/messages.ts";
+import { needsDisk } from "../../../sim/systems/mongodb/oplog-writer.ts";
 import { getOpTimeLsn } from "../../../sim/systems/mongodb/optime.ts";
 import type { MemberState } from "../../../sim/systems/mongodb/state.ts";
+import { electionJitter, isElectable } from "../../../sim/systems/mongodb/terms.ts";
 import type { LogView } from "../../contracts/animation-checks.ts";
+import type { ElectionRules, FailoverStatus } from "../../contracts/failover-status.ts";
 import type { World } from "../../contracts/property.ts";
 import type { Highlight, RoleStatus } from "../../contracts/system-checks.ts";
 import { messageGroups } from "../../results/message-groups.ts";
-import { getOpTimeTerm, getReplicaSetName } from "./entry-times.ts";
+import { getReplicaSetName } from "./entry-times.ts";
 
 /** Implements `SystemChecks.status`: the member's row on the timeline, with its term. */
 export function status(role: AnyRole, roleState: unknown): RoleStatus | undefined {
   if (role !== member) return undefined;
   const state = roleState as MemberState;
   const epoch = { name: "term", number: state.term, text: String(state.term) };
-  const described = { epoch, group: getReplicaSetName(state), ...describeMember(state) };
-  return isAwaitingFirstCommit(state) ? { awaitsReplicas: true, ...described } : described;
+  const { rules } = describeSet(state.setup);
+  const group = getReplicaSetName(state);
+  return { epoch, group, rules, ...describeMember(state), ...findObstacle(state) };
 }
 
 status.watches = [member];
 status.subscriptions = [
   subscribe(member, {
     changes: ["role", "term", "primaryState", "candidacy"],
+    receives: ["heartbeat-reply"],
     during: { role: ["primary"] },
   }),
 ];
 
-/** True if requests await replication on a new primary that has not yet committed a write. */
-function isAwaitingFirstCommit({ primaryState, committed, term, log }: MemberState): boolean {
-  if (primaryState === undefined) return false;
-  if (primaryState.waiting.length + primaryState.counting.length === 0) return false;
-  // A new primary's no-ops can commit one heartbeat before its first write.
-  const isNoop = recordAt(log, getOpTimeLsn(committed))?.changes.length === 0;
-  return term > 1 && (isNoop || getOpTimeTerm(committed) < term);
+const sets = new WeakMap<MemberSetup, { rules: ElectionRules; dataMembers: readonly string[] }>();
+
+function describeSet(setup: MemberSetup) {
+  const { members, config } = setup;
+  if (!sets.has(setup))
+    sets.set(setup, {
+      rules: {
+        voters: members.map(({ address }) => address),
+        detectionTime: Math.round(config.electionTimeout * (1 + electionJitter)),
+      },
+      dataMembers: members.flatMap(({ address, isArbiter }) => (isArbiter ? [] : address)),
+    });
+  return sets.get(setup)!;
+}
+
+function findObstacle(state: MemberState): FailoverStatus | undefined {
+  const { role, primaryState, candidacy, primaryAt, journal, setup } = state;
+  if (primaryState === undefined) {
+    if (!isElectable(state)) return { obstacle: "never-promoted" };
+    // A failed dry run stays in the state after the member has heard from a primary again.
+    const isCandidate = candidacy && primaryAt <= (candidacy.startedAt ?? primaryAt);
+    return role === "secondary" && !isCandidate ? { obstacle: "detection" } : undefined;
+  }
+  if (primaryState.handingOverSince !== undefined) return { obstacle: "handover" };
+  const [counted] = primaryState.counting;
+  const oldest = counted ?? primaryState.waiting[0];
+  if (oldest === undefined) return undefined;
+  const concern = counted?.concern ?? "majority";
+  if (needsDisk(state, concern) && journal.durableUpTo < oldest.upTo) return { obstacle: "disk" };
+  const members = describeSet(setup).dataMembers;
+  const majority = Math.floor(setup.members.length / 2) + 1;
+  const size = counted ? getRequiredCopies(concern) : Math.min(majority, members.length);
+  return { awaitsReplicas: true, quorum: { members, size } };
 }
 
 function describeMember({ role, primaryState, candidacy }: MemberState): Omit<RoleStatus, "epoch"> {

@@ -1,17 +1,30 @@
 /** How reports draw the relational database: each server's status and timeline. */
 
 import type { Address, AnyMessage, AnyRole } from "../../../sim/kernel/role.ts";
+import type { LocalTime } from "../../../sim/kernel/time.ts";
 import { type ItemKey, itemName } from "../../../sim/parts/requests/item-key.ts";
 import { getTimelineAt } from "../../../sim/systems/relational/log.ts";
 import type { Vote } from "../../../sim/systems/relational/messages.ts";
+import { maxReactionTime } from "../../../sim/systems/relational/patroni/leader-lock.ts";
+import { findPromotionObstacle } from "../../../sim/systems/relational/patroni/promotion-obstacle.ts";
 import { server } from "../../../sim/systems/relational/server.ts";
-import type { ServerState } from "../../../sim/systems/relational/state.ts";
+import {
+  hasDedicatedLock,
+  listLockMembers,
+  type ServerSetup,
+  type ServerState,
+} from "../../../sim/systems/relational/state.ts";
 import type { LogView } from "../../contracts/animation-checks.ts";
+import type {
+  ElectionRules,
+  FailoverStatus,
+  ReplicaQuorum,
+} from "../../contracts/failover-status.ts";
 import type { World } from "../../contracts/property.ts";
 import type { Highlight, RoleStatus } from "../../contracts/system-checks.ts";
 import { messageGroups } from "../../results/message-groups.ts";
 
-export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
+export function status(role: AnyRole, state: unknown, clock?: LocalTime): RoleStatus | undefined {
   if (role !== server) return undefined;
   const { timeline, setup, self, primaryState } = state as ServerState;
   // A member of a dedicated lock service is not a database server, so it is never a follower.
@@ -22,10 +35,58 @@ export function status(role: AnyRole, state: unknown): RoleStatus | undefined {
     ...(synchronous && { preferredFollower: synchronous }),
     epoch: { name: "timeline", number: timeline, text: String(timeline) },
     ...describeServer(state as ServerState),
+    ...(clock !== undefined && {
+      rules: getRules(setup),
+      ...findObstacle(state as ServerState, clock),
+    }),
   };
 }
 
 status.watches = [server];
+
+const knownRules = new WeakMap<ServerSetup, ElectionRules>();
+
+function getRules(setup: ServerSetup): ElectionRules {
+  if (!knownRules.has(setup))
+    knownRules.set(setup, {
+      voters: listLockMembers(setup).map(({ address }) => address),
+      hasLockService: hasDedicatedLock(setup),
+      detectionTime: setup.config.leaderLockTtl + maxReactionTime,
+    });
+  return knownRules.get(setup)!;
+}
+
+function findObstacle(state: ServerState, clock: LocalTime): FailoverStatus | undefined {
+  const { primaryState, disk, syncKey, yieldsTo } = state;
+  if (primaryState === undefined) {
+    const obstacle = findPromotionObstacle(state, clock);
+    if (obstacle === "not-synchronous") return { obstacle, concerns: syncKey!.standbys };
+    if (obstacle === "yielding") return { obstacle, concerns: [yieldsTo!] };
+    const competes = obstacle === "election" || obstacle === "lock-expiry";
+    return { obstacle, quorum: competes ? findComparedServers(state) : undefined };
+  }
+  if (state.isRecovering) return { afterElection: "crash recovery" };
+  if (state.isStopping) return { obstacle: "handover" };
+  const { isOpen, begins, committing, selection, lockedUntil } = primaryState;
+  const oldest = isOpen ? committing[0]?.lsn : begins;
+  if (oldest === undefined) return undefined;
+  if (oldest > disk.flushed) return isOpen ? { obstacle: "disk" } : undefined;
+  // A new primary first confirms its lock and its /sync key.
+  if (!isOpen && (clock >= lockedUntil || (selection && !selection.current))) return undefined;
+  return { obstacle: "synchronous-standby", concerns: selection?.current?.standbys };
+}
+
+/** A candidate must compare its log with enough servers to be sure that it has every commit. */
+function findComparedServers({ syncKey, self, setup }: ServerState): ReplicaQuorum | undefined {
+  if (syncKey !== undefined) {
+    const { leader, standbys: members, count } = syncKey;
+    return leader === self ? undefined : { members, size: members.length - count + 1 };
+  }
+  const { synchronousMode, synchronousStandbys } = setup.config;
+  if (!synchronousMode || synchronousStandbys === 0) return undefined;
+  const members = setup.servers.filter((each) => !each.isWitness).map(({ address }) => address);
+  return { members, size: members.length - synchronousStandbys };
+}
 
 function describeServer({
   primaryState,

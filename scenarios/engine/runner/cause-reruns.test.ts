@@ -221,9 +221,10 @@ faults:
 duration: 200s`,
     { seed: 1, testsCauses: false },
   );
-  const { detection, leaderless } = incidents.find(({ outage }) => outage?.phases)!.outage!.phases!;
-  t.true(detection - leaderless! > 60e6 && leaderless! > 60e6);
-  t.regex(texts.join(), /waiting for an election after the leader stepped down/);
+  const { detection, withoutMajority } = incidents.find(({ outage }) => outage?.phases)!.outage!
+    .phases!;
+  t.true(detection <= 30.1e6 && withoutMajority! > 60e6);
+  t.regex(texts.join(), /waiting for the lock service/);
 });
 
 test("a short run with many incidents gets 25 reruns", (t) => {

@@ -85,8 +85,7 @@ test("the time without a majority is not counted as election", async (t) => {
     "faults: [{at: 10s, crash: primary, for: 60s}]",
     "duration: 100s",
   );
-  const { detection, withoutMajority } = outage!.phases!;
-  t.is(outage!.from + detection + withoutMajority!, 70e6);
+  t.is(outage!.from + outage!.phases!.withoutMajority!, 70e6);
   t.regex(describePhases(outage!)!, /of waiting for a majority of the replicas/);
 });
 

@@ -90,8 +90,7 @@ for (const [name, seed, faults, healedAt] of [
       `faults: [${faults}]`,
       `duration: ${healedAt + 8}s`,
     );
-    const { detection, withoutMajority } = outage!.phases!;
-    t.is(outage!.from + detection + withoutMajority!, healedAt * 1e6);
+    t.is(outage!.from + outage!.phases!.withoutMajority!, healedAt * 1e6);
   });
 
 test("a side that loses some keys has one outage, and is not available", async (t) => {

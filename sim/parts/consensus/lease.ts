@@ -150,9 +150,7 @@ function extendLease(state: MemberState<Entry>, at: LocalTime): void {
 export function tryToServe<Record extends Entry>(context: Context<Record>): void {
   const { state, at, effects, protocol } = context;
   if (state.role !== "waiting") return;
-  const caughtUp =
-    state.committed >= state.ownFrom || hasConsensusBug(state, "serve-before-own-ballot");
-  if (!caughtUp || at >= state.leaseEnd) return;
+  if (findUnmetCondition(state, at) !== undefined) return;
   const wait = between(at, computeOldLeaseEnd(state));
   if (wait > 0 && !hasConsensusBug(state, "no-lease-wait")) {
     effects.setTimer("serve", wait, wait);
@@ -162,6 +160,13 @@ export function tryToServe<Record extends Entry>(context: Context<Record>): void
   effects.mark("leader-serves");
   protocol.store.onServing?.(state, at, effects);
   if (protocol.delegation?.mayDelegate(state)) sendHeartbeats(context);
+}
+
+/** Returns what an elected leader still needs, besides the end of the old lease. */
+export function findUnmetCondition(state: MemberState<Entry>, at: LocalTime) {
+  if (state.committed < state.ownFrom && !hasConsensusBug(state, "serve-before-own-ballot"))
+    return "first-commit";
+  return at >= state.leaseEnd ? "own-lease" : undefined;
 }
 
 /**

@@ -32,7 +32,12 @@ export function startDryRunElection(state: MemberState, effects: MongoEffects): 
   if (!isElectable(state) || state.role !== "secondary" || state.at < state.quietUntil) return;
   if (state.isShuttingDown) return;
   effects.mark("dry-run");
-  state.candidacy = { term: state.term, isDryRun: true, votes: new Set([state.self]) };
+  state.candidacy = {
+    term: state.term,
+    isDryRun: true,
+    votes: new Set([state.self]),
+    startedAt: state.at,
+  };
   requestVotes(state, effects);
   countVotes(state, effects);
 }

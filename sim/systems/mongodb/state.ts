@@ -185,6 +185,8 @@ export interface OpenTransaction {
 export interface CandidateState {
   readonly term: number;
   readonly isDryRun: boolean;
+  /** When a dry run began. Only the member's status reads it. */
+  readonly startedAt?: LocalTime;
   readonly votes: Set<Address>;
 }
 

@@ -89,7 +89,7 @@ export function scheduleElectionTimeout(
   if (!isElectable(state)) return;
   const { electionTimeout } = state.setup.config;
   const minDelay = electionTimeout - elapsed;
-  const maxDelay = electionTimeout * (1 + jitter) - elapsed;
+  const maxDelay = electionTimeout * (1 + electionJitter) - elapsed;
   effects.setTimer("election", Math.max(1, minDelay) as Duration, Math.round(maxDelay) as Duration);
 }
 
@@ -97,4 +97,4 @@ export function scheduleElectionTimeout(
  * The maximum random extension of the election timeout, as a fraction
  * (replElectionTimeoutOffsetLimitFraction).
  */
-const jitter = 0.15;
+export const electionJitter = 0.15;

@@ -42,6 +42,7 @@ export function createServerState(
     primaryState: undefined,
     preVoteRound: undefined,
     candidacy: undefined,
+    yieldsTo: undefined,
     replayWindow: emptyWindow(),
     waitsDue: undefined,
     isWatchingIdle: false,

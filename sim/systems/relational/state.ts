@@ -194,6 +194,8 @@ export interface ServerState {
   preVoteRound: (Candidacy & { readonly awaited: Set<Address> }) | undefined;
   /** The votes collected in the real election, while this server is a candidate. */
   candidacy: Candidacy | undefined;
+  /** The server with a longer log that ended this one's last trial. Only its status reads it. */
+  yieldsTo: Address | undefined;
   jobsRun?: number;
   /** When a failed job was last retried. Prevents endless retries at the same instant. */
   jobRetriedAt?: LocalTime;

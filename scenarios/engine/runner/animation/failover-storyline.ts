@@ -73,7 +73,7 @@ export function planLeaderChange(
 
 function formatTitle(
   run: ObservedRun,
-  { former, faults: [fault, other], successor }: LeaderChange,
+  { former, faults: [fault, other], standing, successor }: LeaderChange,
 ): string {
   const { role, as: leader } = successor;
   const earlierStatus = run.statuses.findLast(
@@ -85,6 +85,9 @@ function formatTitle(
     ? `the ${leader} resumed`
     : `a ${earlierStatus?.as ?? "replica"} took over`;
   if (fault === undefined || other !== undefined) return `How ${subject}`;
+  // A takeover that had to wait for the end of the fault is not a response to it.
+  if (!isSameNode && (standing[0] ?? successor).from >= fault.until)
+    return `How writes resumed after the ${fault.label ?? "fault"} ended`;
   const isLeaderHit = former !== undefined && fault.about === run.getMachine(former.role);
   const cause =
     isLeaderHit && fault.name === "crash" && !isSameNode

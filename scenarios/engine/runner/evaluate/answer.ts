@@ -62,7 +62,7 @@ export interface CaseFigures {
   value(metric: string): number;
   /** Examples: "writes unavailable for 1.50 s", "no write outage". */
   outage(): string;
-  /** The phases of the failover: "1.09 s of failure detection, 4 ms of election and …". */
+  /** The phases of the failover: "1.09 s of failure detection and …". */
   failover(): string;
   /** Examples: "892 writes lost", "no acknowledged writes lost". */
   loss(): string;

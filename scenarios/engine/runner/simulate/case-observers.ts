@@ -55,7 +55,10 @@ export function observeCase(
   const topology = recordTopologyFacts(assembled);
   const hashes = recordFingerprint();
   const areSeparated = createSeparationTest(assembled.schedule, assembled.deployment.machines);
-  const leaders = recordLeadership(checks, roles, loadEnds, areSeparated);
+  const leaders = recordLeadership(checks, roles, loadEnds, {
+    areSeparated,
+    locate: createLocator(assembled),
+  });
   const faults = options.skipsMetrics ? undefined : recordFaultBands(assembled, getWorld);
   /** The time at which a role last reported each named event (mark). */
   const lastMarked = new Map<string, number>();
@@ -83,6 +86,20 @@ export function observeCase(
     leaders,
     faults,
     lastMarked,
+  };
+}
+
+/** Only a run with an outage needs the machines of its addresses. */
+function createLocator({ deployment, clientGroups }: Assembled) {
+  let machines: ReadonlyMap<string, string> | undefined;
+  return (address: string): string | undefined => {
+    machines ??= new Map(
+      [...deployment.placements, ...clientGroups.flatMap(({ clients }) => clients)].map((each) => [
+        each.address,
+        each.machine,
+      ]),
+    );
+    return machines.get(address);
   };
 }
 

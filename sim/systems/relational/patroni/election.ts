@@ -95,7 +95,7 @@ function awaitRivals(state: ServerState, effects: ServerEffects): readonly Addre
   return rivals.filter((address) => address !== self && knowsMember(state, address));
 }
 
-function mayBePromoted({ setup, syncKey }: ServerState, server: Address): boolean {
+export function mayBePromoted({ setup, syncKey }: ServerState, server: Address): boolean {
   const { isWitness, isNeverPromoted } = setup.servers.find(({ address }) => address === server)!;
   if (isWitness || isNeverPromoted) return false;
   return syncKey === undefined || syncKey.leader === server || syncKey.standbys.includes(server);
@@ -127,7 +127,7 @@ export function onRivalDisconnect(
  * True if a log of `bytes` bytes is too far behind for promotion. Lag is measured against the
  * primary's flushed log at its last renewal. Anything written since then is lost regardless.
  */
-const exceedsMaxLag = ({ lock, setup }: ServerState, bytes: number): boolean =>
+export const exceedsMaxLag = ({ lock, setup }: ServerState, bytes: number): boolean =>
   lock.bytes - bytes > setup.config.maximumLagOnFailover;
 
 function requestVotes(
@@ -156,6 +156,7 @@ function startElectionIfTrialWon(state: ServerState, effects: ServerEffects): vo
   state.timeline = timeline;
   state.source = undefined;
   state.candidacy = createCandidacy(timeline);
+  state.yieldsTo = undefined;
   effects.mark("stands-for-primary");
   effects.persist({ kind: "voted", timeline, for: self });
 }
@@ -239,7 +240,7 @@ export function onVote(
   const { timeline, isGranted, isTrial, isAhead } = vote;
   learnSyncKey(state, vote.syncKey);
   // This server yields to a better candidate, even to one that cannot reach the lock service.
-  if (isAhead && knowsMember(state, from)) state.preVoteRound = undefined;
+  if (isAhead && knowsMember(state, from)) [state.preVoteRound, state.yieldsTo] = [undefined, from];
   if (isTrial) return onTrialVote(state, from, vote, effects);
   const { candidacy } = state;
   if (isGranted && timeline === candidacy?.timeline) {

@@ -66,7 +66,7 @@ export function onRenew(
     onMemberUpdate(state, from, { isAvailable: true }, at);
   if (!state.isWitness) runStandbyLoop(state, at, effects);
   // Late votes must not promote a server that has since extended another server's lock.
-  state.preVoteRound = undefined;
+  state.preVoteRound = state.yieldsTo = undefined;
   // A server that has lost its data requests the log. An idle primary sends no records, so it would
   // never notice the empty disk by itself.
   const hasLostData = !state.hasAllData;

@@ -90,7 +90,7 @@ export function scheduleLoop(
 }
 
 /** Assumption: standbys that watch the lock react within this time. */
-const maxReactionTime = ms(100);
+export const maxReactionTime = ms(100);
 
 /** Wakes a standby when the lock expires or has been released, like a watch on the leader key. */
 export function watchLock(state: ServerState, at: LocalTime, effects: ServerEffects): void {

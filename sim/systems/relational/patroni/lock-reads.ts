@@ -60,7 +60,7 @@ export function onReadLock(
  * Patroni divides `retry_timeout` among at least three attempts, and gives each at least a second
  * (`_calculate_timeouts` in its etcd client).
  */
-function getAttemptTimeout(setup: ServerSetup): number {
+export function getAttemptTimeout(setup: ServerSetup): number {
   const { retryTimeout } = setup.config;
   const { length } = listLockMembers(setup);
   const attempts = length * (4 - Math.min(length, 3));

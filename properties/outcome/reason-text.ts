@@ -1,0 +1,56 @@
+/** The wording of the reasons for an outage. Each is a phrase that can follow "3 s of". */
+
+import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
+import type { FailoverPhases, OutageCause, OutageReason } from "../results/incident.ts";
+
+export const unexplainedPhrase = "unexplained delay";
+
+const noCandidate = "waiting for a standby that could take over";
+
+const phrases: Readonly<Record<OutageReason, string>> = {
+  detection: "failure detection",
+  "lock-expiry": "waiting for the leader lock to expire",
+  leaderless: "waiting for an election after the leader stepped down",
+  "leader-away": "waiting for the leader to return",
+  "all-down": "waiting for any replica to return",
+  "no-majority": "waiting for a majority of the replicas",
+  "lock-service": "waiting for the lock service",
+  election: "election",
+  yielding: "yielding to a server that had a longer log but did not take over",
+  "standby-quorum": "waiting for enough standbys to compare their logs",
+  recovery: "waiting for a replica to recover",
+  lag: `${noCandidate} (replication lag exceeded maximum_lag_on_failover)`,
+  "not-synchronous": `${noCandidate} (no synchronous standby was available)`,
+  "never-promoted": "waiting for a replica that is allowed to take over",
+  takeover: "taking over",
+  handover: "handing over leadership",
+  "write-quorum": "waiting for the write quorum",
+  "synchronous-standby": "waiting for a synchronous standby",
+  replication: "waiting for replication",
+  disk: "waiting for the leader's disk",
+  rollback: "writing to a leader whose writes were later rolled back",
+  "client-isolation": "a network partition between the clients and the leader",
+  retries: "reaching the new leader",
+  unexplained: unexplainedPhrase,
+};
+
+export function describeReason({ reason, machines = [], activity }: OutageCause): string {
+  if (machines.length === 0 || reason === "yielding") return activity ?? phrases[reason];
+  const names = joinWithAnd(machines);
+  const [standby, was] = machines.length > 1 ? ["standbys", "were"] : ["standby", "was"];
+  if (reason === "synchronous-standby") return `waiting for the synchronous ${standby} ${names}`;
+  if (reason === "not-synchronous")
+    return `${noCandidate} (the synchronous ${standby} ${names} ${was} unavailable)`;
+  return `${phrases[reason]} (${names} ${was} unreachable)`;
+}
+
+/** The results of releases before 0.7.0 have only these phases. */
+export const listReleasedPhases = (phases: FailoverPhases): (readonly [string, number])[] => [
+  [phrases.detection, phases.detection - (phases.leaderless ?? 0)],
+  [phrases.leaderless, phases.leaderless ?? 0],
+  [phrases["no-majority"], phases.withoutMajority ?? 0],
+  [phrases.election, phases.election],
+  [phases.takeoverActivity, phases.takeover],
+  [phrases.replication, phases.replication ?? 0],
+  [phrases[phases.areClientsIsolated ? "client-isolation" : "retries"], phases.retries],
+];

@@ -104,13 +104,17 @@ function requireShortTrueOutput({ answer, question }: Scenario, result: RunResul
   const parts = [...outcome, ...sentences, ...cause];
   const io = memoryIo({ directory: "/" });
   const layout = { paint: createPaint(io.out, io), width: 100, height: 99, showsPrice: true };
-  const shown = renderShortResult(result, { ...layout, omitsTopology: true });
+  const shown = renderShortResult(result, {
+    ...layout,
+    omitsTopology: true,
+    omitsOtherCauses: true,
+  });
   const lines = (renderParagraph(question, 100) + shown).split("\n");
   const problems = [
     renderParts(parts, result.cases).texts.length < parts.length &&
       "a part of the answer is dropped",
     result.scenario === "hot-partition" &&
-      lines.filter((line) => line.startsWith("  ▲")).length !== 1 &&
+      lines.filter((line) => line.includes(": throttled (")).length !== 1 &&
       "the limit is not named exactly once",
     lines.length + 5 > 40 && `the output has ${lines.length + 5} lines`,
     lines.some(({ length }) => length > 100) && "a line is too wide",

@@ -31,9 +31,9 @@ const noteRanks = {
   explainedOutage: 1,
   mildProblem: 2,
   failures: 3,
-  otherOutage: 4,
-  limit: 5,
-  assumption: 6,
+  limit: 4,
+  assumption: 5,
+  otherOutage: 6,
   topology: 7,
 };
 
@@ -41,7 +41,11 @@ const noteRanks = {
  * Lists each case's losses, wrong results and stale reads with their causes, the causes of its
  * outage, and the outages that the table does not show. Cases with the same finding share a line.
  */
-export function listCaseNotes(result: RunResult, omitsTopology = false): readonly string[] {
+export function listCaseNotes(
+  result: RunResult,
+  omitsTopology = false,
+  omitsOtherCauses = false,
+): readonly string[] {
   const { cases, lead } = result;
   const leadCase = cases[selectLeadCases(result)[0] ?? 0];
   const notes = new Map<string, { rank: number; labels: string[] }>();
@@ -81,7 +85,8 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
     if (unsent && explainsCase) add(unsent, noteRanks.failures);
     const outage = findEarlyStop(each) ? undefined : describeOutages(facts);
     const explained = facts.outage ?? facts.localOutage;
-    const phases = explained && describePhases(explained);
+    const phases =
+      (each === leadCase || !omitsOtherCauses) && explained && describePhases(explained);
     const isPartial = facts.outage?.partitions || facts.outage?.isPartial;
     if (outage && phases)
       add(
@@ -89,7 +94,11 @@ export function listCaseNotes(result: RunResult, omitsTopology = false): readonl
         facts.sides || (facts.outage && facts.localOutage)
           ? `${outage}; the outage of ${formatOutageLength(explained)} consisted of ${phases}`
           : `${outage}: ${phases}`,
-        each === leadCase ? noteRanks.explainedOutage : noteRanks.otherOutage,
+        each === leadCase
+          ? noteRanks.explainedOutage
+          : explainsCase && isPartial
+            ? noteRanks.failures
+            : noteRanks.otherOutage,
       );
     else if (outage && explainsCase && isPartial) add(outage, noteRanks.failures);
     const readOutage =

@@ -19,6 +19,8 @@ export interface ShortLayout {
   readonly width: number;
   /** The maximum number of lines. Failed checks are always shown and do not count toward it. */
   readonly height: number;
+  /** Explains only the main case's outage. By default, the others fill the remaining lines. */
+  readonly omitsOtherCauses?: boolean;
   /** Whether the on-demand price applies to the run's table. */
   readonly showsPrice: boolean;
   /** The answer of a demonstration describes its voters and joins itself. */
@@ -55,7 +57,10 @@ export function renderShortResult(result: RunResult, layout: ShortLayout): strin
   }
   const scorecard = createRunScorecard(result);
   const table = renderScorecardText(scorecard, paint, width);
-  const notes = [...listCaseNotes(result, layout.omitsTopology), ...scorecard.notes];
+  const notes = [
+    ...listCaseNotes(result, layout.omitsTopology, layout.omitsOtherCauses),
+    ...scorecard.notes,
+  ];
   for (let count = notes.length; ; count -= 1) {
     const hidden = notes.length - count;
     const texts = [

@@ -32,16 +32,16 @@ faults: [{ at: 2s, partition: [a, [b, c]], for: 30s }]
 duration: 34s`;
 
 test("one file and seed have one CP or AP label in every command", async (t) => {
-  const { rows } = await runEverywhere(
+  const { rows, columns } = await runEverywhere(
     t,
     `systems: [dynamo, cassandra:ONE, cassandra:QUORUM, mongodb:majority+local, postgres]
 topology: { leader: a }\n${partition}`,
   );
   t.deepEqual(
-    rows.map(({ name }) => name.split(" ").at(-1)),
-    ["(neither)", "(AP)", "(CP)", "(neither)", "(CP)"],
+    rows.map(({ name }) => /\((.*)\)/.exec(name)![1]),
+    ["neither CP nor AP", "AP", "CP", "neither CP nor AP", "CP"],
   );
-  t.like(rows[3]!.cells[2], {
+  t.like(rows[3]!.cells[columns.indexOf("Consistency")], {
     tone: "degraded",
     text: "No stale reads seen, but not linearizable",
   });
@@ -55,8 +55,8 @@ workload: { rate: 40/s, writes: 50%, keys: 20, reads: eventual }
 faults: [{ at: 2s, crash: leader, for: 3s }]
 duration: 10s`,
   );
-  const upper = scorecard.run.cases[2]!.measures.longestOutage!.upper!;
-  t.is(readColumn(scorecard, "Longest write outage")[2], `At most ${Math.round(upper)} ms`);
+  t.true(scorecard.run.cases[2]!.measures.longestOutage!.upper! >= 250);
+  t.is(readColumn(scorecard, "Write outage")[2], "None seen");
   t.deepEqual(readColumn(scorecard, "Lost writes"), ["None", "None", "None seen"]);
 });
 
@@ -86,14 +86,17 @@ cases:
   - name: five members
     topology: { dataCenters: { east: { nodes: 2 }, west: { nodes: 3 } }, roundTrip: 10ms }`,
   );
-  const [four, five] = readColumn(scorecard, "Longest write outage");
-  t.regex(four!, /^60\.\d s \/ 60\.\d s$/);
-  t.regex(five!, /^18\.\d s \/ 59\.\d s$/);
-  t.deepEqual(
-    scorecard.rows.map(({ cells }) => cells[1]!.detail),
-    ["east / west", "majority / minority"],
-  );
-  t.deepEqual(readColumn(scorecard, "Served while partitioned"), ["0 % / 0 %", "100 % / 0 %"]);
+  const read = (heading: string) =>
+    readColumn(scorecard, heading)
+      .map((text) => text ?? "–")
+      .join();
+  t.regex(read("Write outage in east"), /^60\.\d s,–$/);
+  t.regex(read("Write outage in west"), /^60\.\d s,–$/);
+  t.regex(read("Write outage, majority side"), /^–,18\.\d s$/);
+  t.regex(read("Write outage, minority side"), /^–,59\.\d s$/);
+  t.is(read("Requests not served in east"), "100 %,–");
+  t.is(read("Requests not served, majority side"), "–,None");
+  t.is(read("Requests not served, minority side"), "–,100 %");
 });
 
 test("the oracle reports a fact, a label and a verdict that differ", async (t) => {
@@ -143,15 +146,17 @@ test("a single run and a study name the label and a history that is not lineariz
 
 test("without a majority, the scorecard names each side by its zone", async (t) => {
   const text = `systems: [dynamodb-partition]\n${partition.replace("[b, c]", "b, c")}`;
-  const { rows } = await runEverywhere(t, text);
-  t.regex(rows[0]!.cells[1]!.brief!, /^zone a \d.*, zone b \d.*, zone c \d/);
+  const scorecard = await runEverywhere(t, text);
+  for (const zone of "abc")
+    t.regex(readColumn(scorecard, `Write outage in zone ${zone}`)[0]!, /^\d/);
 });
 
-test("a side without a proven outage shows the upper bound of a possible one", async (t) => {
+test("a side without a proven outage shows none, although one is possible", async (t) => {
   const { run } = await runEverywhere(t, `systems: [cassandra:QUORUM]\n${partition}`);
   const majority = run.cases[0]!.facts.sides!.find(({ position }) => position === "majority")!;
   t.true(majority.possibleOutage! >= 250_000);
-  t.regex(readColumn(createRunScorecard(run.result), "Longest write outage")[0]!, /^≤ .* \/ /);
+  const scorecard = createRunScorecard(run.result);
+  t.deepEqual(readColumn(scorecard, "Write outage, majority side"), ["None seen"]);
 });
 
 test("a partition without a majority is not called too short for a failover", async (t) => {
@@ -180,23 +185,23 @@ test("a study names its only system as the file does", async (t) => {
 });
 
 test("every command shows an anomaly that the isolation level allows", async (t) => {
-  const { run, rows } = await runEverywhere(
+  const { run, rows, columns } = await runEverywhere(
     t,
     `systems: [mysql]
 workload: { rate: 50/s, requests: interactive-transaction, isolation: repeatable-read, keys: 4, items: 4 }
 duration: 4s`,
   );
   t.is(run.code, 0);
-  t.like(rows[0]!.cells[2], { tone: "bad", detail: "not guaranteed" });
+  t.like(rows[0]!.cells[columns.indexOf("Consistency")], { tone: "bad", detail: "not guaranteed" });
 });
 
-test("the conclusion of a comparison counts the problems in its cells", async (t) => {
+test("the conclusion of a comparison states only the problems in its cells", async (t) => {
   const flags = ["--systems", "mongodb:majority", "--seed", "3", "--no-report"];
   const scenarios = new URL("../../../scenarios/catalog/", import.meta.url);
   const { out } = await createTestCli(t)
     .with({ scenarios })
     .type("compare", "conditional-writes", ...flags);
-  t.regex(out.replaceAll("\n", " "), /none had consistency anomalies/);
+  t.regex(out.replaceAll("\n", " "), /mongodb:majority showed no problem\./);
 });
 
 test("a comparison that 0.5.0 saved still renders, with its findings [check]", (t) => {
@@ -205,11 +210,11 @@ test("a comparison that 0.5.0 saved still renders, with its findings [check]", (
   const scorecard = createScorecard(comparison);
   t.deepEqual(
     scorecard.rows.map(({ name }) => name),
-    ["dynamodb (CP)", "cassandra:ONE (AP)", "mongodb:w:1 (neither)"],
+    ["dynamodb (CP)", "cassandra:ONE (AP)", "mongodb:w:1 (neither CP nor AP)"],
   );
   t.regex(readColumn(scorecard, "Consistency").join(), /^Linearizable,[\d.]+ % of reads stale,/);
   t.regex(readColumn(scorecard, "Lost writes").join(), /^None,None seen,\d+ writes lost$/);
-  t.regex(readColumn(scorecard, "Longest write outage")[0]!, /\/ 28\.9 s/);
+  t.regex(readColumn(scorecard, "Write outage, minority side")[0]!, /28\.9 s/);
   t.notRegex(
     renderComparison(comparison, "").replaceAll(/<script.*?<\/script>/gs, ""),
     /NaN|undefined/,

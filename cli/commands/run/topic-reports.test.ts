@@ -65,25 +65,25 @@ test("cp-vs-ap draws every system, and its AP timeouts end once the partition is
   t.is(countLabels(lead.content), 2);
   t.regex(listTexts(/"emphasis">(.*?)</g)[0]!, /^0\s% served$/);
   t.deepEqual(listTexts(/pane-heading"><h3>(.*?)</g), ["DynamoDB", "Dynamo R1W1", "Cassandra ONE"]);
-  for (const each of result.cases) {
-    const { text, detail } = describeOutageCell(each)!;
-    t.regex(`${text} (${detail})`, /^[^/]+ \/ [^/]+ \(majority \/ minority\)$/);
-  }
   const [dynamo, cassandra] = cases.slice(1).map(({ operations }) => {
     const unserved = operations.filter(({ outcome }) => outcome !== "ok");
     return Math.max(...unserved.map(({ invoked }) => invoked)) / 1e6 - 2;
   });
   t.true(dynamo! > 0 && dynamo! < 2, `${dynamo} s`);
   t.true(cassandra! > 30 && cassandra! < 36, `${cassandra} s`);
-  t.regex(result.explanation!, /load balancer or Cassandra's driver detects the partition/);
+  t.regex(result.explanation!, /Cassandra's driver sent requests to unreachable nodes/);
 });
 
 test("gsi-lag has stale queries beside fresh reads, and lanes for the GSI's replicas only", (t) => {
   const { result, lead, listTexts } = record(gsiLag);
   t.is(countLabels(lead.content), 2);
-  t.regex(result.explanation!, /queries, [1-9][\d.]* % were stale.*strong reads, 0 % were stale/);
+  t.regex(result.explanation!, /the median, from an assumed delay/);
+  for (const each of result.cases) {
+    t.true(getMetrics(each).staleQueries!.value > 0);
+    t.is(getMetrics(each).staleReads!.value, 0);
+  }
   t.true(getMetrics(result.cases[0]!).indexLagP99!.value <= 100);
-  t.regex(result.subject!.clauses[0]!, /assumed median/);
+  t.regex(result.subject!.clauses[0]!, /median, from an assumed delay/);
   const lanes = listTexts(/class="side"[^>]*>(.*?)</g);
   t.deepEqual(
     lanes.map((label) => /^storage-([abc])-\d$/.exec(label)?.[1]),

@@ -37,14 +37,11 @@ for (const [name, variation, cases, rejection] of [
   });
 }
 
-test.serial(
-  "a case without throttling shows a share of 0 beside one with throttling",
-  async (t) => {
-    const line = "run hot-partition-throttling --duration 3s --seed 1 --no-report --jobs 1";
-    const { out } = await createCatalogCli(t).type(...line.split(" "));
-    t.regex(out, /^ +key in 50 shards .* none +0 %$/m);
-  },
-);
+test.serial("a case without throttling says so beside one with throttling", async (t) => {
+  const line = "run hot-partition-throttling --duration 3s --seed 1 --no-report --jobs 1";
+  const { out } = await createCatalogCli(t).type(...line.split(" "));
+  t.regex(out, /^ +key in 50 shards +none$/m);
+});
 
 test.serial("a study of the hot key's shards concludes about throttling", async (t) => {
   const line =

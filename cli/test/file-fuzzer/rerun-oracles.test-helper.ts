@@ -7,6 +7,7 @@ import type { RunResult } from "../../../properties/results/run-result.ts";
 import type { StudyPoint } from "../../../properties/results/study-result.ts";
 import { parseScenario } from "../../../scenarios/scenario-file/scenario-file.ts";
 import { listPreloadedItems } from "../../../sim/client/request-log/initial-table-state.ts";
+import { countText, lengthText, shareText } from "../../../sim/parts/text/number-text.ts";
 import { createPersistentTestCli } from "../../commands.test-helper.ts";
 import { expandPage } from "../../page-text.test-helper.ts";
 import { checkAnimations } from "./animation-oracle.test-helper.ts";
@@ -216,12 +217,28 @@ async function* checkCases({ file, cases, rerun }: FileRun): Complaints {
 async function* checkOverview({ file, cases, code, rerun }: FileRun): Complaints {
   const overview = await rerun("run", file, "file.yaml");
   if (overview.code !== code) return yield `exit code ${overview.code}: ${overview.err}`;
-  const harmed = cases.filter(
-    ({ facts: { requests, outage, writes, staleness } }) =>
-      requests?.failures.length || outage || writes.losses.length || staleness?.share,
-  );
-  const marked = overview.out.match(/^[▲✖] /gm)?.length ?? 0;
-  if (marked < 2 * harmed.length) yield `a row hides a problem: ${overview.out}`;
+  if (/[≥≤]|^▲/m.test(overview.out)) yield `a symbol needs a legend: ${overview.out}`;
+  for (const { facts } of cases) {
+    const { requests, outage, minorityOutage, localOutage, sides, writes } = facts;
+    const failed = requests?.failures.filter(({ cause }) => cause !== "throttled") ?? [];
+    const count = failed.reduce((sum, each) => sum + each.count, 0);
+    const isOnly = outage && !minorityOutage && !localOutage && !sides;
+    const [loss] = writes.losses.filter(({ kind }) => kind === "missing" || kind === "rolled-back");
+    const figures = [
+      loss && writes.losses.length === 1 && countText(loss.count),
+      // A file that names its metrics chooses how availability is shown.
+      ...(file.metrics || file.answer
+        ? []
+        : [
+            count > 0 && shareText(count / requests!.total),
+            isOnly && lengthText(outage.until - outage.from),
+          ]),
+    ];
+    const text = overview.out.replaceAll("\u00a0", " ");
+    for (const figure of figures)
+      if (figure && !text.includes(figure.replaceAll("\u00a0", " ")))
+        yield `the overview hides ${figure}: ${overview.out}`;
+  }
 }
 
 async function* checkReportReplay({ reportPath }: FileRun): Complaints {

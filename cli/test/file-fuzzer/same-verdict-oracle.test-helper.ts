@@ -32,8 +32,13 @@ const getOwnFacts = ({ facts, faults }: CaseRun) => ({
   ),
 });
 
+function createDefaultScorecard(result: FileRun["result"]): Scorecard {
+  const { metrics: _, ...lead } = result.lead ?? {};
+  return createRunScorecard({ ...result, lead });
+}
+
 const readLabel = ({ rows }: Scorecard, index: number) =>
-  / \((CP|AP|neither)\)$/.exec(rows[index]!.name)?.[1];
+  / \((CP|AP|neither)( CP nor AP)?\)$/.exec(rows[index]!.name)?.[1];
 
 /** An asterisk refers to a control run. */
 const readCells = ({ columns, rows }: Scorecard, index: number, headings: readonly string[]) =>
@@ -55,9 +60,7 @@ async function* checkComparison({
   if (code !== runCode) return yield `exit code ${code}: ${runCode} in run ${err}`;
   const [, json] = /id="results">(.*?)<\/script>/s.exec(read("report.html"))!;
   const comparison: Comparison = JSON.parse(json!);
-  // A chosen metric can give a standard column another heading.
-  const { metrics: _, ...lead } = result.lead ?? {};
-  const scorecards = [createScorecard(comparison), createRunScorecard({ ...result, lead })];
+  const scorecards = [createScorecard(comparison), createDefaultScorecard(result)];
   // The last column has the comparison's deadline.
   const headings = scorecards[0]!.columns.slice(0, -1);
   for (const [index, own] of cases.entries()) {
@@ -73,10 +76,13 @@ async function* checkComparison({
       label: readLabel(scorecards[command]!, index),
     }));
     yield* listDifferences("compared", compared, ordinary);
-    const shown = createRunScorecard(result).rows[index]!.cells;
-    for (const cell of scorecards[1]!.rows[index]!.cells)
-      if (!shown.some((each) => isDeepStrictEqual(each, cell)))
-        yield `a chosen metric hides the cell ${JSON.stringify(cell)}`;
+    const shown = createRunScorecard(result);
+    const shared = shown.columns.filter((heading) => headings.includes(heading));
+    yield* listDifferences(
+      "chosen",
+      readCells(shown, index, shared),
+      readCells(scorecards[1]!, index, shared),
+    );
     for (const check of [...column.checks, ...column.result!.properties]) {
       const { verdict, notGuaranteed } =
         own.properties.find(({ name }) => name === check.name) ?? check;
@@ -116,7 +122,7 @@ async function* checkSamples({ seed, result, cases, store }: FileRun): Complaint
       {
         ...getOwnFacts(own),
         fingerprint: own.fingerprint,
-        label: readLabel(createRunScorecard(result), index),
+        label: readLabel(createDefaultScorecard(result), index),
         failed: failed.map(({ name }) => name),
       },
     );

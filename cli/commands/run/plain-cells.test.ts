@@ -1,0 +1,125 @@
+/** A table states what clients saw, in words that need no legend. */
+
+import test, { type ExecutionContext } from "ava";
+import { createCatalogCli } from "./stored-run.test-helper.ts";
+
+/** Returns the output with " | " between the cells of a table. */
+async function print(t: ExecutionContext, line: string, file = "") {
+  const { type } = createCatalogCli(t, { "f.yaml": file });
+  const { code, out, err } = await type(...`${line} --no-report --jobs 1`.split(" "));
+  t.is(code, 0, out + err);
+  t.notRegex(out, /[≥≤]|^▲/m);
+  return out.replaceAll(/(?<=\S) {2,}/g, " | ").replaceAll("\u00a0", " ");
+}
+
+const topics = "leader-election quorum-writes cp-vs-ap gsi-lag hot-partition-throttling";
+
+test.serial(
+  "the first page has each answer, its reason and only the topic's columns",
+  async (t) => {
+    const text = await print(t, `run ${topics} --seed 7`);
+    const tables = text.match(/^ {2}case \|.*/gm)!.map((line) => line.trim());
+    t.deepEqual(tables, [
+      "case | write outage | failovers",
+      "case | lost writes | requests failed",
+      "case | writes not served, majority side | writes not served, minority side | stale reads",
+      "case | median lag | longest lag | stale queries | requests throttled",
+      "case | requests throttled",
+    ]);
+    for (const row of [
+      "follower crash | none seen | 0",
+      "W=1, failover | 23 | none",
+      "DynamoDB | 1.6 % | 100 % | none",
+      "healthy GSI | 8.01 ms | 70.1 ms | 5 of 29 | none",
+    ])
+      t.true(text.includes(`\n  ${row}\n`), row);
+    const prose = text.replaceAll("\n", " ");
+    t.regex(prose, /For 1\.92 s if it is the leader, because the new leader must wait/);
+    t.regex(prose, /Cassandra's driver sent requests to unreachable nodes/);
+    t.regex(prose, /One key lives in one partition/);
+    t.notRegex(text, /✖|checks? passed/);
+    t.regex(text, /^verdict: holds — Every case behaved .* Checks: --verbose$/m);
+  },
+);
+
+const partition = `systems: [dynamodb, "dynamo:R1W1", "cassandra:ONE"]
+workload: { rate: 10/s, writes: 50%, keys: 10 }
+faults: [{ at: 2s, partition: [a, [b, c]], for: 60s }]
+duration: 64s
+metrics: [longestOutage, staleReads]`;
+
+test.serial("each side has a column, with a range or without a length", async (t) => {
+  const second = await print(t, "run f.yaml --seed 2", partition);
+  t.regex(second, /case \| write outage, majority side \| write outage, minority side/);
+  t.regex(second, /dynamodb \| \d+ ms to 2\.\d+ s \| 59\.\d s/);
+  t.regex(second, /cassandra:ONE \| none seen \| none seen/);
+  t.regex(await print(t, "run f.yaml --seed 3", partition), /R1W1 \| none seen \| none seen/);
+});
+
+test.serial(
+  "an outage says that it was a rollback, and the outcome's symbol covers it",
+  async (t) => {
+    const text = await print(
+      t,
+      "run quorum-writes leader-election --seed 7 --metrics longestOutage",
+    );
+    t.regex(text, /W=1, failover \| 1\.83 s to [\d.]+ s with rollback/);
+    t.regex(await print(t, "run quorum-writes --seed 7"), /^outcome: ✖ A failover left 23 writes/m);
+  },
+);
+
+const crash = `systems: [dynamodb, "mongodb:majority", "postgres:on"]
+workload: { rate: 10/s }
+faults: [{ at: 2s, crash: leader, for: 30s }]
+duration: 40s`;
+
+test.serial("the default columns show a long wait although no request failed", async (t) => {
+  const text = await print(t, "run f.yaml --seed 1", crash);
+  t.regex(
+    text,
+    /case \| requests failed \| longest wait \| write outage \| consistency \| lost writes\n/,
+  );
+  t.regex(text, /mongodb:majority \| none \| [123]\d\.\d s \| 1\d\.\d s/);
+});
+
+test.serial(
+  "a percentile is of served requests, beside the harm that it does not show",
+  async (t) => {
+    const text = await print(t, "run f.yaml --seed 1", `${crash}\nmetrics: [writeLatencyP50]`);
+    t.regex(text, /case \| write p50 \| requests failed \| longest wait \| write outage\n/);
+    t.regex(text, /postgres:on \| [12]\.\d\d ms \| \d\d\.\d %/);
+  },
+);
+
+test.serial("chosen metrics never hide lost writes", async (t) => {
+  const file = `systems: [dynamodb]
+workload: { rate: 20/s, writes: 80%, keys: 20 }
+faults: [{ at: 1s, partition: [leader, followers], for: 3s }]
+duration: 5s
+cases: [{ name: one, settings: { writeQuorum: 1 } }, { name: two }]
+metrics: [requestsFailed]`;
+  const text = await print(t, "run f.yaml --seed 7", file);
+  t.regex(text, /case \| requests failed \| lost writes\n✖ one \| none \| \d+\n {2}two/);
+});
+
+test.serial("an outage that outlasts the workload is unfinished", async (t) => {
+  const file = `systems: [dynamodb, mongodb]
+workload: { rate: 10/s }
+faults: [{ at: 1s, crash: leader }]
+duration: 5s`;
+  t.regex(await print(t, "run f.yaml --seed 1", file), /mongodb.* \| unfinished after [34]/);
+});
+
+test.serial("compare names the databases by what they gave up, and omits no problem", async (t) => {
+  const systems = "dynamodb,dynamo,cassandra:ONE,cassandra:QUORUM,mongodb:w:1+local";
+  const text = await print(t, `compare cp-vs-ap --seed 1 --systems ${systems}`);
+  const prose = text.replaceAll("\n", " ");
+  for (const sentence of [
+    "dynamodb and cassandra:QUORUM gave up availability (CP).",
+    "dynamo and cassandra:ONE gave up consistency (AP).",
+    "mongodb:w:1+local gave up both availability and consistency.",
+    "mongodb:w:1+local lost writes.",
+  ])
+    t.true(prose.includes(sentence), sentence);
+  t.regex(text, /database \|.*consistency.*lost/);
+});

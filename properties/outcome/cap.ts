@@ -3,9 +3,6 @@
 import type { CaseFacts } from "../results/case-facts.ts";
 import type { ScorecardCell } from "./scorecard.ts";
 
-export const capDefinition =
-  "In a label, C means linearizable, and A that no side's outage lasted until the network healed.";
-
 /** Returns undefined if the sides' requests do not show it. */
 export function isAvailableOnAllSides({ sides = [] }: CaseFacts): boolean | undefined {
   if (sides.some(({ isAvailable }) => isAvailable === false)) return false;

@@ -60,7 +60,8 @@ function describeRequests(result: MeasuredCase, isShare: boolean): ScorecardCell
 
 const describeWait: Describe = (result) => {
   const { requests } = getCaseFacts(result);
-  if (requests === undefined) return undefined;
+  // The results of earlier releases lack it.
+  if (!requests?.longestWait) return undefined;
   const { longestWait, isDelayedByFault } = requests;
   const isLong = isDelayedByFault || longestWait >= degradingWait;
   return { ...(isLong && { tone: "degraded" }), text: lengthText(longestWait) };

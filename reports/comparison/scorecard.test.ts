@@ -53,20 +53,17 @@ const createComparison = (...systems: ComparedSystem[]): Comparison => ({
 const score = (...systems: ComparedSystem[]) => createScorecard(createComparison(...systems));
 const listTexts = (system: ComparedSystem) => score(system).rows[0]!.cells.map((one) => one?.text);
 
-test("the headline counts only the databases that ran the workload", (t) => {
+test("the headline names only the databases that ran the workload", (t) => {
   const createSides = (minority: number) => ({
     writeAvailabilityMinority: minority,
     writeAvailabilityMajority: 1,
   });
   const { headline, rows } = score(
-    createSystem(createSides(0)),
-    createSystem({ ...createSides(1), lost: 2 }, { linearizable: violated }),
+    createSystem(createSides(0), { name: "one" }),
+    createSystem({ ...createSides(1), lost: 2 }, { name: "two", linearizable: violated }),
     createSystem({}, { notComparable: "it has no transactions" }),
   );
-  t.is(
-    headline,
-    "Of 2 configurations, 1 had consistency anomalies and 1 had lost writes in this run.",
-  );
+  t.is(headline, "two returned inconsistent results. two lost writes. one showed no problem.");
   t.deepEqual(rows[2]!.cells, Array(2).fill(undefined));
 });
 
@@ -86,8 +83,8 @@ test("a violation of any check outweighs linearizability, and an assumption is m
 
 test("an inconclusive check does not count as consistent", (t) => {
   const unknown = createSystem({}, { linearizable: { ...violated, verdict: "unknown" } });
-  t.regex(score(createSystem({})).headline, /none had consistency/);
-  t.notRegex(score(unknown, createSystem({})).headline, /none had consistency/);
+  t.is(score(createSystem({})).headline, "db showed no problem.");
+  t.is(score(unknown).headline, "db had an undecided result.");
 });
 
 test("rolled-back writes count as lost, and a loss that was not measured is absent", (t) => {
@@ -133,7 +130,7 @@ test("only a guarantee is blue, and an anomaly that the level allows is amber", 
       ["bad", "Not linearizable", undefined],
     ],
   );
-  t.regex(headline, / 2 had consistency anomalies /);
+  t.regex(headline, /^db and db returned inconsistent results\./);
 });
 
 test("a failed check of the outage's length is not a violation of consistency", (t) => {

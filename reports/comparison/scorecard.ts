@@ -120,7 +120,7 @@ function listSacrifices(result: MeasuredCase): readonly (string | undefined)[] {
   const findProblem = (column: ScorecardColumn<MeasuredCase>, text: string) =>
     isProblem(column.describe(result)) ? text : undefined;
   const { tone, otherViolations } = describeCaseOutcome(result);
-  const { requests, staleness, queries = [] } = getCaseFacts(result);
+  const { requests, staleness, queries = [], linearizability } = getCaseFacts(result);
   const cap = describeCap(result);
   const hasFailures = requests?.failures.some(({ cause }) => cause !== "throttled");
   const isStale = staleness?.share || queries.some(({ stale }) => stale > 0);
@@ -142,12 +142,12 @@ function listSacrifices(result: MeasuredCase): readonly (string | undefined)[] {
     findProblem(lag, "had a long lag"),
     otherViolations && "failed a check",
   ];
-  const otherwise = { good: "showed no problem", unknown: "had an undecided result" };
   if (problems.some(Boolean)) return problems;
-  return [
-    ...problems,
-    tone === "good" || tone === "unknown" ? otherwise[tone] : "had degraded service",
-  ];
+  const isUnchecked = linearizability?.verdict === "unknown" && !consistency.describe(result);
+  // The comparisons of earlier releases have no request counts, and so no tone.
+  if (isUnchecked || (requests && tone === "unknown"))
+    return [...problems, "had an undecided result"];
+  return [...problems, tone === "degraded" ? "had degraded service" : "showed no problem"];
 }
 
 /** Longer lists of settings are left to the page's Setup panel. */

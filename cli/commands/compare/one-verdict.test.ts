@@ -201,7 +201,7 @@ test("the conclusion of a comparison states only the problems in its cells", asy
   const { out } = await createTestCli(t)
     .with({ scenarios })
     .type("compare", "conditional-writes", ...flags);
-  t.regex(out.replaceAll("\n", " "), /mongodb:majority showed no problem\./);
+  t.regex(out.replaceAll("\n", " "), /mongodb:majority had a write outage\. verdict/);
 });
 
 test("a comparison that 0.5.0 saved still renders, with its findings [check]", (t) => {

@@ -27,11 +27,13 @@ for (const { compared: _, ...source } of [networkPartition, leaderCrash]) {
     const exactClocks = contenders.map((each) =>
       each.system.name === "cassandra" ? { ...each, settings: { clockError: "0s" } } : each,
     );
-    const [first, second, exact] = [contenders, contenders, exactClocks].map((columns, index) =>
-      createScorecard(compare(scenario, columns, { seed: index + 1 })).rows.map(({ cells }) =>
-        cells.slice(2, 4).map((cell) => (cell?.tone === "good" ? "good" : "other")),
-      ),
-    );
+    const [first, second, exact] = [contenders, contenders, exactClocks].map((columns, index) => {
+      const scorecard = createScorecard(compare(scenario, columns, { seed: index + 1 }));
+      const first = scorecard.columns.indexOf("Consistency");
+      return scorecard.rows.map(({ cells }) =>
+        cells.slice(first, first + 2).map((cell) => (cell?.tone === "good" ? "good" : "other")),
+      );
+    });
     t.deepEqual(
       first!.map((tones) => tones.join(" ")),
       Object.values(expectedTones),

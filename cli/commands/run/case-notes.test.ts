@@ -66,10 +66,13 @@ test("no line exceeds the terminal width", (t) => {
   t.true(text.split("\n").every(({ length }) => length <= 60));
 });
 
-test("a problem in a column that does not fit is stated below the table", (t) => {
+test("a problem in a column that does not fit gets a second table", (t) => {
+  const names = ["One", "Two"].map((name) => name.padEnd(20, "x"));
+  const cells = names.map((text) => ({ tone: "degraded", text }) as const);
+  const scorecard = { subject: "Case", columns: names, rows: [{ name: "hot", cells }], notes: [] };
   t.regex(
-    render(createResult(["hot", "c".repeat(54)], []), 60),
-    /^✖ hot.*with\s+problems:\s+lost\s+writes/ms,
+    renderScorecardText(scorecard, paint, 40),
+    /hot +onex+\n\n +case +twox+\n +hot +twox+\n$/,
   );
 });
 

@@ -21,8 +21,8 @@ table: {maxWcu: 1, indexes: [${index("state")}]}
 workload: {rate: 30/s, writes: 1}
 duration: 1s`);
   const text = renderShortResult(result, layout);
-  t.regex(text, /^▲ dynamodb +37\s% .* none +[\d.]+\sm?s +63\s% /m);
-  t.regex(text, /^ {2}postgres +100\s% .* none +– +– /m);
+  t.regex(text, /^ {2}dynamodb +none +63\s% .* none +[\d.]+\sm?s$/m);
+  t.regex(text, /^ {2}postgres +none +– .* none +–$/m);
   t.regex(text, /throttled \(at the table's on-demand maximum of 1\sWCU\)/);
 });
 

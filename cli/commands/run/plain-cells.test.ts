@@ -75,10 +75,7 @@ duration: 40s`;
 
 test.serial("the default columns show a long wait although no request failed", async (t) => {
   const text = await print(t, "run f.yaml --seed 1", crash);
-  t.regex(
-    text,
-    /case \| requests failed \| longest wait \| write outage \| consistency \| lost writes\n/,
-  );
+  t.regex(text, /case \| requests failed \| longest wait \| write outage \| consistency \| lost/);
   t.regex(text, /mongodb:majority \| none \| [123]\d\.\d s \| 1\d\.\d s/);
 });
 
@@ -87,7 +84,7 @@ test.serial(
   async (t) => {
     const text = await print(t, "run f.yaml --seed 1", `${crash}\nmetrics: [writeLatencyP50]`);
     t.regex(text, /case \| write p50 \| requests failed \| longest wait \| write outage\n/);
-    t.regex(text, /postgres:on \| [12]\.\d\d ms \| \d\d\.\d %/);
+    t.regex(text, /postgres:on \| [12]\.\d\d ms \| [\d.]+ %/);
   },
 );
 

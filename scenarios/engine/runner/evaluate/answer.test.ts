@@ -106,7 +106,7 @@ const publishedNumbers: Readonly<Record<string, string>> = {
   // The difference of two metrics, which have the same value in this test.
   "stream-through-failover-and-split": "0",
   "auto-increment-ids": "1,000 100",
-  "hot-partition-throttling": "1,000",
+  "hot-partition-throttling": "1,000 10,000 2,000",
 };
 
 for (const [name, file] of scenarioFiles) {

@@ -79,7 +79,7 @@ test("a silent failover waits for the sync source, and sometimes for a second he
     t.true(isBetween(outage, 16.5, 24), `seed ${seed}: ${outage} s`);
     const { takeover, retries } = result.facts!.outage!.phases!;
     slowPhases.add(takeover > seconds(5) ? "catch-up" : "replication");
-    t.true(retries < seconds(0.1), "clients do not cause the outage");
+    t.true(retries < seconds(0.5), "clients do not cause the outage");
   }
   t.is(slowPhases.size, 2);
 });

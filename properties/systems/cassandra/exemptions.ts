@@ -209,10 +209,8 @@ export function explainWeakReads(run: RunConditions, countsLostCopies = true): s
   const reads = `reads at ${resolveLevel(weakLevel, getConfig(run))}`;
   if (!overlapsAllWrites(run, weakLevel, false))
     return `${reads} can miss every replica that has a write`;
-  const loss = run.faults.some(({ kind }) => kind === "wipe")
-    ? "with its disk or its unsynced commit log"
-    : "with its unsynced commit log";
-  return `a crashed replica can lose a write ${loss}, so ${reads} can miss it`;
+  const disk = run.faults.some(({ kind }) => kind === "wipe") ? "its disk or " : "";
+  return `a crashed replica can lose a write with ${disk}its unsynced commit log, so ${reads} can miss it`;
 }
 
 export function explainStaleReads(run: RunConditions): string | undefined {

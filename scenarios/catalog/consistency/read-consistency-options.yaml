@@ -67,8 +67,8 @@ answer:
   outcome:
     - case: no faults, write quorum of two (DynamoDB)
       text: reads are strong or eventual ({staleEventualReadShare} stale)
-    - { case: "zone outage, write quorum of three", text: "in a zone outage, {outage} at a write quorum of three" }
-    - { case: "zone outage, write quorum of one", text: "{loss} at a quorum of one" }
+    - { case: "zone outage, write quorum of three", text: "in a zone outage at W=3, {outage}" }
+    - { case: "zone outage, write quorum of one", text: "{loss} at W=1" }
   result:
     - case: no faults, write quorum of two (DynamoDB)
       text: A caller chooses only between strong and eventual reads.

@@ -139,7 +139,7 @@ export interface MetricDistribution {
   readonly atLeast?: readonly Statistic[];
   /** The upper bound of the run behind each statistic, if its value is a lower bound. Null if it has none. */
   readonly upper?: Readonly<Partial<Record<Statistic, number | null>>>;
-  /** The distribution for served requests alone, if failed ones left a latency open in the study. */
+  /** The values of served requests alone, if failed ones left a latency open. Differences keep the bounds. */
   readonly served?: MetricDistribution;
   /** Absent with one run. */
   readonly interval?: MeanEstimate;

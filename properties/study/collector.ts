@@ -215,15 +215,15 @@ export class StudyCollector {
         );
         const links = name.baseline ? {} : this.link(name, start!.first.name, names);
         const summarize = (metric: string, source: readonly PointRuns[]) => {
-          const own = source[index]!;
+          // Differences keep the bounds, so that failing the slow requests is no improvement.
           const [difference, addedByFaults] = [links.reference, links.withoutFaults].map((other) =>
-            other === undefined ? undefined : estimateDifference(own, source[other]!, metric),
+            other === undefined ? undefined : estimateDifference(runs, columns[other]!, metric),
           );
           const differences = {
             ...(difference && { difference }),
             ...(addedByFaults && { addedByFaults }),
           };
-          return { ...summarizeMetric(own, metric, units.get(metric)!), ...differences };
+          return { ...summarizeMetric(source[index]!, metric, units.get(metric)!), ...differences };
         };
         const metrics = Object.keys(runs.metrics).map((metric) => {
           const served =

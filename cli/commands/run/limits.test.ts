@@ -152,8 +152,8 @@ test("failed writes do not make a longer lease look faster", async (t) => {
   ];
   const flags = ["--seeds=1..3", "--vary=leaderLease=2s,20s", "--metrics=writeLatencyP99"];
   const { text } = await run(t, file, ...flags);
-  t.regex(text, /20s ≥ [\d.]+ s .*uncertain/);
-  t.notRegex(text, /−/);
+  t.regex(text, /requests failed.*20s [\d.]+ m?s uncertain/);
+  t.notRegex(text, /−|p99 fell/);
 });
 
 test("a lag that only the final healing ended has no upper bound", async (t) => {

@@ -38,11 +38,14 @@ test("a study's page and output have its question and its effect, in medians", a
   const { out } = await type(...command.split(" "));
   const read = (name: string) => readFileSync(join(directory, "out", name), "utf8");
   const [short, long] = (JSON.parse(read("summary.json")).points as StudyPoint[]).map(
-    ({ metrics }) => `(≥ )?${(metrics.longestOutage!.p50 / 1_000).toFixed(2)} s`,
+    ({ metrics }) => `${(metrics.longestOutage!.p50 / 1_000).toFixed(2)} s( to \\S+ s)?`,
   );
   const page = read("sweep.html").replaceAll(/<script.*?<\/script>/gs, "");
   for (const text of [out, page].map((each) => each.replaceAll(/\s+/g, " "))) {
-    t.regex(text, new RegExp(`outage rose from ${short} at leaderLease=1s to ${long} at 4s`));
+    t.regex(
+      text,
+      new RegExp(`outage rose( from|: it was) ${short} at leaderLease=1s (to|and) ${long} at 4s`),
+    );
     t.notRegex(text, /±|no value was|✔|id="grid"/);
   }
   t.regex(page, /<title>(How does the lease length.*?)<.*<h1[^>]*>\1</s);

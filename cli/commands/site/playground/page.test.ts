@@ -165,7 +165,7 @@ test.serial(
     const words = (await page.textContent("#study-replay"))!.split(" ").slice(2);
     const { cases } = JSON.parse((await cli.type(...words, "--json", "--no-report")).out);
     const outage = measureText({ value: cases[0].measures.longestOutage.value, unit: "ms" });
-    t.is((await page.textContent("#study-run :checked"))!.replace("≥ ", ""), `seed 13: ${outage}`);
+    t.is((await page.textContent("#study-run :checked"))!.split(" to ")[0], `seed 13: ${outage}`);
     t.deepEqual(await findAccessibilityViolations(page), []);
     await click(4, "Partition zone a");
     t.is(await page.locator("#study").count(), 0, "an edit removes the outdated spread");

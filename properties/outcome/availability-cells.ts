@@ -87,7 +87,9 @@ function groupSides(result: MeasuredCase): ReadonlyMap<string, readonly SideFact
 }
 
 const listSideNames = (cases: readonly MeasuredCase[]): readonly string[] =>
-  [...new Set(cases.flatMap((each) => [...groupSides(each).keys()]))].sort();
+  [...new Set(cases.flatMap((each) => [...groupSides(each).keys()]))].sort((one, other) =>
+    one < other ? -1 : 1,
+  );
 
 const createSideColumn = (
   subject: string,

@@ -107,7 +107,7 @@ function writeHeadline(systems: readonly ComparedSystem[]): string {
   return [...groupBy(stated, ({ text }) => text)]
     .map(([text, group]) =>
       group.length === systems.length && group.length > 2
-        ? `All ${group.length} configurations ${text}.`
+        ? `All ${countOf(group.length, "configuration")} ${text}.`
         : `${joinWithAnd(group.map(({ name }) => name))} ${text}.`,
     )
     .join(" ");

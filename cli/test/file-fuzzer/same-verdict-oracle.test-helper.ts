@@ -108,6 +108,14 @@ async function* checkSamples({ seed, result, cases, store }: FileRun): Complaint
   for (const [index, own] of cases.entries()) {
     const { facts, fingerprint } = samples![index]!;
     const [label] = Object.keys(points[index]!.capLabels ?? {});
+    const scorecard = createDefaultScorecard(result);
+    for (const { heading, median } of points[index]!.cells ?? []) {
+      const cell = scorecard.rows[index]!.cells[scorecard.columns.indexOf(heading)];
+      if (cell && cell.text !== median.text)
+        yield `studied ${heading}: ${median.text}, but ${cell.text} in run`;
+    }
+    if (own.facts.requests && !scorecard.rows[index]!.absence && !points[index]!.cells?.length)
+      yield "a study has no cells";
     const failed = own.properties.filter(
       (it) => it.verdict === "broken" && it.expected === "holds",
     );

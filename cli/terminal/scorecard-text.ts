@@ -100,11 +100,17 @@ export function renderScorecardText(
     ...lines,
     note ? indented(renderParagraph(note, width - 2)) : "",
     omitted.length > 0 ? `\n${renderScorecardText(rest, paint, width, isGrid)}` : "",
-  ].join("");
+  ]
+    .join("")
+    .replaceAll(blank, " ");
 }
 
+/** The table wraps at any white space, but not at this blank character. */
+const blank = "\u2800";
+
+/** Keeps each figure with its unit, and "worst" with its figure, where a long cell wraps. */
 const formatCell = (cell: ScorecardCell | undefined): string =>
-  cell?.brief ?? lowerFirst(cell?.text ?? "–");
+  (cell?.brief ?? lowerFirst(cell?.text ?? "–")).replaceAll(/\u00a0|(?<=, worst) (?=\d)/g, blank);
 
 const paintCell = (cell: ScorecardCell | undefined, paint: Paint): Cell => ({
   text: formatCell(cell),

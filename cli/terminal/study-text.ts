@@ -6,7 +6,6 @@ import {
   isHigherBetter,
 } from "../../properties/metrics/metric-labels.ts";
 import { toneColors } from "../../properties/outcome/outcome.ts";
-import type { Scorecard } from "../../properties/outcome/scorecard.ts";
 import type { FormatReplay, Study, StudyPoint } from "../../properties/results/study-result.ts";
 import { withServedLatencies } from "../../properties/study/served-latencies.ts";
 import { sortByWorst, toneOrder } from "../../properties/study/study-outcome.ts";
@@ -87,7 +86,7 @@ export function renderStudy(data: Study, options: StudyTextOptions): string {
     ].filter(Boolean);
     const note =
       omitted.length > 0 ? `Not shown: ${omitted.join(" and ")}. --verbose shows all.` : "";
-    return `${renderSpreads({ ...scorecard, columns: headings }, options)}${note && renderParagraph(note, width, paint.dim)}\n`;
+    return `${renderScorecardText({ ...scorecard, columns: headings }, paint, width)}${note && renderParagraph(note, width, paint.dim)}\n`;
   };
   const fits = (text: string) => verbose || text.split("\n").length - 1 <= room;
   // Fewer columns wrap less, which leaves room for more rows.
@@ -98,19 +97,6 @@ export function renderStudy(data: Study, options: StudyTextOptions): string {
     if (!fits(table) && limit > 2) table = renderTable(count, 2);
   }
   return table + statistics + footer;
-}
-
-/** The table wraps at any white space, but not at this blank character. */
-const blank = "\u2800";
-
-/** Keeps each figure with its unit, and "worst" with its figure, where a long cell wraps. */
-function renderSpreads(scorecard: Scorecard, { paint, width }: StudyTextOptions): string {
-  const protect = (text: string) => text.replaceAll(/\u00a0|(?<=, worst) (?=\d)/g, blank);
-  const rows = scorecard.rows.map((row) => ({
-    ...row,
-    cells: row.cells.map((cell) => (cell?.brief ? { ...cell, brief: protect(cell.brief) } : cell)),
-  }));
-  return renderScorecardText({ ...scorecard, rows }, paint, width).replaceAll(blank, " ");
 }
 
 /** Shortens the lists of values until the answer fits into six lines. */

@@ -20,12 +20,11 @@ import { guaranteeNames } from "./consistency.ts";
 import {
   countFailures,
   describeReadOutage,
-  describeStaleness,
   describeUnsent,
   groupFailures,
   sumFailures,
 } from "./fact-text.ts";
-import { capitalize, formatProblem, lowerFirst } from "./findings.ts";
+import { formatProblem, lowerFirst } from "./findings.ts";
 import { isAssumed } from "./lag-text.ts";
 import { isProblem, type ScorecardCell, type ScorecardColumn } from "./scorecard.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
@@ -60,11 +59,15 @@ function describeRequests(result: MeasuredCase, isShare: boolean): ScorecardCell
 
 const describeWait: Describe = (result) => {
   const { requests } = getCaseFacts(result);
-  // The results of earlier releases lack it.
-  if (!requests?.longestWait) return undefined;
-  const { longestWait, isDelayedByFault } = requests;
-  const isLong = isDelayedByFault || longestWait >= degradingWait;
-  return { ...(isLong && { tone: "degraded" }), text: lengthText(longestWait) };
+  const { longestWait = 0, isDelayedByFault } = requests ?? {};
+  // The facts leave out interactive transactions, which include their clients' think time.
+  const transaction = 1_000 * (getMetrics(result).transactionDurationMax?.value ?? 0);
+  const wait = Math.max(longestWait, transaction);
+  if (wait === 0) return undefined;
+  return {
+    ...((isDelayedByFault || wait >= degradingWait) && { tone: "degraded" }),
+    text: lengthText(wait) + (wait > longestWait ? " for a transaction" : ""),
+  };
 };
 
 /** Only a guaranteed pass gets the tone of a good result. */
@@ -78,15 +81,12 @@ function withStanding({ notGuaranteed, ...entry }: OutcomeEntry): ScorecardCell 
 
 const describeReads: Describe = (result) => {
   const { consistency } = describeCaseOutcome(result);
-  const { staleness } = getCaseFacts(result);
   const cell = consistency && withStanding(consistency);
   if (cell?.tone === "good") {
     const brief = formatProblem({ text: lowerFirst(cell.text), cause: cell.detail! });
     return { ...cell, brief: brief.replace(guaranteeNames["strong-reads"], "no stale reads") };
   }
-  return staleness && cell?.text === capitalize(describeStaleness(staleness))
-    ? { ...cell, brief: `${shareText(staleness.share)} of reads stale` }
-    : cell;
+  return cell;
 };
 
 const describeLoss: Describe = (result) => {

@@ -8,6 +8,7 @@ import {
   getMetricLabel,
   listScenarioMetrics,
 } from "../../../properties/metrics/metric-labels.ts";
+import { standardColumns } from "../../../properties/outcome/case-cells.ts";
 import { examineCase } from "../../../properties/outcome/case-outcome.ts";
 import { notLinearizable } from "../../../properties/outcome/consistency.ts";
 import {
@@ -57,7 +58,7 @@ export function listCaseRows(
     figures: result.lead?.metrics ?? result.figures,
   }).filter((name) => !isInStandardRows(name, facts) && metrics[name] !== price);
   return [
-    ...listAvailability(facts, metrics),
+    ...listAvailability(onlyCase, facts),
     ...listFindingRows(onlyCase, isBrief ? 1 : undefined),
     ...listStreamProgress(metrics),
     ...checkRows,
@@ -92,7 +93,8 @@ export function formatEntry(entry: OutcomeEntry | undefined): string {
   return lowerFirst(entry.detail === undefined ? entry.text : `${entry.text} (${entry.detail})`);
 }
 
-function listAvailability(facts: CaseFacts, { conditionsFailed }: Measures): readonly Field[] {
+function listAvailability(result: CaseResult, facts: CaseFacts): readonly Field[] {
+  const { conditionsFailed } = getMetrics(result);
   const { requests, outage = facts.localOutage, leadership } = facts;
   if (requests === undefined) return [["requests", "none"]];
   const { failures, throttledAttempts } = requests;
@@ -113,7 +115,8 @@ function listAvailability(facts: CaseFacts, { conditionsFailed }: Measures): rea
     outage &&
     (describePhases(outage) ?? (outage.causes && "unexplained: no replica recorded a reason"));
   const noFailures = failures.length === 0 ? ", none failed" : "";
-  const wait = `; longest wait ${lengthText(requests.longestWait)}`;
+  const longest = standardColumns.longestWait.describe(result);
+  const wait = longest ? `; longest wait ${longest.text}` : "";
   const lines: readonly (Field | false)[] = [
     ["requests", describeRequests(requests) + noFailures + wait + retries + conditions],
     retryTexts.length > 0 && ["retries", retryTexts.join("; ")],

@@ -120,3 +120,11 @@ test.serial("compare names the databases by what they gave up, and omits no prob
     t.true(prose.includes(sentence), sentence);
   t.regex(text, /database \|.*consistency.*lost/);
 });
+
+test.serial("the longest wait of interactive transactions is that of a whole one", async (t) => {
+  const file = `systems: [postgres]
+workload: { rate: 30/s, requests: interactive-transaction, isolation: serializable, keys: 3, items: 3 }
+duration: 4s`;
+  const text = (await print(t, "run f.yaml --seed 11", file)).replaceAll(/\s+/g, " ");
+  t.regex(text, /longest wait 1\.01 s for a transaction/);
+});

@@ -32,14 +32,14 @@ export function describeUnavailableZones(
       ),
     )
       ? ""
-      : " until repair";
+      : " until the fault ends";
   const whole = zones.filter(({ share }) => share === 1);
   const partial = zones.filter(({ share = 1 }) => share < 1);
   const percent = partial.reduce((sum, { share }) => sum + 100 * share!, 0) / partial.length;
   return [
     whole.length > 0 && `unavailable${describeEnd(whole)}${nameClients(whole, all)}`,
     partial.length > 0 &&
-      `${Math.ceil(percent)}\u00a0% unavailable${describeEnd(partial)}${nameClients(partial, all)}`,
+      `${Math.ceil(percent)}\u00a0% of requests not served${describeEnd(partial)}${nameClients(partial, all)}`,
   ]
     .filter(Boolean)
     .join("; ");
@@ -52,7 +52,7 @@ export function nameClients(subset: readonly Clients[], all: readonly Clients[])
     const names = own.map(({ zone, region }) =>
       region && others.every((each) => each.region !== region)
         ? region
-        : getZoneName({ zone, region }),
+        : `zone ${getZoneName({ zone, region })}`,
     );
     return { access, text: others.length === 0 ? "" : ` in ${[...new Set(names)].join(", ")}` };
   });

@@ -57,7 +57,7 @@ export function summarizeImpact(
     ],
     [
       "unavailable",
-      running.length === 0 && clients.length > 0 && "every client is down until repair",
+      running.length === 0 && clients.length > 0 && "every client is down until the fault ends",
     ],
     ["unavailable", describeUnavailableZones(running, running, usual?.clients)],
     [
@@ -70,7 +70,7 @@ export function summarizeImpact(
       "slow",
       describe(
         inState("slow"),
-        `slow until repair (up to ${lengthText(findMax(clients, "latency"))})`,
+        `slow until the fault ends (up to ${lengthText(findMax(clients, "latency"))})`,
       ),
     ],
     ["slow", saturated !== undefined && `${saturated} is saturated`],
@@ -107,10 +107,10 @@ function listInterruptions(facts: CaseFacts, clients: readonly ZoneImpact[]) {
   // The length of an outage until the repair only repeats that of the fault.
   if (clients.some(({ share }) => share) && !clients.some(({ recovery }) => recovery))
     return [throttled];
-  const texts = [describeOutages(facts), describeReadOutage(facts), throttled];
+  const failed = describeShare("failed");
+  const texts = [describeOutages(facts), describeReadOutage(facts), throttled, failed];
   if (texts.some(Boolean)) return texts;
   return [
-    describeShare("failed") ||
-      (requests?.isDelayedByFault && `requests waited up to ${lengthText(requests.longestWait)}`),
+    requests?.isDelayedByFault && `requests waited up to ${lengthText(requests.longestWait)}`,
   ];
 }

@@ -51,7 +51,7 @@ export function createMatrixScorecards(
   ];
   const yearly = downtime?.map(
     ({ column, region, untilRepair, recovering }) =>
-      `${formatYearly(untilRepair + recovering)}${columns.length > 1 ? ` for "${column}"` : ""}${region ? ` in ${region}` : ""}${untilRepair > 0 ? ` (${formatYearly(untilRepair)} of it until repair)` : ""}`,
+      `${formatYearly(untilRepair + recovering)}${columns.length > 1 ? ` for "${column}"` : ""}${region ? ` in ${region}` : ""}${untilRepair > 0 ? ` (${formatYearly(untilRepair)} of it until faults end)` : ""}`,
   );
   const sentences = [
     `${countOf(singles.length, "other fault")} had no effect on running clients.`,

@@ -1,7 +1,6 @@
 /** The scorecard's cells about outages. Each side of a network partition has its own columns. */
 
 import { getLength, minOutage } from "../../sim/client/outage.ts";
-import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { countText, lengthText, shareText } from "../../sim/parts/text/number-text.ts";
 import { describePlaces } from "../facts/place-names.ts";
 import { getCaseFacts } from "../facts/stored-facts.ts";
@@ -75,21 +74,36 @@ function describeNoOutage(upper: number): ScorecardCell {
 
 export const outageColumn: Column = { heading: "Write outage", describe: describeOutageCell };
 
-/** Groups the sides by the words that follow a column's subject, such as ", majority side". */
-function groupSides(result: MeasuredCase): ReadonlyMap<string, readonly SideFacts[]> {
-  const { sides = [] } = getCaseFacts(result);
-  const hasMajority = sides.some(({ position }) => position === "majority");
-  return groupBy(sides, ({ position, places }) =>
-    hasMajority && (position === "majority" || position === "minority")
-      ? `, ${position} side`
-      : ` in ${describePlaces(places)}`,
-  );
+const listSides = (result: MeasuredCase) => getCaseFacts(result).sides ?? [];
+
+const hasMajority = (result: MeasuredCase): boolean =>
+  listSides(result).some(({ position }) => position === "majority");
+
+const nameByPlace = ({ places }: SideFacts): string => ` in ${describePlaces(places)}`;
+
+const nameByPosition = (side: SideFacts): string =>
+  side.position === "majority" || side.position === "minority"
+    ? `, ${side.position} side`
+    : nameByPlace(side);
+
+/**
+ * Lists the words that follow a column's subject, such as ", majority side". All cases share the
+ * columns, so the sides are named by their places unless every case had a majority.
+ */
+function listSideNames(cases: readonly MeasuredCase[]): readonly string[] {
+  const divided = cases.filter((each) => listSides(each).length > 0);
+  const names = divided
+    .flatMap(listSides)
+    .map(divided.every(hasMajority) ? nameByPosition : nameByPlace);
+  return [...new Set(names)].sort((one, other) => (one < other ? -1 : 1));
 }
 
-const listSideNames = (cases: readonly MeasuredCase[]): readonly string[] =>
-  [...new Set(cases.flatMap((each) => [...groupSides(each).keys()]))].sort((one, other) =>
-    one < other ? -1 : 1,
-  );
+/** Says where the majority was, if all cases agree. */
+export function locateSides(cases: readonly MeasuredCase[]): readonly string[] {
+  const sides = cases.flatMap(listSides).filter(({ position }) => position === "majority");
+  const [place, other] = new Set(sides.map(({ places }) => describePlaces(places)));
+  return place && !other ? [`The majority side was ${place}.`] : [];
+}
 
 const createSideColumn = (
   subject: string,
@@ -97,7 +111,10 @@ const createSideColumn = (
   describe: (sides: readonly SideFacts[]) => ScorecardCell | undefined,
 ): Column => ({
   heading: subject + name,
-  describe: (result) => describe(groupSides(result).get(name) ?? []),
+  describe: (result) =>
+    describe(
+      listSides(result).filter((it) => [nameByPlace(it), nameByPosition(it)].includes(name)),
+    ),
 });
 
 function describeSideOutage(sides: readonly SideFacts[]): ScorecardCell | undefined {
@@ -131,7 +148,8 @@ export function listOutageColumns(cases: readonly MeasuredCase[]): readonly Colu
  * not have failed, because some clients wait.
  */
 export function createUnservedColumn(name: string, access?: "reads" | "writes"): Column {
-  return createSideColumn(`${capitalize(access ?? "requests")} not served`, name, (sides) => {
+  const subject = access ? `${capitalize(access)} not served` : "Not served while partitioned";
+  return createSideColumn(subject, name, (sides) => {
     const counts = sides.flatMap((side) => (access ? side[access] : [side.reads, side.writes]));
     const sum = (field: "sent" | "served") => counts.reduce((total, it) => total + it[field], 0);
     if (sum("sent") === 0) return undefined;

@@ -1,7 +1,7 @@
 /** The scorecard's columns for the metrics and checks that a scenario or a flag names. */
 
 import { minOutage } from "../../sim/client/outage.ts";
-import { getBounds } from "../metrics/bounds.ts";
+import { getBounds, isPrecise } from "../metrics/bounds.ts";
 import { findMetricRecord, formatMetric, getMetricLabel } from "../metrics/metric-labels.ts";
 import { findLeadLabel, getCheckLabel } from "../results/lead.ts";
 import type { Measure } from "../results/measure.ts";
@@ -79,7 +79,7 @@ export function describeMeasure(name: string, measure: Measure): ScorecardCell {
   }
   // The value of a latency is that of the served requests.
   if (topic === "latency" || /Latency\w+FaultsP\d\d$/.test(name))
-    return { text: formatMetric(name, { value, unit }) };
+    return { text: formatMetric(name, { value, unit }) + (isPrecise(measure) ? "" : " if served") };
   if (harmfulAbove !== 0) return { text: formatMetric(name, measure) };
   if (value === 0) return { text: upper === 0 ? "None" : "None seen" };
   return { tone: isDamage ? "bad" : "degraded", text: formatMetric(name, measure) };

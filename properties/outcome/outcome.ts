@@ -73,8 +73,9 @@ export function describeOutcome(result: RunResult): Outcome {
       cases,
     };
   }
-  // The scenario's own answer already names the cases.
-  const caseLabel = isAboutSubject ? undefined : mainLabel;
+  // The scenario's own answer already names the cases, and a result that all share needs none.
+  const isShared = cases.every((each) => each.label === label && each.detail === detail);
+  const caseLabel = isAboutSubject || (isShared && tone === "good") ? undefined : mainLabel;
   return { ...headline, caseName: mainCase.name, ...(caseLabel && { caseLabel }), cases };
 }
 

@@ -4,6 +4,7 @@ import { findMetricRecord, listKeyMetrics } from "../metrics/metric-labels.ts";
 import { expectsFailure, getCaseLabel } from "../results/lead.ts";
 import { toStandardMetric } from "../results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../results/run-result.ts";
+import { locateSides } from "./availability-cells.ts";
 import { withCapLabel } from "./cap.ts";
 import { describeCap, listStandardColumns, standardColumns } from "./case-cells.ts";
 import { describeEarlyStop } from "./case-outcome.ts";
@@ -96,13 +97,14 @@ function classifyMetric(name: string): string | undefined {
  * @param metrics the names of further metrics, which come first
  */
 export function createBriefScorecard(run: RunResult, metrics: readonly string[] = []): Scorecard {
-  const { lead, figures = [] } = run;
+  const { lead } = run;
   const finished = listFinishedCases(run);
-  // A single case has no other to differ from, so it keeps its key metrics.
-  const names = [...metrics, ...(lead?.metrics ?? (finished.length > 1 ? [] : figures))];
+  const names = [...metrics, ...(lead?.metrics ?? [])];
   const others = lead?.metrics?.length
     ? listHarmColumns(run, names)
     : listDefaultColumns(run).filter((column) => {
+        // A single case has no other to differ from.
+        if (finished.length === 1) return true;
         const cells = finished.flatMap((each) => column.describe(each) ?? []);
         // Two passes do not differ, even if only one is guaranteed, and short waits always do.
         const isPass =
@@ -127,7 +129,9 @@ function createScorecard(run: RunResult, candidates: readonly Column[]): Scoreca
     subject: "Case",
     columns: columns.map(({ heading }) => heading),
     rows: listScoredCases(run).map((each) => createRow(run, each, columns)),
-    notes: [],
+    notes: columns.some(({ heading }) => heading.endsWith(" side"))
+      ? locateSides(listFinishedCases(run))
+      : [],
   };
 }
 

@@ -2,6 +2,7 @@
 
 import { getCaseFacts } from "../../properties/facts/stored-facts.ts";
 import { getMetricLabel } from "../../properties/metrics/metric-labels.ts";
+import { locateSides } from "../../properties/outcome/availability-cells.ts";
 import { withCapLabel } from "../../properties/outcome/cap.ts";
 import {
   describeCap,
@@ -66,6 +67,7 @@ export function createScorecard({
     }),
     notes: [
       ...describeFaults(faults),
+      ...locateSides(results),
       ...(columns.includes(standardColumns.throttling)
         ? ["Throttling is not an outage, and only DynamoDB has capacity limits."]
         : []),
@@ -174,13 +176,17 @@ function describeSettings(system: ComparedSystem): string {
   );
 }
 
+const maxListedFaults = 3;
+
 function describeFaults(faults: readonly FaultBand[]): readonly string[] {
-  const [first, ...others] = faults;
-  if (first === undefined) return [];
-  const more = others.length === 0 ? "" : ` (and ${countOf(others.length, "more fault")})`;
-  return [
-    `From ${instantText(first.from, 1)} to ${instantText(first.until, 1)}, ${describeFaultBand(first)}${more}.`,
-  ];
+  const others = faults.length - maxListedFaults;
+  const sentences = faults
+    .slice(0, maxListedFaults)
+    .map(
+      (each) =>
+        `From ${instantText(each.from, 1)} to ${instantText(each.until, 1)}, ${describeFaultBand(each)}.`,
+    );
+  return others > 0 ? [...sentences, `The run has ${countOf(others, "more fault")}.`] : sentences;
 }
 
 /** Databases that lack the same features share a sentence. */

@@ -122,7 +122,7 @@ export function describeShortFault(
   const hasFailedOver = leadership?.takeovers.some(({ at }) => at > fault.from && at <= end);
   if (hasFailedOver || end - fault.from >= failover) return [];
   return [
-    `the fault ended after ${lengthText(end - fault.from)}, before a failover, which takes up to ${lengthText(failover)}`,
+    `the fault at ${lengthText(fault.from)} ended after ${lengthText(end - fault.from)}, before a failover, which takes up to ${lengthText(failover)}`,
   ];
 }
 

@@ -41,7 +41,7 @@ test("an outage until the repair fails the cell, its replay and its result from 
   t.is(verdict, "broken");
   t.like(await runFile(text), { verdict, fingerprint });
   const stored = { cell: run.cell, seed: 1, verdict: "holds", impact: run.impact } as const;
-  t.like(upgradeCellRun(stored), { verdict, reason: "unavailable until repair" });
+  t.like(upgradeCellRun(stored), { verdict, reason: "unavailable until the fault ends" });
 });
 
 test("a cell shows the outage of its own run", async (t) => {

@@ -3,14 +3,17 @@ import { parseScenario } from "../scenario-file/scenario-file.ts";
 import { runFaultMatrix } from "./run-matrix.ts";
 
 const none = /^no effect/;
-const stops = /^(\d+ writes? lost; )?unavailable until repair(;|$| for writes)/;
+const stops = /^(\d+ writes? lost; )?unavailable until the fault ends(;|$| for writes)/;
 const stopsAll =
-  /^(\d+ writes? lost; )?unavailable until repair( for writes| for reads in [^;]* and all writes)?(;|$)/;
-const stopsWrites = /^unavailable until repair for writes($|;(?!.*unavailable until))/;
+  /^(\d+ writes? lost; )?unavailable until the fault ends( for writes| for reads in [^;]* and all writes)?(;|$)/;
+const stopsWrites =
+  /^unavailable until the fault ends for writes($|;(?!.*(unavailable|not served) until))/;
 const continues = /^(?!.*(unavailable until|too few))/;
 const keepsWrites = /^(?!.*lost)/;
 const stopsOnly = (place: string) =>
-  new RegExp(`^unavailable until repair (for writes )?in ${place}($|;(?!.*unavailable until))`);
+  new RegExp(
+    `^unavailable until the fault ends (for writes )?in (zone )?${place}($|;(?!.*(unavailable|not served) until))`,
+  );
 
 /** The answers come from each system's paper or manual. Every row that matches must have the summary. */
 const deployments: Record<
@@ -57,7 +60,7 @@ settings: { synchronous_mode: "off" }`,
     [/^(outage of west|crash of (storage-west-1|lock\S+))$/, none],
     [
       /^crash of storage-east-1$/,
-      /^slow until repair \([^)]*\) in east;.*writes unavailable for [23]\d\./,
+      /^slow until the fault ends \([^)]*\) in (zones? )?east;.*writes unavailable for [23]\d\./,
     ],
     [/^crash of lock.* crash of lock/, stopsAll],
     [/^broken link.* crash of storage-east-1$/, /^\d+ writes? lost/],
@@ -73,7 +76,7 @@ settings: { synchronous_mode: "off" }`,
   "Cassandra with two replicas": [
     "systems: [cassandra:QUORUM]\ntopology: { replicationFactor: 2 }\nsettings: { clockError: 0s }",
     "pairs",
-    [/^crash of \S+$/, /^[5-8]\d\s% unavailable until repair(;|$)/],
+    [/^crash of \S+$/, /^[5-8]\d\s% of requests not served until the fault ends(;|$)/],
     [/^crash .* crash/, stopsAll],
     [/^crash of storage-a-1 and crash of storage-b-1/, /^\d+ writes? lost/],
   ],
@@ -83,7 +86,7 @@ settings: { synchronous_mode: "off" }`,
     [/^(crash|pause|isolation) of|^outage of .*-[abc]$/, continues],
     [
       /^outage of us-east-1$/,
-      /^(?!.*(eu-west-1|(reads|writes) unavailable|until repair|served|waited)).*replica in us-east-1 lagged by up to 2\d/,
+      /^(?!.*(eu-west-1|(reads|writes) unavailable|until the fault ends|served|waited)).*replica in us-east-1 lagged by up to 2\d/,
     ],
     [/^network partition between/, /^(?!.*unavailable).*replica in eu-west-1 lagged by up to 2\d/],
     [/./, keepsWrites],

@@ -10,6 +10,7 @@ import type { Case, Scenario } from "../engine/scenario.ts";
 import { isObject } from "../inputs/parsing.ts";
 import type { Entry } from "./entry.ts";
 import { answerMetrics, boundedMetrics, findBoundedMetric } from "./expect/metrics.ts";
+import { listSystemsWithCheck } from "./expect/unavailable-checks.ts";
 import type { FileSetup } from "./file-setup.ts";
 import { limits } from "./limits.ts";
 import { answerPartSchema, answerSchema } from "./schema/schema.ts";
@@ -72,7 +73,11 @@ function checkName(entry: Entry, name: string, cases: readonly Case[], others: r
       `unknown tenant "${tenant}"${tenants.length > 0 ? didYouMean(tenant, tenants) : ""}`,
     );
   if (findBoundedMetric(metric!) !== undefined) return;
-  const valid = [...others, ...Object.keys(boundedMetrics)];
+  if (listSystemsWithCheck(name).length > 0)
+    entry.fail(
+      `"${name}" is a check that no case expects: add it to expect.holds, or show the column lost or consistency`,
+    );
+  const valid = [...new Set([...others, ...Object.keys(boundedMetrics)])];
   entry.fail(`unknown metric "${metric}"${didYouMean(metric!, valid)}`);
 }
 

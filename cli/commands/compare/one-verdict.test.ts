@@ -90,13 +90,11 @@ cases:
     readColumn(scorecard, heading)
       .map((text) => text ?? "–")
       .join();
-  t.regex(read("Write outage in east"), /^60\.\d s,–$/);
-  t.regex(read("Write outage in west"), /^60\.\d s,–$/);
-  t.regex(read("Write outage, majority side"), /^–,18\.\d s$/);
-  t.regex(read("Write outage, minority side"), /^–,59\.\d s$/);
-  t.is(read("Requests not served in east"), "100 %,–");
-  t.is(read("Requests not served, majority side"), "–,None");
-  t.is(read("Requests not served, minority side"), "–,100 %");
+  t.regex(read("Write outage in east"), /^60\.\d s,59\.\d s$/);
+  t.regex(read("Write outage in west"), /^60\.\d s,18\.\d s$/);
+  t.is(read("Not served while partitioned in east"), "100 %,100 %");
+  t.is(read("Not served while partitioned in west"), "100 %,None");
+  t.deepEqual(scorecard.notes, []);
 });
 
 test("the oracle reports a fact, a label and a verdict that differ", async (t) => {
@@ -157,6 +155,7 @@ test("a side without a proven outage shows none, although one is possible", asyn
   t.true(majority.possibleOutage! >= 250_000);
   const scorecard = createRunScorecard(run.result);
   t.deepEqual(readColumn(scorecard, "Write outage, majority side"), ["None seen"]);
+  t.deepEqual(scorecard.notes, ["The majority side was zones b and c."]);
 });
 
 test("a partition without a majority is not called too short for a failover", async (t) => {

@@ -24,6 +24,7 @@ import { capitalize, lowerFirst } from "../../../properties/outcome/findings.ts"
 import { describeRecurrences } from "../../../properties/outcome/incidents.ts";
 import { findEarlyStop, type OutcomeEntry } from "../../../properties/outcome/outcome.ts";
 import type { CaseFacts, LeadershipFacts } from "../../../properties/results/case-facts.ts";
+import { getCaseLabel } from "../../../properties/results/lead.ts";
 import type { Measures } from "../../../properties/results/measure.ts";
 import { getMetrics } from "../../../properties/results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../../../properties/results/run-result.ts";
@@ -57,7 +58,10 @@ export function listCaseRows(
     cases: [onlyCase],
     figures: result.lead?.metrics ?? result.figures,
   }).filter((name) => !isInStandardRows(name, facts) && metrics[name] !== price);
+  // A scenario's own answer says what it simulates, but the name of a file does not.
+  const needsName = result.descriptionHash !== undefined && result.subject === undefined;
   return [
+    ...(needsName ? [["system", getCaseLabel(result, onlyCase)] as const] : []),
     ...listAvailability(onlyCase, facts),
     ...listFindingRows(onlyCase, isBrief ? 1 : undefined),
     ...listStreamProgress(metrics),

@@ -192,7 +192,7 @@ faults: [{at: 1s, outage: west, for: 3s}]`,
     `systems: [dynamodb, postgresql]
 workload: {rate: 60/s, clients: 1}
 faults: [{at: 1s, kill: leader, for: 6s}, {at: 1s, kill: followers, for: 6s}]`,
-    /was killed.*Times or targets differ/,
+    /was killed.*The faults differ/,
     /dynamodb: [\d.]+ % of requests failed \(the retry quota/,
     /^(?!(.*dynamodb: [\d.]+ % of requests failed){2})/,
   ],

@@ -84,7 +84,7 @@ test.serial(
   async (t) => {
     const text = await print(t, "run f.yaml --seed 1", `${crash}\nmetrics: [writeLatencyP50]`);
     t.regex(text, /case \| write p50 \| requests failed \| longest wait \| write outage\n/);
-    t.regex(text, /postgres:on \| [12]\.\d\d ms \| [\d.]+ %/);
+    t.regex(text, /postgres:on \| [12]\.\d\d ms if served \| [\d.]+ %/);
   },
 );
 
@@ -126,5 +126,14 @@ test.serial("the longest wait of interactive transactions is that of a whole one
 workload: { rate: 30/s, requests: interactive-transaction, isolation: serializable, keys: 3, items: 3 }
 duration: 4s`;
   const text = (await print(t, "run f.yaml --seed 11", file)).replaceAll(/\s+/g, " ");
-  t.regex(text, /longest wait 1\.01 s for a transaction/);
+  t.regex(text, /system postgres requests .* longest wait 1\.01 s for a transaction/);
+});
+
+test.serial("metrics rejects a check that no case expects, and says what to do", async (t) => {
+  const { type } = createCatalogCli(t, {
+    "f.yaml": "systems: [postgres]\nmetrics: [linearizable]",
+  });
+  const { code, err } = await type("run", "f.yaml");
+  t.is(code, 254);
+  t.regex(err, /"linearizable" is a check that no case expects: add it to expect\.holds/);
 });

@@ -90,7 +90,7 @@ function describeFaults(result: RunResult): readonly string[] {
   const scope =
     schedules.size === 1
       ? `Machines are named as in ${label}`
-      : `This is ${label}. Times or targets differ between the cases`;
+      : `This is ${label}. The faults differ between the cases`;
   return [`${describeSchedule(main.faults)} (${scope}.)`];
 }
 

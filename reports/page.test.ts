@@ -109,7 +109,7 @@ test("with several cases, the summary compares the scenario's metrics", (t) => {
     })),
   });
   const [, picture = ""] = / id="cases-figures"([\s\S]*?)<\/table>/.exec(page) ?? [];
-  t.regex(picture, /two serving leaders[\s\S]*0\sµs[\s\S]*250\sms/);
+  t.regex(picture, /two serving leaders[\s\S]*None[\s\S]*250\sms/);
   t.is(picture.match(/data-heading="[^"]*(two serving leaders|none such)"/gi)?.length, 2);
 });
 

@@ -16,6 +16,7 @@ import { renderCollapsedPanel } from "./layout/collapsed-panel.ts";
 import { type PageOptions, renderChartPage } from "./layout/html-page.ts";
 import { renderInputsPanel } from "./layout/inputs-panel.ts";
 import { type LeadSection, renderLeadSection } from "./lead/lead-section.ts";
+import { renderWarnings } from "./panels/announcements.ts";
 import { renderBanner, renderReplay, renderRunFacts } from "./panels/banner.ts";
 import { renderBillSection } from "./panels/bill.ts";
 import { renderCaseSection } from "./panels/case-section.ts";
@@ -47,6 +48,7 @@ export function renderReport(
     (cases.length > 1 || result.baseline) &&
       markup`<section id="cases" aria-label="Summary">${renderCaseSummary(result, cases)}</section>`,
     lead?.content,
+    cases.length > 1 && renderWarnings(result.cases),
     recording.leastRun && renderFailureExplanation(recording.leastRun, result),
     renderReplay(result, recording.inputs),
     renderDetails(recording, cases, lead),

@@ -10,7 +10,11 @@ import { type Cell, indented, type Paint, renderColumns, renderParagraph } from 
 
 /** A cell wraps only if it is longer than this. */
 const cellWidth = 17;
-const narrowCellWidth = 15;
+/** The widths at which cells and names wrap, if that lets every problem fit. */
+const narrowWidths = [
+  [15, Infinity],
+  [10, 26],
+] as const;
 /** Names wrap to leave this much room for the other columns. */
 const reservedWidth = 52;
 
@@ -28,18 +32,20 @@ export function renderScorecardText(
   const share = isGrid
     ? Math.max(cellWidth, Math.floor(width / (columns.length + 1)) - 3)
     : undefined;
-  const names = measureColumn(
-    subject,
-    rows.map(({ name }) => name),
-    share ?? Math.max(cellWidth, width - reservedWidth),
-  );
+  const measureNames = (max = Infinity) =>
+    measureColumn(
+      subject,
+      rows.map(({ name }) => name),
+      share ?? Math.min(max, Math.max(cellWidth, width - reservedWidth)),
+    );
+  let names = measureNames();
   const all = columns.map((heading, index) => {
     const texts = rows.map(({ cells }) => formatCell(cells[index]));
     return { index, texts, ...measureColumn(heading, texts, share ?? cellWidth) };
   });
   // The symbols take two characters, and the last column needs no padding.
-  const getSpare = (chosen: typeof all) =>
-    chosen.reduce((rest, each) => rest - each.width, width - names.width);
+  const getSpare = (chosen: typeof all, first = names) =>
+    chosen.reduce((rest, each) => rest - each.width, width - first.width);
   const uniform =
     getSpare(all) >= 0 || rows.length < 2
       ? []
@@ -48,17 +54,23 @@ export function renderScorecardText(
     rows.some(({ cells }) => isProblem(cells[index]));
   const varied = all.filter((each) => !uniform.includes(each));
   let shown: typeof all = [];
-  for (const column of varied)
-    if (shown.length === 0 || getSpare([...shown, column]) >= 0) shown.push(column);
-  let omitted = varied.filter((each) => !shown.includes(each) && hasProblem(each));
-  if (omitted.length > 0 && !isGrid) {
-    // Every problem may still fit if cells wrap earlier, and columns of good results give way.
-    const isGood = ({ index }: (typeof all)[number]) =>
-      rows.some(({ cells }) => cells[index]?.tone === "good");
+  let omitted: typeof all = [];
+  // Related columns are neighbors, so no problem overtakes another.
+  for (const column of varied) {
+    const fits = omitted.length === 0 && getSpare([...shown, column]) >= 0;
+    if (fits || shown.length === 0) shown.push(column);
+    else if (hasProblem(column)) omitted.push(column);
+  }
+  // Every problem may still fit if cells wrap earlier, and columns of good results give way.
+  const isGood = ({ index }: (typeof all)[number]) =>
+    rows.some(({ cells }) => cells[index]?.tone === "good");
+  for (const [maxCell, maxName] of narrowWidths) {
+    if (omitted.length === 0 || isGrid) break;
     const narrow = varied
       .filter((each) => hasProblem(each) || (shown.includes(each) && !isGood(each)))
-      .map((each) => ({ ...each, ...measureColumn(each.heading, each.texts, narrowCellWidth) }));
-    if (getSpare(narrow) >= 0) [shown, omitted] = [narrow, []];
+      .map((each) => ({ ...each, ...measureColumn(each.heading, each.texts, maxCell) }));
+    const first = measureNames(maxName);
+    if (getSpare(narrow, first) >= 0) [names, shown, omitted] = [first, narrow, []];
   }
   const sized = [names, ...shown];
   for (const goal of ["cells", "twoLines", "oneLine"] as const)

@@ -129,16 +129,25 @@ function describeSideOutage(sides: readonly SideFacts[]): ScorecardCell | undefi
   return formatOutageCell(isWholeSide ? outage : longest);
 }
 
-/** Has a column for all clients only if the columns of the sides would leave something out. */
+/** True if the columns of the sides show the case's longest outage. */
+function isCoveredBySides(result: MeasuredCase): boolean {
+  const [sides, longest] = [listSides(result), findLongestOutage(getCaseFacts(result))];
+  return (
+    sides.length > 0 &&
+    (!longest || sides.some(({ outage }) => outage && overlaps(outage, longest)))
+  );
+}
+
+/** The column for all clients has only what the columns of the sides leave out. */
 export function listOutageColumns(cases: readonly MeasuredCase[]): readonly Column[] {
-  const needsOverall = cases.some((each) => {
-    const facts = getCaseFacts(each);
-    const longest = findLongestOutage(facts);
-    if (!facts.sides?.length) return describeOutageCell(each) !== undefined;
-    return longest && !facts.sides.some(({ outage }) => outage && overlaps(outage, longest));
-  });
+  const overall: Column = cases.some(isCoveredBySides)
+    ? {
+        ...outageColumn,
+        describe: (it) => (isCoveredBySides(it) ? undefined : describeOutageCell(it)),
+      }
+    : outageColumn;
   return [
-    ...(needsOverall ? [outageColumn] : []),
+    ...(cases.some(overall.describe) ? [overall] : []),
     ...listSideNames(cases).map((it) => createSideColumn("Write outage", it, describeSideOutage)),
   ];
 }
@@ -154,9 +163,10 @@ export function createUnservedColumn(name: string, access?: "reads" | "writes"):
     const sum = (field: "sent" | "served") => counts.reduce((total, it) => total + it[field], 0);
     if (sum("sent") === 0) return undefined;
     const detail = `of ${countText(sum("sent"))} while partitioned`;
-    return sum("served") === sum("sent")
-      ? { tone: "good", text: "None", detail }
-      : { tone: "degraded", text: shareText(1 - sum("served") / sum("sent")), detail };
+    const isServed = sum("served") === sum("sent");
+    const text = isServed ? "None" : shareText(1 - sum("served") / sum("sent"));
+    // As a default column, it only divides the problem that the other columns show.
+    return { ...(access && { tone: isServed ? "good" : "degraded" }), text, detail };
   });
 }
 

@@ -20,11 +20,12 @@ import { guaranteeNames } from "./consistency.ts";
 import {
   countFailures,
   describeReadOutage,
+  describeStaleness,
   describeUnsent,
   groupFailures,
   sumFailures,
 } from "./fact-text.ts";
-import { formatProblem, lowerFirst } from "./findings.ts";
+import { capitalize, formatProblem, lowerFirst } from "./findings.ts";
 import { isAssumed } from "./lag-text.ts";
 import { isProblem, type ScorecardCell, type ScorecardColumn } from "./scorecard.ts";
 import { describeThrottlingCauses } from "./throttling-text.ts";
@@ -86,7 +87,10 @@ const describeReads: Describe = (result) => {
     const brief = formatProblem({ text: lowerFirst(cell.text), cause: cell.detail! });
     return { ...cell, brief: brief.replace(guaranteeNames["strong-reads"], "no stale reads") };
   }
-  return cell;
+  const { staleness } = getCaseFacts(result);
+  return staleness && cell?.text === capitalize(describeStaleness(staleness))
+    ? { ...cell, brief: `${shareText(staleness.share)} stale` }
+    : cell;
 };
 
 const describeLoss: Describe = (result) => {

@@ -61,13 +61,17 @@ function listHarmColumns(run: RunResult, names: readonly string[]): readonly Col
   const covered = new Set(
     names.flatMap((each) => toStandardMetric(each).split("|")).map(classifyMetric),
   );
+  const losses = listMetricColumns(
+    run,
+    names.filter((name) => findMetricRecord(name)?.isDamage),
+  );
   return listStandardColumns(cases).filter((column) =>
     cases.some((each) => {
       const cell = column.describe(each);
       if (!isProblem(cell)) return false;
       const kind = classifyColumn(column);
       if (cell!.tone !== "bad") return !isLesson(run) && !covered.has(kind);
-      if (kind === "loss") return !covered.has(kind);
+      if (kind === "loss") return !losses.some(({ describe }) => describe(each)?.tone === "bad");
       // Lost writes explain why the history is not consistent.
       return !expectsFailure(each) && standardColumns.lost.describe(each)?.tone !== "bad";
     }),
@@ -84,7 +88,7 @@ function classifyColumn(column: Column): string {
 function classifyMetric(name: string): string | undefined {
   if (/^(requestsServed|requestsFailed|longestWait|longestOutage)$/.test(name))
     return "availability";
-  if (/^(lost|acknowledgedRolledBack)$/.test(name)) return "loss";
+  if (name === "lost") return "loss";
   if (/^(requestsThrottled|throttledShare|throttling)$/.test(name)) return "throttling";
   if (/^(consistency|stale(Reads|EventualReadShare|Queries))$/.test(name)) return "staleness";
   return /^lag$|LagMax$/.test(name) ? "lag" : undefined;

@@ -4,14 +4,16 @@ import { getCaseFacts } from "../facts/stored-facts.ts";
 import { listScenarioMetrics, selectMetrics } from "../metrics/metric-labels.ts";
 import { examineCase, findEarlyStop } from "../outcome/case-outcome.ts";
 import { isControlRun } from "../outcome/expectations.ts";
+import { createRunScorecard } from "../outcome/run-scorecard.ts";
 import { getCaseLabel } from "../results/lead.ts";
 import { getMetrics, toStandardMetric } from "../results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../results/run-result.ts";
-import type { CaseSample, SampleMeasure } from "../results/study-result.ts";
+import type { CaseSample, SampleCell, SampleMeasure } from "../results/study-result.ts";
 import { listFindings, toSampleMeasure } from "./findings.ts";
 import { sampleCells } from "./study-cells.ts";
 
 export function sampleCases(result: RunResult): CaseSample[] {
+  const chosen = result.lead?.metrics?.length ? createRunScorecard(result).columns : undefined;
   return result.cases.map((each, index) => {
     const label = getCaseLabel(result, each);
     // All files have the same key metrics, and every system in a file is a subject.
@@ -24,6 +26,7 @@ export function sampleCases(result: RunResult): CaseSample[] {
     const keyMetrics = [...new Set([...shown, ...((isFile && sample.keyMetrics) || [])])];
     return {
       ...sample,
+      ...(chosen && sample.cells && { cells: keepColumns(sample.cells, chosen) }),
       ...(cost !== undefined && {
         metrics: { ...sample.metrics, firstMonthCost: { value: cost, unit: "$" } },
       }),
@@ -34,6 +37,13 @@ export function sampleCases(result: RunResult): CaseSample[] {
     };
   });
 }
+
+/** A scenario that names its metrics has the columns of its run instead of the standard ones. */
+const keepColumns = (cells: readonly SampleCell[], headings: readonly string[]) =>
+  cells.map(
+    ({ isStandard: _, ...cell }): SampleCell =>
+      headings.includes(cell.heading) ? { ...cell, isStandard: true } : cell,
+  );
 
 export function sampleCase(result: CaseResult): CaseSample {
   const { name, mergedCases, system, verdict, properties, deadline, fingerprint } = result;

@@ -106,7 +106,11 @@ export function summarizeOutcome(
       : { tone, label: text, detail: effect.text };
   };
   const metrics = { leadMetrics, ...(effect && { answerMetric: effect.metric }) };
-  const subject = isAnswer ? effect.metric : leadMetrics.find((name) => keyMetrics.includes(name));
+  // The worst run follows the answer, unless the scenario asks about another metric that showed harm.
+  const followsAnswer = isAnswer && (asked.length === 0 || keyMetrics.includes(effect.metric));
+  const subject = followsAnswer
+    ? effect.metric
+    : leadMetrics.find((name) => keyMetrics.includes(name));
   const { main, point, seed } = (isMinor && findWorstIn(subjects, subject, gravest)) || gravest;
   if (main === undefined) {
     const name = subject ?? leadMetrics[0] ?? "";

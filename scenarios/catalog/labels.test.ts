@@ -4,6 +4,7 @@ import { loadAllScenarios } from "../../cli/catalog/catalog.ts";
 import { importChecks, renderChecksPage } from "../../cli/checks-page.test-helper.ts";
 import { getSystemChecks } from "../../properties/contracts/system-checks.ts";
 import { findMetricRecord } from "../../properties/metrics/metric-labels.ts";
+import { isColumnName } from "../../properties/outcome/case-cells.ts";
 
 const loadScenarios = () => loadAllScenarios({ scenarios: new URL("./", import.meta.url) });
 
@@ -12,7 +13,7 @@ test("every metric that a named scenario shows by default has a record", async (
     const checks = cases.flatMap(({ expect }) => expect.map(({ property }) => property.name));
     return [...Object.values(figures).flat(), ...(lead?.metrics ?? [])]
       .flatMap((name) => name.split("|"))
-      .filter((name) => !checks.includes(name) && !name.includes("-"));
+      .filter((name) => !checks.includes(name) && !isColumnName(name) && !name.includes("-"));
   });
   t.true(names.length > 100);
   t.deepEqual(

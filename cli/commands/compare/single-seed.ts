@@ -119,6 +119,8 @@ function renderText(io: Io, { flags, seedFrom }: CompareRequest, comparison: Com
   const render = (texts: readonly string[]) =>
     texts.map((text) => renderParagraph(text, width)).join("");
   const scorecard = createScorecard(comparison);
+  // The conclusion has the CP and AP labels, which would crowd out columns here.
+  const rows = scorecard.rows.map((row, index) => ({ ...row, name: systems[index]!.name }));
   const departures = [
     ...notes.map((note) => `${capitalize(note)}.`),
     describeInapplicableFaults(systems) ?? [],
@@ -140,7 +142,7 @@ function renderText(io: Io, { flags, seedFrom }: CompareRequest, comparison: Com
   return [
     renderParagraph(title, width, paint.bold) + render([question]),
     flags.verbose && renderDetails(comparison, paint, width),
-    renderScorecardText(scorecard, paint, width),
+    renderScorecardText({ ...scorecard, rows }, paint, width),
     render([
       [
         ...scorecard.notes,

@@ -45,10 +45,10 @@ answer:
   t.regex(first!, /class="lesson"><p><b>A crash left writes unavailable/);
   t.deepEqual(listMatches(first!, /<figcaption><b>(.*?)</g), ["crash", "calm"]);
   const columns = listMatches(first!, /scope="col">(.*?)</g);
-  t.true(columns.includes("Longest write outage"));
+  t.true(columns.includes("Write outage"));
   t.false(columns.includes("Consistency") || columns.includes("Lost writes"));
-  t.regex(second!, /scope="col">Write p50</, "a single case has its key metrics");
-  t.notRegex(second!, /scope="col">Throttled</);
+  t.regex(second!, /scope="col">Longest wait</, "a single case has the default columns");
+  t.notRegex(second!, /scope="col">Requests throttled</);
   t.regex(second!, /<svg class="chart"/);
 });
 

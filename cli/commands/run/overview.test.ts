@@ -50,7 +50,10 @@ test("npm start answers the five topics briefly and writes only pages, and each 
   );
   t.true(lines <= 16 * coreScenarios.length, out);
   t.true(measure("o") <= 12e6);
-  t.regex(text, /DynamoDB gave up availability \(CP\), Dynamo gave up consistency \(AP\)/);
+  t.regex(
+    text,
+    /DynamoDB rejected the minority side's writes \(CP\)\. Dynamo and Cassandra accepted/,
+  );
   t.regex(blocks.at(-2)!, /^ {2}case .* throttled\n/m);
   t.notRegex(blocks[0]!, /^ {2}case .* throttled\n/m);
   const page = read("o/overview.html");
@@ -62,13 +65,17 @@ test("npm start answers the five topics briefly and writes only pages, and each 
 
 test("the labels of cp-vs-ap change with the run", async (t) => {
   const { text } = await withFiles(t).run("run cp-vs-ap --seed 1 --no-report --reads eventual");
-  t.regex(text, /DynamoDB \(neither\)/);
+  t.regex(text, /DynamoDB gave up both availability and consistency/);
 });
 
 test("a comparison fits one screen, and names CP and AP", async (t) => {
-  const { out, lines } = await withFiles(t).run("compare network-partition --seed 1");
+  const { out, text, lines } = await withFiles(t).run("compare network-partition --seed 1");
   t.true(lines <= 45, out);
-  t.regex(out, /^▲ dynamodb \(CP\) .*\n(.*\n)+▲ dynamo \(AP\) (.*\n)+✖ relational:local/m);
+  t.regex(
+    text,
+    /dynamodb, [^.]* gave up availability \(CP\).* dynamo [^.]*gave up consistency \(AP\)/,
+  );
+  t.regex(out, /^✖ relational:local/m);
 });
 
 test("several files have the results of their own runs, and the worst verdict", async (t) => {
@@ -129,7 +136,10 @@ faults: [{ at: 1s, partition: [east, west], for: 8s }]
 duration: 10s`,
   });
   for (const command of ["run", "compare"])
-    t.regex((await run(`${command} a.yaml --no-report`)).text, /LOCAL_QUORUM \(AP\)/);
+    t.regex(
+      (await run(`${command} a.yaml --no-report`)).text,
+      /LOCAL_QUORUM (gave up consistency )?\(AP\)/,
+    );
 });
 
 test("an overview names an override, and a study says that a setting changed nothing", async (t) => {

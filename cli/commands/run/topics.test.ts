@@ -47,7 +47,7 @@ test.serial("a study of the hot key's shards concludes about throttling", async 
   const line =
     "run hot-partition-throttling --vary workload.shards=1,4 --seed 1 --no-report --jobs 1";
   const { out } = await createCatalogCli(t).type(...line.split(" "));
-  t.regex(out, /^outcome: .*Attempts throttled was \d+(\.\d)? % .* and 0 % at 4/m);
+  t.regex(out, /^outcome: .*Attempts throttled was \d+(\.\d)? % .* and none at 4/m);
 });
 
 function createTopicCli(t: ExecutionContext, files: Record<string, string> = {}) {
@@ -74,13 +74,13 @@ test.serial(
     const run = createTopicCli(t, { "copy.yaml": await readTopic(name) });
     for (const scenario of [name, "copy.yaml"]) {
       const out = await run(`run ${scenario} --vary workload.shards=2,4`);
-      t.deepEqual(out.match(/^. \S.*shards=\d +0 %/gm)?.map(collapseSpaces), [
-        " workload.shards=2 0 %",
-        " workload.shards=4 0 %",
+      t.deepEqual(out.match(/^. \S.*shards=\d +none/gm)?.map(collapseSpaces), [
+        " workload.shards=2 none",
+        " workload.shards=4 none",
       ]);
       t.regex(
         out,
-        /^outcome: . Attempts throttled did not change with workload.shards: it was 0 %/m,
+        /^outcome: . Attempts throttled did not change with workload.shards: it was none/m,
       );
       const { points } = JSON.parse(await run(`run ${scenario} --vary table.wcu=3000,4000 --json`));
       t.is(points.length, 4);

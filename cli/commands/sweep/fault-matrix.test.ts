@@ -44,8 +44,11 @@ test("shards merge into the whole matrix, and a missing one is not a pass", asyn
   for (const shard of [1, 2]) await run(`sweep a.yaml --jobs 1 --shard ${shard}/2 --out ${shard}`);
   t.deepEqual((await json("merge 1/results.jsonl 2/results.jsonl")).matrix, whole.matrix);
   t.is((await run("merge 1/results.jsonl")).code, 2);
-  // A failover is marked as in its own run, although the writes resume.
-  t.regex((await run("merge 1/results.jsonl 2/results.jsonl")).out, /^▲ crash.* storage-a\b/m);
+  // A failover is shown as in its own run, although the writes resume.
+  t.regex(
+    (await run("merge 1/results.jsonl 2/results.jsonl")).out,
+    /^ {2}crash.* storage-a\b.*unavailable for/m,
+  );
 });
 
 test("an outage until the repair fails survives without any limit", async (t) => {

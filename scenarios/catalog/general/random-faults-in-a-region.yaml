@@ -1,6 +1,6 @@
 # This is `random-faults` on a whole Region. Two storage nodes per zone host six partitions, so replication groups share
 # machines, which tests the guarantees between nodes.
-question: Do acknowledged writes survive random faults across a whole Region, and do strong reads stay linearizable?
+question: Do writes survive random faults across a whole Region, and do strong reads stay linearizable?
 source: swarm testing (Groce et al. 2012); DynamoDB's paper (ATC '22), §5.4, §6 (failure injection)
 
 systems: [dynamodb]

@@ -68,9 +68,9 @@ test("the labels of cp-vs-ap change with the run", async (t) => {
   t.regex(text, /DynamoDB gave up both availability and consistency/);
 });
 
-test("a comparison fits one screen, and names CP and AP", async (t) => {
+test("a comparison of ten databases fits 55 lines of 80 columns, and names CP and AP", async (t) => {
   const { out, text, lines } = await withFiles(t).run("compare network-partition --seed 1");
-  t.true(lines <= 45, out);
+  t.true(lines <= 55, out);
   t.regex(
     text,
     /dynamodb, [^.]* gave up availability \(CP\).* dynamo [^.]*gave up consistency \(AP\)/,

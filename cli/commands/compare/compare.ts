@@ -79,8 +79,7 @@ const examples = formatExamples(
     command: "npx quorate compare cp-vs-ap --systems dynamodb,dynamo --seed 7",
     output: [
       "…",
-      "▲ dynamodb (CP) … linearizable …",
-      "▲ dynamo (AP) … stale …",
+      "dynamodb gave up availability (CP). dynamo gave up consistency (AP).",
       "…",
       "report: store/compare-cp-vs-ap/…",
       "…",

@@ -131,6 +131,12 @@ function readSummaryTable({ folder }: StoredRun): string {
   return extractText(/aria-label="Scorecard">(.*?)<\/table>/s.exec(html)![1]!);
 }
 
+/** Returns the figure of a cell, without its detail. A column that is absent has none. */
+function readSummaryCell({ folder }: StoredRun, heading: string): string {
+  const html = readFileSync(join(folder, "report.html"), "utf8");
+  return extractText(new RegExp(`data-heading="${heading}"><b>(.*?)</b>`).exec(html)?.[1] ?? "");
+}
+
 function assertRequests(t: ExecutionContext, run: StoredRun, expected: RequestCounts): void {
   const [{ facts, measures }] = run.result.cases as [CaseResult];
   const { total, served, failures } = facts!.requests!;
@@ -142,15 +148,12 @@ function assertRequests(t: ExecutionContext, run: StoredRun, expected: RequestCo
   const [row = ""] =
     / requests [\d,]+ of [\d,]+ served(, [\d,]+ \w+ \(.*?\))*/.exec(run.text) ?? [];
   t.regex(row, new RegExp(` ${formatCount(expected.served)} of ${formatCount(expected.total)} `));
-  const summary = readSummaryTable(run);
+  const unserved = (expected.total - expected.served - expected.throttled) / expected.total;
+  assertPercent(t, readSummaryCell(run, "Requests failed"), /([\d.]+) %/, unserved);
+  const throttled = expected.throttled / expected.total;
+  assertPercent(t, readSummaryCell(run, "Requests throttled"), /^\W*([\d.]+) %/, throttled);
   for (const name of requestResults) {
     const count = expected[name];
-    assertPercent(
-      t,
-      summary,
-      new RegExp(`([\\d.]+) % ?${name === "served" ? "of" : name}`),
-      count / expected.total,
-    );
     if (name === "served") continue;
     const matching = failures.filter(({ cause }) => cause === name);
     t.is(

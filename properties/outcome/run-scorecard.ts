@@ -161,7 +161,8 @@ function createRow(run: RunResult, result: CaseResult, columns: readonly Column[
   ];
   const label = getCaseLabel(run, result) + (number ? "" : ", no faults");
   return {
-    name: withCapLabel(label, run.lead?.metrics?.length ? undefined : cap),
+    // A scenario's own answer says what each case gave up.
+    name: withCapLabel(label, isLesson(run) && run.lead?.metrics?.length ? undefined : cap),
     detail: details.filter(Boolean).join("; "),
     link: number ? `#case-${number}` : undefined,
     cells: columns.map(({ describe }) => (absence ? undefined : describe(result))),

@@ -100,7 +100,8 @@ function writeHeadline(systems: readonly ComparedSystem[]): string {
   if (systems.length === 0) return "None of these databases completed the workload.";
   const findings = systems.flatMap((system) =>
     listSacrifices(getColumnResult(system)).map((text, rank) => ({
-      name: system.name,
+      // The asterisk refers to the note about an assumed setting.
+      name: system.name + (system.control?.decides.length ? "*" : ""),
       text,
       rank,
     })),

@@ -1,5 +1,6 @@
 /** Renders the scorecard of a comparison as a standalone SVG file. */
 
+import { standardColumns } from "../../properties/outcome/case-cells.ts";
 import type { Scorecard, ScorecardCell, ScorecardRow } from "../../properties/outcome/scorecard.ts";
 import type { ComparedSystem, Comparison } from "../../properties/results/comparison-result.ts";
 import { createScorecard } from "../comparison/scorecard.ts";
@@ -22,17 +23,23 @@ const maxColumns = 4;
 export function renderScorecardFile(comparison: Comparison): string {
   const { systems, shared } = separateSharedSettings(comparison.systems);
   const { columns, rows, notes, ...scorecard } = createScorecard({ ...comparison, systems });
+  // The outages, consistency and lost writes matter most, and are next to each other.
+  const end = Math.max(maxColumns, columns.indexOf(standardColumns.lost.heading) + 1);
+  const select = <Item>(items: readonly Item[]) => items.slice(end - maxColumns, end);
   return drawScorecardFile(comparison.question, {
     ...scorecard,
-    columns: columns.slice(0, maxColumns),
-    rows: rows.map((row) => ({ ...row, cells: row.cells.slice(0, maxColumns).map(shortenCell) })),
+    columns: select(columns),
+    rows: rows.map((row) => ({ ...row, cells: select(row.cells).map(shortenCell) })),
     notes: [...notes, ...shared.map((setting) => `Every database has ${setting}.`)],
   });
 }
 
 /** A narrow cell has room for only the first two parts of its detail. */
 const shortenCell = (cell: ScorecardCell | undefined): ScorecardCell | undefined =>
-  cell && { ...cell, detail: cell.detail?.split("; ", 2).join("; ") };
+  cell && {
+    ...cell,
+    detail: cell.detail === "details" ? "" : cell.detail?.split("; ", 2).join("; "),
+  };
 
 /** A setting that every database has belongs in the footnote, not in every row. */
 function separateSharedSettings(systems: readonly ComparedSystem[]) {

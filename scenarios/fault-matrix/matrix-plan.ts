@@ -101,7 +101,7 @@ export async function planMatrix(
           ]
         : []),
       `Each fault lasted ${[...new Set(planned.map(({ hold, assumed }) => `${hold} s${assumed}`))].join(" or ")}.`,
-      `Not tried: ${skipped > 0 ? `${countOf(skipped, "fault")} on machines with the same roles as a tested one, ` : ""}${faults === "each" ? "two faults" : "other pairs, three faults"}, packet loss, clock faults, lost disks and overload.`,
+      `Not tried: ${skipped > 0 ? `${countOf(skipped, "fault")} on machines with the same roles as a tested one, ` : ""}${faults === "each" ? "pairs of faults" : "other pairs, three faults"}, packet loss, clock faults, lost disks and overload.`,
       ...(unused.length > 0 ? [`Not used from the file: ${unused.join(", ")}.`] : []),
     ],
   };

@@ -65,7 +65,7 @@ test("npm start answers the five topics briefly and writes only pages, and each 
 
 test("the labels of cp-vs-ap change with the run", async (t) => {
   const { text } = await withFiles(t).run("run cp-vs-ap --seed 1 --no-report --reads eventual");
-  t.regex(text, /DynamoDB gave up both availability and consistency/);
+  t.regex(text, /DynamoDB \(neither CP nor AP\)/);
 });
 
 test("a comparison of ten databases fits 55 lines of 80 columns, and names CP and AP", async (t) => {
@@ -161,7 +161,7 @@ test("a scorecard shows the longest lag once", async (t) => {
   });
   await run("run a.yaml b.yaml --seed 1 --out o");
   t.deepEqual(read("o/overview.html").match(/(?<="col">)[^<]*lag[^<]*/g), [
-    "Index lag max",
+    "Longest lag",
     "Index lag max",
   ]);
 });
@@ -197,7 +197,10 @@ faults: [{ at: 1s, partition: [a, [b, c]], for: 4s }]
 duration: 6s`,
   });
   for (const command of ["run", "compare"])
-    t.regex((await run(`${command} a.yaml --no-report`)).text, /✖ dynamodb \(CP\)/);
+    t.regex(
+      (await run(`${command} a.yaml --no-report`)).text,
+      /✖ dynamodb (\(CP\)|.* gave up availability \(CP\))/,
+    );
 });
 
 test("the row of a case that stopped early states a loss that is already known", async (t) => {

@@ -63,7 +63,8 @@ function findObstacle(state: MemberState): FailoverStatus | undefined {
   }
   if (primaryState.handingOverSince !== undefined) return { obstacle: "handover" };
   const [counted] = primaryState.counting;
-  const oldest = counted ?? primaryState.waiting[0];
+  // A linearizable read waits for a majority too, but delays no write.
+  const oldest = counted ?? primaryState.waiting.find(({ isRead }) => !isRead);
   if (oldest === undefined) return undefined;
   const concern = counted?.concern ?? "majority";
   if (needsDisk(state, concern) && journal.durableUpTo < oldest.upTo) return { obstacle: "disk" };

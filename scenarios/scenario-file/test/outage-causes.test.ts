@@ -152,3 +152,14 @@ duration: 20s`);
   );
   t.notRegex(text, /QUORUM can miss every replica/);
 });
+
+test("a write at w:1 does not wait for replication, although a linearizable read does", async (t) => {
+  const { outage } = await run(`systems: [mongodb:w:1]
+topology: { dataCenters: { east: 1, central: 1, west: 1 }, roundTrip: 40ms }
+workload: { rate: 15/s }
+faults: [{ at: 5s, partition: [east, [central, west]], for: 43s }]
+duration: 70s`);
+  const reasons = outage!.causes!.map(({ reason }) => reason);
+  t.true(reasons.includes("detection"));
+  t.false(reasons.includes("replication"));
+});

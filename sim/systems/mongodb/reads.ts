@@ -61,7 +61,7 @@ export function onRead(
   // Write a no-op and respond once it commits. The commit proves that this member is still the only
   // primary, and that a majority has the data that was read.
   const noOpTime = writeEntry(state, [], true, effects);
-  state.primaryState!.waiting.push({ upTo: noOpTime, to, response });
+  state.primaryState!.waiting.push({ upTo: noOpTime, to, response, isRead: true });
 }
 
 interface ReadResult {

@@ -126,6 +126,7 @@ export interface Waiter {
   readonly response: Response;
   /** When the wait for the write concern times out. Absent without a `wtimeout`. */
   readonly deadline?: LocalTime;
+  readonly isRead?: true;
 }
 
 export interface CountingWaiter extends Waiter {

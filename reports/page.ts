@@ -48,7 +48,7 @@ export function renderReport(
     (cases.length > 1 || result.baseline) &&
       markup`<section id="cases" aria-label="Summary">${renderCaseSummary(result, cases)}</section>`,
     lead?.content,
-    cases.length > 1 && renderWarnings(result.cases),
+    cases.length > 1 && renderWarnings(recording.cases.map((each) => each.result)),
     recording.leastRun && renderFailureExplanation(recording.leastRun, result),
     renderReplay(result, recording.inputs),
     renderDetails(recording, cases, lead),

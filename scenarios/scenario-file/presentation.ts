@@ -15,6 +15,14 @@ import type { FileSetup } from "./file-setup.ts";
 import { limits } from "./limits.ts";
 import { answerPartSchema, answerSchema } from "./schema/schema.ts";
 
+/** A study needs a metric to compare, so a column stands for the metric of the same harm. */
+const columnMetrics: ReadonlyMap<string, string> = new Map([
+  ["requestsFailed", "requestsServed"],
+  ["throttling", "throttledShare"],
+  ["majorityWritesNotServed", "majorityWritesServed"],
+  ["minorityWritesNotServed", "minorityWritesServed"],
+]);
+
 export function readPresentation(
   { metrics, answer, headline, labels, source, demonstration }: FileSetup["fields"],
   { lead, cases, name, file }: Scenario,
@@ -36,7 +44,7 @@ export function readPresentation(
   // The bounds of a demonstration say what it is about, so other metrics must not displace them.
   const usual = demonstration?.value && bounded.length > 0 ? [] : answerMetrics;
   const figures =
-    shown?.filter((it) => !columns.includes(it)).flatMap((it) => it.split("|")) ??
+    shown?.flatMap((it) => columnMetrics.get(it) ?? (columns.includes(it) ? [] : it.split("|"))) ??
     (file?.hasCases ? [...new Set([...bounded, ...usual])] : []);
   const changes = {
     ...(main && {

@@ -182,6 +182,14 @@ export const namedColumns: ReadonlyMap<string, Column> = new Map([
   ["minorityWritesNotServed", createUnservedColumn(", minority side", "writes")],
 ]);
 
+/** A study needs a metric to compare, so a column stands for the metric of the same harm. */
+export const columnMetrics: ReadonlyMap<string, string> = new Map([
+  ["requestsFailed", "requestsServed"],
+  ["throttling", "throttledShare"],
+  ["majorityWritesNotServed", "majorityWritesServed"],
+  ["minorityWritesNotServed", "minorityWritesServed"],
+]);
+
 /** True for the name of a column that is not also the name of a metric. */
 export const isColumnName = (name: string): boolean =>
   namedColumns.has(name) && !metricRecords.has(name);

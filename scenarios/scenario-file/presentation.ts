@@ -1,6 +1,6 @@
 /** Reads the keys that choose what the output says about a run. */
 
-import { isColumnName, namedColumns } from "../../properties/outcome/case-cells.ts";
+import { columnMetrics, isColumnName, namedColumns } from "../../properties/outcome/case-cells.ts";
 import { capitalize } from "../../properties/outcome/findings.ts";
 import { getCheckName } from "../../properties/results/check-aliases.ts";
 import { toStandardMetric } from "../../properties/results/metric-aliases.ts";
@@ -14,14 +14,6 @@ import { listSystemsWithCheck } from "./expect/unavailable-checks.ts";
 import type { FileSetup } from "./file-setup.ts";
 import { limits } from "./limits.ts";
 import { answerPartSchema, answerSchema } from "./schema/schema.ts";
-
-/** A study needs a metric to compare, so a column stands for the metric of the same harm. */
-const columnMetrics: ReadonlyMap<string, string> = new Map([
-  ["requestsFailed", "requestsServed"],
-  ["throttling", "throttledShare"],
-  ["majorityWritesNotServed", "majorityWritesServed"],
-  ["minorityWritesNotServed", "minorityWritesServed"],
-]);
 
 export function readPresentation(
   { metrics, answer, headline, labels, source, demonstration }: FileSetup["fields"],

@@ -71,7 +71,10 @@ export async function* checkOutcome({ file, cases, rerun }: FileRun) {
   const { omitted = [] } = await parseScenario(formatFile(file));
   const remaining = [...expectations];
   const systems = file.systems.map((each: FileData) =>
-    omitted.some(({ name }) => name === (each.label ?? each.system ?? each))
+    omitted.some(
+      ({ name }) =>
+        name === (each.label ? `${each.system} (${each.label})` : (each.system ?? each)),
+    )
       ? each
       : { ...(each.system ? each : { system: each }), expect: remaining.shift() },
   );

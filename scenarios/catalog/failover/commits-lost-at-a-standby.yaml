@@ -72,7 +72,7 @@ answer:
     text: An asynchronous primary acknowledges a commit before any standby has received it.
 headline: ["crash, asynchronous", "crash, synchronous"]
 picture: animation
-metrics: [acknowledgedRolledBack, longestOutage, staleEventualReadShare]
+metrics: [acknowledgedRolledBack, staleEventualReadShare]
 labels: { acknowledgedRolledBack: acknowledged writes lost }
 demonstration: true
 

@@ -6,7 +6,7 @@ test("a zone that is unavailable without faults is not unavailable until the fau
   const down = [{ ...throttled[0], share: 1 }];
   t.is(
     describeUnavailableZones(throttled),
-    "50\u00a0% of requests not served until the fault ends for writes",
+    "50\u00a0% of requests not served for writes until the fault ends",
   );
   t.is(
     describeUnavailableZones(throttled, throttled, throttled),
@@ -14,6 +14,6 @@ test("a zone that is unavailable without faults is not unavailable until the fau
   );
   t.is(
     describeUnavailableZones(down, down, throttled),
-    "unavailable until the fault ends for writes",
+    "unavailable for writes until the fault ends",
   );
 });

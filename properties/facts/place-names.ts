@@ -37,9 +37,9 @@ export function describeUnavailableZones(
   const partial = zones.filter(({ share = 1 }) => share < 1);
   const percent = partial.reduce((sum, { share }) => sum + 100 * share!, 0) / partial.length;
   return [
-    whole.length > 0 && `unavailable${describeEnd(whole)}${nameClients(whole, all)}`,
+    whole.length > 0 && `unavailable${nameClients(whole, all)}${describeEnd(whole)}`,
     partial.length > 0 &&
-      `${Math.ceil(percent)}\u00a0% of requests not served${describeEnd(partial)}${nameClients(partial, all)}`,
+      `${Math.ceil(percent)}\u00a0% of requests not served${nameClients(partial, all)}${describeEnd(partial)}`,
   ]
     .filter(Boolean)
     .join("; ");

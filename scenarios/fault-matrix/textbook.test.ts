@@ -3,17 +3,15 @@ import { parseScenario } from "../scenario-file/scenario-file.ts";
 import { runFaultMatrix } from "./run-matrix.ts";
 
 const none = /^no effect/;
-const stops = /^(\d+ writes? lost; )?unavailable until the fault ends(;|$| for writes)/;
+const stops = /^(\d+ writes? lost; )?unavailable( for writes[^;]*)? until the fault ends(;|$)/;
 const stopsAll =
-  /^(\d+ writes? lost; )?unavailable until the fault ends( for writes| for reads in [^;]* and all writes)?(;|$)/;
-const stopsWrites =
-  /^unavailable until the fault ends for writes($|;(?!.*(unavailable|not served) until))/;
-const continues = /^(?!.*(unavailable until|too few))/;
+  /^(\d+ writes? lost; )?unavailable( for writes| for reads in [^;]* and all writes)? until the fault ends(;|$)/;
+const stopsNoOthers = "($|;(?!.*(unavailable|not served)[^;]* until the fault ends))";
+const stopsWrites = new RegExp(`^unavailable for writes until the fault ends${stopsNoOthers}`);
+const continues = /^(?!.*(unavailable[^;]* until the fault ends|too few))/;
 const keepsWrites = /^(?!.*lost)/;
 const stopsOnly = (place: string) =>
-  new RegExp(
-    `^unavailable until the fault ends (for writes )?in (zone )?${place}($|;(?!.*(unavailable|not served) until))`,
-  );
+  new RegExp(`^unavailable (for writes )?in (zone )?${place} until the fault ends${stopsNoOthers}`);
 
 /** The answers come from each system's paper or manual. Every row that matches must have the summary. */
 const deployments: Record<

@@ -62,6 +62,7 @@ export async function bundlePageScripts() {
       absWorkingDir: fileURLToPath(root),
       entryPoints: [fileURLToPath(new URL(`${name}.ts`, folder))],
       bundle: true,
+      alias: { "d3-geo": "./scripts/browser-modules/d3-geo.js" },
       minify: true,
       format: "iife",
       target: "es2022",

@@ -4,6 +4,9 @@ function rejectMap() {
   throw new Error("map projections are not part of this page");
 }
 
+/** Plot calls this while it loads, to define a projection. */
+export const geoTransform = () => ({ stream: rejectMap });
+
 export {
   rejectMap as geoAlbers,
   rejectMap as geoAlbersUsa,
@@ -23,6 +26,5 @@ export {
   rejectMap as geoPath,
   rejectMap as geoStereographic,
   rejectMap as geoStream,
-  rejectMap as geoTransform,
   rejectMap as geoTransverseMercator,
 };

@@ -9,7 +9,13 @@ import type { CaseResult, FaultBand, RunResult } from "../../../properties/resul
 import { joinWithAnd } from "../../../sim/faults/fault-formatting.ts";
 import { countOf, lengthText } from "../../../sim/parts/text/number-text.ts";
 import { renderScorecardText } from "../../terminal/scorecard-text.ts";
-import { indented, type Paint, renderFields, renderParagraph } from "../../terminal/terminal.ts";
+import {
+  type Field,
+  indented,
+  type Paint,
+  renderFields,
+  renderParagraph,
+} from "../../terminal/terminal.ts";
 import { listCaseNotes } from "./case-notes.ts";
 import { listCaseRows } from "./case-rows.ts";
 import { renderFailedChecks, summarizeChecks } from "./check-summary.ts";
@@ -47,13 +53,12 @@ export function renderShortResult(result: RunResult, layout: ShortLayout): strin
   const fits = (text: string): boolean => countLines(text) - countLines(failedChecks) <= height;
   if (cases.length === 1 && !result.baseline) {
     const facts = getCaseFacts(cases[0]!);
-    const render = (isBrief: boolean): string =>
-      joinBlocks(
-        indented(renderFields(listCaseRows(result, facts, showsPrice, isBrief), width - 2)),
-        "",
-      );
-    const full = render(false);
-    return fits(full) ? full : render(true);
+    const render = (rows: readonly Field[]): string =>
+      joinBlocks(indented(renderFields(rows, width - 2)), "");
+    const rows = listCaseRows(result, facts, showsPrice);
+    // A finding matters more than the name of the system, which the user chose.
+    const full = [rows, rows.filter(([name]) => name !== "system")].map(render).find(fits);
+    return full ?? render(listCaseRows(result, facts, showsPrice, true));
   }
   const scorecard = createRunScorecard(result);
   const table = renderScorecardText(scorecard, paint, width);

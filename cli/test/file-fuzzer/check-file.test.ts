@@ -43,6 +43,10 @@ test("each history oracle notices a falsified result", async (t) => {
       }
     },
     outage: ({ measures }) => Object.assign(measures.longestOutage, { value: 100 }),
+    causes: ({ facts }) => {
+      const causes = [{ reason: "detection", from: 0, until: 1e9 }];
+      facts.incidents.push({ id: "outage-9", outage: { from: 0, until: 1e9, causes } });
+    },
     "healthy-start": (copy) => Object.assign(copy, { faults: [] }),
     headline: ({ outcome }) => Object.assign(outcome, { tone: "good" }),
     "final-reads": ({ attempts, facts }) => {

@@ -18,7 +18,7 @@ import { indexSettingValues } from "../../sim/parts/settings/setting.ts";
 import type { Usage } from "../results/bills.ts";
 import type { SystemFacts } from "../results/case-facts.ts";
 import type { MessageGroup } from "../results/diagram-data.ts";
-import type { IncidentEvidence } from "../results/incident.ts";
+import type { IncidentEvidence, OutageReason } from "../results/incident.ts";
 import type { LagDistribution } from "../results/lag-distribution.ts";
 import type { Measures } from "../results/measure.ts";
 import type { TableFeature } from "../results/metric-records/metric-scope.ts";
@@ -52,6 +52,8 @@ export interface SystemChecks extends AnimationChecks, ReadChecks {
    * timeline has no rows. `clock` is the role's local time, and is passed only to explain outages.
    */
   status?(role: AnyRole, state: unknown, clock?: LocalTime): RoleStatus | undefined;
+  /** In a leaderless system, the reason for an outage that each error or mark of a coordinator gives. */
+  readonly outageReasons?: Readonly<Record<string, OutageReason>>;
   /**
    * Classifies a message kind, so that diagrams draw related messages alike. Requests and responses
    * need no classification.

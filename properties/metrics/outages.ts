@@ -9,6 +9,7 @@ import {
   selectConnected,
 } from "../../sim/client/outage.ts";
 import { type Attempt, slowWait } from "../../sim/client/outage-attempts.ts";
+import { mayWrite } from "../../sim/client/request-classes.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { overlaps, type Period, spanPeriods } from "../history-analysis/periods.ts";
 import type { LeadershipRecorder } from "../recorders/leadership-recorder.ts";
@@ -97,7 +98,7 @@ export const toPartial = ({ facts: { partitions, ...facts } }: ListedOutage): Ou
 });
 
 function describeWriteOutage(
-  { scopes }: History,
+  { scopes, operations: all }: History,
   { facts, attempts }: ListedOutage,
   hasMinority: boolean,
   explain: OutageContext["explain"],
@@ -116,7 +117,10 @@ function describeWriteOutage(
       until,
       resumedBy: isUnfinished ? undefined : from + maxLength,
       group: attempts.findLast(({ partition }) => partition !== undefined)?.partition,
-      clients: [...new Set(operations.map(({ process }) => process))],
+      writes: operations,
+      throttles: all.flatMap((it) =>
+        it.throttle && it.invoked > from && it.invoked < until && mayWrite(it) ? it.invoked : [],
+      ),
       rollbacks: operations.flatMap(({ request, outcome, completed }) =>
         outcome === "ok" && scopes?.rolledBack?.has(request) ? completed! : [],
       ),

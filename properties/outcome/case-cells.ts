@@ -182,6 +182,19 @@ export const namedColumns: ReadonlyMap<string, Column> = new Map([
   ["minorityWritesNotServed", createUnservedColumn(", minority side", "writes")],
 ]);
 
+const metricsByColumn: Readonly<Record<string, RegExp>> = {
+  requestsFailed: /^requestsServed$/,
+  throttling: /^(requestsThrottled|throttledShare)$/,
+  consistency: /^stale(Reads|EventualReadShare|Queries)$/,
+  lost: /^(acknowledgedRolledBack|overwrittenUpdates|lostUpdates|missedByFinalReads)$/,
+  lag: /LagMax$/,
+  notServed: /^m(aj|in)orityWritesServed$/,
+};
+
+/** Returns the key of the standard column that shows what the metric measures. */
+export const findStandardColumn = (metric: string): string | undefined =>
+  Object.keys(metricsByColumn).find((key) => metricsByColumn[key]!.test(metric));
+
 /** A study needs a metric to compare, so a column stands for the metric of the same harm. */
 export const columnMetrics: ReadonlyMap<string, string> = new Map([
   ["requestsFailed", "requestsServed"],

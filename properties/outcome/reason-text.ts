@@ -28,6 +28,8 @@ const phrases: Readonly<Record<OutageReason, string>> = {
   "synchronous-standby": "waiting for a synchronous standby",
   replication: "waiting for replication",
   disk: "waiting for the leader's disk",
+  "replicas-down": "rejections because too few replicas were considered alive",
+  "replicas-silent": "waiting for replicas that did not respond in time",
   rollback: "writing to a leader whose writes were later rolled back",
   "client-isolation": "a network partition between the clients and the leader",
   retries: "reaching the new leader",

@@ -6,7 +6,12 @@ import { toStandardMetric } from "../results/metric-aliases.ts";
 import type { CaseResult, RunResult } from "../results/run-result.ts";
 import { locateSides } from "./availability-cells.ts";
 import { withCapLabel } from "./cap.ts";
-import { describeCap, listStandardColumns, standardColumns } from "./case-cells.ts";
+import {
+  describeCap,
+  findStandardColumn,
+  listStandardColumns,
+  standardColumns,
+} from "./case-cells.ts";
 import { describeEarlyStop } from "./case-outcome.ts";
 import { describeVerdict, isControlRun, isLesson } from "./expectations.ts";
 import { listMetricColumns } from "./metric-columns.ts";
@@ -46,13 +51,11 @@ function listDefaultColumns(run: RunResult): readonly Column[] {
   return [...listStandardColumns(listFinishedCases(run)), ...listMetricColumns(run, others)];
 }
 
-const repeatedMetrics = /^(requestsServed|throttledShare|stale(Reads|EventualReadShare))$|LagMax$/;
-
 /** True if a standard column shows what the metric measures. */
 function isRepeated(name: string): boolean {
   const { topic, states, isDamage } = findMetricRecord(name) ?? {};
   if (topic === "throttling" || topic === "sides" || states === "outage") return true;
-  return repeatedMetrics.test(name) || (topic === "outcome" && isDamage === true);
+  return findStandardColumn(name) !== undefined || (topic === "outcome" && isDamage === true);
 }
 
 /** Lists the standard columns with a kind of harm that neither the answer nor the metrics cover. */
@@ -71,7 +74,7 @@ function listHarmColumns(run: RunResult, names: readonly string[]): readonly Col
       if (!isProblem(cell)) return false;
       const kind = classifyColumn(column);
       if (cell!.tone !== "bad") return !isLesson(run) && !covered.has(kind);
-      if (kind === "loss") return !losses.some(({ describe }) => describe(each)?.tone === "bad");
+      if (kind === "lost") return !losses.some(({ describe }) => describe(each)?.tone === "bad");
       // Lost writes explain why the history is not consistent.
       return !expectsFailure(each) && standardColumns.lost.describe(each)?.tone !== "bad";
     }),
@@ -80,18 +83,17 @@ function listHarmColumns(run: RunResult, names: readonly string[]): readonly Col
 
 function classifyColumn(column: Column): string {
   const { lost, consistency, lag, throttling } = standardColumns;
-  const kinds = { loss: lost, staleness: consistency, lag, throttling };
+  const kinds = { lost, consistency, lag, throttling };
   return Object.entries(kinds).find(([, each]) => each === column)?.[0] ?? "availability";
 }
 
 /** Returns the kind of harm that the metric's column cannot fail to show, if there is one. */
 function classifyMetric(name: string): string | undefined {
-  if (/^(requestsServed|requestsFailed|longestWait|longestOutage)$/.test(name))
-    return "availability";
-  if (name === "lost") return "loss";
-  if (/^(requestsThrottled|throttledShare|throttling)$/.test(name)) return "throttling";
-  if (/^(consistency|stale(Reads|EventualReadShare|Queries))$/.test(name)) return "staleness";
-  return /^lag$|LagMax$/.test(name) ? "lag" : undefined;
+  const column = findStandardColumn(name);
+  // Each of these metrics counts only one kind of loss.
+  if (column === "lost") return undefined;
+  const key = column ?? name;
+  return ["requestsFailed", "longestWait", "longestOutage"].includes(key) ? "availability" : key;
 }
 
 /**

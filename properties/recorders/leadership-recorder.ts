@@ -16,6 +16,7 @@ import type {
   OutageFacts,
   OutageReason,
 } from "../results/incident.ts";
+import { listLeaderlessCauses } from "./leaderless-causes.ts";
 import {
   detectorReasons,
   type FaultLog,
@@ -31,7 +32,7 @@ export interface LeadershipRecorder {
   readonly observer: Observer;
   /** Returns undefined if no role served in an epoch, as in a leaderless system. */
   summarize(): LeadershipFacts | undefined;
-  /** Returns nothing if the outage has no replication group with epochs. */
+  /** Returns nothing if the system records no reasons. */
   explain(outage: ObservedOutage): Pick<OutageFacts, "causes" | "phases">;
 }
 
@@ -51,6 +52,8 @@ interface Network {
   readonly areSeparated?: FaultLog["areSeparated"];
   /** Returns the machine of a client, or of a role that has taken no step. */
   readonly locate?: (address: string) => string | undefined;
+  /** The machines of a leaderless system's coordinators. */
+  readonly servers?: readonly string[];
 }
 
 /**
@@ -58,10 +61,10 @@ interface Network {
  * @param loadEnds the run heals all faults at this time, so later elections are not reported
  */
 export function recordLeadership(
-  { status: readStatus, member }: SystemChecks,
+  { status: readStatus, member, outageReasons }: SystemChecks,
   roles: readonly AnyRole[],
   loadEnds = Number.POSITIVE_INFINITY,
-  { areSeparated = () => false, locate }: Network = {},
+  { areSeparated = () => false, locate, servers = [] }: Network = {},
 ): LeadershipRecorder {
   const watches = member === undefined ? roles : [member.role];
   const replicas = new WeakMap<object, Replica>();
@@ -76,6 +79,7 @@ export function recordLeadership(
     areSeparated,
     locate: (address) => machines.get(address) ?? locate?.(address) ?? address,
   };
+  const marks: { readonly at: number; readonly reason: OutageReason }[] = [];
   let title: string | undefined;
 
   const recordLeader = (group: Group, machine: string, epoch: number, at: number): void => {
@@ -122,6 +126,11 @@ export function recordLeadership(
         onStep,
         subscriptions: getStepSelection(readStatus).subscriptions ?? [],
       }),
+      ...(outageReasons && {
+        onMark(_from: string, name: string, at: number): void {
+          if (Object.hasOwn(outageReasons, name)) marks.push({ at, reason: outageReasons[name]! });
+        },
+      }),
       onMachine,
       onFault,
     },
@@ -147,7 +156,10 @@ export function recordLeadership(
       const group =
         groups.get(outage.group ?? "") ??
         (groups.size === 1 ? [...groups.values()][0] : listDuring(takeovers).at(-1)?.group);
-      if (group === undefined) return {};
+      if (group === undefined) {
+        const coordinators = outageReasons && { machines: servers, marks, reasons: outageReasons };
+        return coordinators ? { causes: listLeaderlessCauses(coordinators, faults, outage) } : {};
+      }
       const causes = listCauses(group, faults, outage);
       // The phases of one failover do not describe an outage that outlasted an earlier one.
       const [takeover, second] = listDuring(group.takeovers);
@@ -185,22 +197,12 @@ const isSameStatus = (one: RoleStatus | undefined, other: RoleStatus): boolean =
 const areEqual = (one: readonly string[] | undefined, other: readonly string[] | undefined) =>
   one === other || one?.join() === other?.join();
 
-const partitionFaults: readonly string[] = ["cut", "one-way-cut", "bridge"];
-
-/** True for a fault that slows or drops some work, which `isDown` and `areSeparated` do not show. */
-const isDegrading = ({ name, affects, filter }: Fault): boolean =>
-  affects === "disk-operations" || (!affects && !!filter && !partitionFaults.includes(name));
-
 function recordFaults() {
   const changes: number[] = [];
-  const begun: Fault[] = [];
   const events = new Map<string, { readonly change: MachineChange; readonly at: number }[]>();
   return {
     changes,
-    onFault(fault: Fault, phase: "begin" | "end", now: number): void {
-      changes.push(now);
-      if (phase === "begin") begun.push(fault);
-    },
+    onFault: (_fault: Fault, _phase: "begin" | "end", now: number) => void changes.push(now),
     onMachine(machine: string, change: MachineChange, at: number): void {
       if (change === "wipe") return;
       changes.push(at);
@@ -213,11 +215,6 @@ function recordFaults() {
     hasCrashed: (machine: string, from: number, until: number): boolean =>
       (events.get(machine) ?? []).some(
         ({ change, at }) => change === "crash" && at >= from && at <= until,
-      ),
-    isDisturbed: (since: number, time: number): boolean =>
-      begun.some(
-        (fault) =>
-          fault.from <= time && (fault.from > since || (fault.until > time && isDegrading(fault))),
       ),
   };
 }

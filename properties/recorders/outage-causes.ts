@@ -3,6 +3,7 @@
  * replicas were running and connected, and therefore whose status counts.
  */
 
+import type { Operation } from "../../sim/client/history.ts";
 import { countLeading } from "../../sim/parts/collections/binary-search.ts";
 import type { ElectionRules, ReplicaQuorum } from "../contracts/failover-status.ts";
 import type { RoleStatus } from "../contracts/system-checks.ts";
@@ -42,8 +43,6 @@ export interface FaultLog {
   isDown(machine: string, time: number): boolean;
   hasCrashed(machine: string, from: number, until: number): boolean;
   areSeparated(one: string, other: string, time: number): boolean;
-  /** True if a fault has begun `since` then, or one that delays requests is active at `time`. */
-  isDisturbed(since: number, time: number): boolean;
 }
 
 export interface ObservedOutage {
@@ -53,13 +52,15 @@ export interface ObservedOutage {
   readonly resumedBy?: number | undefined;
   /** The replication group of the affected writes. */
   readonly group?: string | undefined;
-  /** The addresses of the affected clients. */
-  readonly clients?: readonly string[];
+  /** The attempts that failed or waited. */
+  readonly writes?: readonly Pick<Operation, "process" | "invoked" | "completed" | "error">[];
+  /** The times at which writes were sent that were then throttled. */
+  readonly throttles?: readonly number[];
   /** The times at which writes were acknowledged that were later rolled back. */
   readonly rollbacks?: readonly number[];
 }
 
-type Reason = Omit<OutageCause, "from" | "until">;
+export type Reason = Omit<OutageCause, "from" | "until">;
 
 interface Moment extends GroupLog {
   readonly faults: FaultLog;
@@ -103,18 +104,15 @@ export function listCauses(log: GroupLog, faults: FaultLog, outage: ObservedOuta
   const detectionTime = changes[0]?.status.rules?.detectionTime ?? 0;
   const times = [
     ...faults.changes,
+    ...(outage.throttles ?? []),
     ...changes.flatMap(({ at, status }) =>
       status.state === "serving" ? at : [at, at - detectionTime],
     ),
   ].filter((time) => time > from && time < until);
   const starts = [...new Set([from, ...times])].sort((one, other) => one - other);
   const causes: OutageCause[] = [];
-  const add = (reason: Reason, start: number, end: number): void => {
-    if (end <= start) return;
-    const last = causes.at(-1);
-    if (last && isSameReason(last, reason)) causes[causes.length - 1] = { ...last, until: end };
-    else causes.push({ ...reason, from: start, until: end });
-  };
+  const add = (reason: Reason, start: number, end: number) =>
+    appendCause(causes, reason, start, end);
   let detectorStart: number | undefined;
   let hasElectionBegun = false;
   for (const [index, time] of starts.entries()) {
@@ -126,8 +124,12 @@ export function listCauses(log: GroupLog, faults: FaultLog, outage: ObservedOuta
       add(found, time, end);
       continue;
     }
-    // A fault can restart the failure detectors.
-    if (detectorStart === undefined || faults.changes.includes(time)) detectorStart = time;
+    // Failure detectors restart when a replica stops, starts or gains or loses a connection.
+    if (
+      detectorStart === undefined ||
+      hasConnectivityChanged(log, faults, starts[index - 1]!, time)
+    )
+      detectorStart = time;
     const covered = Math.max(time, Math.min(end, detectorStart + detectionTime));
     // A follower that waits to repeat a failed election has already detected the failure.
     add(
@@ -138,6 +140,26 @@ export function listCauses(log: GroupLog, faults: FaultLog, outage: ObservedOuta
     add(unexplained, covered, end);
   }
   return causes;
+}
+
+export function appendCause(causes: OutageCause[], reason: Reason, from: number, until: number) {
+  if (until <= from) return;
+  const last = causes.at(-1);
+  if (last && isSameReason(last, reason)) causes[causes.length - 1] = { ...last, until };
+  else causes.push({ ...reason, from, until });
+}
+
+function hasConnectivityChanged(log: GroupLog, faults: FaultLog, before: number, time: number) {
+  if (!faults.changes.includes(time)) return false;
+  const machines = [...log.statuses.keys(), ...findRules(log, time).voters.map(faults.locate)];
+  return machines.some(
+    (one) =>
+      faults.isDown(one, before) !== faults.isDown(one, time) ||
+      machines.some(
+        (other) =>
+          faults.areSeparated(one, other, before) !== faults.areSeparated(one, other, time),
+      ),
+  );
 }
 
 const isSameReason = (one: Reason, other: Reason): boolean =>
@@ -192,10 +214,10 @@ function findMissing(moment: Moment, from: string, quorum: ReplicaQuorum | undef
 }
 
 function areClientsSeparated({ outage, faults, time }: Moment, machines: readonly string[]) {
-  const { clients = [] } = outage;
-  const isSeparated = (client: string) =>
-    machines.every((machine) => faults.areSeparated(faults.locate(client), machine, time));
-  return clients.length > 0 && clients.every(isSeparated);
+  const { writes = [] } = outage;
+  const isSeparated = ({ process }: (typeof writes)[number]) =>
+    machines.every((machine) => faults.areSeparated(faults.locate(process), machine, time));
+  return writes.length > 0 && writes.every(isSeparated);
 }
 
 const nameReplicas = ({ faults }: Moment, { concerns }: RoleStatus) =>
@@ -208,7 +230,7 @@ function explainLeader(
   status: RoleStatus,
   next: Takeover | undefined,
 ): Reason | undefined {
-  const { statuses, tenures, takeovers, faults, outage, time, rules } = moment;
+  const { statuses, tenures, takeovers, outage, time, rules } = moment;
   const { obstacle, awaitsReplicas, afterElection, quorum } = status;
   const rivalChanges = [...statuses].flatMap(([name, changes]) =>
     next && next.machine !== machine && name !== machine ? changes : [],
@@ -231,7 +253,10 @@ function explainLeader(
   if (areClientsSeparated(moment, [machine])) return { reason: "client-isolation" };
   if (time >= suspectedAt - rules.detectionTime) return undefined;
   const takeover = takeovers.findLast(({ at }) => at > outage.from && at <= time);
-  return takeover && !faults.isDisturbed(takeover.at, time) ? { reason: "retries" } : unexplained;
+  // The leader has no write in progress. If one was throttled, it may have reached the leader.
+  return takeover && !outage.throttles?.some((at) => at >= takeover.at && at <= time)
+    ? { reason: "retries" }
+    : unexplained;
 }
 
 function explainFollowers(moment: Moment, connected: readonly string[]): Reason {

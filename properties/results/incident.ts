@@ -203,6 +203,9 @@ export type OutageReason =
   | "synchronous-standby"
   | "replication"
   | "disk"
+  /** A coordinator considered too few replicas alive, or too few responded to it. */
+  | "replicas-down"
+  | "replicas-silent"
   /** The leader acknowledged writes that were later rolled back. */
   | "rollback"
   | "client-isolation"

@@ -3,6 +3,7 @@
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import { getMetricLabel } from "../metrics/metric-labels.ts";
 import { formatCapLabel } from "../outcome/cap.ts";
+import { findStandardColumn } from "../outcome/case-cells.ts";
 import { capitalize, lowerFirst } from "../outcome/findings.ts";
 import type {
   Scorecard,
@@ -36,16 +37,6 @@ export function listAnswerMetrics({ points, leadMetrics, answerMetric }: Study):
   return omitRepeatedMetrics(leadMetrics.filter(isShown), points);
 }
 
-/** The standard columns that would repeat the column of a metric. */
-const repeatedColumns: Readonly<Record<string, RegExp>> = {
-  requestsFailed: /^requestsServed$/,
-  throttling: /^(requestsThrottled|throttledShare)$/,
-  consistency: /^stale(Reads|EventualReadShare|Queries)$/,
-  lost: /^(acknowledgedRolledBack|overwrittenUpdates|lostUpdates|missedByFinalReads)$/,
-  lag: /LagMax$/,
-  notServed: /^m(aj|in)orityWritesServed$/,
-};
-
 function listColumns({ points }: Study, metrics: readonly string[]) {
   const spreads = points
     .flatMap(({ cells = [] }) => cells)
@@ -69,7 +60,7 @@ function listColumns({ points }: Study, metrics: readonly string[]) {
     return [{ heading, describe: (point) => describeMetric(point, name, points) }];
   });
   const standard = spreads.filter(({ key, isStandard, worst }) => {
-    const isRepeated = metrics.some((name) => repeatedColumns[key]?.test(name));
+    const isRepeated = metrics.some((name) => findStandardColumn(name) === key);
     const hasAnomaly = key === "consistency" && worst.tone === "bad";
     return isStandard && (hasAnomaly || !isRepeated);
   });

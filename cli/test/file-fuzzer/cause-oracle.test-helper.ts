@@ -17,7 +17,14 @@ const faultReasons = [
 ];
 
 /** These reasons are a state that no timer ends, or no reason at all. */
-const unboundedReasons = ["rollback", "lag", "disk", "unexplained"];
+const unboundedReasons = [
+  "rollback",
+  "lag",
+  "disk",
+  "replicas-down",
+  "replicas-silent",
+  "unexplained",
+];
 
 export function* checkCauses(run: ExplainedCase): Generator<string, void, void> {
   for (const { id, from, until, outage } of run.facts?.incidents ?? []) {
@@ -45,7 +52,8 @@ function findBound({ faults, settings }: ExplainedCase, cause: OutageCause): num
     (sum, each) => sum + Math.min(until, each.until) - Math.max(from, each.from),
     0,
   );
-  if (faultReasons.includes(reason)) return faultTime;
+  if (faultReasons.includes(reason) || (reason.startsWith("replicas") && cause.machines))
+    return faultTime;
   // Timers run on the machines' clocks.
   if (unboundedReasons.includes(reason) || faults.some(({ name }) => name.startsWith("clock")))
     return Number.POSITIVE_INFINITY;

@@ -221,6 +221,12 @@ export const cassandraChecks: SystemChecks = {
         .flatMap(({ state }) => getReplicas(state, key)),
   },
   status,
+  outageReasons: {
+    unavailable: "replicas-down",
+    "write-timeout": "replicas-silent",
+    "write-timed-out": "replicas-silent",
+    "batch-timed-out": "replicas-silent",
+  },
   copyAt,
   explainMessage: ({ kind }, to) =>
     ({

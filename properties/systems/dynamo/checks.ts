@@ -134,6 +134,7 @@ export const dynamoChecks: SystemChecks = {
         .flatMap(({ state }) => preferenceList(state, key)),
   },
   status,
+  outageReasons: { "too-few-replicas": "replicas-silent" },
   copyAt,
   explainMessage: ({ kind }, to) =>
     ({

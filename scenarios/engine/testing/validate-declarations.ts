@@ -31,6 +31,7 @@ export const guaranteeKeys: OptionKeys<Guarantee> = {
 export const checkKeys: OptionKeys<SystemChecks> = {
   optional: true,
   status: true,
+  outageReasons: true,
   messageGroup: true,
   highlights: true,
   invariants: true,

@@ -163,3 +163,36 @@ duration: 70s`);
   t.true(reasons.includes("detection"));
   t.false(reasons.includes("replication"));
 });
+
+const silent = "waiting for replicas that did not respond in time";
+
+for (const [system, fault, reason] of [
+  ["cassandra:ALL", "pause", silent],
+  ["cassandra:ALL", "kill", "rejections because too few replicas were considered alive"],
+  ["{ system: dynamo, settings: { W: 3 } }", "pause", silent],
+])
+  test(`an outage of ${system} after a ${fault} names the missing replica`, async (t) => {
+    const { cause } = await run(`
+systems: [${system}]
+workload: { rate: 10/s, writes: 100% }
+faults: [{ at: 1s, ${fault}: storage-a-1, for: 40s }]
+duration: 45s`);
+    t.true(cause.includes(`${reason} (storage-a-1 was unreachable)`), cause);
+  });
+
+test("a new leader that throttles writes has been reached", async (t) => {
+  const { outage } = await run(
+    `
+systems: [dynamodb]
+table: { wcu: 5 }
+workload: { rate: 10/s, requests: { transact-put: 3, put: 2 }, itemBytes: 3KB }
+client: { sdk: java }
+faults: [{ at: 1s, isolate: leader-zone, for: 2s }, { at: 7s, isolate: a, until: 8s }]
+duration: 12s`,
+    { seed: 41169 },
+  );
+  t.true(
+    outage!.causes!.every(({ reason, from, until }) => reason !== "retries" || until - from < 1e6),
+  );
+  t.true(outage!.causes!.some(({ reason }) => reason === "takeover"));
+});

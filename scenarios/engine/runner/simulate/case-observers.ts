@@ -1,5 +1,6 @@
 /** Creates the observers that check, measure and record one case while it is simulated. */
 
+import type { SystemChecks } from "../../../../properties/contracts/system-checks.ts";
 import {
   getSystemChecks,
   getSystemDriver,
@@ -14,6 +15,7 @@ import { getFaultEnd } from "../../../../sim/faults/schedule.ts";
 import type { Observer, World } from "../../../../sim/kernel/observer.ts";
 import type { Address } from "../../../../sim/kernel/role.ts";
 import type { Scratch } from "../../../../sim/kernel/scratch.ts";
+import { getStepSelection } from "../../../../sim/kernel/subscription.ts";
 import type { Stored } from "../../../../sim/kernel/system.ts";
 import { at, us } from "../../../../sim/kernel/time.ts";
 import { toItemKey } from "../../../../sim/parts/requests/item-key.ts";
@@ -57,7 +59,7 @@ export function observeCase(
   const areSeparated = createSeparationTest(assembled.schedule, assembled.deployment.machines);
   const leaders = recordLeadership(checks, roles, loadEnds, {
     areSeparated,
-    locate: createLocator(assembled),
+    ...(!options.skipsMetrics && locateRoles(assembled, checks)),
   });
   const faults = options.skipsMetrics ? undefined : recordFaultBands(assembled, getWorld);
   /** The time at which a role last reported each named event (mark). */
@@ -90,17 +92,18 @@ export function observeCase(
 }
 
 /** Only a run with an outage needs the machines of its addresses. */
-function createLocator({ deployment, clientGroups }: Assembled) {
-  let machines: ReadonlyMap<string, string> | undefined;
-  return (address: string): string | undefined => {
-    machines ??= new Map(
-      [...deployment.placements, ...clientGroups.flatMap(({ clients }) => clients)].map((each) => [
-        each.address,
-        each.machine,
-      ]),
-    );
-    return machines.get(address);
-  };
+/** Copies what it needs, because the placements are released when the run starts. */
+function locateRoles(
+  { deployment: { placements }, clientGroups }: Assembled,
+  checks: SystemChecks,
+) {
+  const machines = new Map<string, string>();
+  for (const { address, machine } of placements) machines.set(address, machine);
+  for (const { clients } of clientGroups)
+    for (const { address, machine } of clients) machines.set(address, machine);
+  const { watches = [] } = getStepSelection(checks.outageReasons && checks.status);
+  const servers = placements.filter(({ role }) => watches.includes(role)).map((it) => it.machine);
+  return { locate: (address: string) => machines.get(address), servers };
 }
 
 function findPermanentFaults({ origins, phases: { loadEnds } }: Assembled) {

@@ -1,0 +1,51 @@
+/**
+ * Divides an outage of a leaderless system by the errors and marks of its coordinators. The faults
+ * show only which nodes a client could not reach.
+ */
+
+import { countLeading } from "../../sim/parts/collections/binary-search.ts";
+import type { OutageCause, OutageReason } from "../results/incident.ts";
+import { appendCause, type FaultLog, type ObservedOutage, type Reason } from "./outage-causes.ts";
+
+export interface Coordinators {
+  readonly machines: readonly string[];
+  /** The marks that give a reason, in order of time. */
+  readonly marks: readonly { readonly at: number; readonly reason: OutageReason }[];
+  /** By the name of an error or mark. */
+  readonly reasons: Readonly<Record<string, OutageReason>>;
+}
+
+export function listLeaderlessCauses(
+  { machines, marks, reasons }: Coordinators,
+  faults: FaultLog,
+  { from, until, writes = [] }: ObservedOutage,
+): OutageCause[] {
+  const sent = writes.toSorted((one, other) => one.invoked - other.invoked);
+  const findWriteReason = ({ error, invoked, completed }: (typeof sent)[number]) => {
+    // A client can give up before its coordinator does.
+    const mark = marks[countLeading(marks, ({ at }) => at < invoked)];
+    return (
+      (error && reasons[error]) ??
+      (mark && mark.at <= (completed ?? until) ? mark.reason : undefined)
+    );
+  };
+  const findReason = (time: number): Reason => {
+    if (machines.length > 0 && machines.every((machine) => faults.isDown(machine, time)))
+      return { reason: "all-down" };
+    const write = sent[countLeading(sent, ({ invoked }) => invoked <= time) - 1];
+    const reason = write && findWriteReason(write);
+    if (!reason) return { reason: "unexplained" };
+    const client = faults.locate(write.process);
+    const missing = machines.filter(
+      (machine) => faults.isDown(machine, time) || faults.areSeparated(client, machine, time),
+    );
+    return { reason, ...(missing.length > 0 && { machines: missing }) };
+  };
+  const times = [...faults.changes, ...sent.map(({ invoked }) => invoked)];
+  const starts = [...new Set([from, ...times.filter((time) => time > from && time < until)])];
+  starts.sort((one, other) => one - other);
+  const causes: OutageCause[] = [];
+  for (const [index, time] of starts.entries())
+    appendCause(causes, findReason(time), time, starts[index + 1] ?? until);
+  return causes;
+}

@@ -11,6 +11,8 @@ setFlagsFromString("--no-parallel-scavenge");
 
 // Set by scripts/run-tests.js.
 const batches = process.env.TEST_BATCHES;
+// ava reads this file only once, so each worker must then compile what has changed.
+const isWatching = process.argv.some((arg) => /^(--watch(=true)?|-[a-z]*w[a-z]*)$/.test(arg));
 
 export default {
   files: [batches ? `dist-test/${batches}/*.js` : `{${sourceFolders}}/**/*.test.ts`],
@@ -19,6 +21,12 @@ export default {
   concurrency: availableParallelism(),
   extensions: { js: true, ts: "commonjs" },
   require: ["./scripts/ava-setup.js"],
-  environmentVariables: { AWS_EC2_METADATA_DISABLED: "true" },
+  environmentVariables: {
+    AWS_EC2_METADATA_DISABLED: "true",
+    TEST_WATCHING: isWatching ? "true" : "",
+  },
+  watchMode: {
+    ignoreChanges: ["dist*/**", "store/**", "quorate-failures/**", "**/*.generated.ts"],
+  },
   timeout: "15m",
 };

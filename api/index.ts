@@ -1,5 +1,7 @@
 /** The entry point `quorate`. docs/generated/api.md is generated from this file and its section comments. */
 
+import "./progress-output.ts";
+
 // Scenarios
 
 export {

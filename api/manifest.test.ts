@@ -22,7 +22,7 @@ test("the manifest has exactly the paths and names of the releases", (t) => {
   );
 });
 
-test("every released value exists at its present location", async (t) => {
+test("every released value exists at its present location [check]", async (t) => {
   const missing = new Set();
   for (const [source, clause] of [...manifest.values()].flatMap((stub) => Object.entries(stub))) {
     const values = clause.split(", ").filter((entry) => !entry.startsWith("type "));

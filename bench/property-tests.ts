@@ -16,6 +16,23 @@ const holds = (keys, seed) => {
 };
 fc.assert(fc.property(crashes, seeds, holds), { numRuns: ${runs}, seed: 1 });`;
 
+/** False: two faults in a row stop writes for longer. */
+const throughShrinking = (runs: number) => `
+const ms = (max) => fc.integer({ min: 0, max }).map((n) => n + "ms");
+const role = fc.constantFrom("leader", "follower-1", "follower-2");
+const kinds = ["crash", "pause", "isolate"];
+const fault = fc.oneof(...kinds.map((kind) => fc.record({ at: ms(5_000), for: ms(4_000), [kind]: role })));
+const scenarios = fc.array(fault, { minLength: 1, maxLength: 3 }).map((faults) => ({
+  systems: "dynamodb", faults, workload: { rate: 20, writes: 1 }, expect: { maxOutage: "4s" },
+}));
+try {
+  everyScenarioHolds(scenarios, { runs: ${runs} });
+} catch (error) {
+  if (error.name !== "BrokenPromise") throw error;
+}`;
+
+const throughOneRun = `simulate(buildScenario({ systems: "dynamodb", duration: "1s", seed: 1 }));`;
+
 function measure(cli: string, body: string, table?: object): number {
   const source = `import fc from "${import.meta.resolve("fast-check")}";
 import { buildScenario, everyScenarioHolds, simulate } from "${new URL("../api/index.js", pathToFileURL(cli))}";
@@ -42,6 +59,25 @@ export const propertyTests: Benchmark = {
       unindexed: measure(program, throughProperty(runs), { partitionKey: "pk" }),
       indexed: measure(program, throughProperty(runs), { indexes: [{ partitionKey: "state" }] }),
     }));
+    const compareWithBaseline = (name: string, body: string, atMost: number) => {
+      // The first start writes the code cache.
+      measure(program, throughOneRun);
+      const pairs = Array.from({ length: repetitions }, () => ({
+        own: measure(program, body),
+        earlier: baseline === undefined ? undefined : measure(baseline, body),
+      }));
+      return {
+        name,
+        value: median(pairs.map(({ own }) => own)),
+        unit: "ms of CPU time",
+        ...(baseline && {
+          ratio: median(pairs.map(({ own, earlier }) => own / earlier!)),
+          ratioTo: "the baseline",
+          goal: { of: "ratio" as const, atMost },
+        }),
+        repetitions,
+      };
+    };
     type Name = keyof (typeof rounds)[number];
     const compare = (own: Name, other: Name, atMost: number) => ({
       value: median(rounds.map((round) => round[own])),
@@ -62,6 +98,12 @@ export const propertyTests: Benchmark = {
         ratioTo: "the same table without it",
         notes: [`${compare("indexed", "property", 2).ratio.toFixed(2)} × no \`table\``],
       },
+      compareWithBaseline(
+        "a false property, with shrinking",
+        throughShrinking(scaled(40, effort)),
+        0.5,
+      ),
+      compareWithBaseline("the second start of one small run", throughOneRun, 0.85),
     ];
   },
 };

@@ -50,7 +50,7 @@ const files = readdirSync(fileURLToPath(new URL(".", import.meta.url)), { recurs
   .map((name) => `properties/${name}`)
   .filter((name) => name.endsWith(".ts") && !/\.(test|test-helper)\.ts$/.test(name));
 
-test("no check depends on the protocol's decision functions", (t) => {
+test("no check depends on the protocol's decision functions [check]", (t) => {
   const found = files.flatMap((file) =>
     [...parseSource(file).imports.values()]
       .filter((place) => place.startsWith("sim/") && !allowedFunctions.includes(place))

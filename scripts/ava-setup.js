@@ -5,6 +5,8 @@ import test from "ava";
 import "./seed-properties.js";
 import { root, toCompiledUrl } from "./paths.js";
 
+if (process.env.TEST_WATCHING) await (await import("./compile.js")).compile();
+
 /** @type {typeof import("../cli/process/v8-flags.ts")} */
 const { tuneV8 } = await import(toCompiledUrl(new URL("cli/process/v8-flags.ts", root).href));
 // Like a short run, tests execute much code briefly.

@@ -37,7 +37,7 @@ test("the picture in docs/architecture.md shows the import rules", (t) => {
   t.is(readFileSync(page, "utf8"), expected, "run `npm run golden`");
 });
 
-test("the import check fails on a cycle between any two folders of a layer", (t) => {
+test("the import check fails on a cycle between any two folders of a layer [check]", (t) => {
   const project = mkdtempSync(join(tmpdir(), "quorate-imports-"));
   t.teardown(() => rmSync(project, { recursive: true }));
   const write = (path: string, text: string) => {

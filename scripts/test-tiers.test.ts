@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -11,6 +11,7 @@ import { listShards, openProgress } from "./test-shards.js";
 import {
   assignTiers,
   findMismatches,
+  readTimes,
   sumSeconds,
   type TestResult,
   updateTimes,
@@ -121,4 +122,17 @@ test("a selection that would run nothing is rejected", (t) => {
     t.is(status, 254);
     t.regex(stderr, message);
   }
+});
+
+test("every test that enforces a coding rule is in the check", (t) => {
+  const guide = readFileSync(new URL("../CONTRIBUTING.md", import.meta.url), "utf8");
+  const rules = /^## Coding rules$.*?^## /ms.exec(guide)![0];
+  const paths = rules.match(/[\w/-]+\.test\.ts/g)!;
+  t.true(paths.includes("properties/checker-independence.test.ts"));
+  // .ci/run runs all of this file in a step of its own.
+  const untagged = readTimes().filter(
+    ({ path, title }) =>
+      paths.includes(path) && path !== "cli/coding-rules.test.ts" && !title.includes("[check]"),
+  );
+  t.deepEqual(untagged, []);
 });

@@ -216,7 +216,10 @@ export { ${names.map((name) => `_${name} as ${name}`).join(", ")} };
 const helperFiles = {
   "import-module.cjs": "module.exports = (url) => import(url);\n",
   // If a facade imported main.cjs itself, Node.js would scan the whole file for export names.
-  "require-main.cjs": 'const bundle = require("./main.cjs");\nmodule.exports = bundle;\n',
+  "require-main.cjs": `require("./library-cache.cjs").preloadLibrary(module);
+const bundle = require("./main.cjs");
+module.exports = bundle;
+`,
   "worker.js": `import { loadBundledWorker } from "../cli/program-loader.js";
 export default loadBundledWorker();
 `,
@@ -225,6 +228,14 @@ export default loadBundledWorker();
 rmSync(bundles, { recursive: true, force: true });
 mkdirSync(bundles, { recursive: true });
 for (const [name, text] of Object.entries(helperFiles)) writeFileSync(new URL(name, bundles), text);
+await build({
+  entryPoints: [fileURLToPath(new URL("cli/library-cache.ts", root))],
+  outfile: fileURLToPath(new URL("library-cache.cjs", bundles)),
+  bundle: true,
+  format: "cjs",
+  platform: "node",
+  define: { "import.meta.url": "__filename" },
+});
 writeStubs(dist, exportFromBundle);
 const indexWriter = "cli/catalog/write-index.ts";
 const programEntries = ["cli/program.ts", "cli/worker.ts", indexWriter, ...loadedByUrl];

@@ -23,7 +23,7 @@ export function getDestroyedMachine(spec: FaultSpec): string | undefined {
 
 /**
  * Whether at most one storage machine loses its data, and no other storage machine is disrupted
- * from shortly before the loss until the first has recovered. `rebuildTime` is the time that a replica
+ * from shortly before the loss until the first has recovered. `rebuild` is the time that a replica
  * needs to recover its data. Further faults on the same machine extend its recovery.
  */
 export function keepsLastCopies(

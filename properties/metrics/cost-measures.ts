@@ -107,7 +107,7 @@ export function provisionedBill(history: History): Record<string, Measure> {
 
 /**
  * Both arguments are in unit-seconds. Utilization is weighted by price. Provisioned and on-demand
- * mode cost the same at 28.9% (`computeBreakEvenUtilization` in `parts/prices.ts`).
+ * mode cost the same at 28.9% (`computeBreakEvenUtilization` in `sim/parts/items/prices.ts`).
  */
 export function priceCapacity(capacity: BilledUnits, used: BilledUnits): Record<string, Measure> {
   const provisionedPrice = priceUnitSeconds(capacity.read, capacity.write);

@@ -1,4 +1,4 @@
-/** The verdict over many seeds, for `quorate run --seeds`, `quorate sweep` and `everySeedHolds`. */
+/** The verdict over many runs, for `run --seeds`, `sweep`, `everySeedHolds` and property tests. */
 
 import {
   EvidenceTotals,
@@ -24,7 +24,7 @@ export interface CaseCheck {
 type ScenarioCheck = CaseCheck & { readonly scenario: string };
 
 /** The parts of one seed's result that the verdict depends on. */
-export interface SeedOutcome {
+export interface SeedOutcome<Example = never> {
   readonly scenario: string;
   /** The values of a study that the run had. */
   readonly variant?: { readonly index: number } | undefined;
@@ -36,10 +36,26 @@ export interface SeedOutcome {
   /** The checks that are expected to fail on some seed, and did not fail on this one. */
   readonly idle: readonly CaseCheck[];
   readonly evidence?: SeedEvidence;
+  /** Present in a property test, whose runs have different scenarios and can be replaced. */
+  readonly draw?: Draw<Example>;
 }
 
-export interface SearchVerdict {
+interface Draw<Example> {
+  readonly system: string;
+  /** True if a check had nothing to examine. The draw then does not count as a run. */
+  readonly isEmpty: boolean;
+  /** Returned with the verdict if this draw is the reason for it. */
+  readonly example: Example | undefined;
+  readonly faults: readonly { readonly kind: string; readonly unusedReason: string | undefined }[];
+  /** Why the faults at these positions had no effect. Undefined if the draw has no faults. */
+  readonly unusedPositions: ReadonlyMap<number | "random", string> | undefined;
+}
+
+export interface SearchVerdict<Example = never> {
   readonly verdict: Verdict;
+  readonly runs: number;
+  /** The first draw that was undecided, or that had nothing to examine. */
+  readonly example?: Example | undefined;
   readonly evidence: SearchEvidence;
   /** The number of unknown runs that faults blocked and that the verdict ignores. */
   readonly blocked: number;
@@ -83,63 +99,145 @@ export function seedOutcome({ scenario, cases }: RunResult): SeedOutcome {
   };
 }
 
-/** Accumulates outcomes in memory that does not grow with the number of seeds. */
-export class SearchTotals {
+/** A property fails if nine in ten draws have nothing to examine. */
+export const maxEmptyPerRun = 9;
+
+/** Counts the runs that tested something, such as a fault, and those that should have. */
+class TestCount<Reason> {
+  tested = 0;
+  untested = 0;
+  /** Why the first of the runs did not test it. */
+  reason: Reason | undefined;
+
+  add(reason: Reason | undefined): void {
+    this[reason === undefined ? "tested" : "untested"] += 1;
+    this.reason ??= reason;
+  }
+}
+
+function getCount<Reason>(counts: Map<string, TestCount<Reason>>, key: string) {
+  if (!counts.has(key)) counts.set(key, new TestCount());
+  return counts.get(key)!;
+}
+
+/** Accumulates outcomes in memory that does not grow with the number of runs. */
+export class SearchTotals<Example = never> {
   private readonly evidence = new EvidenceTotals();
   private readonly verdicts = { holds: 0, broken: 0, unknown: 0 };
   private readonly byScenario = new Map<string, { runs: number; blocked: number; empty: number }>();
   private readonly skippedAuditChecks = new Set<string>();
-  /** For each scenario and variant, why the faults have not taken effect in any run so far. */
-  private readonly missingFaults = new Map<string, string | undefined>();
+  /** By scenario and variant, or for draws by the kind of fault. */
+  private readonly faults = new Map<string, TestCount<string>>();
+  /** The positions at which every draw has had a fault without effect. */
+  private unusedPositions: Draw<Example>["unusedPositions"];
+  private readonly draws = new TestCount<Example>();
+  /** Drawing again would otherwise leave out a system whose runs are always empty. */
+  private readonly drawsBySystem = new Map<string, TestCount<Example>>();
+  private undecidedDraw: Example | undefined;
   private overBudget = 0;
   /** The expected failures that did not occur on at least one seed, by check. */
   private readonly expectedFailuresMissed = new Map<string, ScenarioCheck>();
   /** The expected failures that occurred on at least one seed. */
   private readonly expectedFailuresSeen = new Set<string>();
 
-  add(outcome: SeedOutcome): void {
-    const { scenario, evidence } = outcome;
+  add(outcome: SeedOutcome<Example>): void {
+    const { scenario, draw } = outcome;
+    if (draw) this.addDraw(draw);
+    else this.addSeed(outcome);
+    if (draw?.isEmpty) return;
     this.verdicts[outcome.verdict] += 1;
-    if (evidence !== undefined) this.evidence.add(evidence);
-    for (const { name, needsAudit } of evidence?.skipped ?? [])
-      if (needsAudit) this.skippedAuditChecks.add(name);
-    const point = JSON.stringify([scenario, outcome.variant?.index]);
-    const reason = evidence?.skipped.find(isFaultGuard)?.reason;
-    if (reason === undefined || !this.missingFaults.has(point))
-      this.missingFaults.set(point, reason);
-    const counts = this.byScenario.get(scenario) ?? { runs: 0, blocked: 0, empty: 0 };
-    counts.runs += 1;
-    if (evidence !== undefined && hasOnlyFailedWrites(evidence)) counts.empty += 1;
-    if (isBlockedByFaults(outcome)) counts.blocked += 1;
-    if (isOverBudget(outcome)) this.overBudget += 1;
-    this.byScenario.set(scenario, counts);
     const id = (check: CaseCheck): string => JSON.stringify([scenario, check.case, check.property]);
     for (const check of outcome.idle)
       this.expectedFailuresMissed.set(id(check), { scenario, ...check });
     for (const check of outcome.shown) this.expectedFailuresSeen.add(id(check));
   }
 
-  decide(): SearchVerdict {
+  private addSeed(outcome: SeedOutcome<Example>): void {
+    const { scenario, evidence } = outcome;
+    if (evidence !== undefined) this.evidence.add(evidence);
+    for (const { name, needsAudit } of evidence?.skipped ?? [])
+      if (needsAudit) this.skippedAuditChecks.add(name);
+    const point = JSON.stringify([scenario, outcome.variant?.index]);
+    getCount(this.faults, point).add(evidence?.skipped.find(isFaultGuard)?.reason);
+    const counts = this.byScenario.get(scenario) ?? { runs: 0, blocked: 0, empty: 0 };
+    counts.runs += 1;
+    if (evidence !== undefined && hasOnlyFailedWrites(evidence)) counts.empty += 1;
+    if (isBlockedByFaults(outcome)) counts.blocked += 1;
+    if (isOverBudget(outcome)) this.overBudget += 1;
+    this.byScenario.set(scenario, counts);
+  }
+
+  private addDraw({ system, isEmpty, example, faults, unusedPositions }: Draw<Example>): void {
+    for (const count of [this.draws, getCount(this.drawsBySystem, system)])
+      count.add(isEmpty ? example : undefined);
+    if (isEmpty) return;
+    this.undecidedDraw ??= example;
+    for (const { kind, unusedReason } of faults) getCount(this.faults, kind).add(unusedReason);
+    if (unusedPositions)
+      this.unusedPositions = new Map(
+        [...(this.unusedPositions ?? unusedPositions)].filter(([key]) => unusedPositions.has(key)),
+      );
+  }
+
+  /** True once further draws could not change the verdict, unless one is a counterexample. */
+  hasEnoughDraws(runs: number): boolean {
+    const { tested, untested } = this.draws;
+    if (untested >= maxEmptyPerRun * Math.min(runs, tested + 5)) return true;
+    // Chance can explain that a few draws have not tested a system or a fault.
+    const counts = [...this.drawsBySystem.values(), ...this.faults.values()];
+    return tested >= runs && counts.every((it) => it.tested > 0 || it.untested >= maxEmptyPerRun);
+  }
+
+  decide(): SearchVerdict<Example> {
     const { holds, broken, unknown } = this.verdicts;
+    const runs = holds + broken + unknown;
     const evidence = countPassedGuards(this.evidence.summarize());
     const blocked = this.countToleratedRuns();
     // A protocol that often has a message storm is not tested, so at most 5% of the runs are ignored.
-    const overBudget = 20 * this.overBudget <= holds + broken + unknown ? this.overBudget : 0;
+    const overBudget = 20 * this.overBudget <= runs ? this.overBudget : 0;
     const undecided = unknown - blocked - overBudget;
     const idle = [...this.expectedFailuresMissed]
       .filter(([id]) => !this.expectedFailuresSeen.has(id))
       .map(([, check]) => check);
-    const details = { evidence, blocked, overBudget, undecided, idle, emptyReason: undefined };
+    const details = {
+      runs,
+      evidence,
+      blocked,
+      overBudget,
+      undecided,
+      idle,
+      emptyReason: undefined,
+    };
     if (broken > 0) return { ...details, verdict: "broken" };
+    if (this.undecidedDraw) return { ...details, verdict: "unknown", example: this.undecidedDraw };
+    const emptyDraws = this.drawsBySystem.size > 0 && this.explainEmptyDraws();
+    if (emptyDraws) return { ...details, verdict: "unknown", ...emptyDraws };
     if (holds === 0 || undecided > 0 || idle.length > 0) return { ...details, verdict: "unknown" };
-    const [missing] = [...this.missingFaults.values()]
-      .filter((reason) => reason !== undefined)
+    if (this.drawsBySystem.size > 0) return { ...details, verdict: "holds" };
+    const [missing] = [...this.faults.values()]
+      .flatMap(({ tested, reason }) => (tested === 0 ? reason! : []))
       .sort((one, other) => (one < other ? -1 : 1));
     const emptyReason =
       (missing && `no seed tested the faults: ${missing}.`) ??
       explainEmptySearch(evidence, [...this.skippedAuditChecks]) ??
       this.explainFailedWrites();
     return { ...details, emptyReason, verdict: emptyReason === undefined ? "holds" : "unknown" };
+  }
+
+  private explainEmptyDraws() {
+    const empty = [this.draws, ...this.drawsBySystem.values()].find(
+      ({ tested, untested }) => untested > 0 && untested >= maxEmptyPerRun * tested,
+    );
+    if (empty) {
+      const { untested, tested, reason: example } = empty;
+      const draws = `${countOf(untested + tested, "draw")}${empty === this.draws ? "" : " of one system"}`;
+      return { example, emptyReason: `${untested} of ${draws} had nothing to examine.` };
+    }
+    const runs = countOf(this.draws.tested, "run");
+    const [unused] = this.unusedPositions?.values() ?? [];
+    if (unused) return { emptyReason: `None of ${runs} tested the faults: ${unused}.` };
+    const [kind, count] = [...this.faults].find(([, { tested }]) => tested === 0) ?? [];
+    return count && { emptyReason: `None of ${runs} tested the fault ${kind}: ${count.reason}.` };
   }
 
   /** A scenario is not tested if most of its runs acknowledged no write. */
@@ -177,14 +275,14 @@ function countPassedGuards(evidence: SearchEvidence): SearchEvidence {
   return { ...evidence, checks: [...evidence.checks, ...passed] };
 }
 
-const isOverBudget = ({ verdict, unknown }: SeedOutcome): boolean =>
+const isOverBudget = ({ verdict, unknown }: SeedOutcome<unknown>): boolean =>
   verdict === "unknown" && unknown.some(({ property }) => property === staysWithinEventBudget.name);
 
 /**
  * True if the run had faults and its only undecided check is "system-checked", which means that the
  * system did nothing that could be checked.
  */
-const isBlockedByFaults = ({ verdict, unknown, evidence }: SeedOutcome): boolean =>
+const isBlockedByFaults = ({ verdict, unknown, evidence }: SeedOutcome<unknown>): boolean =>
   verdict === "unknown" &&
   (evidence?.faults ?? 0) > 0 &&
   unknown.length > 0 &&

@@ -2,13 +2,17 @@ import fc from "fast-check";
 import type { Property } from "../../properties/contracts/property.ts";
 import { type Arbitrary, adoptArbitrary } from "../../properties/generators/arbitrary.ts";
 import { validateOptions } from "../../sim/parts/settings/options.ts";
+import { countOf } from "../../sim/parts/text/number-text.ts";
 import type { Scenario } from "../engine/scenario.ts";
+import { maxEmptyPerRun, SearchTotals } from "../engine/search-verdict.ts";
 import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { shortenStack, withShortStack } from "../engine/testing/error-stack.ts";
 import { defaultShrinkBudget } from "../engine/testing/every-seed-holds.ts";
+import { Progress } from "../engine/testing/progress.ts";
 import type { DrawnDescription } from "../scenario-file/schema/description-type.ts";
+import { findDoubt, toDrawOutcome, type UnknownSample } from "./draw-outcome.ts";
 import { runSample, type Sample } from "./sample.ts";
-import { maxEmptyPerRun, SampleTotals } from "./sample-totals.ts";
+import { compareValues, type FlatValue, flatten } from "./shrink-step.ts";
 import { repeatWithReadBack, UnguaranteedPasses } from "./unguaranteed-passes.ts";
 
 export interface GeneratedOptions {
@@ -23,7 +27,10 @@ export interface GeneratedOptions {
   readonly path?: string;
   /** Checks of your own that every run must also pass. */
   readonly checks?: readonly Property[];
-  /** Event budget for shrinking, or 0 to disable it. Default 5 million. */
+  /**
+   * Event budget for shrinking, or 0 to disable it. By default, removing faults may use 5 million,
+   * and other changes about as many as the search.
+   */
   readonly shrinkBudget?: number;
 }
 
@@ -66,6 +73,7 @@ function validateInput(scenarios: unknown, options: GeneratedOptions): void {
 
 interface Failure {
   readonly sample: Extract<Sample, { kind: "broken" | "invalid" }>;
+  readonly value: FlatValue;
   readonly path: string;
 }
 
@@ -75,12 +83,22 @@ const runSeeds = fc.noShrink(fc.integer({ min: 1, max: 0x7fff_ffff }));
 /** What it costs to build a scenario, so that the budget also limits tiny and invalid draws. */
 const eventsPerDraw = 5_000;
 
+/** A failure in the first draw would otherwise leave no budget to shrink its numbers. */
+const minShrinkRuns = 12;
+
+const countEvents = (sample: Sample): number =>
+  eventsPerDraw + (sample.kind === "invalid" ? 0 : sample.result.events);
+
 const addedReadBackNote =
   "# The draw passed without a guarantee, so it was repeated with readBack and new keys.\n";
 
 class PropertySearch {
   private readonly scenarios: fc.Arbitrary<unknown>;
   private readonly options: Required<GeneratedOptions>;
+  private readonly hasShrinkBudget: boolean;
+  private readonly progress = new Progress("everyScenarioHolds");
+  private draws = 0;
+  private searchEvents = 0;
 
   constructor(scenarios: Arbitrary<unknown>, options: GeneratedOptions) {
     const {
@@ -92,23 +110,31 @@ class PropertySearch {
     } = options;
     this.scenarios = adoptArbitrary(scenarios);
     this.options = { runs, seed, path, checks, shrinkBudget };
+    this.hasShrinkBudget = options.shrinkBudget !== undefined;
   }
 
   /** @throws Error if no draw fails, but the runs do not show that the property holds */
   findFailure(): Failure | undefined {
-    const totals = new SampleTotals();
+    const totals = new SearchTotals<UnknownSample>();
     const passes = new UnguaranteedPasses();
-    let failed: Failure["sample"] | undefined;
+    let failed: Omit<Failure, "path"> | undefined;
     let isFinished = false;
-    const found = this.check(this.options.path, true, (run) => {
+    const found = this.check(this.options.path, true, (value, run) => {
       const sample = passes.challenge(run());
-      if (sample.kind === "broken" || sample.kind === "invalid") failed = sample;
-      else totals.add(sample);
+      this.draws += 1;
+      this.searchEvents += countEvents(sample);
+      if (sample.kind === "broken" || sample.kind === "invalid")
+        failed = { sample, value: flatten(value) };
+      else totals.add(toDrawOutcome(sample));
       isFinished = failed !== undefined || totals.hasEnoughDraws(this.options.runs);
+      if (!isFinished)
+        this.progress.report(
+          `no failure in ${countOf(this.draws, "draw")} (runs: ${this.options.runs})`,
+        );
       return !isFinished;
     });
-    if (failed) return { sample: failed, path: found.counterexamplePath! };
-    const doubt = totals.findDoubt();
+    if (failed) return { ...failed, path: found.counterexamplePath! };
+    const doubt = findDoubt(totals.decide());
     if (doubt) throw new Error([doubt.message, ...this.formatReplay(doubt.sample)].join("\n"));
     if (found.failed && !isFinished)
       throw new Error(fc.defaultReportMessage(found), { cause: found.errorInstance });
@@ -116,29 +142,69 @@ class PropertySearch {
     return undefined;
   }
 
-  /** Moves only to draws that fail in the same way, so never to an unknown run. */
+  /** Removes faults first, and again at the end, because other changes can make one needless. */
   shrink(failure: Failure): Failure {
-    let { sample } = failure;
-    let budget = this.options.shrinkBudget;
-    const needsReadBack = sample.kind === "broken" && sample.hasAddedReadBack;
-    // `CheckFailure` shrinks a scenario in code. A path with several steps has been shrunk.
-    if (budget === 0 || !sample.formatFile() || failure.path.includes(":")) return failure;
+    const { shrinkBudget } = this.options;
+    // A path with several steps has been shrunk.
+    if (shrinkBudget === 0 || failure.path.includes(":")) return failure;
+    this.progress.startStage();
+    this.reportShrinking();
+    // `CheckFailure` shrinks a scenario in code.
+    if (!failure.sample.formatFile()) return failure;
+    const budget = { remaining: shrinkBudget };
+    const shorter = this.followShrinker(failure, budget, 0);
+    const allowance = this.hasShrinkBudget
+      ? shrinkBudget
+      : Math.max(this.searchEvents, minShrinkRuns * countEvents(shorter.sample));
+    const simpler = this.followShrinker(shorter, budget, allowance);
+    return simpler.sample === shorter.sample ? simpler : this.followShrinker(simpler, budget, 0);
+  }
+
+  /**
+   * Without an `allowance` of events, runs only the candidates that have fewer faults or other list
+   * items. With one, tries each of the other changes once, unless it is small. A skipped candidate
+   * counts as a pass, so fast-check's path stays valid.
+   */
+  private followShrinker(
+    start: Failure,
+    budget: { remaining: number },
+    allowance: number,
+  ): Failure {
+    let best = start;
+    const floor = budget.remaining - allowance;
+    const needsReadBack = start.sample.kind === "broken" && start.sample.hasAddedReadBack;
+    const tried = new Set<string>();
+    let calls = 0;
+    const passes = (drawn: unknown, run: () => Sample): boolean => {
+      // fast-check first repeats the value at the path.
+      if (++calls === 1) return false;
+      const value = flatten(drawn);
+      const { kind, id } = compareValues(best.value, value);
+      if (kind === "same") return false;
+      if (kind === "small" || budget.remaining <= (kind === "other" ? Math.max(0, floor) : 0))
+        return true;
+      if (tried.has(id) || (kind === "fewer-items" && allowance > 0)) return true;
+      tried.add(id);
+      const first = run();
+      const sample = (needsReadBack && repeatWithReadBack(first)) || first;
+      budget.remaining -= countEvents(first) + (sample === first ? 0 : countEvents(sample));
+      this.reportShrinking();
+      // An unknown run is not a smaller failure.
+      if (sample.kind !== best.sample.kind) return true;
+      best = { sample: sample as Failure["sample"], value, path: best.path };
+      return false;
+    };
     try {
-      const { counterexamplePath } = this.check(failure.path, false, (run) => {
-        if (budget <= 0) return true;
-        const drawn = run();
-        const repeated = needsReadBack ? repeatWithReadBack(drawn) : undefined;
-        const candidate = repeated ?? drawn;
-        for (const each of repeated ? [drawn, repeated] : [drawn])
-          budget -= eventsPerDraw + (each.kind === "invalid" ? 0 : each.result.events);
-        if (candidate.kind === sample.kind) sample = candidate as Failure["sample"];
-        return candidate !== sample;
-      });
-      return { sample, path: counterexamplePath ?? failure.path };
+      const { counterexamplePath } = this.check(start.path, false, passes);
+      return counterexamplePath === null ? start : { ...best, path: counterexamplePath };
     } catch {
       // The caller's arbitrary threw for a smaller value, which must not lose the failure.
-      return { sample, path: failure.path };
+      return start;
     }
+  }
+
+  private reportShrinking(): void {
+    this.progress.report(`draw ${this.draws} failed, and is being shrunk`);
   }
 
   createError({ sample, path }: Failure): unknown {
@@ -167,12 +233,16 @@ class PropertySearch {
     );
   }
 
-  private check(path: string, endOnFailure: boolean, passes: (run: () => Sample) => boolean) {
+  private check(
+    path: string,
+    endOnFailure: boolean,
+    passes: (value: unknown, run: () => Sample) => boolean,
+  ) {
     const { runs, seed, checks } = this.options;
     // `passes` ends the search, because it draws again for what the first runs did not test.
     const numRuns = (maxEmptyPerRun + 1) * runs;
     const property = fc.property(this.scenarios, runSeeds, (value, runSeed) =>
-      passes(() => runSample(value, runSeed, checks)),
+      passes(value, () => runSample(value, runSeed, checks)),
     );
     try {
       return fc.check(property, { numRuns, seed, path, endOnFailure });

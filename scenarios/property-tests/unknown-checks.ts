@@ -1,6 +1,6 @@
 /** Sorts the unknown checks of a run by what a property test must do about them. */
 
-import { selectMetrics } from "../../properties/metrics/metric-labels.ts";
+import { findMetricRecord, selectMetrics } from "../../properties/metrics/metric-labels.ts";
 import { findEarlyStop } from "../../properties/outcome/case-outcome.ts";
 import { hasOnlyFailedWrites, seedEvidence } from "../../properties/outcome/evidence.ts";
 import type { Measure } from "../../properties/results/measure.ts";
@@ -35,11 +35,12 @@ function classify(row: PropertyResult, result: CaseResult, { expect }: Case): Un
     expect.some(({ property }) => property.name === row.name && "isNumeric" in property);
   const metric = toStandardMetric(row.metric ?? (limitsOutage ? "longestOutage" : ""));
   const measure = findMetric(result, metric);
+  const { states, isMaximum } = findMetricRecord(metric) ?? {};
   const isOpen =
     (measure?.upper === null && (row.checked > 0 || measure.value > 0)) ||
-    (/Outage$/.test(metric) && hasOnlyFailedWrites(seedEvidence([result])));
+    (states === "outage" && isMaximum && hasOnlyFailedWrites(seedEvidence([result])));
   // More requests would dilute a share or a percentile, but cannot lower a maximum.
-  if (isOpen && /(Outage|LagMax)$/.test(metric)) return "unfinished";
+  if (isOpen && isMaximum) return "unfinished";
   return row.checked > 0 || isLatencyOfFailedRequests(result, metric) ? "undecided" : "empty";
 }
 

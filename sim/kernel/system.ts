@@ -100,8 +100,8 @@ export interface EntryFailover {
 }
 
 /**
- * A setting and its effective value in a run, for reports. `parts/setting.ts` builds these from a
- * settings table.
+ * A setting and its effective value in a run, for reports. `sim/parts/settings/setting.ts` builds
+ * these from a settings table.
  */
 export interface EffectiveSetting {
   readonly name: string;

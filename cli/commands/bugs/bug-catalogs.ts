@@ -1,6 +1,6 @@
 /**
  * Finds the injectable bugs of each system, which are the default export of
- * `scenarios/systems/<name>/bugs.ts`.
+ * `scenarios/bugs/<name>/catalog.ts`.
  */
 
 import { existsSync, readdirSync } from "node:fs";

@@ -20,7 +20,7 @@ import {
 import { databasesWith } from "./metric-scope.ts";
 
 /** A shorter pause between writes is normal in a healthy system. */
-const outage = { states: "outage", harmfulAbove: minOutage / 1_000 } as const;
+const outage = { states: "outage", isMaximum: true, harmfulAbove: minOutage / 1_000 } as const;
 
 const side = { topic: "sides", isSuccessShare: true } as const;
 

@@ -31,6 +31,8 @@ export interface MetricRecord<Unit extends MetricUnit = MetricUnit> {
   readonly isSuccessShare?: true;
   /** The lowest value is the worst, as it is for a success share. */
   readonly isHigherBetter?: true;
+  /** The longest of several periods, so a longer run can raise the value but cannot lower it. */
+  readonly isMaximum?: true;
   /** When the metric is shown although the scenario does not name it. */
   readonly shown?: "always" | "with-writes" | "if-nonzero";
   /** `compare` has a row for the metric. */
@@ -66,6 +68,7 @@ export const zeroIfAbsent = { isZeroIfAbsent: true } as const;
 export const harmful = { harmfulAbove: 0 } as const;
 export const damage = { ...harmful, isDamage: true } as const;
 export const higher = { isHigherBetter: true } as const;
+export const maximum = { isMaximum: true } as const;
 export const compared = { isCompared: true } as const;
 
 type Statistic = "P50" | "P95" | "P99" | "Max";

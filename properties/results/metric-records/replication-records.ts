@@ -9,6 +9,7 @@ import {
   dynamodb,
   harmful,
   type MetricRecords,
+  maximum,
   needs,
   only,
   share,
@@ -38,6 +39,7 @@ export const replication = {
       description:
         "Time from the first replica applying a write until the last one has it or a later write.",
     }),
+    { Max: maximum },
   ),
   ...createStatistics(
     "replicationLag",
@@ -45,6 +47,7 @@ export const replication = {
     time("cross-Region lag", needs("regions"), lag, {
       description: "Lag of the other Regions of a global table.",
     }),
+    { Max: maximum },
   ),
   ...createStatistics(
     "staleness",
@@ -60,7 +63,7 @@ export const replication = {
     time("index lag", needs("gsi"), lag, {
       description: "Time from a write's commit until a GSI had it, including pending updates.",
     }),
-    { P50: compared, Max: compared },
+    { P50: compared, Max: { ...compared, ...maximum } },
   ),
   indexBackfillTime: time("GSI backfill time", needs("added-gsi"), {
     topic: "lags",
@@ -109,6 +112,7 @@ export const streams = {
       description:
         "Lag of the stream consumer. In a global table, the stream metrics describe the replication between Regions.",
     }),
+    { Max: maximum },
   ),
   streamRecordsApplied: count("changes applied", needs("stream")),
   streamRecordsDiscarded: count("changes discarded", needs("stream"), damage, zeroIfAbsent, {

@@ -1,6 +1,6 @@
 /**
  * The contract between a system and the bug search. The default export of
- * `scenarios/systems/<name>/bugs.ts` is the system's catalog: every bug that can be injected into
+ * `scenarios/bugs/<name>/catalog.ts` is the system's catalog: every bug that can be injected into
  * its protocol, with the check that must catch it.
  */
 

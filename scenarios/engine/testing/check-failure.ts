@@ -49,7 +49,7 @@ export class CheckFailure extends Error {
     const { seed, changes: settings, result, hasShrunkFile, budget } = failedRun;
     const shown = hasShrunkFile ? undefined : shrinkFailure(target, row, budget);
     super(formatFailureMessage(target, broken, shown));
-    this.stack = `CheckFailure: ${this.message}`;
+    this.stack = this.toString();
     shortenStack(this);
     this.property = row.name;
     this.seed = seed;
@@ -70,6 +70,10 @@ export class CheckFailure extends Error {
    */
   get shrunk(): Scenario {
     return (this.#shrunk ??= this.#findShrunk());
+  }
+
+  override toString(): string {
+    return `CheckFailure: ${this.message}`;
   }
 
   /** JSON has the fields although they are not enumerable. */

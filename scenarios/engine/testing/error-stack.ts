@@ -29,6 +29,12 @@ export function shortenStack<Thrown>(error: Thrown, details: readonly string[] =
   const name = error.stack?.startsWith("CheckFailure") ? "CheckFailure" : error.name;
   error.message = [error.message, ...details].join("\n");
   error.stack = [`${name}: ${error.message}`, ...[...frames].slice(0, maxFrames)].join("\n");
+  // AVA prints the message before the stack too, unless the error has a tag of its own.
+  if (error.message.includes("\n") && Object.isExtensible(error))
+    Object.defineProperty(error, Symbol.toStringTag, {
+      value: name === "Error" ? "TestFailure" : name,
+      configurable: true,
+    });
   return error;
 }
 

@@ -5,6 +5,7 @@ import { counted } from "../../../sim/parts/text/counted.ts";
 import { skipFaultGuards } from "../runner/evaluate/fault-effects.ts";
 import type { Scenario } from "../scenario.ts";
 import { SearchTotals, seedOutcome } from "../search-verdict.ts";
+import { Progress } from "./progress.ts";
 
 /** The seed loop of `study`, `everySeedHolds` and `fuzz`. It has the verdict rule of the commands. */
 export class SeedSearch {
@@ -29,7 +30,9 @@ export class SeedSearch {
 
   /** Yields each result, and keeps only the totals. */
   *run<Result extends RunResult>(runSeed: (seed: number) => Result): Generator<Result> {
-    for (const seed of this.seeds) {
+    const progress = new Progress(this.name);
+    for (const [index, seed] of this.seeds.entries()) {
+      progress.report(`${index} of ${counted(this.seeds.length, "seed")} done`);
       const result = skipFaultGuards(runSeed(seed));
       this.totals.add(seedOutcome(result));
       for (const each of result.cases) {

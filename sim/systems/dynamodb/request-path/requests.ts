@@ -154,7 +154,7 @@ export const isBackwards = (request: PageRequest): boolean =>
 /**
  * Returns a key just before `key`, with no item key in between. It is used to route to the last
  * item before `key`, and as a `startAfter` that resumes at `key`. Item keys never contain two
- * consecutive U+FFFF (`parts/ordered-text.ts`), so none falls between the two.
+ * consecutive U+FFFF (`sim/parts/items/ordered-text.ts`), so none falls between the two.
  */
 export function getKeyJustBefore(key: string): string {
   const last = key.charCodeAt(key.length - 1);

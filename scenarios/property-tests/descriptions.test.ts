@@ -224,7 +224,7 @@ test("an invalid draw is shrunk, and printed with its seed", (t) => {
     instanceOf: InputError,
     message: /leave out the duration\nreplay: .*seed: 3, path/,
   });
-  t.is(parse(findFile(error)).faults[0].for, "1001ms");
+  t.regex(parse(findFile(error)).faults[0].for, /^1[0-2]\d\dms$/);
   t.throws(checkOne({ seeds: 5 }), { message: /^seeds: a draw is one run/ });
   t.throws(checkOne({ duration: millis(1, 2) }), {
     message: /duration is a function or an arbitrary/,

@@ -7,7 +7,7 @@ import type { Scenario } from "../engine/scenario.ts";
 import { maxEmptyPerRun, SearchTotals } from "../engine/search-verdict.ts";
 import { CheckFailure } from "../engine/testing/check-failure.ts";
 import { shortenStack, withShortStack } from "../engine/testing/error-stack.ts";
-import { defaultShrinkBudget } from "../engine/testing/every-seed-holds.ts";
+import { defaultShrinkBudget, validateShrinkBudget } from "../engine/testing/every-seed-holds.ts";
 import { Progress } from "../engine/testing/progress.ts";
 import type { DrawnDescription } from "../scenario-file/schema/description-type.ts";
 import { findDoubt, toDrawOutcome, type UnknownSample } from "./draw-outcome.ts";
@@ -58,6 +58,7 @@ export function everyScenarioHolds(
 function validateInput(scenarios: unknown, options: GeneratedOptions): void {
   const keys = { runs: true, seed: true, path: true, checks: true, shrinkBudget: true };
   validateOptions("everyScenarioHolds", options, keys);
+  validateShrinkBudget(options.shrinkBudget);
   const { runs = 1, checks = [] } = options;
   if (typeof Object(scenarios).generate !== "function")
     throw new RangeError(

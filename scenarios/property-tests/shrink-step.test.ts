@@ -1,4 +1,3 @@
-import { inspect } from "node:util";
 import test from "ava";
 import fc from "fast-check";
 import { defineHistoryCheck } from "../../properties/contracts/property.ts";
@@ -67,11 +66,16 @@ test("a given budget limits the events of shrinking", (t) => {
   t.is(shrinkPauses({ shrinkBudget: 1 }).runs, shrinkPauses({ shrinkBudget: 0 }).runs + 1);
 });
 
+test("an invalid budget is rejected", (t) => {
+  for (const shrinkBudget of [-1, "10s" as never, Number.NaN])
+    t.throws(() => shrinkPauses({ shrinkBudget }), { message: /^invalid shrinkBudget/ });
+});
+
 test("a failure keeps its released name, and describes itself as CheckFailure", (t) => {
   const { error } = shrinkPauses({ shrinkBudget: 0 });
   t.is(error.name, "BrokenPromise");
   t.regex(String(error), /^CheckFailure: outage/);
-  t.is(inspect(error).split("# Save as").length, 2);
+  t.regex(error.stack!, /^CheckFailure\n {4}at /);
 });
 
 test("progress appears after 10 s and then rarely, and when shrinking starts", (t) => {

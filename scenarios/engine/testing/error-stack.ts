@@ -28,13 +28,10 @@ export function shortenStack<Thrown>(error: Thrown, details: readonly string[] =
   // `CheckFailure` keeps a deprecated `name` for programs.
   const name = error.stack?.startsWith("CheckFailure") ? "CheckFailure" : error.name;
   error.message = [error.message, ...details].join("\n");
-  error.stack = [`${name}: ${error.message}`, ...[...frames].slice(0, maxFrames)].join("\n");
-  // AVA prints the message before the stack too, unless the error has a tag of its own.
-  if (error.message.includes("\n") && Object.isExtensible(error))
-    Object.defineProperty(error, Symbol.toStringTag, {
-      value: name === "Error" ? "TestFailure" : name,
-      configurable: true,
-    });
+  // AVA prints the message, and then the whole stack.
+  const isInAva = callers.some((it) => /node_modules[\\/]ava[\\/]/.test(it));
+  const heading = isInAva && error.message.includes("\n") ? name : `${name}: ${error.message}`;
+  error.stack = [heading, ...[...frames].slice(0, maxFrames)].join("\n");
   return error;
 }
 

@@ -31,6 +31,12 @@ export const seedKeys: OptionKeys<SeedOptions> = {
 
 export const defaultShrinkBudget = 5_000_000;
 
+export function validateShrinkBudget(budget: unknown = 0): void {
+  if (typeof budget === "number" && budget >= 0) return;
+  const text = typeof budget === "number" ? budget : JSON.stringify(budget);
+  throw new RangeError(`invalid shrinkBudget ${text}: expected a number of events, or 0`);
+}
+
 /**
  * Asserts that every check of a scenario passes on every seed, and that each expected failure
  * occurs on at least one. Returns the results of all runs.
@@ -65,6 +71,7 @@ export function checkSeed(
   replay: readonly string[],
 ): SimulationResult {
   const { shrinkBudget: budget = defaultShrinkBudget, seeds: _, ...runOptions } = options;
+  validateShrinkBudget(budget);
   const changes = collectSettings(options);
   const resolved = resolveScenario(source, { seed, changes });
   const result = simulate(resolved, { ...runOptions, seed });

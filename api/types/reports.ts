@@ -18,6 +18,7 @@ export type {
 export type {
   DemandSeries,
   DemandTimeline,
+  PartitionLoad,
   ResourceDemand,
   ThrottlingCause,
 } from "../../properties/results/capacity-demand.ts";
@@ -67,6 +68,7 @@ export type {
   CaseInputs,
   NeededFile,
   RecordedInputs,
+  RunSetup,
 } from "../../properties/results/run-inputs.ts";
 export type { PageOptions } from "../../reports/layout/html-page.ts";
 export type { Markup } from "../../reports/text/escape.ts";

@@ -47,6 +47,8 @@ export interface SystemUnderTest extends System {
 }
 
 export interface SystemChecks extends AnimationChecks, ReadChecks {
+  /** The name for readers, such as "DynamoDB". Defaults to the system's `name`. */
+  getTitle?(settings: SettingValues): string;
   /**
    * The role's current status on the timeline, or undefined if the role has no row. If omitted, the
    * timeline has no rows. `clock` is the role's local time, and is passed only to explain outages.

@@ -1,5 +1,6 @@
 /** The sentences of an overview, which covers several runs. */
 
+import { joinWithAnd } from "../../sim/faults/fault-formatting.ts";
 import { countOf } from "../../sim/parts/text/number-text.ts";
 import type { RunResult } from "../results/run-result.ts";
 import { listWarnings } from "./case-warnings.ts";
@@ -36,6 +37,19 @@ export function summarizeAnswer(run: RunResult): string {
     ...listWarnings(cases).map((text) => `Warning: ${text}`),
   ];
   return sentences.filter(Boolean).join(" ");
+}
+
+/** Returns a title. A system that every run has is the subject, and the others are compared with it. */
+export function describeSimulatedSystems(runs: readonly RunResult[]): string {
+  const byRun = runs.map(({ setup, cases }) => setup?.systems ?? cases.map(({ system }) => system));
+  const systems = [...new Set(byRun.flat())];
+  const shared = systems.filter((name) => byRun.every((each) => each.includes(name)));
+  const others = systems.filter((name) => !shared.includes(name));
+  const subject =
+    shared.length > 0 && others.length > 0
+      ? `${joinWithAnd(shared)}, compared with ${joinWithAnd(others)}`
+      : joinWithAnd(systems);
+  return `A simulation of ${subject}`;
 }
 
 /** Returns the worst verdict of the runs, and a sentence that explains it. */

@@ -21,6 +21,14 @@ export interface DemandSeries {
   readonly limit?: readonly number[];
 }
 
+/** In capacity units per second. */
+export interface PartitionLoad {
+  /** The mean over the workload, of first attempts only. */
+  readonly requested: number;
+  /** The sustained limit when the workload ends. Absent if it has none or received no request. */
+  readonly limit?: number;
+}
+
 /** The table's or GSI's own limit, the limit of one of its partitions, or GSI back pressure. */
 export type ThrottlingCause = "resource" | "partition" | "back-pressure";
 
@@ -41,6 +49,8 @@ export interface ResourceDemand {
   readonly busiest: readonly DemandSeries[];
   /** The number of partitions that received requests. */
   readonly partitions: number;
+  /** One entry for each partition, including the idle ones. */
+  readonly loads?: readonly PartitionLoad[];
   /** The time of the first request, in µs. */
   readonly firstRequestAt: number;
   /** The mean units per served request. Absent if none was served. */

@@ -20,3 +20,11 @@ export interface CaseInputs {
   /** The names of the settings that the user set, in a file or with a flag. */
   readonly userSettings: readonly string[];
 }
+
+/** What the cases of a run simulated. */
+export interface RunSetup {
+  /** Distinct names such as "DynamoDB", in case order. */
+  readonly systems: readonly string[];
+  /** A few sentences with the databases, the table, the workload and the faults. */
+  readonly text: string;
+}

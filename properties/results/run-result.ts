@@ -22,7 +22,7 @@ import type { MinimalRun } from "./minimal-run.ts";
 import type { Topic } from "./outcome-result.ts";
 import type { ConsumerProgress, IndexTimeline, TokenTimeline } from "./recorded-timelines.ts";
 import type { RequestPaths } from "./request-paths.ts";
-import type { CaseInputs, RecordedInputs } from "./run-inputs.ts";
+import type { CaseInputs, RecordedInputs, RunSetup } from "./run-inputs.ts";
 import type { CheckDescription, FoundAnomaly, SkippedCheck, Verdict } from "./verdict.ts";
 
 /** Results that versions 0.1.0 and 0.2.0 stored lack the fields of `CheckDescription`. */
@@ -241,6 +241,8 @@ export interface RunResult {
   readonly scenario: string;
   readonly question: string;
   readonly source: string;
+  /** Absent in the results of a search, and in those stored before version 0.7.0. */
+  readonly setup?: RunSetup;
   readonly seed: number;
   readonly configHash: string;
   /** Identifies the description of a scenario that is not written in code. */

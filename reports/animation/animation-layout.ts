@@ -43,6 +43,7 @@ export interface RolePosition {
 export const stageWidth = 1120;
 /** The width of the layout for phones, in which zones wrap onto further rows. */
 const narrowWidth = 356;
+const stillRowHeight = 132;
 const logHeight = 44;
 export const logWidth = 104;
 export const replicaRadius = 29;
@@ -57,6 +58,34 @@ export function layOutAnimation(animation: Animation): AnimationLayout {
 
 export const layOutForPhone = (animation: Animation): AnimationLayout =>
   layOut(animation, false, narrowWidth);
+
+/** Lays out an animation of one step without intermediaries. The replicas of a zone are stacked. */
+export function layOutStill(animation: Animation, total: number): AnimationLayout {
+  const sized = animation.roles.map((role) => measureRole(role, animation, !isReplica(role)));
+  const names = [...new Set(animation.roles.map(({ zone }) => zone))].sort();
+  const columns = names.map((zone) => sized.filter(({ role }) => role.zone === zone));
+  const rowCount = findMax(
+    columns.map((each) => each.filter(({ role }) => isReplica(role)).length),
+  );
+  const hasClient = !animation.roles.every(isReplica);
+  const height = 32 + rowCount * stillRowHeight + (hasClient ? 56 : 4);
+  const minWidths = columns.map((each) => findMax(each.map(({ width }) => width + 2 * roleGap)));
+  let right = -zoneGap;
+  const zones = fillColumns(minWidths, total - zoneGap * (names.length - 1)).map((width, index) => {
+    const [left, roles] = [right + zoneGap, columns[index]!.map(({ role }) => role.role)];
+    right = left + width;
+    return { zone: names[index]!, left, width, top: 0, inset: 0, height, roles };
+  });
+  const positions = zones.flatMap((zone, index) => {
+    const [replicas, clients] = [true, false].map((wanted) =>
+      columns[index]!.filter(({ role }) => isReplica(role) === wanted),
+    );
+    const rows = replicas!.map((each, row) => ({ roles: [each], y: 96 + row * stillRowHeight }));
+    return [...rows, { roles: clients!, y: height - 20 }].flatMap((row) => spreadRow(row, zone));
+  });
+  const steps = [new Map(positions.map((position) => [position.role.role, position]))];
+  return { width: Math.round(right), height, zones, steps };
+}
 
 type SizedRole = Omit<RolePosition, "x" | "y">;
 

@@ -3,10 +3,13 @@
 import { explainVerdict, isLesson } from "../../properties/outcome/expectations.ts";
 import { describeOutcome, formatHeadline } from "../../properties/outcome/outcome.ts";
 import { createBriefScorecard } from "../../properties/outcome/run-scorecard.ts";
-import { describeLesson, summarizeRuns } from "../../properties/outcome/run-summary.ts";
+import {
+  describeLesson,
+  describeSimulatedSystems,
+  summarizeRuns,
+} from "../../properties/outcome/run-summary.ts";
 import type { ScorecardCell } from "../../properties/outcome/scorecard.ts";
 import type { RunResult } from "../../properties/results/run-result.ts";
-import { countOf } from "../../sim/parts/text/number-text.ts";
 import { patternSheet } from "../drawing/patterns.ts";
 import { renderPlainPage } from "../layout/html-page.ts";
 import { toDataUrl } from "../layout/inputs-panel.ts";
@@ -17,12 +20,12 @@ import { describeRunAnswer } from "../panels/banner.ts";
 import { renderScorecard } from "../panels/scorecard-table.ts";
 import { embedFragment } from "../site/excerpts.ts";
 import { type Markup, markup, trusted } from "../text/escape.ts";
-import { chartGap } from "./picture.ts";
+import { clusterStyle } from "./cluster.ts";
+import { chartGap, type OverviewPicture } from "./picture.ts";
 
 export interface OverviewRun {
   readonly result: RunResult;
-  /** From `renderOverviewPicture`. */
-  readonly picture: string;
+  readonly picture: OverviewPicture;
   /** The relative URL of the run's own report. */
   readonly report: string;
   /** Absent for a scenario in code. */
@@ -34,7 +37,7 @@ export interface OverviewRun {
 const style = `
 html{scroll-padding-top:0}h1.question{font-size:27px}
 .contents{display:flex;flex-wrap:wrap;gap:6px;margin:10px 0 0;padding:0;list-style:none}.contents a{display:block;padding:3px 12px;font-size:13px;font-weight:650;text-decoration:none;color:var(--ink);background:var(--raised);border:1px solid var(--hair);border-radius:15px;overflow-wrap:anywhere}.contents a:hover{border-color:var(--ok)}
-.scenario{margin-top:28px;padding-top:20px;border-top:1px solid var(--hair);overflow-wrap:anywhere}.scenario>.eyebrow{margin-bottom:0}.scenario>h2{font-size:22px}.scenario>.announced{margin:8px 0;padding:4px 20px;font-size:13px}
+.scenario{margin-top:28px;padding-top:20px;border-top:1px solid var(--hair);overflow-wrap:anywhere}.scenario>.eyebrow{margin-bottom:0}.scenario>h2{font-size:22px}.scenario .announced{margin:8px 0;padding:4px 20px;font-size:13px}
 .lesson{margin-top:10px;padding:10px 18px;background:var(--raised);border-left:5px solid var(--ok);border-radius:3px}.lesson p:first-child{font-size:17px;line-height:1.4}.lesson p+p{margin-top:3px}
 .picture{margin:16px 0 12px}.picture>h3,.picture .lead h2{font-size:13px;font-weight:400;color:var(--soft)}.picture section{margin-top:0}.picture .key-list{margin:2px 0 0;gap:2px 10px}.picture .key-list li{gap:4px}
 .charts{display:grid;grid-template-columns:repeat(var(--columns),minmax(0,1fr));gap:6px ${chartGap}px}.charts figure{margin-top:4px}.charts figcaption{margin-bottom:2px;font-size:15px}
@@ -52,14 +55,14 @@ export function renderOverview(
 ): string {
   const results = runs.map(({ result }) => result);
   const { verdict, sentence } = summarizeRuns(results);
-  const title = `Answers from ${countOf(runs.length, "simulated scenario")}`;
+  const title = describeSimulatedSystems(results);
   const contents = results.map(
     (result, index) =>
       markup`<li><a href="#scenario-${index + 1}">${result.scenario}${result.verdict !== "holds" && markup` ${renderVerdictBadge(result.verdict)}`}</a></li>`,
   );
   const seeds = [...new Set(results.map(({ seed }) => seed))];
   return renderPlainPage(title, [
-    markup`<style>${trusted(style)}</style>${patternSheet}`,
+    markup`<style>${trusted(style + clusterStyle)}</style>${patternSheet}`,
     renderPageHeader({
       command: "run",
       subject: `${seeds.length > 1 ? "seeds" : "seed"} ${seeds.join(", ")}`,
@@ -89,8 +92,8 @@ function renderSection(run: OverviewRun, id: string, metrics?: readonly string[]
     link: `${report}${row.link ?? ""}`,
   }));
   return markup`<section class="scenario" id="${id}">${result.question && markup`<p class="eyebrow">${result.scenario}</p>`}<h2>${result.question || result.scenario}</h2>
-${renderAnnouncements(result)}${renderRunAnswer(result)}${renderWarnings(result.cases)}
-<div class="picture">${embedFragment(trusted(picture), `${id}-`, report)}</div>
+<div class="opening"><div>${result.setup && markup`<p class="setup">${result.setup.text}</p>`}${renderAnnouncements(result)}${renderRunAnswer(result)}${renderWarnings(result.cases)}</div>${trusted(picture.cluster)}</div>
+<div class="picture">${embedFragment(trusted(picture.charts), `${id}-`, report)}</div>
 ${renderScorecard({ ...scorecard, rows })}
 <p class="actions">${playground && markup`<a class="button primary" href="${playground}">Change this scenario</a>`}<a class="button" href="${report}">Open the report</a>${file && markup`<a class="button" download="${file.name}" href="${toDataUrl(file.text)}">Save the scenario file</a>`}${isLesson(result) && markup`<span class="small soft">${explainVerdict(result)}</span>`}</p>
 ${file && markup`<details><summary>Show ${file.name}</summary><pre><code>${file.text}</code></pre></details>`}</section>

@@ -1,4 +1,4 @@
-/** Draws the main picture of a run for an overview. It needs no script. */
+/** Draws the pictures of a run for an overview. They need no script. */
 
 import { withCapLabel } from "../../properties/outcome/cap.ts";
 import { describeCap } from "../../properties/outcome/case-cells.ts";
@@ -23,7 +23,11 @@ import { type CaseView, createCaseView } from "../viewer/case-view.ts";
 import type { Chart } from "../viewer/chart.ts";
 import { phoneWidth } from "../viewer/figure.ts";
 import { drawLegendShape } from "../viewer/labels.ts";
+import { renderCluster } from "./cluster.ts";
 import { chartBuilders } from "./compact-charts.ts";
+import { renderPartitionLoads } from "./partition-loads.ts";
+
+export const noPicture: OverviewPicture = { cluster: "", charts: "" };
 
 const maxCharts = 6;
 /** In pixels. Three charts of a phone's width fill a row. */
@@ -31,31 +35,39 @@ export const chartGap = (chartWidth - 3 * phoneWidth) / 2;
 /** In pixels. It fits the name of a storage node. */
 const left = 80;
 
-/**
- * Returns HTML, or an empty string if the run has nothing to draw.
- *
- * @param answerCases the indexes of the cases that the answer names. If it names none, all are drawn.
- */
+/** Each part is HTML, or an empty string if the run has nothing to draw. */
+export interface OverviewPicture {
+  /** The cluster at the decisive moment. */
+  readonly cluster: string;
+  readonly charts: string;
+}
+
+/** @param answerCases the indexes of the cases that the answer names. If it names none, all are drawn. */
 export function renderOverviewPicture(
   { result, cases: recordings }: RunRecording,
   answerCases: readonly number[],
-): string {
+): OverviewPicture {
   const { caseIndex = [], incident } = findHeadlineIncident(result) ?? {};
   const others = answerCases.length > 0 ? answerCases : [...recordings.keys()];
   const indexes = [...new Set([caseIndex, selectLeadCases(result), others].flat())];
   const cases = recordings.map((each, index) => createCaseView(each, index + 1, recordings.length));
   const leadCases = indexes.slice(0, maxCharts).map((index) => cases[index]!);
   const main = leadCases[0]?.recording;
-  if (main === undefined) return "";
+  if (main === undefined) return noPicture;
   const pictures = [
     ...listRequestedPictures(result, main, incident),
     ...(incident ? listIncidentPictures(incident, main) : listOverviewPictures(result, main)),
   ];
+  const input = { result, cases, leadCases, incident };
+  const toHtml = (content?: Markup) => applyDisplayNames(content?.markup ?? "", recordings);
   for (const picture of pictures) {
-    const content = draw(picture, { result, cases, leadCases, incident });
-    if (content) return applyDisplayNames(content.markup, recordings);
+    const content = draw(picture, input);
+    if (!content) continue;
+    const loads = picture === "throttling" ? renderPartitionLoads(input) : undefined;
+    const cluster = loads ?? renderCluster(input, picture === "partition");
+    return { cluster: toHtml(cluster), charts: toHtml(content) };
   }
-  return "";
+  return noPicture;
 }
 
 function draw(picture: Picture, input: LeadInput): Markup | undefined {

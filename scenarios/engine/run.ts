@@ -24,6 +24,7 @@ import { markIdenticalCases } from "./runner/evaluate/identical-cases.ts";
 import { chooseLead, createKeyFinder } from "./runner/evaluate/lead.ts";
 import { answerRun } from "./runner/evaluate/run-answer.ts";
 import { evaluateCapacity } from "./runner/evaluate/run-capacity.ts";
+import { describeRunSetup } from "./runner/evaluate/run-setup.ts";
 import { checksMetrics } from "./runner/evaluate/select-checks.ts";
 import type { Assembled } from "./runner/prepare/assemble.ts";
 import { computeConfigHash } from "./runner/prepare/config-hash.ts";
@@ -233,8 +234,9 @@ export function planRun(
         .flatMap((each) => each.capacity ?? [])
         .sort((one, other) => rankAnswer(one) - rankAnswer(other));
       const result = buildResult(scenario, input, hashResolved(runs), runs);
+      const setup = !skipsMetrics && describeRunSetup(cases, measured);
       const recording = {
-        result: { ...result, ...(capacity && { capacity }) },
+        result: { ...result, ...(setup && { setup }), ...(capacity && { capacity }) },
         cases: runs.map((run) => run.recording),
       };
       return {

@@ -11,12 +11,13 @@ import { summarizeChecks } from "./check-summary.ts";
 import { formatRequestedMetrics } from "./run-once.ts";
 import type { RunFlags } from "./run-request.ts";
 
-/** Renders a scenario's question, its answer and a row for each case. */
+/** Renders a scenario's question, its setup, its answer and a row for each case. */
 export function renderScenarioAnswer(io: Io, result: RunResult, flags: RunFlags): string {
   const [paint, width] = [createPaint(io.out, io, flags.color), getOutputWidth(io.out)];
-  const { scenario, question } = result;
+  const { scenario, question, setup } = result;
   return [
     renderParagraph(question ? `${scenario}: ${question}` : scenario, width, paint.bold),
+    setup ? renderParagraph(setup.text, width, paint.dim) : "",
     renderParagraph(summarizeAnswer(result), width),
     renderScorecardText(createBriefScorecard(result, flags.metrics), paint, width),
     "\n",

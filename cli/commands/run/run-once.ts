@@ -13,7 +13,7 @@ import { applyDisplayNames } from "../../../properties/results/display-names.ts"
 import { getCaseLabel } from "../../../properties/results/lead.ts";
 import { getMetrics, toReleasedMetric } from "../../../properties/results/metric-aliases.ts";
 import type { RunResult } from "../../../properties/results/run-result.ts";
-import { renderOverviewPicture } from "../../../reports/overview/picture.ts";
+import { noPicture, renderOverviewPicture } from "../../../reports/overview/picture.ts";
 import { listInjectedBugs } from "../../../reports/panels/announcements.ts";
 import { listAnswerCases } from "../../../scenarios/engine/runner/evaluate/answer.ts";
 import { listUnknownLeadNames } from "../../../scenarios/engine/runner/evaluate/lead.ts";
@@ -137,7 +137,7 @@ export async function runOnce(io: Io, request: RunRequest, part?: OverviewPart) 
   );
   const picture = part?.staged
     ? renderOverviewPicture(output.recording, listAnswerCases(scenario.answer, result.cases))
-    : "";
+    : noPicture;
   return { result, json, picture, code: chooseExitCode(result, checksTargets) };
 }
 

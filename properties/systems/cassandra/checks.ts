@@ -158,6 +158,7 @@ export const highlights: readonly Highlight[] = [
 
 /** The checks for Cassandra, which does not guarantee a single order of reads and writes. */
 export const cassandraChecks: SystemChecks = {
+  getTitle: () => "Cassandra",
   invariants: [
     cassandraWritesMeetConsistencyLevel,
     cassandraLatestWriteWins,

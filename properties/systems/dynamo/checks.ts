@@ -77,6 +77,7 @@ const readFinalState: NonNullable<SystemChecks["readFinalState"]> = ({ world, fa
 
 /** The checks for Dynamo, which does not guarantee a single order of reads and writes. */
 export const dynamoChecks: SystemChecks = {
+  getTitle: () => "Dynamo",
   invariants: [
     dynamoWritesReachWDisks,
     dynamoAcknowledgedVersionsSurvive,

@@ -192,6 +192,7 @@ const faultTargets: FaultTargetChecks = {
 };
 
 export const dynamodbChecks: SystemChecks = {
+  getTitle: () => "DynamoDB",
   invariants,
   invariantExemptions,
   guarantees: dynamodbGuarantees,

@@ -79,6 +79,7 @@ const explainSlowClock: InvariantExemption["exemption"] = (run, failedAt) => {
 };
 
 export const mongodbChecks: SystemChecks = {
+  getTitle: () => "MongoDB",
   invariants: [
     mongodbWritesMeetWriteConcern,
     mongodbMajorityWritesSurvive,

@@ -25,6 +25,7 @@ import { recordReplicaLag } from "./replica-lag.ts";
 import * as pictures from "./visualization.ts";
 
 export const relationalChecks: SystemChecks = {
+  getTitle: ({ engine }) => (engine === "mysql" ? "MySQL" : "PostgreSQL"),
   invariants: [
     relationalCommitsMeetDurabilityLevel,
     relationalSynchronousCommitsSurvive,

@@ -29,6 +29,7 @@ export const guaranteeKeys: OptionKeys<Guarantee> = {
 };
 
 export const checkKeys: OptionKeys<SystemChecks> = {
+  getTitle: true,
   optional: true,
   status: true,
   outageReasons: true,

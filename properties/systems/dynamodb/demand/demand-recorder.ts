@@ -7,6 +7,7 @@ import { isIndexTable } from "../../../../sim/systems/dynamodb/tables.ts";
 import type { VisualRecorder } from "../../../contracts/system-checks.ts";
 import type {
   DemandSeries,
+  PartitionLoad,
   ResourceDemand,
   ThrottlingCause,
 } from "../../../results/capacity-demand.ts";
@@ -78,6 +79,7 @@ export function watchDemand(
         (resource) => ({
           ...describeResource(resource, limits, intervalCount, interval / 1e6),
           ...describeHotKey(resource, findHotKey),
+          loads: listPartitionLoads(resource, history, limits, intervalCount, loadEnds / 1e6),
         }),
       );
       if (described.length === 0) return {};
@@ -220,6 +222,24 @@ function findBusiestPartitions(
       }),
     ),
   );
+}
+
+function listPartitionLoads(
+  { name, direction, partitions }: Resource,
+  history: BucketHistory,
+  limits: LimitSamples,
+  intervalCount: number,
+  seconds: number,
+): readonly PartitionLoad[] {
+  const names = new Set([...history.listPartitions(name), ...partitions.keys()]);
+  return [...names].sort().map((partition) => {
+    const counter = partitions.get(partition);
+    let requested = 0;
+    for (let index = 0; counter && index < intervalCount; index += 1)
+      requested += counter.read(index, seconds).requested;
+    const limit = counter && limits.findPartitionLimit(partition, direction, intervalCount);
+    return { requested, ...(limit !== undefined && { limit }) };
+  });
 }
 
 function describeHotKey(

@@ -91,7 +91,7 @@ export function buildPropagationSteps(
         isDeletion(last) && write.kind !== "delete"
           ? "item no longer exists, so its deletion"
           : "write";
-      const text = `The ${subject} propagates to ${target}. ${receiver} receives it ${delay} after the client sent ${subject === "write" ? "it" : "the write"}.${last.update!.version === undefined ? describeLaterWrites(write, last.sentAt, run) : ""}`;
+      const text = `The ${subject} propagates to ${target}, where ${receiver} receives it ${delay} after the client sent ${subject === "write" ? "it" : "the write"}.${last.update!.version === undefined ? describeLaterWrites(write, last.sentAt, run) : ""}`;
       const held = shown.messages.find(
         ({ fault, fate, sentAt, arrivedAt }) =>
           fault && fate !== "dropped" && 2 * (arrivedAt - sentAt) > last.arrivedAt - write.invoked,

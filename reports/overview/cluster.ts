@@ -1,0 +1,95 @@
+/** Draws the decisive step of a recorded animation as a small still picture. */
+
+import type {
+  Animation,
+  AnimationRole,
+  AnimationStep,
+} from "../../properties/results/animation.ts";
+import type { DrawnMessage } from "../../properties/results/diagram-data.ts";
+import { getCaseLabel } from "../../properties/results/lead.ts";
+import { instantText } from "../../sim/parts/text/number-text.ts";
+import { isReplica, listRolePeriods } from "../animation/animation-labels.ts";
+import { layOutStill } from "../animation/animation-layout.ts";
+import { drawAnimationStill } from "../animation/animation-stage.ts";
+import { animationPictureStyle } from "../animation/animation-style.ts";
+import { findKeyStep, isWait } from "../animation/animation-times.ts";
+import type { LeadInput } from "../lead/lead-picture.ts";
+import { type Markup, markup } from "../text/escape.ts";
+
+/** In pixels. */
+export const clusterWidth = 400;
+
+export const clusterStyle = `${animationPictureStyle}
+.opening{display:flex;gap:12px 32px;align-items:flex-start}.opening>div{flex:1;min-width:0}.setup{margin-top:6px;font-size:14px;color:var(--soft)}
+.cluster{flex:0 1 ${clusterWidth}px;max-width:${clusterWidth}px;margin-top:8px}.cluster>svg{min-width:0;font-size:12px}.cluster figcaption{margin:4px 0 0;line-height:1.4}
+@media (max-width:900px){.opening{display:block}.cluster{margin-top:14px}}
+`;
+
+/** More nodes would not be legible. */
+const maxReplicas = 9;
+
+/** @param showsSides prefers a request during a network partition to the case's main animation */
+export function renderCluster(
+  { result, leadCases }: LeadInput,
+  showsSides: boolean,
+): Markup | undefined {
+  const { film, films = {}, result: main } = leadCases[0]!.recording;
+  const stills = [film ?? [], Object.values(films)].flat().map(reduceToKeyStep);
+  const hasSides = ({ cuts, steps }: Animation) => cuts.length > 0 && steps[0]!.requests.length > 0;
+  const still = (showsSides && stills.find(hasSides)) || stills[0];
+  const replicas = still?.roles.filter(isReplica) ?? [];
+  if (!still || replicas.length === 0 || replicas.length > maxReplicas) return undefined;
+  const step = still.steps[0]!;
+  const caption = `${describeMissingNodes(still, replicas)}${step.text.replace(/(?<=\.) .*/s, "")}`;
+  const states = replicas.map((role) => {
+    const { title, note } = getPeriod(role, still);
+    return `${role.machine} in zone ${role.zone}: ${[title, note].filter(Boolean).join(", ")}.`;
+  });
+  const described = { ...still, steps: [{ ...step, text: states.join(" ") }] };
+  const label = result.cases.length > 1 ? `${getCaseLabel(result, main)}, at` : "At";
+  return markup`<figure class="cluster">${drawAnimationStill(described, 0, layOutStill(still, clusterWidth))}<figcaption><b>${label} ${instantText(step.at ?? step.from, 2)}:</b> ${caption}</figcaption></figure>`;
+}
+
+/** Keeps the replicas and the client of the key step. Logs and routers are left to the report. */
+function reduceToKeyStep({ logs: _, ...animation }: Animation): Animation {
+  const step = animation.steps[findKeyStep(animation)]!;
+  const isRelay = (name: string) =>
+    animation.roles.some(({ role, part }) => role === name && part === "between");
+  const origins = new Map<string, string>();
+  const messages = step.messages.flatMap((message): DrawnMessage[] => {
+    const from = origins.get(message.from) ?? message.from;
+    if (!isRelay(message.to)) return [{ ...message, from }];
+    origins.set(message.to, from);
+    return [];
+  });
+  const active = [step.client, ...step.messages.flatMap(({ from, to }) => [from, to])];
+  // An index that already had the update would not show its lag.
+  const until = step.propagatedWrite === undefined ? step.until : step.from;
+  return {
+    ...animation,
+    steps: [{ ...step, messages }],
+    roles: animation.roles.filter(
+      (each) => isReplica(each) || (each.part === "client" && active.includes(each.role)),
+    ),
+    copies: animation.copies.filter(({ at }) => at <= until),
+    cuts: animation.cuts.filter((cut) => cut.from <= step.until && cut.until > step.from),
+  };
+}
+
+const getPeriod = (role: AnimationRole, still: Animation, step: AnimationStep = still.steps[0]!) =>
+  listRolePeriods(role, still, step).at(isWait(step) ? 0 : -1)!;
+
+/** Starts the sentence about a request with the nodes that could not take part in it. */
+function describeMissingNodes(still: Animation, replicas: readonly AnimationRole[]): string {
+  const client = still.roles.find(({ part }) => part === "client")?.role;
+  if (client === undefined || !still.steps[0]!.text.startsWith(client)) return "";
+  const isCutOff = ({ role }: AnimationRole) =>
+    still.cuts.some(({ groups }) => {
+      const [own, other] = [client, role].map((name) => groups.find((each) => each.includes(name)));
+      return own && other && own !== other;
+    });
+  const isDown = (role: AnimationRole) => getPeriod(role, still).status?.look === "down";
+  const missing = replicas.filter((role) => isDown(role) || isCutOff(role));
+  if (missing.length === 0) return "";
+  return `With ${missing.length} of these ${replicas.length} replicas ${missing.every(isDown) ? "down" : "unreachable"}, `;
+}

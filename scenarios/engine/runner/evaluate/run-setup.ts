@@ -1,0 +1,119 @@
+/** Describes what a run simulated. The text is generated, so it stays true under every override. */
+
+import {
+  getSettingValues,
+  getSystemChecks,
+  getSystemDriver,
+} from "../../../../properties/contracts/system-checks.ts";
+import type { RunSetup } from "../../../../properties/results/run-inputs.ts";
+import type { CaseResult, FaultBand } from "../../../../properties/results/run-result.ts";
+import { computeMaxItemSize } from "../../../../sim/client/workload/value-size.ts";
+import { isRecorded } from "../../../../sim/client/workload/workload.ts";
+import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
+import { bytesText, countOf, lengthText } from "../../../../sim/parts/text/number-text.ts";
+import { formatCapacity } from "../../capacity-text.ts";
+import type { ClientGroup } from "../prepare/client-placement.ts";
+import type { PreparedCase } from "../prepare/prepare.ts";
+import { describeWorkload } from "./case-inputs.ts";
+
+/** A longer list ends with the number of its other entries. */
+const maxListed = 4;
+
+export function describeRunSetup(
+  cases: readonly PreparedCase[],
+  results: readonly CaseResult[],
+): RunSetup {
+  const databases = joinWithAnd([...new Set(cases.map(describeDatabase))]);
+  const table = mergeCases(cases.map(describeTable));
+  const groups = cases.map(({ assembled }) => assembled.clientGroups.map(listWorkloadFacts));
+  const facts = (groups.flat()[0] ?? []).map((_, index) =>
+    mergeCases(groups.map((each) => each.flatMap((group) => group[index] || []))),
+  );
+  const counts = groups.map(({ length }) => [countOf(length, "group")]);
+  const clients = groups.some(({ length }) => length > 1)
+    ? ` of ${mergeCases(counts)} of clients, per group`
+    : "";
+  const sentences = [
+    `Setup: ${databases}`,
+    table && `Table: ${table}`,
+    facts.length > 0 && `Workload${clients}: ${facts.filter(Boolean).join(", ")}`,
+    describeFaults(results.map(({ faults }) => faults)),
+  ];
+  return {
+    systems: [...new Set(cases.map(getTitle))],
+    text: `${sentences.filter(Boolean).join(". ")}.`,
+  };
+}
+
+/** Lists the values that the cases have, and counts those cases if others have none. */
+function mergeCases(valuesByCase: readonly (readonly string[])[]): string {
+  const values = [...new Set(valuesByCase.flat())];
+  const count = valuesByCase.filter(({ length }) => length > 0).length;
+  const listed =
+    values.length > maxListed
+      ? [...values.slice(0, maxListed - 1), countOf(values.length - maxListed + 1, "other")]
+      : values;
+  const text =
+    listed.length > 2
+      ? `${listed.slice(0, -1).join(", ")}, or ${listed.at(-1)}`
+      : listed.join(" or ");
+  return text && count < valuesByCase.length ? `${text} in ${countOf(count, "case")}` : text;
+}
+
+const getTitle = ({ assembled: { system } }: PreparedCase): string =>
+  getSystemChecks(system).getTitle?.(getSettingValues(system)) ?? system.name;
+
+/** Names the level of reads, if the workload has reads and the database offers a choice. */
+function describeDatabase(each: PreparedCase): string {
+  const { system, clientGroups } = each.assembled;
+  const levels = clientGroups.flatMap(({ workload }) =>
+    isRecorded(workload) || !workload.mix.get ? [] : describeWorkload(workload).Reads!,
+  );
+  const hasChoice = new Set(Object.values(getSystemDriver(system).reads)).size > 1;
+  const reads = hasChoice ? mergeCases([levels]) : "";
+  return `${getTitle(each)}${reads && ` (${reads} reads)`}`;
+}
+
+/** Only a system that meters its usage has capacity units. */
+function describeTable({ chosen: { table }, assembled }: PreparedCase): readonly string[] {
+  if (!table || table.isImplicit || !getSystemChecks(assembled.system).meter) return [];
+  const indexes = table.indexes.map(
+    ({ kind, capacity }) =>
+      `${kind === "global" ? "a GSI" : "an LSI"}${capacity && table.capacity.mode === "provisioned" ? ` (${formatCapacity(capacity)})` : ""}`,
+  );
+  const parts = [
+    formatCapacity(table.capacity),
+    table.regions && `in ${countOf(table.regions.length, "Region")}`,
+    indexes.length > 0 &&
+      `with ${indexes.length > 1 ? countOf(indexes.length, "index", "indexes") : indexes[0]}`,
+  ];
+  return [parts.filter(Boolean).join(", ")];
+}
+
+/** Every group has the same number of entries. One that does not apply is empty. */
+function listWorkloadFacts({ workload, from, until }: ClientGroup): readonly string[] {
+  const { Rate: rate, Requests: requests, Keys: keys = "" } = describeWorkload(workload);
+  return [
+    `${rate ? `${rate.replace(" per second", " requests per second")} (${requests})` : requests} for ${lengthText(until - from)}`,
+    keys,
+    isRecorded(workload) ? "" : `${bytesText(computeMaxItemSize(workload))} items`,
+    workload.retries ? "" : "no retries",
+  ];
+}
+
+function describeFaults(faultsByCase: readonly (readonly FaultBand[])[]): string {
+  const describePeriod = ({ from, until }: FaultBand) =>
+    `at ${lengthText(from)} for ${lengthText(until - from)}`;
+  const periods = [...new Set(faultsByCase.flat().map(describePeriod))];
+  if (periods.length === 0) return "No fault";
+  const isShared = periods.length === 1;
+  // The charts name the machine that had a role.
+  const describe = (fault: FaultBand) =>
+    `${(fault.summary ?? fault.name).replace(/ \(\S+-\d+\)/g, "")}${isShared ? "" : ` ${describePeriod(fault)}`}`;
+  const clauses = faultsByCase.map((faults) =>
+    faults.length > 2
+      ? [`${faults.length} faults occurred`]
+      : faults.slice(0, 1).map(() => joinWithAnd(faults.map(describe))),
+  );
+  return `Fault${isShared ? ` ${periods[0]}` : "s"}: ${mergeCases(clauses)}`;
+}

@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import { createTestCli } from "../commands.test-helper.ts";
@@ -40,6 +40,27 @@ test("a copy with cases is compared like the original", async (t) => {
   const [named, copy] = await runBoth(t, "network-partition", "compare", flags);
   t.is(copy.code, 0);
   t.deepEqual(copy.systems, named.systems);
+});
+
+test("an edited copy of a topic holds, and has no sentence about the original", async (t) => {
+  const cli = createTestCli(t).with({
+    scenarios: new URL("../../scenarios/catalog/", import.meta.url),
+  });
+  for (const [name, before, after, original] of [
+    ["hot-partition-throttling", "rate: 40/s", "rate: 80/s", /writes to one key/],
+    ["quorum-writes", "writeQuorum: 1 }", "writeQuorum: 3 }", /at W=1|alone/i],
+    ["leader-election", "[dynamodb]", "[mongodb]", /lease/],
+  ] as const) {
+    const file = join(cli.directory, `${name}.yaml`);
+    await cli.type("new", "scenario", file, "--from", name);
+    const copy = readFileSync(file, "utf8");
+    t.true(copy.includes(before), name);
+    writeFileSync(file, copy.replace(before, after));
+    const { code, out } = await cli.type("run", file, "--seed", "1", "--no-report", "--json");
+    const { explanation, outcome } = JSON.parse(out);
+    t.is(code, 0, name);
+    t.notRegex(JSON.stringify([explanation, outcome]), original, name);
+  }
 });
 
 test("an edited expectation applies to a demonstration with edited faults", async (t) => {

@@ -1,5 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { basename, extname, resolve } from "node:path";
+import { copyScenarioFile } from "../../../scenarios/scenario-file/copy.ts";
 import { didYouMean, oneOf } from "../../../sim/parts/text/nearest.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { findScenario, readCatalogText } from "../../catalog/catalog.ts";
@@ -105,7 +106,7 @@ export const newCommand: CommandFactory = (io, done) =>
 
 async function readScenarioToCopy({ scenarios }: Io, name: string): Promise<string> {
   const text = await readCatalogText({ scenarios }, name);
-  if (text !== undefined) return text;
+  if (text !== undefined) return copyScenarioFile(text);
   const { topic } = await findScenario({ scenarios }, name);
   const others = (await readScenarioIndex({ scenarios })).filter((each) => each.isFile);
   const similar = others.filter((each) => each.topic === topic);

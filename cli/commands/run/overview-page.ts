@@ -6,6 +6,7 @@ import { shortenPaths } from "../../../aws/failure-text/shorten-paths.ts";
 import { labLimits } from "../../../reports/browser/lab-protocol.ts";
 import { type OverviewRun, renderOverview } from "../../../reports/overview/page.ts";
 import { getPlaygroundLink } from "../../../reports/site/layout.ts";
+import { copyScenarioFile } from "../../../scenarios/scenario-file/copy.ts";
 import { readCatalogText } from "../../catalog/catalog.ts";
 import { readBuiltIndex } from "../../catalog/listed-scenario.ts";
 import { isFile } from "../../catalog/user-scenario/path.ts";
@@ -16,7 +17,6 @@ import { displayPath } from "../../run-store/store.ts";
 import { listInputPaths } from "../../run-store/stored-inputs.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
-import { prepareForEditing } from "../site/playground/lab-edits.ts";
 import { canOpenInLab } from "../site/playground/lab-file.ts";
 import { playgroundPage } from "../site/playground/page.ts";
 import { readWorkerBundle } from "../site/worker-bundle.ts";
@@ -35,7 +35,7 @@ export async function writeOverviewPage(
     result,
     picture,
     report,
-    file: texts[index],
+    file: texts[index] && { ...texts[index], text: copyScenarioFile(texts[index].text) },
   }));
   const inputs = requests.flatMap(({ scenario, parameters }) =>
     listInputPaths(scenario, parameters),
@@ -65,7 +65,7 @@ async function readScenarioFile(io: Io, { scenario }: RunRequest): Promise<Overv
 function linkPlayground({ result, file }: OverviewRun): string | undefined {
   if (file === undefined || result.changes?.length) return undefined;
   if (!canOpenInLab(file.text)) return undefined;
-  const link = getPlaygroundLink(prepareForEditing(file.text), result.seed, "file");
+  const link = getPlaygroundLink(file.text, result.seed, "file");
   return link.length <= labLimits.linkCharacters ? link : undefined;
 }
 

@@ -13,6 +13,7 @@ import {
   toFileName,
 } from "../../../reports/site/site-model.ts";
 import { runScenario } from "../../../scenarios/engine/run.ts";
+import { copyScenarioFile } from "../../../scenarios/scenario-file/copy.ts";
 import { findScenario, readCatalogText } from "../../catalog/catalog.ts";
 import { scratchFile } from "../../files/scratch-file.ts";
 import { replaceFile } from "../../files/write-file.ts";
@@ -23,7 +24,6 @@ import type { Progress } from "../../terminal/progress.ts";
 import { formatCompareReplay, readComparison } from "../compare/request.ts";
 import { compareWithSeed } from "../compare/run-comparison.ts";
 import type { PlannedPage } from "./page-plan.ts";
-import { prepareForEditing } from "./playground/lab-edits.ts";
 import { canOpenInLab } from "./playground/lab-file.ts";
 
 export interface PageTasks {
@@ -61,7 +61,7 @@ const createPageOptions = ({ hasPlayground }: PageTasks, playgroundLink?: string
 async function linkPlayground(io: Io, name: string, seed: number): Promise<string> {
   const text = await readCatalogText(io, name);
   return text !== undefined && canOpenInLab(text)
-    ? getPlaygroundLink(prepareForEditing(text), seed, "file")
+    ? getPlaygroundLink(copyScenarioFile(text), seed, "file")
     : getPlaygroundLink(name, seed);
 }
 

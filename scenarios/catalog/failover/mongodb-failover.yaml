@@ -1,5 +1,5 @@
 # A secondary waits for the election timeout, plus up to 15%, before it starts an election. If both secondaries start
-# one within a millisecond, neither gets a majority and they wait for another timeout. The upper bounds allow for that.
+# one within a millisecond, neither gets a majority and they wait for another timeout.
 #
 # A machine that has lost power is silent. The other secondary waits for it for half the election timeout plus 5 s, and
 # usually retries for 7 s, before it replicates from the new primary. The new primary may itself wait for a second
@@ -19,6 +19,7 @@ expect:
 
 cases:
   - name: power loss
+    # The upper bounds allow for a second election timeout.
     expect:
       metrics:
         longestOutage:

@@ -2,12 +2,6 @@
 # is renewed every 0.5 s, so between L - 0.5 s and L remain when the leader crashes. The second is for an election. The
 # followers detect the failure (1 to 1.25 s after the last heartbeat, which was up to 0.25 s earlier), run a pre-vote
 # (up to 0.1 s) and elect a leader (up to 0.1 s). That takes 0.75 to 1.45 s, or 0.3 s more after a split vote.
-#
-# The upper bounds add 0.3 s in case both routers have just retried the failed leader, and 0.1 s for the next request.
-# A router's connection to the failed leader times out about every 2 s. That can end such a retry early and cause another,
-# so the leases of 4 s and 10 s get 0.5 s more.
-# The lower bounds subtract 0.1 s, because an outage begins only with the first write that has to wait.
-# The outage of a long lease must exceed the upper bound of the next shorter one.
 question: How does the length of the leader lease affect failover time?
 source: DynamoDB's paper (ATC '22), §6.2 (wait for the old lease), §6.4 (leadership relinquished before updates)
 
@@ -25,6 +19,11 @@ expect: { holds: [acknowledged-writes-survive] }
 
 cases:
   - name: lease of 2 s
+    # The upper bounds add 0.3 s in case both routers have just retried the failed leader, and 0.1 s for the next
+    # request. A router's connection to the failed leader times out about every 2 s. That can end such a retry early and
+    # cause another, so the leases of 4 s and 10 s get 0.5 s more. The lower bounds subtract 0.1 s, because an outage
+    # begins only with the first write that has to wait. The outage of a long lease must exceed the upper bound of the
+    # next shorter one.
     expect:
       metrics:
         longestOutage:

@@ -1,8 +1,5 @@
 # Items have 400 bytes, so each item and each GSI entry costs one WCU. A put creates an item's entries, rewrites them
 # under the same key, moves them to another key, or leaves them alone because the item is not indexed.
-#
-# The bounds for moved entries allow 10% less, because each item's first put creates its entries, which costs one WCU
-# per GSI instead of two.
 question: How many WCU does a put consume on a table with GSIs?
 source: developer guide, GSI; AWS's cost calculator, measured on the service, 2026
 
@@ -29,6 +26,8 @@ expect: { holds: [indexes-converge] }
 cases:
   - name: new item, one GSI
     workload: { keys: sequential:1000000 }
+    # The bounds for moved entries allow 10% less, because each item's first put creates its entries, which costs one
+    # WCU per GSI instead of two.
     expect:
       metrics:
         wcuPerPut: &wcuPerPut { min: 2, max: 2, because: "A put costs 1 WCU for the item, plus 1 for the GSI." }

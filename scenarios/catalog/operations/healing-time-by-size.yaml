@@ -1,6 +1,5 @@
 # A storage node fails permanently. The workload has at most about 1,000 requests, because the scenario measures the
-# copy. The bounds allow 10 s of overhead, because detecting the failure, requesting a replica, joining and rechecking
-# each take a second or two.
+# copy.
 question: After a storage node fails permanently, how does partition size affect recovery time?
 source: "ATC '22, §5.1: a log replica in a few seconds, a copy in several minutes"
 
@@ -18,6 +17,8 @@ expect: { holds: [acknowledged-writes-survive, replication-groups-cover-all-keys
 
 cases:
   - name: 10 GB
+    # The bounds of all cases allow 10 s of overhead, because detecting the failure, requesting a replica, joining and
+    # rechecking each take a second or two.
     expect:
       metrics:
         faultToleranceRestoredAfter: &faultToleranceRestoredAfter

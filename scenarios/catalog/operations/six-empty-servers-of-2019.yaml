@@ -1,7 +1,6 @@
 # Six servers joined a ring of 21 with `auto_bootstrap` off, so they immediately owned their share of the keys but had
 # none of the rows. Monzo published no rates, so the expected ones are derived. With 6 of 27 servers empty, a majority
-# of the three replicas is empty for 11.5% of the keys, and both servers in a quorum are empty for 4.3% of reads. The
-# bounds below allow for the noise of one seed, and `baselines/across-seeds.test.ts` bounds the mean.
+# of the three replicas is empty for 11.5% of the keys, and both servers in a quorum are empty for 4.3% of reads.
 question: How many quorum reads miss their row when six empty servers join Cassandra, as in Monzo's 2019 outage?
 source: Monzo, Why Monzo wasn't working on July 29th (2019)
 
@@ -21,6 +20,7 @@ ending: { settle: 10s }
 cases:
   - name: six empty servers join
     settings: { readRepair: NONE, autoBootstrap: off }
+    # The bounds of all cases allow for the noise of one seed, and `baselines/across-seeds.test.ts` bounds the mean.
     expect:
       holds: [all-served]
       metrics:

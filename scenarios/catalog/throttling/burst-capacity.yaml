@@ -1,7 +1,5 @@
 # The table is idle for five minutes and then receives a burst. Burst capacity drains at the difference between the
-# rates, so it lasts 300 s * 20 / (80 - 20) = 100 s. The bounds allow for 4 s of capacity that routers or the partition
-# hold as tokens, and for five standard deviations of the arrivals. Each burst ends soon after throttling must have
-# begun.
+# rates, so it lasts 300 s * 20 / (80 - 20) = 100 s. Each burst ends soon after throttling must have begun.
 question: How long does burst capacity last when an idle table receives four times its provisioned throughput?
 source: developer guide, burst and adaptive capacity; ATC '22, §4.1.1
 
@@ -17,6 +15,8 @@ ending: { drain: 0s, settle: 1s, read: popular }
 
 cases:
   - name: 300 s of burst capacity
+    # The bounds of all cases allow for 4 s of capacity that routers or the partition hold as tokens, and for five
+    # standard deviations of the arrivals.
     expect:
       metrics:
         firstThrottledAfter: &firstThrottledAfter

@@ -55,10 +55,10 @@ cases:
           min: 98%
           because: Nearly all requests in the "before" phase succeed. They use only a fraction of the provisioned throughput.
       events: { split-applied: 12 }
-  # The admitted rate is the hot partition's share plus the traffic to the other seven partitions. The bounds allow for
-  # the noise of one seed, and baselines/across-seeds.test.ts bounds the mean.
+  # The admitted rate is the hot partition's share plus the traffic to the other seven partitions.
   - name: capacity divided evenly among partitions
     settings: { admission: static }
+    # The bounds allow for the noise of one seed, and baselines/across-seeds.test.ts bounds the mean.
     expect:
       metrics:
         before.served: *before-served

@@ -7,7 +7,6 @@ import {
   isSeq,
   parseDocument,
   stringify,
-  visit,
   type YAMLMap,
 } from "yaml";
 import type { KeyChange, LabEdit } from "../../../../reports/browser/lab-protocol.ts";
@@ -23,46 +22,7 @@ export function editScenarioText(text: string, edits: readonly LabEdit[]): strin
   const yaml = json === undefined ? text.replaceAll("\u00a0", " ") : stringify(json);
   const document = parseDocument(yaml, { merge: true });
   for (const edit of edits) applyEdit(document, edit);
-  // A demonstration's bounds and answer describe only its unmodified run.
-  if (isDemonstration(document)) {
-    removeBounds(document);
-    document.delete("answer");
-  }
-  return formatDocument(document);
-}
-
-/** Returns a demonstration without the numeric bounds that a change would make fail. */
-export function prepareForEditing(text: string): string {
-  const document = parseDocument(text, { merge: true });
-  return isDemonstration(document) && removeBounds(document) ? formatDocument(document) : text;
-}
-
-const formatDocument = (document: Document): string =>
-  document.toString({ lineWidth: 0, flowCollectionPadding: false });
-
-const isDemonstration = (document: Document): boolean => Boolean(document.get("demonstration"));
-
-const boundKeys = ["metrics", "maxOutage", "writesResumeWithin", "events"];
-
-/** Returns false if nothing has changed. */
-function removeBounds(document: Document): boolean {
-  const cases = document.get("cases");
-  const owners = [document.contents, ...(isSeq(cases) ? cases.items : [])].filter(isMap);
-  const mappings = owners.map((owner) => owner.get("expect")).filter(isMap);
-  // An expected failure can name a bound, and an alias can refer to one.
-  if (mappings.some((each) => each.has("violated") || hasInnerAnchor(each))) return false;
-  const removed = mappings.flatMap((each) => boundKeys.filter((key) => each.delete(key)));
-  for (const owner of owners) {
-    const mapping = owner.get("expect");
-    if (isMap(mapping) && mapping.items.length === 0 && !mapping.anchor) owner.delete("expect");
-  }
-  return removed.length > 0;
-}
-
-function hasInnerAnchor(mapping: YAMLMap): boolean {
-  let isFound = false;
-  visit(mapping, { Value: (_, node) => void (isFound ||= node !== mapping && !!node.anchor) });
-  return isFound;
+  return document.toString({ lineWidth: 0, flowCollectionPadding: false });
 }
 
 export const editFaultList = (list: string, edits: readonly LabEdit[]): string =>

@@ -1,11 +1,9 @@
-import { readdirSync } from "node:fs";
-import { basename } from "node:path";
 import test from "ava";
 import { parse } from "yaml";
 import type { LabEdit, LabState, LabView } from "../../../../reports/browser/lab-protocol.ts";
+import { copyScenarioFile } from "../../../../scenarios/scenario-file/copy.ts";
 import { readCatalogText } from "../../../catalog/catalog.ts";
-import { editScenarioText, prepareForEditing } from "./lab-edits.ts";
-import { canOpenInLab, parseLabFile } from "./lab-file.ts";
+import { editScenarioText } from "./lab-edits.ts";
 import { runLabRequest } from "./lab-request.ts";
 import { renderLabTab } from "./lab-tab.ts";
 import { playgroundPage } from "./page.ts";
@@ -156,31 +154,17 @@ const scenarios = new URL("../../../../scenarios/catalog/", import.meta.url);
 const readTopic = async (name: string) => (await readCatalogText({ scenarios }, name))!;
 
 test("a topic opens without its bounds, so another rate is no failure", async (t) => {
-  const text = prepareForEditing(await readTopic("hot-partition-throttling"));
-  const { html } = await run({ file: text.replace("rate: 40/s", "rate: 100/s") });
-  t.regex(html.result, /The table served 2\d/);
+  const text = copyScenarioFile(await readTopic("hot-partition-throttling"));
+  const { headline, html } = await run({ file: text.replace("rate: 40/s", "rate: 100/s") });
+  t.regex(headline, /7\d(\.\d)?\s%.* throttled/);
   t.notRegex(html.result, /Unexpected failure/);
 });
 
 test("a click crashes a node of a topic, whose answer then no longer applies", async (t) => {
   const edit = { kind: "add", action: "crash", target: "storage-a-1", at: 2_000_000 } as const;
-  const { faults, headline, html } = await run({ file: await readTopic("leader-election") }, edit);
+  const file = copyScenarioFile(await readTopic("leader-election"));
+  const { faults, headline, html } = await run({ file }, edit);
   t.is(faults.length, 2);
   t.notRegex(headline, /leader's crash left/);
   t.notRegex(html.result, /Unexpected failure/);
-});
-
-test("every file of the catalog stays valid without its bounds and its answer", async (t) => {
-  const names = readdirSync(scenarios, { recursive: true, encoding: "utf8" });
-  for (const name of names.filter((each) => each.endsWith(".yaml"))) {
-    const text = await readTopic(basename(name, ".yaml"));
-    if (text === undefined || !canOpenInLab(text)) continue;
-    for (const changed of [prepareForEditing(text), editScenarioText(text, [])])
-      await t.notThrowsAsync(parseLabFile(changed), name);
-  }
-});
-
-test("a file that is no demonstration keeps its bounds and its answer", (t) => {
-  const text = `${smallFile("dynamodb")}expect: {maxOutage: 1s}\nanswer: {outcome: it held}\n`;
-  t.deepEqual([prepareForEditing(text), editScenarioText(text, [])], [text, text]);
 });

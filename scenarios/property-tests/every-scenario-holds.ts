@@ -259,7 +259,9 @@ class PropertySearch {
 
   private formatCall(path = this.options.path): string {
     const { seed, runs, checks } = this.options;
-    const draws = path ? `path: "${path}"` : `runs: ${runs}`;
+    // A replay shrinks a draw whose path has only one step.
+    const budget = this.hasShrinkBudget && !path.includes(":") ? ", shrinkBudget: 0" : "";
+    const draws = path ? `path: "${path}"${budget}` : `runs: ${runs}`;
     return `everyScenarioHolds(scenarios, { seed: ${seed}, ${draws}${checks.length > 0 ? ", checks" : ""} })`;
   }
 }

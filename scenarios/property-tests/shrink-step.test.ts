@@ -75,7 +75,7 @@ test("a failure keeps its released name, and describes itself as CheckFailure", 
   const { error } = shrinkPauses({ shrinkBudget: 0 });
   t.is(error.name, "BrokenPromise");
   t.regex(String(error), /^CheckFailure: outage/);
-  t.regex(error.stack!, /^CheckFailure\n {4}at /);
+  t.regex(error.message, /path: "\d+", shrinkBudget: 0, checks/);
 });
 
 test("progress appears after 10 s and then rarely, and when shrinking starts", (t) => {

@@ -28,10 +28,15 @@ export function shortenStack<Thrown>(error: Thrown, details: readonly string[] =
   // `CheckFailure` keeps a deprecated `name` for programs.
   const name = error.stack?.startsWith("CheckFailure") ? "CheckFailure" : error.name;
   error.message = [error.message, ...details].join("\n");
-  // AVA prints the message, and then the whole stack.
-  const isInAva = callers.some((it) => /node_modules[\\/]ava[\\/]/.test(it));
-  const heading = isInAva && error.message.includes("\n") ? name : `${name}: ${error.message}`;
-  error.stack = [heading, ...[...frames].slice(0, maxFrames)].join("\n");
+  error.stack = [`${name}: ${error.message}`, ...[...frames].slice(0, maxFrames)].join("\n");
+  // AVA prints an uncaught error's message before its stack, unless the error has a tag of its own.
+  // Inside an assertion, it prints only that first copy.
+  const runner = callers.find((it) => /node_modules[\\/]ava[\\/]/.test(it));
+  if (runner && !runner.includes("assert.js") && error.message.includes("\n"))
+    Reflect.defineProperty(error, Symbol.toStringTag, {
+      value: name === "Error" ? "TestFailure" : name,
+      configurable: true,
+    });
   return error;
 }
 

@@ -9,9 +9,10 @@ import type { Scenario } from "../../scenarios/engine/scenario.ts";
 import { databaseNames } from "../../scenarios/systems/registry/databases.ts";
 import { counted } from "../../sim/parts/text/counted.ts";
 import { findNearestName } from "../../sim/parts/text/nearest.ts";
-import { rejectAsUsage, UsageError } from "../process/usage-error.ts";
+import { rejectAsUsage, UsageError, withRangeErrorsAsUsage } from "../process/usage-error.ts";
 import type { Io } from "../terminal/io.ts";
 import { readBuiltIndex } from "./listed-scenario.ts";
+import { loadForSystems } from "./other-systems.ts";
 import { splitSystemSuffix } from "./system-suffix.ts";
 import { loadUserScenario } from "./user-scenario/load.ts";
 import type { LoadOptions } from "./user-scenario/load-data-file.ts";
@@ -38,19 +39,31 @@ export async function loadAllScenarios(io: Pick<Io, "scenarios">): Promise<reado
  * @throws UsageError with the nearest name if the scenario does not exist
  */
 export async function findScenario(
-  io: Pick<Io, "scenarios"> & { readonly directory?: string | undefined; readonly err?: Io["err"] },
+  io: Pick<Io, "scenarios"> & {
+    readonly directory?: string | undefined;
+    readonly err?: Io["err"] | undefined;
+  },
   name: string,
   options: LoadOptions = {},
 ): Promise<Scenario> {
   const { base, system } = splitSystemSuffix(name);
   if (system !== undefined) {
     const target = options.renameSystem?.(system) ?? system;
-    const source = await findScenario(io, base, { ...options, systems: [target] });
     const { portScenario } = await import("../../scenarios/comparison/port-scenario.ts");
-    return {
-      ...(await portScenario(options.adaptSource?.(source) ?? source, target).catch(rejectAsUsage)),
-      name,
-    };
+    const systems = [target];
+    const ported = await loadForSystems(
+      options.changes ?? {},
+      systems,
+      (changes, isPreview) =>
+        findScenario(isPreview ? { ...io, err: undefined } : io, base, {
+          ...options,
+          systems,
+          changes,
+        }),
+      (source) =>
+        portScenario(options.adaptSource?.(source) ?? source, target).catch(rejectAsUsage),
+    );
+    return { ...ported, name };
   }
   if (name.startsWith(fuzzPrefix)) {
     const target = name.slice(fuzzPrefix.length);
@@ -106,7 +119,8 @@ function editPaths(scenario: Scenario, { changes = {}, fileOptions }: LoadOption
   const edited = editedScenarios.get(scenario) ?? new Map<string, Promise<Scenario>>();
   editedScenarios.set(scenario, edited);
   const { keepsCaseValues } = fileOptions ?? {};
-  const key = JSON.stringify([selectPaths(changes), keepsCaseValues]);
+  const paths = withRangeErrorsAsUsage(() => selectPaths(changes, scenario.file));
+  const key = JSON.stringify([paths, keepsCaseValues]);
   if (!edited.has(key)) edited.set(key, editScenario(scenario, changes, keepsCaseValues));
   return edited.get(key)!.catch(rejectAsUsage);
 }

@@ -2,6 +2,9 @@ import { toCheckId } from "../../properties/results/check-aliases.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
 import { toReleasedMetric } from "../../properties/results/metric-aliases.ts";
 import { explainNotComparable } from "../../scenarios/comparison/comparable.ts";
+import { listRunControls } from "../../scenarios/engine/overrides/controls.ts";
+import { labelCase } from "../../scenarios/engine/runner/prepare/case-labels.ts";
+import { listAllSettings } from "../../scenarios/engine/runner/prepare/client-settings.ts";
 import { formatCaseName } from "../../scenarios/engine/runner/prepare/prepare.ts";
 import { type Case, resolveScenario, type Scenario } from "../../scenarios/engine/scenario.ts";
 import type { Io } from "../terminal/io.ts";
@@ -27,7 +30,15 @@ function describeScenario(scenario: Scenario): Omit<ListedScenario, "isFile"> {
   const cases = resolveScenario(scenario, { changes: {}, seed: seeds.first }).cases.map(
     (chosen) => ({ chosen, name: formatCaseName(chosen) }),
   );
-  const named = cases.map((each) => ({ name: each.name, system: each.chosen.system.name }));
+  const configured = cases.map(({ chosen }) => ({
+    name: chosen.name,
+    settings: listAllSettings(chosen.system),
+  }));
+  const controls = listRunControls(scenario.file?.controls, configured);
+  const named = cases.map(({ name, chosen }, index) => {
+    const label = labelCase(scenario, chosen.label, configured, index);
+    return { name, system: chosen.system.name, ...(label && { label }) };
+  });
   const run = { cases: named, lead: { labels: scenario.lead?.labels ?? {} } };
   return {
     name,
@@ -39,6 +50,7 @@ function describeScenario(scenario: Scenario): Omit<ListedScenario, "isFile"> {
     ),
     cases: cases.map((each) => each.name),
     caseLabels: named.map((each) => getCaseLabel(run, each)),
+    ...(controls.length > 0 && { controls }),
     counterRuns: cases.flatMap((each) => listControlRuns(each.name, each.chosen)),
     source,
     comparable: explainNotComparable(scenario) === undefined,

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
+import type { RunControl } from "../../properties/results/run-control.ts";
 import type { Topic } from "../../scenarios/engine/topics.ts";
 
 export interface ListedScenario {
@@ -12,6 +13,7 @@ export interface ListedScenario {
   readonly cases: readonly string[];
   /** The names of the cases in text, in the same order. */
   readonly caseLabels: readonly string[];
+  readonly controls?: readonly RunControl[];
   /** The control runs: which check is expected to fail, in which case, and why. */
   readonly counterRuns: readonly {
     readonly case: string;

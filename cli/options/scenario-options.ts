@@ -1,5 +1,6 @@
 import type { PlanDemand } from "../../scenarios/capacity/plan/options.ts";
 import { withStartingCapacity } from "../../scenarios/capacity/plan/starting-capacity.ts";
+import { pathListers } from "../../scenarios/engine/overrides/edit-scenario.ts";
 import { removeFaults, replaceFaults } from "../../scenarios/engine/overrides/fault-replacement.ts";
 import { withoutControlRuns } from "../../scenarios/engine/overrides/main-cases.ts";
 import { mergeIdenticalCases } from "../../scenarios/engine/overrides/merge-cases.ts";
@@ -16,12 +17,14 @@ import {
   type TableOverrides,
 } from "../../scenarios/inputs/workload/table-overrides.ts";
 import {
+  optionsByPath,
   parseWorkloadFlags,
   toFlagName,
   type WorkloadFlagValues,
 } from "../../scenarios/inputs/workload/workload-flag-parser.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import { parseDuration } from "../../sim/parts/text/duration-text.ts";
+import { shellQuote } from "../../sim/parts/text/shell-quote.ts";
 import { UsageError, withRangeErrorsAsUsage, withUsageErrors } from "../process/usage-error.ts";
 import type { RunParameters } from "../run-store/replay-command.ts";
 import type { UserTable } from "../tables/stored-table.ts";
@@ -61,7 +64,10 @@ export function applyScenarioOptions(
 
 function applyOptions(
   scenario: Scenario,
-  {
+  options: ScenarioOptions,
+  recorded: Workload | undefined,
+): Scenario {
+  const {
     mainOnly,
     for: length,
     weather: faultIntensity,
@@ -71,9 +77,7 @@ function applyOptions(
     load,
     workload,
     changes,
-  }: ScenarioOptions,
-  recorded: Workload | undefined,
-): Scenario {
+  } = options;
   const base = mainOnly ? withoutControlRuns(scenario) : scenario;
   let current = base;
   const overrides = withUsageErrors(() => parseWorkloadFlags(load ?? {}));
@@ -92,12 +96,29 @@ function applyOptions(
   if (priorityDepth !== undefined) current = withRandomPriorities(current, priorityDepth);
   // Drop the scenario's prepared answer to its question, because it applies only to the original
   // workload and faults.
-  const { answer: _, ...changed } = current;
+  const { answer: _, ...changed } = withFlagValues(current, options);
   if (current.cases.length > 0)
     return mergeIdenticalCases(current === base ? base : changed, changes);
   throw new UsageError(
     `${scenario.name} has only control runs: expected at least one case that should pass`,
   );
+}
+
+/** Updates the values of the controls whose targets a flag has replaced. */
+function withFlagValues(scenario: Scenario, { load = {}, workload, schedule }: ScenarioOptions) {
+  const { file } = scenario;
+  if (file?.controls === undefined) return scenario;
+  const controls = file.controls.map((control) => ({
+    ...control,
+    targets: control.targets.map((target) => {
+      const path = target.name.replace(/^cases\.\d+\./, "");
+      const flag = optionsByPath.get(path);
+      const isReplaced =
+        (workload && path.startsWith("workload.")) || (schedule && path.startsWith("faults."));
+      return { ...target, value: (flag && load[flag]) ?? (isReplaced ? undefined : target.value) };
+    }),
+  }));
+  return { ...scenario, file: { ...file, controls } };
 }
 
 /** A recorded workload already reflects the workload flags, so only the table flags remain. */
@@ -142,11 +163,31 @@ function applyTableOptions(
     );
   }
   const flag = table === undefined ? toFlagName(Object.keys(tableOverrides)[0]!) : "--table";
+  const path = table === undefined ? findTablePath(current, Object.keys(tableOverrides)[0]!) : "";
+  if (path) {
+    const value = demand.load?.[Object.keys(tableOverrides)[0] as keyof WorkloadFlagValues];
+    throw new UsageError(
+      `${flag} works only with my-table: in ${name}, use --set ${shellQuote(`${path}=${value || "true"}`)}`,
+    );
+  }
   const isFile = current.cases.some(({ column }) => column !== undefined);
   const reason = isFile
     ? `describe the table under the key table in ${name}`
     : `${name} defines its own tables`;
   throw new UsageError(`${flag} works only with my-table: ${reason}`);
+}
+
+/** Returns the control or the path that does in a scenario file what a table flag does. */
+function findTablePath({ file, cases }: Scenario, option: string): string | undefined {
+  if (!file || !cases.some(({ table }) => table)) return undefined;
+  const [, indexKey] = /^index([A-Z].*)/.exec(option) ?? [];
+  const key = indexKey
+    ? `table.indexes.0.${indexKey[0]!.toLowerCase()}${indexKey.slice(1)}`
+    : `table.${option}`;
+  const isSame = (path: string) => path.replace(/^cases\.\d+\./, "") === key;
+  const control = file.controls?.find(({ targets }) => targets.some(({ name }) => isSame(name)));
+  const path = pathListers.get(file)?.().find(isSame);
+  return control?.name ?? path ?? (optionsByPath.has(key) ? key : undefined);
 }
 
 /** Parses the simulated duration of `--for`. */

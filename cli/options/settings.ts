@@ -109,7 +109,8 @@ function describeUnknownName(
   const paths = [...own, ...general.map(resolve)];
   if (isPath(name) && findNearestName(name, paths) === undefined)
     return `the path ${name} works only in a YAML or JSON scenario, and this one is written in code`;
-  const hint = suggestSetting(name, systems, settings, paths);
+  const controls = file?.controls?.map((each) => each.name) ?? [];
+  const hint = suggestSetting(name, systems, settings, [...controls, ...paths]);
   // In a scenario that is written in code, --set does not take these paths.
   const path = file ? undefined : options.find((each) => hint.endsWith(` ${each}?`));
   return path === undefined

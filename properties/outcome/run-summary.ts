@@ -26,7 +26,10 @@ export function summarizeAnswer(run: RunResult): string {
   const changes = (run.changes ?? []).map(({ name, text }) => `${capitalize(name)}: ${text}.`);
   const sentences = [
     ...changes,
-    changes.length > 0 && "Your options apply to every case, so a case may not match its name.",
+    // The labels of a file with controls follow the values that ran.
+    changes.length > 0 &&
+      !run.controls &&
+      "Your options apply to every case, so a case may not match its name.",
     ...(describeLesson(run) ?? [
       `${formatHeadline(subject ? outcome : brief)}.`,
       explanation ?? cause,

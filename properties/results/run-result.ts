@@ -22,6 +22,7 @@ import type { MinimalRun } from "./minimal-run.ts";
 import type { Topic } from "./outcome-result.ts";
 import type { ConsumerProgress, IndexTimeline, TokenTimeline } from "./recorded-timelines.ts";
 import type { RequestPaths } from "./request-paths.ts";
+import type { RunControl } from "./run-control.ts";
 import type { CaseInputs, RecordedInputs, RunSetup } from "./run-inputs.ts";
 import type { CheckDescription, FoundAnomaly, SkippedCheck, Verdict } from "./verdict.ts";
 
@@ -122,9 +123,9 @@ export interface CaseResult {
    * off".
    */
   readonly name: string;
-  /** Replaces the name for readers, if an override made some of the scenario's cases identical. */
+  /** Replaces the name for readers, if the case has a label or an override has merged cases. */
   readonly label?: string;
-  /** Set with `label`: the names of the identical cases that ran once, as this case. */
+  /** The names of the identical cases that ran once, as this case. */
   readonly mergedCases?: readonly string[];
   readonly system: string;
   readonly verdict: Verdict;
@@ -255,6 +256,8 @@ export interface RunResult {
   readonly cause?: string;
   /** The scenario's own prose, which adds to the outcome. Absent if `sentence` is only a summary. */
   readonly explanation?: string;
+  /** The controls of the scenario's file that apply to the cases that ran. */
+  readonly controls?: readonly RunControl[];
   /** Which checks and expectations were met. Set only if the cases' verdict is "holds". */
   readonly checkSummary?: string;
   /** The measured answer that opens the outcome. Absent if the main case's own outcome does. */

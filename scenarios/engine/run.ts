@@ -7,32 +7,29 @@ import { sortFeatures } from "../../properties/coverage/features.ts";
 import { rankAnswer } from "../../properties/results/capacity-result.ts";
 import type { StaleRequest } from "../../properties/results/incident.ts";
 import type { Measures } from "../../properties/results/measure.ts";
-import type { CaseResult, RunRecording } from "../../properties/results/run-result.ts";
+import type { RunRecording } from "../../properties/results/run-result.ts";
 import type { History } from "../../sim/client/history.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { Observer } from "../../sim/kernel/observer.ts";
 import type { Scratch } from "../../sim/kernel/scratch.ts";
-import { combineFingerprints } from "../../sim/kernel/trace/fingerprint.ts";
 import type { Trace } from "../../sim/kernel/trace/trace.ts";
 import { type OptionKeys, validateOptions } from "../../sim/parts/settings/options.ts";
+import { listRunControls } from "./overrides/controls.ts";
 import { testCauses } from "./runner/cause-reruns.ts";
+import { buildResult } from "./runner/combine-results.ts";
 import { chooseDeadline } from "./runner/evaluate/availability-metrics.ts";
 import { describeCaseInputs } from "./runner/evaluate/case-inputs.ts";
-import { worstVerdict } from "./runner/evaluate/case-verdict.ts";
-import { guardFaultEffects } from "./runner/evaluate/fault-effects.ts";
 import { markIdenticalCases } from "./runner/evaluate/identical-cases.ts";
-import { chooseLead, createKeyFinder } from "./runner/evaluate/lead.ts";
-import { answerRun } from "./runner/evaluate/run-answer.ts";
 import { evaluateCapacity } from "./runner/evaluate/run-capacity.ts";
 import { describeRunSetup } from "./runner/evaluate/run-setup.ts";
 import { checksMetrics } from "./runner/evaluate/select-checks.ts";
 import type { Assembled } from "./runner/prepare/assemble.ts";
+import { labelCase, listConfiguredCases } from "./runner/prepare/case-labels.ts";
 import { computeConfigHash } from "./runner/prepare/config-hash.ts";
-import { type PreparedCase, type PrepareOptions, prepare } from "./runner/prepare/prepare.ts";
+import { type PreparedCase, prepare } from "./runner/prepare/prepare.ts";
 import { type CaseRun, startCase } from "./runner/run-case.ts";
 import type { CaseFingerprint } from "./runner/simulate/case-fingerprint.ts";
 import { type CaseSteps, finishCase } from "./runner/simulate/case-steps.ts";
-import { tool, version } from "./runner/version.ts";
 import type { Scenario } from "./scenario.ts";
 
 export interface RunOptions {
@@ -166,6 +163,7 @@ export function planRun(
     roles: options.plansFaultsAsReleased ? "as-released" : "in-run",
   });
   const configHash = computeConfigHash(scenario, cases);
+  const configured = listConfiguredCases(scenario, cases);
   const skipsMetrics =
     options.skipsMetrics === true &&
     !options.record &&
@@ -194,7 +192,10 @@ export function planRun(
     cases,
     configHash,
     start(index) {
-      const { chosen, name, assembled } = cases[index]!;
+      const { chosen: written, name, assembled } = cases[index]!;
+      const { label: template, ...unlabeled } = written;
+      const label = labelCase(scenario, template, configured, index);
+      const chosen = template ? { ...unlabeled, ...(label && { label }) } : written;
       // The user's limit may be above the budget of a generated run.
       if ((options.maxEvents ?? 0) > (assembled.eventBudget ?? 0))
         assembled.eventBudget = undefined;
@@ -235,8 +236,10 @@ export function planRun(
         .sort((one, other) => rankAnswer(one) - rankAnswer(other));
       const result = buildResult(scenario, input, hashResolved(runs), runs);
       const setup = !skipsMetrics && describeRunSetup(cases, measured);
+      const controls = listRunControls(scenario.file?.controls, configured);
+      const added = { ...(setup && { setup }), ...(controls[0] && { controls }) };
       const recording = {
-        result: { ...result, ...(setup && { setup }), ...(capacity && { capacity }) },
+        result: { ...result, ...added, ...(capacity && { capacity }) },
         cases: runs.map((run) => run.recording),
       };
       return {
@@ -249,74 +252,5 @@ export function planRun(
   };
 }
 
-function buildResult(
-  scenario: Scenario,
-  { seed, changes, workload }: PrepareOptions,
-  configHash: string,
-  runs: readonly CaseRun[],
-): RunRecording["result"] {
-  const results = runs.map(({ recording }) => recording.result);
-  if (scenario.file?.requireFaultEffects !== false) guardFaultEffects(results);
-  const lead = chooseLead(scenario, results);
-  const verdict = worstVerdict(results.map((result) => result.verdict));
-  const answer = answerRun(
-    scenario,
-    { verdict, ...(lead && { lead }), cases: results },
-    { changedSettings: Object.keys(changes), hasOtherWorkload: workload !== undefined },
-  );
-  return {
-    tool,
-    version,
-    scenario: scenario.name,
-    question: scenario.question,
-    source: scenario.source,
-    seed,
-    configHash,
-    ...(scenario.file?.hash && { descriptionHash: scenario.file.hash }),
-    fingerprint: combineFingerprints(results.map(({ fingerprint }) => fingerprint)),
-    verdict,
-    ...answer,
-    events: results.reduce((sum, { events }) => sum + events, 0),
-    virtualTime: results.reduce((max, { virtualTime }) => Math.max(max, virtualTime), 0),
-    replay: formatReplayCommand(scenario.name, seed, changes),
-    ...describeOverrides(changes),
-    ...listClaimMetrics(scenario, results),
-    ...(lead && { lead }),
-    cases: results,
-  };
-}
-
-/**
- * Lists the overridden settings. Injected bugs are excluded, because each case lists them with a
- * description.
- */
-function describeOverrides(
-  changes: Readonly<Record<string, string>>,
-): Pick<RunRecording["result"], "changes"> {
-  const overrides = Object.entries(changes).filter(([name]) => name !== "bug");
-  const text = overrides.map(([name, value]) => `${name}=${value}`).join(", ");
-  return overrides.length === 0 ? {} : { changes: [{ name: "changed settings", text }] };
-}
-
-/**
- * Lists the distinct names of the metrics that are printed for the scenario's claims, which are the
- * statements that it demonstrates.
- */
-function listClaimMetrics(
-  { figures: metricsByClaim = {} }: Scenario,
-  cases: readonly CaseResult[],
-): Pick<RunRecording["result"], "figures"> {
-  const names = [...new Set(Object.values(metricsByClaim).flat().map(createKeyFinder(cases)))];
-  return names.length === 0 ? {} : { figures: names };
-}
-
-export function formatReplayCommand(
-  scenario: string,
-  seed: number,
-  changes: Readonly<Record<string, string>>,
-): string {
-  const overrides = Object.entries(changes).map(([name, text]) => ` --set ${name}=${text}`);
-  return `npx quorate run ${scenario} --seed ${seed}${overrides.join("")}`;
-}
-
+export { formatReplayCommand } from "./runner/combine-results.ts";
 export { traceScenario } from "./runner/record/trace-printer.ts";

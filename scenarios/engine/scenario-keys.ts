@@ -89,6 +89,7 @@ export const caseKeys = {
   lateHeals: false,
   isUnderAnotherLoad: false,
   deploymentKeys: false,
+  label: true,
   merged: false,
   modified: false,
 } as const;
@@ -133,6 +134,7 @@ export const scenarioKeys = {
   keepsLateSteps: false,
   ignoresSaturation: false,
   usesEarlierWaits: false,
+  skippedControlRuns: false,
   keepsIdenticalCases: false,
   sharesConnectionLimit: false,
   sdkPresets: false,

@@ -43,11 +43,10 @@ export interface MissingFeature {
 }
 
 export interface Case extends CaseSetup {
-  /**
-   * Distinguishes cases of the same system, such as "no recovery". If omitted, the case is named
-   * after the system.
-   */
+  /** Distinguishes cases of the same system, such as "no recovery". Defaults to the system's name. */
   readonly name?: string;
+  /** The name for readers. `{NAME}` stands for the value of a control or a setting. */
+  readonly label?: string;
   readonly system: System;
   readonly expect: readonly Expectation[];
   /**
@@ -209,6 +208,8 @@ export interface Scenario {
   readonly usesEarlierWaits?: true;
   /** Other databases get the base case's `client.maxConnections`, as a demonstration file can ask. */
   readonly sharesConnectionLimit?: true;
+  /** Set by `applySetupRule`: the number of control runs that it has removed. */
+  readonly skippedControlRuns?: number;
   /** Set by `compare`, and by `replay` for releases up to 0.5.0: identical cases are not merged. */
   readonly keepsIdenticalCases?: true;
   /** Set by `replay` for releases up to 0.5.0, in which `client.sdk` selected other values. */

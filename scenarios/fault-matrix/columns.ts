@@ -5,6 +5,7 @@ import type { Variant } from "../../properties/results/study-result.ts";
 import { canonicalText } from "../../sim/kernel/trace/canonical-text.ts";
 import { groupBy } from "../../sim/parts/collections/group-by.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
+import { expandControls } from "../engine/overrides/controls.ts";
 import { labelGroups } from "../engine/overrides/merge-cases.ts";
 import { isBrokenOnPurpose } from "../engine/overrides/under-random-faults.ts";
 import { isPath, type ScenarioOrigin, selectPaths } from "../engine/overrides/variants.ts";
@@ -12,6 +13,7 @@ import { needsStrongReads } from "../engine/runner/prepare/read-preference.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { isObject, type JsonObject } from "../inputs/parsing.ts";
 import { splitCases } from "../scenario-file/cases.ts";
+import { readControlTargets } from "../scenario-file/controls.ts";
 import { parseScenarioDocument } from "../scenario-file/document.ts";
 import { applyEdits } from "../scenario-file/edits.ts";
 import { parseScenarioFile } from "../scenario-file/scenario-file.ts";
@@ -42,15 +44,14 @@ export async function parseContent(
 const toList = (value: unknown): unknown[] => [value ?? []].flat();
 
 /** @param changes paths and settings, which become part of each description */
-export async function listColumns(content: FileContent, changes: Variant["values"]) {
+export async function listColumns(content: FileContent, named: Variant["values"]) {
+  const document = parseScenarioDocument(content.text, content.name);
+  const changes = expandControls(named, readControlTargets(document));
   const edits = selectPaths(changes);
   const { cases, omitted = [], isDemonstration, file } = await parseContent(content, edits);
   if (omitted[0])
     throw new RangeError(`${omitted[0].name} cannot run this workload: ${omitted[0].reason}`);
-  const entries = splitCases(
-    applyEdits(parseScenarioDocument(content.text, content.name), edits),
-    edits,
-  ).flatMap(({ document, fileCase }) =>
+  const entries = splitCases(applyEdits(document, edits), edits).flatMap(({ document, fileCase }) =>
     toList(Object(document.data).systems).map((each) => ({
       data: Object(document.data),
       own: Object(isObject(each) ? each : { system: each }),

@@ -35,6 +35,8 @@ function shrinkPauses(options: GeneratedOptions = {}) {
   let runs = 0;
   const counter = defineHistoryCheck({
     name: "counter",
+    statement: "Counts the runs.",
+    source: "this test",
     check() {
       runs += 1;
       return { verdict: "holds", checked: 1, reason: "counted" };

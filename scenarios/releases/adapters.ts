@@ -1,5 +1,6 @@
 /** What `replay` changes to run a stored file as the release that wrote it did. */
 
+import type { Variant } from "../../properties/results/study-result.ts";
 import { poisson } from "../../sim/client/workload/arrivals.ts";
 import type { Workload } from "../../sim/client/workload/workload.ts";
 import type { ModelVersion } from "../../sim/kernel/model-version.ts";
@@ -10,6 +11,7 @@ import type { RunOptions } from "../engine/run.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import type { ParseScenarioOptions } from "../scenario-file/scenario-file.ts";
 import { findListedSystem, singlePartitionName } from "../systems/registry/databases.ts";
+import { withEarlierBounds } from "./bounds-0.6.0.ts";
 import type { Fuzzer } from "./fuzzer.ts";
 import { withEarlierProgram } from "./program-0.4.0.ts";
 
@@ -28,7 +30,7 @@ export interface ReleaseAdapter {
   /** Returns the release's version of a named scenario whose file has changed since. */
   readonly loadReleasedScenario?: (name: string) => Promise<Scenario | undefined>;
   /** Also receives each scenario that is generated for a seed or built for a table. */
-  readonly adaptScenario: (scenario: Scenario) => Scenario;
+  readonly adaptScenario: (scenario: Scenario, changes?: Variant["values"]) => Scenario;
   readonly loadFuzzer?: () => Promise<Fuzzer>;
   /** The fuzzer rebuilds a seed's system, clients and network, but not its requests and faults. */
   readonly hasPartialFuzzer?: true;
@@ -117,7 +119,7 @@ const earlierSdkPresets = Object.fromEntries(
 
 // Each adapter extends that of the next release, so a new difference is added only to the newest.
 
-const release060: ReleaseAdapter = current;
+const release060: ReleaseAdapter = { ...current, adaptScenario: withEarlierBounds };
 
 const release050: ReleaseAdapter = {
   ...release060,
@@ -232,8 +234,8 @@ const adapters = new Map<string, ReleaseAdapter>([
 ]);
 
 function forRelease(modelVersion: ModelVersion, adapter: ReleaseAdapter): [string, ReleaseAdapter] {
-  const adaptScenario = (scenario: Scenario) =>
-    adapter.adaptScenario({ ...scenario, modelVersion });
+  const adaptScenario = (scenario: Scenario, changes?: Variant["values"]) =>
+    adapter.adaptScenario({ ...scenario, modelVersion }, changes);
   return [modelVersion, { ...adapter, adaptScenario }];
 }
 

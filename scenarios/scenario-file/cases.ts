@@ -16,6 +16,7 @@ import { isReplaced } from "./tenants.ts";
 export interface FileCase {
   readonly name: string;
   readonly entry: Entry;
+  readonly label: Entry | undefined;
   /** It adds to the file's `expect`. */
   readonly expect: Entry | undefined;
   readonly earlierNames: readonly string[];
@@ -50,7 +51,7 @@ export function splitCases(
   const names: string[] = [];
   const split = [...entries, ...(isObject(compared?.value) ? [compared] : [])].map((entry) => {
     const fields = entry.fields(caseSchema);
-    const unused = entry === compared ? (fields.name ?? fields.expect) : undefined;
+    const unused = entry === compared ? (fields.name ?? fields.label ?? fields.expect) : undefined;
     unused?.fail(`${unused.key} does not apply to the compared case: remove it`, "key");
     const name =
       entry === compared ? entry.key : (fields.name ?? entry.fail('the case has no "name"')).line();
@@ -67,7 +68,8 @@ export function splitCases(
       keys,
       deploymentKeys: { table: keys.table, topology: keys.topology },
     };
-    const fileCase = { name, entry, expect: fields.expect, earlierNames: [...names], ...setup };
+    const { label, expect } = fields;
+    const fileCase = { name, entry, label, expect, earlierNames: [...names], ...setup };
     names.push(name);
     return { document: own, fileCase };
   });
@@ -113,7 +115,7 @@ function listValuePaths(value: unknown): readonly Path[] {
 }
 
 function listChanges({ value }: Entry): JsonObject {
-  const { name: _, expect: __, system, ...changes } = value as JsonObject;
+  const { name: _, label: __, expect: ___, system, ...changes } = value as JsonObject;
   return system === undefined ? changes : { ...changes, systems: [system] };
 }
 
@@ -168,5 +170,7 @@ export function combineCases(parts: readonly Scenario[], fileCases: readonly Fil
   const shared = Object.fromEntries(Object.entries(first.topology).filter(isShared));
   const topology = { ...shared, zones, withinZone, acrossZones };
   const caseKeys = Object.fromEntries(fileCases.map(({ name, keys }) => [name, keys]));
-  return { ...first, topology, cases, file: { ...first.file!, hasCases: true, caseKeys } };
+  const isOverridden = fileCases.some((each) => each.isOverridden);
+  const file = { ...first.file!, ...(isOverridden && { editsCaseValues: true as const }) };
+  return { ...first, topology, cases, file: { ...file, hasCases: true, caseKeys } };
 }

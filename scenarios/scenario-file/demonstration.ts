@@ -4,10 +4,8 @@
  */
 
 import type { SystemUnderTest } from "../../properties/contracts/system-checks.ts";
-import { modifyCase } from "../engine/overrides/modified-case.ts";
-import { isBrokenOnPurpose } from "../engine/overrides/under-random-faults.ts";
 import { resolveClientSettings } from "../engine/runner/prepare/client-settings.ts";
-import type { Case, Scenario } from "../engine/scenario.ts";
+import type { Case, Expectation, Scenario } from "../engine/scenario.ts";
 import { isObject } from "../inputs/parsing.ts";
 import type { Entry } from "./entry.ts";
 import { servesRequests } from "./expect/case-expectations.ts";
@@ -25,7 +23,6 @@ export function toDemonstration(
   fileCases: readonly {
     readonly name: string;
     readonly entry: Entry;
-    readonly isOverridden: boolean;
   }[],
 ): Scenario {
   const { shared, cases } = shareSetup(
@@ -37,7 +34,7 @@ export function toDemonstration(
     ? { ...cases.pop()!, expect: [] }
     : cases[compared ? names.indexOf(compared.oneOf(names, "the name of a case")) : 0]!;
   const { workload: ___, tenants: ____, drain: _____, readsBackWrites: ______, ...rest } = read;
-  const demonstration: Scenario = {
+  return {
     ...rest,
     faults: [],
     ...shared,
@@ -47,10 +44,6 @@ export function toDemonstration(
     ...(comparedQuestion && { comparedQuestion: comparedQuestion.line() }),
     ...(compared && { compared: comparedCase }),
   };
-  return skipEditedExpectations(
-    demonstration,
-    fileCases.some((each) => each.isOverridden),
-  );
 }
 
 function limitsConnections({ column, system }: Case): boolean {
@@ -58,28 +51,34 @@ function limitsConnections({ column, system }: Case): boolean {
   return "maxConnections" in client || "sdk" in client;
 }
 
-/** An edit of the workload, the faults or a case's own value has the same effect on expectations as a flag. */
-function skipEditedExpectations(scenario: Scenario, overridesCase: boolean): Scenario {
-  const isEdited = (keys: RegExp) => Object.keys(scenario.file!.edits).some((it) => keys.test(it));
-  const hasOtherFaults = isEdited(/\b(faults|randomFaults)\b/);
-  const hasOtherLoad = overridesCase || isEdited(/\b(table|workload|tenants|phases|duration)\b/);
-  if (isEdited(/\bexpect\b/) || !(hasOtherFaults || hasOtherLoad)) return scenario;
-  const { answer: _, cases, ...rest } = scenario;
-  return {
-    ...rest,
-    cases: cases
-      .filter((each) => !isBrokenOnPurpose(each))
-      .map((each) => modifyCase(each, hasOtherFaults ? "faults" : "workload")),
-  };
+/** The expectations that a path has changed. Unlike the file's own, they apply to every setup. */
+const editedExpectations = new WeakSet<Expectation>();
+
+/** @param read the source of each of the case's expectations */
+export function markEditedExpectations(
+  created: Case,
+  read: readonly { readonly entry: Entry }[],
+  edits: Readonly<Record<string, string>>,
+): Case {
+  const paths = Object.keys(edits).filter((path) => /(^|\.)expect(\.|$)/.test(path));
+  for (const [index, { entry }] of read.entries()) {
+    const own = `${entry.path.join(".")}.`;
+    if (paths.some((path) => own.startsWith(`${path}.`) || `${path}.`.startsWith(own)))
+      editedExpectations.add(created.expect[index]!);
+  }
+  return created;
 }
 
-/** Returns a case with all of its setup except defaults, and with no required expectation. */
+/** Returns a case with all of its setup except defaults, whose own expectations are optional. */
 function toOptionalCase({ column: _, client: own = {}, ...fileCase }: Case, read: Scenario): Case {
   const { topology = read.topology, faults = read.faults, duration = read.duration } = fileCase;
   const { warmStart, placement, ...layout } = topology;
   const expect = fileCase.expect
     .filter(({ property }) => property !== servesRequests)
-    .map(({ isRequired: _, ...each }) => each);
+    .map((each) => {
+      const { isRequired: _, ...optional } = each;
+      return editedExpectations.has(each) ? each : optional;
+    });
   const invariants = expect.filter(
     ({ property, expected }) => property.kind === "invariant" && expected === "broken",
   );

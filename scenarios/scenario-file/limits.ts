@@ -8,6 +8,7 @@ export const limits = {
   depth: 20,
   systems: 20,
   cases: 20,
+  choices: 12,
   tenants: 20,
   shownMetrics: 12,
   zones: 20,

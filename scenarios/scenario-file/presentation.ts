@@ -4,10 +4,13 @@ import { columnMetrics, isColumnName, namedColumns } from "../../properties/outc
 import { capitalize } from "../../properties/outcome/findings.ts";
 import { getCheckName } from "../../properties/results/check-aliases.ts";
 import { toStandardMetric } from "../../properties/results/metric-aliases.ts";
+import { hasName } from "../../sim/parts/settings/setting.ts";
 import { didYouMean } from "../../sim/parts/text/nearest.ts";
+import { type Control, findChoice, formatValue } from "../engine/overrides/controls.ts";
 import { type AnswerPart, about, type CaseFigures } from "../engine/runner/evaluate/answer.ts";
 import type { Case, Scenario } from "../engine/scenario.ts";
 import { isObject } from "../inputs/parsing.ts";
+import { listCaseSettings, phrases } from "./controls.ts";
 import type { Entry } from "./entry.ts";
 import { answerMetrics, boundedMetrics, findBoundedMetric } from "./expect/metrics.ts";
 import { listSystemsWithCheck } from "./expect/unavailable-checks.ts";
@@ -49,7 +52,7 @@ export function readPresentation(
     source: source?.line() ?? name,
     ...(figures.length > 0 && { figures: { "–": figures } }),
     ...(Object.keys(changes).length > 0 && { lead: { ...lead, ...changes } }),
-    ...(answer && { answer: readAnswer(answer, cases) }),
+    ...(answer && { answer: readAnswer(answer, cases, file?.controls) }),
   };
 }
 
@@ -91,13 +94,13 @@ function findCase(entry: Entry, heading: string, cases: readonly Case[]): string
   return name === heading ? name : `${system.name}, ${name}`;
 }
 
-function readAnswer(entry: Entry, cases: readonly Case[]) {
+function readAnswer(entry: Entry, cases: readonly Case[], controls: readonly Control[] = []) {
   const fields = isObject(entry.value) ? entry.fields(answerSchema) : { result: entry };
   const read = (parts: Entry | undefined, isSentence = true) =>
     (isObject(parts?.value)
       ? [parts]
       : parts?.oneOrMore("text, or a list of texts", limits.cases)
-    )?.map((part) => readPart(part, cases, isSentence)) ?? [];
+    )?.map((part) => readPart(part, cases, controls, isSentence)) ?? [];
   if ((fields.outcome ?? fields.result) === undefined) entry.expected("outcome, result or both");
   return {
     outcome: read(fields.outcome, false),
@@ -105,9 +108,6 @@ function readAnswer(entry: Entry, cases: readonly Case[]) {
     cause: read(fields.cause),
   };
 }
-
-/** Placeholders that stand for several words, such as "writes unavailable for 1.5 s". */
-const phrases = ["outage", "loss", "failover", "cap"] as const;
 
 const placeholder = /\{([\w.-]+)( (?:as|of) [^{}]+)?\}/g;
 
@@ -127,7 +127,12 @@ function readQualifiers(text: string, cases: readonly Case[]) {
   return { words, heading };
 }
 
-function readPart(part: Entry, cases: readonly Case[], isSentence: boolean): AnswerPart {
+function readPart(
+  part: Entry,
+  cases: readonly Case[],
+  controls: readonly Control[],
+  isSentence: boolean,
+): AnswerPart {
   const fields = isObject(part.value) ? part.fields(answerPartSchema) : { text: part };
   const entry = fields.text ?? part.fail('the entry has no "text"');
   const text = entry.line();
@@ -138,14 +143,18 @@ function readPart(part: Entry, cases: readonly Case[], isSentence: boolean): Ans
   const checks = listCheckNames(cases);
   const values = [...text.matchAll(placeholder)].map(([, name = "", qualifiers = ""]) => {
     const { words, heading } = readQualifiers(qualifiers, cases);
-    checkName(entry, name, cases, [...phrases, ...checks]);
+    const own = heading ?? subjects[0]?.line();
+    const value = checks.includes(name) ? undefined : readValue(name, words, own, cases, controls);
+    if (typeof value === "string") return () => value;
+    if (!value)
+      checkName(entry, name, cases, [...phrases, ...checks, ...controls.map((it) => it.name)]);
     const first = cases[0]!.column!.name;
-    if (heading === undefined && subjects.length === 0 && cases.length > 1)
+    if (!value && own === undefined && cases.length > 1)
       entry.fail(`{${name}} needs a case, as in {${name} of ${first}}`);
-    const caseName = findCase(entry, heading ?? subjects[0]?.line() ?? first, cases);
+    const caseName = findCase(entry, value?.heading ?? own ?? first, cases);
     if (!caseNames.includes(caseName)) caseNames.push(caseName);
     const position = caseNames.indexOf(caseName);
-    const format = createFormatter(entry, name, words, checks);
+    const format = value?.format ?? createFormatter(entry, name, words, checks);
     return (results: readonly CaseFigures[]) => format(results[position]!);
   });
   if (values.length === 0) return about(caseNames, text);
@@ -155,6 +164,33 @@ function readPart(part: Entry, cases: readonly Case[], isSentence: boolean): Ans
     const filled = text.replaceAll(placeholder, () => values[next++]!(results));
     return isSentence && text.startsWith("{") ? capitalize(filled) : filled;
   });
+}
+
+/**
+ * Returns the text of a control whose value is in the file, or a way to read a setting's value from
+ * a case. Returns undefined for any other name.
+ */
+function readValue(
+  name: string,
+  noun: string | undefined,
+  own: string | undefined,
+  cases: readonly Case[],
+  controls: readonly Control[],
+) {
+  const control = controls.find((each) => each.name === name);
+  if (!control && (findBoundedMetric(name) || phrases.some((it) => it === name))) return undefined;
+  const target = control?.targets.find(({ caseName }) => caseName === own) ?? control?.targets[0];
+  const toText = (value: string) =>
+    formatValue((control && findChoice(control, value)?.word) ?? value, noun);
+  if (target && !target.setting) return toText(target.value ?? control!.default);
+  const setting = target?.setting ?? name;
+  const headings = cases
+    .filter((each) => listCaseSettings(each).some((it) => hasName(it, setting)))
+    .map(({ column }) => column!.name);
+  if (headings.length === 0) return undefined;
+  const isOwn = own !== undefined && (!control || headings.includes(own));
+  const heading = target?.caseName ?? (isOwn ? own : headings[0]!);
+  return { heading, format: (result: CaseFigures) => toText(result.setting!(setting)) };
 }
 
 function createFormatter(

@@ -5,6 +5,7 @@ import { fileEditors } from "../engine/overrides/edit-scenario.ts";
 import type { ScenarioOrigin } from "../engine/overrides/variants.ts";
 import type { Scenario } from "../engine/scenario.ts";
 import { shortenStack } from "../engine/testing/error-stack.ts";
+import { suggestControl } from "./controls.ts";
 import { loadSystemModules } from "./deployment/systems.ts";
 import { parseScenarioDocument } from "./document.ts";
 import { formatNotes } from "./notes.ts";
@@ -81,7 +82,11 @@ export async function parseScenarioFile(
   edits?: ScenarioOrigin["edits"],
 ) {
   const document = parseScenarioDocument(text, options.name ?? defaultFileName);
-  const opened = openSource({ text, document, options }, edits);
-  const modules = await Promise.all(opened.map(({ setup }) => loadSystemModules(setup)));
-  return { ...readScenarioSource(opened, modules), keys: Object.keys(document.data as object) };
+  try {
+    const opened = openSource({ text, document, options }, edits);
+    const modules = await Promise.all(opened.map(({ setup }) => loadSystemModules(setup)));
+    return { ...readScenarioSource(opened, modules), keys: Object.keys(document.data as object) };
+  } catch (error) {
+    throw edits && Object.keys(edits).length > 0 ? suggestControl(error, document, edits) : error;
+  }
 }

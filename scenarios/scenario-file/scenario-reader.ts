@@ -11,7 +11,8 @@ import { computeSettleTime } from "../engine/settle-time.ts";
 import { planSteps } from "../engine/timeline.ts";
 import { isObject } from "../inputs/parsing.ts";
 import { combineCases, listEditablePaths, splitCases } from "./cases.ts";
-import { readDemonstration, toDemonstration } from "./demonstration.ts";
+import { addControls, selectEdits } from "./controls.ts";
+import { markEditedExpectations, readDemonstration, toDemonstration } from "./demonstration.ts";
 import { assignSettings, readSharedClient } from "./deployment/assignments.ts";
 import { configureSystem } from "./deployment/configure-system.ts";
 import { type LayoutSetting, listDynamoTimeouts, listLayoutSettings } from "./deployment/layout.ts";
@@ -26,12 +27,12 @@ import { answerMetrics } from "./expect/metrics.ts";
 import { readFailureRates } from "./failure-rates.ts";
 import { type FileFault, rejectMissingIndexes } from "./faults.ts";
 import { type FileSetup, readFileSetup } from "./file-setup.ts";
-import { limits } from "./limits.ts";
 import type { FileNote } from "./notes.ts";
 import { needsFixedPlacement } from "./placement-fallback.ts";
 import { readPresentation } from "./presentation.ts";
 import { readEnding, readRandomFaults } from "./run-options.ts";
-import { seedCountSchema, seedRangePattern, seedSchema } from "./schema/schema.ts";
+import { seedSchema } from "./schema/schema.ts";
+import { readSeeds } from "./seeds.ts";
 import type { FileColumn } from "./system-case.ts";
 import { createCase, describeAssumption, describeFittedDefault } from "./system-case.ts";
 import { toTenant, withoutClients } from "./tenants.ts";
@@ -79,7 +80,8 @@ export const defaultFileName = "scenario.yaml";
 const missingSystems = "expected a line such as systems: [mongodb, cassandra:QUORUM]";
 
 /** Reads the parts of the file that need no system's code, once for each of its cases. */
-export function openSource(source: ScenarioSource, edits: ScenarioOrigin["edits"] = {}) {
+export function openSource(source: ScenarioSource, changes: ScenarioOrigin["edits"] = {}) {
+  const edits = selectEdits(source.document, changes);
   const edited = applyEdits(source.document, edits);
   if (!isObject(edited.data))
     new Entry(edited).fail(`the file is not a scenario: ${missingSystems}`);
@@ -119,8 +121,13 @@ export function readScenarioSource(
   rejectUnusedKeys(parts.map(({ keys }) => keys));
   const scenarios = parts.map((part) => part.scenario);
   const fileCases = opened.flatMap(({ fileCase }) => fileCase ?? []);
-  const built = fileCases.length === 0 ? scenarios[0]! : combineCases(scenarios, fileCases);
+  const combined = fileCases.length === 0 ? scenarios[0]! : combineCases(scenarios, fileCases);
   const { setup, source, edits } = opened[0]!;
+  const built = addControls(combined, source, edits, fileCases, (others) =>
+    openSource({ ...source, isValid: true }, others).flatMap(
+      (each, index) => readCase(each, modules[index]!).scenario.cases,
+    ),
+  );
   const { fields } = setup;
   pathListers.set(built.file!, () => listEditablePaths(applyEdits(source.document, edits)));
   const notes = parts.flatMap((part) => part.notes);
@@ -185,7 +192,7 @@ function readCase(opened: OpenedCase, modules: SystemModules): ParsedCase {
   const cases = systems.map((each) => {
     const own = { ...context, systems: [each.system] };
     const expected = readExpectations(each.file.expect, own, expectations);
-    return createCase(each, setup, expected, forOthers);
+    return markEditedExpectations(createCase(each, setup, expected, forOthers), expected, edits);
   });
   const keys = reportUnusedKeys(systems, setup, layoutSettings);
   const notes = [
@@ -291,16 +298,6 @@ function describeMissingLag({ fields: { picture }, table }: FileSetup): readonly
   const describe = () =>
     "this run has no GSI, stream or second Region, so it has no lag to draw: add one, such as table: {indexes: [{partitionKey: state}]}";
   return [{ position: picture.describe(""), describe }];
-}
-
-function readSeeds(entry: Entry): Scenario["seeds"] {
-  if (typeof entry.value === "number") return { first: 1, count: entry.number(seedCountSchema) };
-  const what = `a number of seeds up to ${limits.seeds}, or a range such as 1..100`;
-  const [, first, last] = new RegExp(seedRangePattern).exec(entry.string(what)) ?? [];
-  const count = Number(last) - Number(first) + 1;
-  return count >= 1 && count <= limits.seeds
-    ? { first: Number(first), count }
-    : entry.expected(what);
 }
 
 /** Assembles the case, which finds unknown fault targets and unsupported requests. */

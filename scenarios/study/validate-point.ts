@@ -1,5 +1,6 @@
 import type { Variant } from "../../properties/results/study-result.ts";
 import { hasName } from "../../sim/parts/settings/setting.ts";
+import { expandControls } from "../engine/overrides/controls.ts";
 import { listAllSettings } from "../engine/runner/prepare/client-settings.ts";
 import { prepare } from "../engine/runner/prepare/prepare.ts";
 import type { Scenario } from "../engine/scenario.ts";
@@ -30,9 +31,13 @@ export function validatePoint(
     other.startsWith(`${name}.`) ||
     findSetting(other) ===
       findSetting(name.replace(/^(systems\.\d+\.)?(settings\.|(?=client\.))/, ""));
-  const varied = Object.keys(values);
+  const { controls } = scenario.file ?? {};
+  const varied = Object.keys(expandControls(values, controls));
   for (const name of varied) {
-    const others = [...Object.keys(fixed), ...varied.filter((each) => each !== name)];
+    const others = [
+      ...Object.keys(expandControls(fixed, controls)),
+      ...varied.filter((each) => each !== name),
+    ];
     const other = others.find((each) => overrides(each, name));
     if (other === undefined) continue;
     const cause = other === name ? "it is also set to one value" : `${other} also sets it`;

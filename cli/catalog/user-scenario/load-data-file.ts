@@ -88,7 +88,8 @@ export async function loadDataFile(
   const textNotes: string[] = [];
   const location = resolve(directory, path);
   const text = remoteText ?? readScenarioText(location, path, textNotes);
-  const edits = selectPaths(changes);
+  // Only the reader knows which names are controls.
+  const edits = /\bcontrols\b/.test(text) ? changes : selectPaths(changes);
   const given = fileTables?.filter(({ scenario }) => scenario === path) ?? [];
   const tables = remoteText === undefined && given.length > 0 ? given : remoteTables;
   const key = JSON.stringify([options, edits, location, path, remoteText === undefined, tables]);

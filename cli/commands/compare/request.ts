@@ -13,6 +13,7 @@ import { counted } from "../../../sim/parts/text/counted.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import { shellQuote } from "../../../sim/parts/text/shell-quote.ts";
 import { findScenario, readFileSeed } from "../../catalog/catalog.ts";
+import { loadForSystems } from "../../catalog/other-systems.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { readFaultFlags, rejectLateFaults } from "../../options/fault-flags.ts";
 import { type Parallelism, parseParallelism } from "../../options/jobs.ts";
@@ -92,11 +93,14 @@ export async function loadComparison(io: Io, input: CompareInput): Promise<Compa
   const { name, flags, load, faults, seeds, chosen } = input;
   const parallelism = parseParallelism(flags.jobs);
   const changes = parseChanges(flags.set);
-  const source = await findScenario(io, name, {
-    systems: splitSystems(flags),
-    changes,
-    fileTables: load.fileTables,
-  });
+  const [systems, { fileTables }] = [splitSystems(flags), load];
+  const source = await loadForSystems(changes, systems, (own, isPreview) =>
+    findScenario(isPreview ? { ...io, err: undefined } : io, name, {
+      systems,
+      changes: own,
+      fileTables,
+    }),
+  );
   const adjusted = applyOptions(source, { ...load, ...faults, changes });
   const { scenario, settings } = withRangeErrorsAsUsage(() =>
     applyTopologyChanges(adjusted, changes),

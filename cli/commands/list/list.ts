@@ -9,6 +9,7 @@ import type { ListedScenario } from "../../catalog/listed-scenario.ts";
 import { readScenarioIndex } from "../../catalog/scenario-index.ts";
 import { exitCode } from "../../process/exit-code.ts";
 import { UsageError } from "../../process/usage-error.ts";
+import { formatControl } from "../../terminal/control-text.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printableJson } from "../../terminal/printable.ts";
 import {
@@ -195,6 +196,7 @@ function computeWidths(io: Io, scenarios: readonly ListedScenario[]): readonly n
 function renderDetails(io: Io, flags: Flags, scenario: ListedScenario): string {
   const paint = createPaint(io.out, io, flags.color);
   const { name, question, claims, cases, caseLabels, counterRuns: controlRuns, source } = scenario;
+  const { controls = [] } = scenario;
   // The name of a check may quote the released name of another case.
   const withCaseLabels = (check: string) =>
     check.replace(
@@ -211,6 +213,7 @@ function renderDetails(io: Io, flags: Flags, scenario: ListedScenario): string {
   const rows: readonly (readonly [string, string | readonly string[]])[] = [
     ["question", question],
     ["cases", caseLabels],
+    ["controls", controls.map((each) => `--set ${formatControl(each)}: ${each.label}`)],
     ["claims", claims.join(", ")],
     ["expected to fail", [...expectedFailures]],
     ["source", source],

@@ -79,7 +79,7 @@ export async function findStoredScenario(
     }));
   if (hasEarlierGenerator(stored)) checkFirstDraw(scenario, stored);
   const adapt = ({ generate, about, ...rest }: Scenario): Scenario => ({
-    ...adapter.adaptScenario(rest),
+    ...adapter.adaptScenario(rest, stored.changes),
     ...(about && { about: (...table) => adapt(about(...table)) }),
     ...(generate && { generate: (seed, changes) => adapt(generate(seed, changes)) }),
   });

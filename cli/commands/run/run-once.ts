@@ -33,6 +33,7 @@ import { type ExitCode, exitCode } from "../../process/exit-code.ts";
 import { limitGrowthOfLargeHeap } from "../../process/v8-flags.ts";
 import { chooseTempFolder, type StagedFolder } from "../../run-store/output-folder.ts";
 import { displayPath } from "../../run-store/store.ts";
+import { formatControls } from "../../terminal/control-text.ts";
 import type { Io } from "../../terminal/io.ts";
 import { printable, printableJson } from "../../terminal/printable.ts";
 import { createProgress } from "../../terminal/progress.ts";
@@ -303,7 +304,10 @@ function renderSummary(
   // A wrapped or shortened path could not be opened.
   const report =
     folder === undefined ? "" : `report  ${printable(displayPath(io, `${folder}/report.html`))}\n`;
-  return `${isDetail ? `${answer}\n` : ""}${fields}${report}${outcome}${verdict}replay: ${printable(result.replay)}\n`;
+  const controls = result.controls
+    ? renderParagraph(formatControls(result.controls), getOutputWidth(io.out))
+    : "";
+  return `${isDetail ? `${answer}\n` : ""}${fields}${controls}${report}${outcome}${verdict}replay: ${printable(result.replay)}\n`;
 }
 
 /**

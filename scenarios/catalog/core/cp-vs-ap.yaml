@@ -9,29 +9,36 @@ duration: 64s
 
 cases:
   - name: DynamoDB
+    workload: { reads: strong }
+    # The database guarantees linearizability for strong reads only.
     expect:
-      holds: [linearizable]
       metrics: { minorityWritesServed: { max: 0% }, majorityWritesServed: { min: 95% } }
   - name: Dynamo R1W1
     system: dynamo:R1W1
     expect: &available
       metrics: { writeAvailabilityMinoritySteadyState: { min: 95% }, staleReads: { min: 10% } }
   - name: Cassandra ONE
+    label: Cassandra {level}
     system: cassandra:ONE
     expect: *available
 
+controls:
+  level:
+    label: Cassandra's consistency level
+    set: cases.2.system
+    values: { ONE: "cassandra:ONE", QUORUM: "cassandra:QUORUM", ALL: "cassandra:ALL" }
+  dynamodbReads: { label: DynamoDB's reads, set: cases.0.workload.reads, values: [strong, eventual] }
+  partition: { label: Length of the partition, set: faults.0.for, values: [5s, 20s, 60s] }
+
 answer:
-  outcome: DynamoDB {cap of DynamoDB}, Dynamo {cap of Dynamo R1W1}, and Cassandra {cap of Cassandra ONE}
-  result:
-    - case: DynamoDB
-      text: DynamoDB rejected the minority side's writes (CP).
-    - case: [Dynamo R1W1, Cassandra ONE]
-      text: Dynamo and Cassandra accepted them and returned stale reads (AP).
+  outcome: >-
+    DynamoDB with {dynamodbReads} reads {cap of DynamoDB}, Dynamo {cap of Dynamo R1W1},
+    and Cassandra at {level} {cap of Cassandra ONE}
   cause:
     - case: DynamoDB
-      text: A replica that cannot reach the others must either reject requests or risk stale results.
+      text: A replica that cannot reach the others must either reject requests (CP) or risk stale results (AP).
     - case: Cassandra ONE
-      text: Cassandra's driver sent requests to unreachable nodes until it detected the partition.
+      text: At any level, Cassandra's driver sends requests to unreachable nodes until it detects the partition.
 headline: [DynamoDB, Dynamo R1W1]
 picture: partition
 metrics: [majorityWritesNotServed, minorityWritesNotServed, staleReads]

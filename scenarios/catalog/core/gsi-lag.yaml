@@ -24,22 +24,32 @@ cases:
     faults: [{ at: 1s, crash: index-leader, for: 3s }]
     expect: { metrics: { indexLagMax: { min: 1s } } }
   - name: underprovisioned GSI
+    label: GSI with {indexWcu} WCU
     table: { wcu: 200, rcu: 200, indexes: [{ name: by-state, partitionKey: state, wcu: 10, rcu: 200 }] }
     # Without burst capacity, a short queue fills in seconds instead of minutes.
     settings: { burstSeconds: 0, gsiMinQueueSize: 20 }
     workload: { retries: false }
     expect: { metrics: { staleQueries: { min: 30% }, throttledByGsi: { min: 1 } } }
 
+controls:
+  indexWcu: { label: WCU of the GSI, set: cases.2.table.indexes.0.wcu, values: [5, 10, 100] }
+  updates: { label: Updates of the GSI, set: gsiPropagationMode, values: [asynchronous, synchronous] }
+
 answer:
   outcome: >-
     GSI lag was {indexLagP50 of healthy GSI} (median, from an assumed delay), and up to {indexLagMax of GSI leader crash} after the GSI's leader crashed.
-    An underprovisioned GSI throttled {throttledShare of underprovisioned GSI} of the table's requests
+    A GSI with {indexWcu} WCU throttled {throttledShare of underprovisioned GSI} of the table's requests
   result: >-
     By {indexLagP50 of healthy GSI} when healthy (the median, from an assumed delay), and by up to {indexLagMax of GSI leader crash}
     after its leader crashed.
   cause:
-    case: GSI leader crash
-    text: Updates wait in a queue, and a full queue throttles the table's writes.
+    - case: underprovisioned GSI
+      text: >-
+        Updates wait in a queue, and a full queue throttles the table's writes.
+        With {indexWcu} WCU, the GSI fell up to {indexLagMax} behind, and the table served {writesServed} of its writes.
+    - case: healthy GSI
+      text: >-
+        With {updates} updates, a write took {writeLatencyP50} (median). DynamoDB offers only asynchronous ones.
 headline: [GSI leader crash, underprovisioned GSI]
 picture: lag
 metrics: [indexLagP50, indexLagMax, staleQueries, throttling]

@@ -11,19 +11,27 @@ cases:
   - name: one hot key
     expect: { metrics: { throttledShare: { min: 30%, max: 60% } } }
   - name: key in 50 shards
+    label: key in {shards as shard}
     workload: { shards: 50 }
     expect: { metrics: { throttledShare: { max: 0% } } }
+
+controls:
+  shards: { label: Shards of the key, set: cases.1.workload.shards, values: [1, 2, 5, 50] }
+  rate: { label: Writes of 50 WCU each, set: workload.rate, values: [10/s, 40/s, 160/s] }
+  wcu: { label: WCU of the table, set: table.wcu, values: [1000, 10000, 40000] }
 
 answer:
   outcome: >-
     the table served {writesServed of one hot key} of the writes to one key, and
-    {writesServed of key in 50 shards} with the key in 50 shards
+    {writesServed of key in 50 shards} with the key in {shards as shard}
   result:
     case: one hot key
     text: One key lives in one partition, which sustains 1,000 WCU after a brief burst.
   cause:
-    case: one hot key
-    text: The table has 10,000, and the key needs 2,000.
+    - case: one hot key
+      text: The table has {wcu} WCU, and clients send writes of 50 WCU each at {rate}.
+    - case: key in 50 shards
+      text: Shards help only if they fall into different partitions, and a table with more capacity has more partitions.
 metrics: [throttling]
 picture: throttling
 demonstration: true

@@ -17,18 +17,26 @@ cases:
     faults: [{ at: 1s, partition: [leader, follower], for: 4s }]
     expect: { metrics: { failovers: { max: 0 }, electionsStarted: { max: 0 } } }
 
+controls:
+  lease: { label: Leader lease, set: leaderLease, values: [1s, 2s, 4s] }
+  detection: { label: Failure detection, set: failureDetectionTimeout, values: [500ms, 1s, 3s] }
+  preVote: { label: Pre-vote, set: preVote, values: ["on", "off"] }
+
 answer:
   outcome: >-
     a leader's crash left {outage of leader crash}, and a follower's crash left {outage of follower crash}.
-    Cutting a follower off from the leader caused {failovers as failover of follower cut off}
+    Cutting a follower off from the leader caused {electionsStarted as election of follower cut off}
   result:
     case: leader crash
-    text: For {longestOutage} if it is the leader, because the new leader must wait for the old lease to expire.
+    text: >-
+      For {longestOutage} if it is the leader, because the followers need {detection} of silence to start an election,
+      and the old lease of {lease} must expire. The longer wait decides.
   cause:
-    - case: follower crash
-      text: A follower's failure does not stop them.
+    - A follower's crash left {outage of follower crash}.
     - case: follower cut off
-      text: A follower that is cut off asks its peer first, so it starts no election.
+      text: >-
+        Pre-vote makes a follower ask its peer before it starts an election. With pre-vote {preVote},
+        a follower that was cut off from the leader caused {electionsStarted as election} and left {outage}.
 metrics: [longestOutage, failovers]
 demonstration: { comparedQuestion: How long do writes stop when the leader crashes? }
 

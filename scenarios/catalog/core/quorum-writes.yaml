@@ -8,34 +8,50 @@ duration: 5s
 
 cases:
   - name: W=2, one down
+    label: W={quorum}, one down
     expect: { holds: [acknowledged-writes-survive], maxOutage: 500ms }
   - name: W=2, two down
+    label: W={quorum}, two down
     faults: [{ at: 1s, crash: followers, for: 3s }]
     expect: &unavailable
       holds: [acknowledged-writes-survive]
       metrics: { longestOutage: { min: 2s } }
   - name: W=3, one down
+    label: W={writeQuorum}, one down
     settings: { writeQuorum: 3 }
     expect: *unavailable
   - name: W=1, failover
+    label: W={writeQuorum}, failover
     settings: { writeQuorum: 1 }
     # The partitioned leader keeps acknowledging writes until its lease expires.
     faults: &failover [{ at: 1s, partition: [leader, followers], for: 3s }]
     expect: { metrics: { lost: { min: 1 } } }
   - name: W=2, failover
+    label: W={quorum}, failover
     faults: *failover
-    expect: { holds: [acknowledged-writes-survive], metrics: { failovers: { min: 1 } } }
+    # The database guarantees that acknowledged writes survive, except at W=1.
+    expect: { metrics: { failovers: { min: 1 } } }
+
+controls:
+  quorum:
+    label: Replicas that a write waits for (W)
+    set: [cases.0.settings.writeQuorum, cases.1.settings.writeQuorum, cases.4.settings.writeQuorum]
+    values: [1, 2, 3]
+  lease: { label: Leader lease, set: leaderLease, values: [1s, 2s, 3s] }
 
 answer:
   outcome: >-
-    a failover left {loss of W=1, failover} at W=1 and {loss of W=2, failover} at W=2.
+    a failover left {loss of W=1, failover} at W=1 and {loss of W=2, failover} at W={quorum}.
     At W=3, one crash left {outage of W=3, one down}
   result:
     - With one, a failover lost {lost of W=1, failover as acknowledged write}.
     - With three, one crash stopped writes for {longestOutage of W=3, one down}.
   cause:
-    case: W=2, one down
-    text: With two, every majority has the write, and one replica can fail.
+    - case: W=2, one down
+      text: With two, every majority has the write, and one replica can fail.
+    - case: W=1, failover
+      text: With one, a leader that is cut off acknowledges writes alone until its lease of {lease} expires.
+    - At W={quorum}, a failover left {loss of W=2, failover}, and one crash left {outage of W=2, one down}.
 headline: ["W=2, one down", "W=1, failover"]
 picture: animation
 metrics: [lost, requestsFailed]

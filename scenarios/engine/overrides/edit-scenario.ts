@@ -20,7 +20,7 @@ export async function editScenario(
   changes: Variant["values"],
   keepsCaseValues?: boolean,
 ) {
-  const edits = selectPaths(changes);
+  const edits = selectPaths(changes, scenario.file);
   if (Object.keys(edits).length === 0) return scenario;
   const edit = fileEditors.get(scenario);
   if (edit !== undefined) return edit(edits, keepsCaseValues);

@@ -9,29 +9,31 @@ import { hasName } from "../../../sim/parts/settings/setting.ts";
 import { formatCaseName } from "../runner/prepare/prepare.ts";
 import { needsStrongReads } from "../runner/prepare/read-preference.ts";
 import type { Case, Scenario } from "../scenario.ts";
-import { modifyCase } from "./modified-case.ts";
+import { applySetupRule, classifySetup } from "./setup-rule.ts";
+import { omitEdits } from "./variants.ts";
 
 /**
- * The first case of each group keeps its name, which results refer to, and gets a label and the
+ * Also applies the rule for bounds, which may remove cases. The first case of each group keeps its name, which results refer to, and gets a label and the
  * expectations of the others. Only a file is merged, because its cases are plain data.
  *
  * @param changes the settings that every case will get
  */
 export function mergeIdenticalCases(
-  scenario: Scenario,
+  source: Scenario,
   changes: Readonly<Record<string, string>> = {},
 ): Scenario {
+  const scenario = applySetupRule(source, changes);
   const { cases, file, lead, keepsIdenticalCases } = scenario;
   if (!file?.hasCases || keepsIdenticalCases || cases.some(refersToOtherCase)) return scenario;
-  const changed = Object.keys({ ...file.edits, ...changes });
+  const changed = Object.keys({ ...file.edits, ...omitEdits(changes, file) });
   const isOverridden = changed.length > 0 || cases.some(({ modified }) => modified);
   if (!isOverridden || changed.some(editsOneCase)) return scenario;
-  // A demonstration's bounds describe the setting that the case was written with.
-  const relax = (each: Case): Case =>
-    scenario.isDemonstration && losesSetting(each, changes) ? modifyCase(each, "workload") : each;
-  const groups = [...groupBy(cases, (each) => describeSetup(scenario, each, changed)).values()]
-    .map((group) => (group.length > 1 ? group.map(relax) : group))
-    .flatMap((group) => (hasConflict(group) ? group.map((each) => [each]) : [group]));
+  // A listed value keeps every case, so that the charts and the answer stay in place.
+  if (changed.length > 0 && scenario.answer && classifySetup(scenario, changes) === "listed")
+    return scenario;
+  const groups = [
+    ...groupBy(cases, (each) => describeSetup(scenario, each, changed)).values(),
+  ].flatMap((group) => (hasConflict(group) ? group.map((each) => [each]) : [group]));
   if (groups.length === cases.length) return scenario;
   const getLabel = ({ name = "", system }: Case) =>
     lead?.labels?.[name || system.name] ?? (name || system.name);
@@ -76,7 +78,8 @@ export function labelGroups(groups: readonly (readonly string[])[]): readonly st
 
 /** Serializes what a case simulates, apart from the settings that all cases will share. */
 function describeSetup(scenario: Scenario, scenarioCase: Case, changed: readonly string[]): string {
-  const { name: _, expect: __, modified: ___, system, column, client, ...own } = scenarioCase;
+  const { name: _, expect: __, modified: ___, label: ____, ...setup } = scenarioCase;
+  const { system, column, client, ...own } = setup;
   const { faults, workload, tenants, duration, settle } = scenario;
   return canonicalText({
     ...{ faults, workload, tenants, duration, settle },
@@ -110,11 +113,6 @@ function listOpenReads(scenario: Scenario, own: Case, changed: readonly string[]
 
 /** The user expects to see such a case. `--system` edits the system of every case. */
 const editsOneCase = (path: string): boolean => /^cases\.(?!\d+\.system$)/.test(path);
-
-const losesSetting = ({ system }: Case, changes: Readonly<Record<string, string>>): boolean =>
-  Object.entries(changes).some(([name, text]) =>
-    system.settings.some((each) => hasName(each, name) && !each.isDefault && each.value !== text),
-  );
 
 const refersToOtherCase = ({ expect }: Case): boolean =>
   expect.some(({ property }) => property.kind === "figure" && property.usesEarlierCases);

@@ -4,12 +4,16 @@ import type { FailureRates } from "../../../properties/fault-matrix/matrix-types
 import type { Variant, Variation } from "../../../properties/results/study-result.ts";
 import { parseDuration } from "../../../sim/parts/text/duration-text.ts";
 import type { DescribedTable } from "../described-table.ts";
+import { type Control, expandControls } from "./controls.ts";
 
 /** What a scenario keeps of the YAML or JSON file that it was read from. */
 export interface ScenarioOrigin {
   readonly vary: Variation;
   /** The values that replaced those of the file, by path. */
   readonly edits: Variant["values"];
+  /** An edit has replaced a value that a case has of its own. */
+  readonly editsCaseValues?: true;
+  readonly controls?: readonly Control[];
   readonly hasSeeds: boolean;
   readonly failureRates?: FailureRates;
   /** False if the expectations can hold although a fault had no effect. */
@@ -40,12 +44,22 @@ export const pathRoots =
 
 export const isPath = (name: string): boolean => pathRoots.includes(name.split(".")[0]!);
 
-export const selectPaths = (changes: Variant["values"]): Variant["values"] =>
-  Object.fromEntries(Object.entries(changes).filter(([name]) => isPath(name)));
+/** Includes the paths that the controls among the changes set. */
+export const selectPaths = (
+  changes: Variant["values"],
+  file?: Pick<ScenarioOrigin, "controls">,
+): Variant["values"] =>
+  Object.fromEntries(
+    Object.entries(expandControls(changes, file?.controls)).filter(([name]) => isPath(name)),
+  );
 
-/** Leaves out the changes that were already made to the scenario's file. */
+/** Replaces controls with their targets, and leaves out the changes that the file already has. */
 export const omitEdits = (changes: Variant["values"], file?: ScenarioOrigin): Variant["values"] =>
-  Object.fromEntries(Object.entries(changes).filter(([name, text]) => file?.edits[name] !== text));
+  Object.fromEntries(
+    Object.entries(expandControls(changes, file?.controls)).filter(
+      ([name, text]) => file?.edits[name] !== text,
+    ),
+  );
 
 /** Returns the file's `vary` without the names that `changes` fixes to one value. */
 export const getFileVariation = (file: ScenarioOrigin | undefined, changes = {}): Variation =>

@@ -171,9 +171,10 @@ export function* startCase(
   const { randomFaults, clientGroups } = assembled;
   const hasClients = clientGroups.length > 0;
   const evidence = { ...checkInputs, randomFaults, hasClients, stopped, cutShort };
-  const { merged } = scenarioCase;
+  const { merged, label } = scenarioCase;
   const identity = {
     name,
+    ...(label && { label }),
     ...(merged && { label: merged.label, mergedCases: merged.names }),
     fingerprint: fingerprint.combined,
   };

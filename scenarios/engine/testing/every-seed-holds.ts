@@ -1,5 +1,6 @@
 import type { SimulationResult } from "../../../properties/results/run-result.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
+import { applySetupRule } from "../overrides/setup-rule.ts";
 import { resolveScenario, type Scenario } from "../scenario.ts";
 import { CheckFailure, findFailedCheck } from "./check-failure.ts";
 import { withShortStack } from "./error-stack.ts";
@@ -73,7 +74,7 @@ export function checkSeed(
   const { shrinkBudget: budget = defaultShrinkBudget, seeds: _, ...runOptions } = options;
   validateShrinkBudget(budget);
   const changes = collectSettings(options);
-  const resolved = resolveScenario(source, { seed, changes });
+  const resolved = applySetupRule(resolveScenario(source, { seed, changes }), changes);
   const result = simulate(resolved, { ...runOptions, seed });
   const scenario = applyRandomFaultOption(resolved, options);
   const failedCheck = findFailedCheck(scenario, result);

@@ -1,5 +1,6 @@
 import type { SimulationResult } from "../../../properties/results/run-result.ts";
 import { type OptionKeys, validateOptions } from "../../../sim/parts/settings/options.ts";
+import { applySetupRule } from "../overrides/setup-rule.ts";
 import { underRandomFaults } from "../overrides/under-random-faults.ts";
 import { runScenario } from "../run.ts";
 import { readScenario, type Scenario } from "../scenario.ts";
@@ -44,9 +45,10 @@ export function simulate(scenario: Scenario, options: SimulateOptions = {}): Sim
   return withShortStack(() => {
     validateOptions("simulate", options, { seed: true, ...simulationKeys });
     const { seed = scenario.file?.seed ?? 1, check = false, maxEvents } = options;
-    return runScenario(applyRandomFaultOption(scenario, options), {
+    const settings = collectSettings(options);
+    return runScenario(applySetupRule(applyRandomFaultOption(scenario, options), settings), {
       seed,
-      settings: collectSettings(options),
+      settings,
       mode: check ? "check" : "fast",
       record: false,
       ...(maxEvents === undefined ? {} : { maxEvents }),

@@ -69,7 +69,8 @@ const shared = (key: string, description: string) =>
 
 export const caseSchema = {
   ...mapping("A run that differs from the rest of the file in the keys that it has.", {
-    name: text("The name of the case in the output, in answer and in relativeTo."),
+    name: text("The name of the case in JSON, in answer and in relativeTo."),
+    label: text("Replaces the name for readers. {NAME} is the value of a control or a setting."),
     system: {
       description: "Replaces the file's system.",
       anyOf: [systemName, systemSchema],
@@ -87,6 +88,24 @@ export const caseSchema = {
     expect: reference("expect"),
   }),
   required: ["name"],
+};
+
+const target = text("A setting or a path.", "leaderLease", "cases.1.workload.shards");
+const choice = { type: ["string", "number", "boolean"] } as const;
+
+export const controlSchema = {
+  ...mapping("A value that readers can change, on the page or with --set NAME=VALUE.", {
+    label: text("The control's name for readers."),
+    set: oneOrMore("The settings or paths that get the value.", target, target, limits.cases),
+    values: {
+      description: "The values that the answer describes, or a mapping from words to them.",
+      anyOf: [
+        { type: "array", items: choice, minItems: 1, maxItems: limits.choices },
+        { type: "object", additionalProperties: choice },
+      ],
+    },
+  }),
+  required: ["set", "values"],
 };
 
 export const demonstrationSchema = mapping("What compare asks and runs.", {
@@ -184,9 +203,15 @@ export const scenarioFileSchema = {
       description: "The values to try for each setting, or for each path such as faults.0.for.",
       additionalProperties: { type: "array", minItems: 1, uniqueItems: true },
     },
+    controls: {
+      type: "object",
+      description: "Short names for the values that readers can change.",
+      additionalProperties: controlSchema,
+    },
     question: text("The question that the run answers. It is the heading of the report."),
     answer: {
-      description: "What the output says if the run is unchanged and meets its expectations.",
+      description:
+        "What the output says if the run meets its expectations, with the file's values or those in controls.",
       anyOf: [template, answerSchema],
     },
     headline: oneOrMore(
@@ -206,7 +231,7 @@ export const scenarioFileSchema = {
     },
     demonstration: {
       description:
-        "The file describes one experiment. Other faults or another workload skip its numeric expectations and expected failures, and compare runs its main case on every database.",
+        "The file describes one experiment. Any other setup skips its bounds, expected failures and control runs, and compare runs its main case on every database.",
       anyOf: [{ type: "boolean" }, demonstrationSchema],
     },
     source: text("The publications that the scenario rests on."),

@@ -5,6 +5,7 @@
 
 import type { ScenarioOrigin } from "../../../../scenarios/engine/overrides/variants.ts";
 import { isObject } from "../../../../scenarios/inputs/parsing.ts";
+import { selectEdits } from "../../../../scenarios/scenario-file/controls.ts";
 import { loadSystemModules } from "../../../../scenarios/scenario-file/deployment/systems.ts";
 import {
   type ParsedDocument,
@@ -32,9 +33,12 @@ export async function listAllErrors(
   first: EntryError,
   text: string,
   options: ParseScenarioOptions,
-  edits: ScenarioOrigin["edits"] = {},
+  changes: ScenarioOrigin["edits"] = {},
 ): Promise<readonly string[]> {
-  const document = applyEdits(parseScenarioDocument(text, options.name ?? defaultFileName), edits);
+  if (first.path[0] === "controls") return [first.message];
+  const original = parseScenarioDocument(text, options.name ?? defaultFileName);
+  const edits = selectEdits(original, changes);
+  const document = applyEdits(original, edits);
   const file = new Draft(document.data);
   const messages = new Map<Draft, string>();
   const removed: string[] = [];

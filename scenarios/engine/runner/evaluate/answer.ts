@@ -22,6 +22,7 @@ import { getMetrics } from "../../../../properties/results/metric-aliases.ts";
 import type { Topic } from "../../../../properties/results/outcome-result.ts";
 import type { CaseResult } from "../../../../properties/results/run-result.ts";
 import { joinWithAnd } from "../../../../sim/faults/fault-formatting.ts";
+import { findSettingValue } from "../../../../sim/parts/settings/setting.ts";
 import {
   countOf,
   countText,
@@ -68,6 +69,8 @@ export interface CaseFigures {
   loss(): string;
   /** Examples: "gave up availability (CP)", "gave up consistency (AP)". */
   cap?(): string;
+  /** The value that a setting had. */
+  setting?(name: string): string;
   /** What a check found, such as "write skew", or `ifHeld` if it passed. */
   finding(check: string, ifHeld: string): string;
 }
@@ -158,6 +161,7 @@ function renderFromFigures(parts: readonly AnswerPart[], figures: Figures): read
       loss: () => `${figures.counted("lost", "acknowledged write", name)} lost`,
       failover: () => omit(""),
       cap: () => omit(""),
+      setting: () => omit(""),
       finding: () => omit(""),
     });
     const rendered = cases.length === 0 ? text(bindCase()) : text(...cases.map(bindCase));
@@ -250,6 +254,7 @@ function createCaseFigures(answeredCase: AnsweredCase) {
       const cap = describeCap(result);
       return cap ? `${cap.detail} (${cap.text})` : "showed no trade-off";
     },
+    setting: (name) => requireValue(findSettingValue(result.settings ?? [], name), ""),
     finding(name, ifHeld) {
       const violation = listViolations(result).find(({ check }) => isSameCheck(check.name, name));
       if (!result.properties.some((each) => isSameCheck(each.name, name))) unknownNames.add(name);

@@ -34,7 +34,6 @@ import { groupBy } from "../../../../sim/parts/collections/group-by.ts";
 import { findAlias } from "../../../../sim/parts/settings/resolve-aliases.ts";
 import { hasName } from "../../../../sim/parts/settings/setting.ts";
 import { countOf, shareText } from "../../../../sim/parts/text/number-text.ts";
-import { topologyPaths } from "../../overrides/topology-changes.ts";
 import type { Scenario } from "../../scenario.ts";
 import {
   buildAnswer,
@@ -46,30 +45,16 @@ import {
 
 type RunCases = Pick<RunResult, "verdict" | "lead" | "cases">;
 
-/** How a run departs from the scenario that the answer was written for. */
-export interface ScenarioChanges {
-  readonly changedSettings: readonly string[];
-  readonly hasOtherWorkload: boolean;
-}
-
+/** @param isListed the run has one of the setups that the answer describes */
 export function answerRun(
   scenario: Scenario,
   run: RunCases,
-  { changedSettings, hasOtherWorkload }: ScenarioChanges,
+  isListed: boolean,
 ): Pick<RunResult, "sentence" | "cause" | "subject" | "explanation" | "checkSummary"> {
-  const isAsWritten =
-    run.verdict === "holds" &&
-    !hasOtherWorkload &&
-    !isEdited(scenario) &&
-    changedSettings.length === 0;
-  const answer = isAsWritten ? buildAnswer(scenario, run.cases) : undefined;
+  const answer = isListed && run.verdict === "holds" ? buildAnswer(scenario, run.cases) : undefined;
   const [sentence, cause] = answer ?? [summarizeCases(scenario, run), explainFailover(run)];
-  // The subject describes each case by its setup, so it is wrong if the user has changed that.
-  const keepsCases =
-    !isEdited(scenario) && listOverriddenSettings(scenario, changedSettings).length === 0;
-  const hasResults = run.cases.every(hasValidMetrics);
   const subject =
-    hasResults && !hasOtherWorkload && keepsCases ? buildSubject(scenario, run) : undefined;
+    isListed && run.cases.every(hasValidMetrics) ? buildSubject(scenario, run) : undefined;
   const explanation = answer ? joinAnswer(scenario, answer) : describeOwnCase(scenario, run);
   return {
     sentence,
@@ -79,12 +64,6 @@ export function answerRun(
     ...(run.verdict === "holds" && { checkSummary: describeChecks(scenario, run) }),
   };
 }
-
-/** True if a path has changed what the scenario's file simulates. */
-const isEdited = ({ file }: Scenario): boolean =>
-  Object.keys(file?.edits ?? {}).some(
-    (path) => !/\bexpect\b/.test(path) && !topologyPaths.includes(path),
-  );
 
 /** Without `result` parts, the first sentence only repeats the outcome. */
 const joinAnswer = ({ answer }: Scenario, [sentence, cause]: ScenarioAnswer): string =>
@@ -168,15 +147,24 @@ function summarizeCases(scenario: Scenario, run: RunCases): string {
     return withPlainSpaces(opening + sentences.join(" "));
   }
   const summary = cases.length === 1 ? cases[0]!.sentence : formatCaseCounts(cases);
-  return opening + summary + describeDroppedExpectations(scenario);
+  return (
+    opening + summary + (scenario.isDemonstration ? "" : describeDroppedExpectations(scenario))
+  );
 }
 
 /** The author of a scenario module must not mistake a dropped expectation for one that was met. */
-function describeDroppedExpectations({ isDemonstration, generate, cases }: Scenario): string {
+function describeDroppedExpectations(scenario: Scenario): string {
+  const { isDemonstration, generate, cases, skippedControlRuns = 0 } = scenario;
   const names = cases
     .flatMap(({ modified }) => modified?.dropped ?? [])
     .flatMap(({ name, cause }) => (cause === "modified-scenario" ? [name] : []));
-  if (isDemonstration || generate !== undefined || names.length === 0) return "";
+  const skipped = [
+    ...(names.length > 0 ? [countOf(names.length, "expectation")] : []),
+    ...(skippedControlRuns > 0 ? [countOf(skippedControlRuns, "control run")] : []),
+  ];
+  if (isDemonstration && generate === undefined && skipped.length > 0)
+    return ` Skipped as valid only for the default setup: ${skipped.join(" and ")}.`;
+  if (generate !== undefined || names.length === 0) return "";
   return ` Left out of this modified run: ${[...new Set(names)].join("; ")}.`;
 }
 

@@ -58,7 +58,7 @@ export function createMatrixScorecards(
     pairs.length > 0 &&
       `${countOf(pairs.length, "other pair")} caused no loss or lasting harm beyond their parts.`,
     yearly?.length &&
-      `Write downtime per year at your failure rates, if faults are independent: ${yearly.join("; ")}.`,
+      `Write downtime per year at your failure rates, if faults are independent: ${yearly.join("; ")}. It counts only outages, not scattered failures.`,
   ].filter((each) => typeof each === "string");
   const grid = { subject: "Fault", columns, notes: [...sentences, ...notes] };
   const notable = rows.filter(isNotable);

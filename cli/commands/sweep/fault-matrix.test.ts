@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { type ExecutionContext } from "ava";
 import type { FaultMatrix } from "../../../properties/fault-matrix/matrix-types.ts";
@@ -81,6 +81,17 @@ test("a named scenario has a matrix, also on another system", async (t) => {
 test("too few requests make survives unknown", async (t) => {
   const { run } = createProject(t, `${partition}expect: { survives: crash }`);
   t.is((await run("run a.yaml --rate 0.3/s --no-report")).code, 2);
+});
+
+test("yearly downtime says that it counts only outages", async (t) => {
+  const { run, path } = createProject(
+    t,
+    `${partition}failureRates: { crash: { perYear: 50, repair: 5h } }`,
+  );
+  const { out } = await run("run a.yaml --faults each --out out");
+  const pages = readdirSync(path("out")).filter((name) => name.endsWith(".html"));
+  for (const text of [out, readFileSync(path(`out/${pages[0]}`), "utf8")])
+    t.regex(text.replaceAll(/\s+/g, " "), /downtime per year.*counts only outages, not scattered/);
 });
 
 test("yearly downtime matches the closed form for two of three", async (t) => {

@@ -96,7 +96,7 @@ function nameReplica(
       animation.item === undefined || animation.copies.some((copy) => copy.role === role);
     return { title: holdsItem ? noun : "node", note };
   }
-  const transitionName = nameLeadershipChange(status, stableStatuses);
+  const transitionName = nameLeadershipChange(status, stableStatuses, animation);
   if (transitionName !== undefined) return transitionName;
   const isReplaced =
     lastStable?.look === "serving" && hasSuccessor(lastStable, { animation, step });
@@ -111,9 +111,13 @@ function nameReplica(
 function nameLeadershipChange(
   status: StatusInterval,
   stableStatuses: readonly StatusInterval[],
+  { statuses }: Animation,
 ): ReplicaName | undefined {
   if (status.look === "electing") return { title: status.as, note: "" };
-  const nextStable = stableStatuses.find(({ from }) => from > status.from);
+  // If the animation ends before the new leader serves, another leader supplies the name.
+  const nextStable =
+    stableStatuses.find(({ from }) => from > status.from) ??
+    statuses.find(({ look, group }) => look === "serving" && group === status.group);
   if (isLeaderElect(status) && nextStable?.look === "serving")
     return { title: `new ${nextStable.as}`, note: status.as };
   const formerLeaderStatus = stableStatuses.findLast(

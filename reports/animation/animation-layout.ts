@@ -69,13 +69,14 @@ export function layOutStill(animation: Animation, total: number): AnimationLayou
   );
   const hasClient = !animation.roles.every(isReplica);
   const height = 32 + rowCount * stillRowHeight + (hasClient ? 56 : 4);
-  const minWidths = columns.map((each) => findMax(each.map(({ width }) => width + 2 * roleGap)));
-  let right = -zoneGap;
-  const zones = fillColumns(minWidths, total - zoneGap * (names.length - 1)).map((width, index) => {
-    const [left, roles] = [right + zoneGap, columns[index]!.map(({ role }) => role.role)];
-    right = left + width;
-    return { zone: names[index]!, left, width, top: 0, inset: 0, height, roles };
-  });
+  const perRow = names.length === 4 ? 2 : Math.min(3, names.length);
+  const evenWidth = (total + zoneGap) / perRow - zoneGap;
+  const width = Math.max(evenWidth, ...sized.map((each) => each.width + 2 * roleGap));
+  const zones = names.map((zone, index) => ({
+    ...{ zone, width, height, inset: 0, roles: columns[index]!.map(({ role }) => role.role) },
+    left: (index % perRow) * (width + zoneGap),
+    top: Math.floor(index / perRow) * (height + zoneGap),
+  }));
   const positions = zones.flatMap((zone, index) => {
     const [replicas, clients] = [true, false].map((wanted) =>
       columns[index]!.filter(({ role }) => isReplica(role) === wanted),
@@ -84,7 +85,8 @@ export function layOutStill(animation: Animation, total: number): AnimationLayou
     return [...rows, { roles: clients!, y: height - 20 }].flatMap((row) => spreadRow(row, zone));
   });
   const steps = [new Map(positions.map((position) => [position.role.role, position]))];
-  return { width: Math.round(right), height, zones, steps };
+  const right = Math.round(perRow * (width + zoneGap) - zoneGap);
+  return { width: right, height: zones.at(-1)!.top + height, zones, steps };
 }
 
 type SizedRole = Omit<RolePosition, "x" | "y">;

@@ -40,14 +40,16 @@ export function renderCluster(
   const replicas = still?.roles.filter(isReplica) ?? [];
   if (!still || replicas.length === 0 || replicas.length > maxReplicas) return undefined;
   const step = still.steps[0]!;
-  const caption = `${describeMissingNodes(still, replicas)}${step.text.replace(/(?<=\.) .*/s, "")}`;
+  // The later sentences of a step are details, unless they say what is wrong.
+  const text = step.isWrong ? step.text : step.text.replace(/(?<=\.) .*/s, "");
+  const caption = describeMissingNodes(still, replicas) + text;
   const states = replicas.map((role) => {
     const { title, note } = getPeriod(role, still);
     return `${role.machine} in zone ${role.zone}: ${[title, note].filter(Boolean).join(", ")}.`;
   });
   const described = { ...still, steps: [{ ...step, text: states.join(" ") }] };
   const label = result.cases.length > 1 ? `${getCaseLabel(result, main)}, at` : "At";
-  return markup`<figure class="cluster">${drawAnimationStill(described, 0, layOutStill(still, clusterWidth))}<figcaption><b>${label} ${instantText(step.at ?? step.from, 2)}:</b> ${caption}</figcaption></figure>`;
+  return markup`<figure class="cluster">${drawAnimationStill(described, 0, layOutStill(still, clusterWidth))}<figcaption><b>${label} ${instantText(step.from, 2)}:</b> ${caption}</figcaption></figure>`;
 }
 
 /** Keeps the replicas and the client of the key step. Logs and routers are left to the report. */
@@ -63,16 +65,18 @@ function reduceToKeyStep({ logs: _, ...animation }: Animation): Animation {
     return [];
   });
   const active = [step.client, ...step.messages.flatMap(({ from, to }) => [from, to])];
-  // An index that already had the update would not show its lag.
-  const until = step.propagatedWrite === undefined ? step.until : step.from;
+  // An update is drawn as it arrives, with the values that the replicas had when it was sent.
+  const isUpdate = step.propagatedWrite !== undefined;
+  const hasValues = isUpdate || step.requests.length > 0 || step.isWrong;
+  const from = isWait(step) ? step.from : (step.at ?? step.from);
   return {
     ...animation,
-    steps: [{ ...step, messages }],
+    steps: [{ ...step, from, messages: isUpdate ? messages.slice(-1) : messages }],
     roles: animation.roles.filter(
       (each) => isReplica(each) || (each.part === "client" && active.includes(each.role)),
     ),
-    copies: animation.copies.filter(({ at }) => at <= until),
-    cuts: animation.cuts.filter((cut) => cut.from <= step.until && cut.until > step.from),
+    copies: animation.copies.filter(({ at }) => hasValues && (!isUpdate || at <= step.from)),
+    cuts: animation.cuts.filter((cut) => cut.from <= step.until && cut.until > from),
   };
 }
 
@@ -90,6 +94,7 @@ function describeMissingNodes(still: Animation, replicas: readonly AnimationRole
     });
   const isDown = (role: AnimationRole) => getPeriod(role, still).status?.look === "down";
   const missing = replicas.filter((role) => isDown(role) || isCutOff(role));
-  if (missing.length === 0) return "";
-  return `With ${missing.length} of these ${replicas.length} replicas ${missing.every(isDown) ? "down" : "unreachable"}, `;
+  if (missing.length === 0 || replicas.length === 1) return "";
+  const hasOthers = replicas.some((role) => role.label || getPeriod(role, still).title === "node");
+  return `With ${missing.length} of these ${replicas.length} ${hasOthers ? "nodes" : "replicas"} ${missing.every(isDown) ? "down" : "unreachable"}, `;
 }

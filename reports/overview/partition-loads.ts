@@ -3,6 +3,7 @@
 import type { PartitionLoad } from "../../properties/results/capacity-demand.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
 import { countOf, countText } from "../../sim/parts/text/number-text.ts";
+import { fitText, labelFont, measureText } from "../drawing/text-fit.ts";
 import type { LeadInput } from "../lead/lead-picture.ts";
 import { findResource, selectRows } from "../lead/throttling/demand-rows.ts";
 import { findMax } from "../statistics/collections.ts";
@@ -12,7 +13,7 @@ import { clusterWidth } from "./cluster.ts";
 /** Of a table with more partitions, only the busiest are drawn. */
 const maxBars = 60;
 /** In pixels. */
-const [barHeight, rowHeight, right] = [64, 96, 40];
+const [barHeight, rowHeight, right] = [64, 96, 76];
 
 /** Draws up to two cases on one scale. */
 export function renderPartitionLoads({ result, leadCases }: LeadInput): Markup | undefined {
@@ -30,14 +31,14 @@ export function renderPartitionLoads({ result, leadCases }: LeadInput): Markup |
   const unit = choice.direction === "read" ? "RCU" : "WCU";
   const max = findMax(rows.flatMap(({ busiest }) => [busiest.requested, busiest.limit ?? 0])) || 1;
   const shapes = rows.map(({ label, count, bars, busiest }, index) => {
-    const title = `${bars.length < count ? `the busiest ${bars.length} of ` : ""}${countOf(count, "partition")}`;
-    return markup`<g transform="translate(0 ${(index + 1) * rowHeight - 6})"><text y="${-barHeight - 12}"><tspan font-weight="650">${label}</tspan>${title}</text>${drawBars(bars, busiest, barHeight / max)}</g>`;
+    const title = `${unit} of ${bars.length < count ? `the busiest ${bars.length} of ` : ""}${countOf(count, "partition")}`;
+    return markup`<g transform="translate(0 ${(index + 1) * rowHeight - 6})"><text y="${-barHeight - 12}"><tspan font-weight="650">${fitText(label, clusterWidth - measureText(title, labelFont), labelFont)}</tspan>${title}</text>${drawBars(bars, busiest, barHeight / max)}</g>`;
   });
+  const owner = choice.name.includes("/") ? ` of GSI ${choice.name.replace(/.*\//, "")}` : "";
   const describe = ({ count, busiest: { requested, limit } }: (typeof rows)[number]) =>
-    `${count > 1 ? `the busiest of ${countText(count)} partitions` : "the only partition"} received ${countText(requested)} ${unit} on average${limit === undefined ? "" : `, and its limit is ${countText(limit)}`}.`;
+    `${count > 1 ? `The busiest of ${countText(count)} partitions` : "The only partition"}${owner} received ${countText(requested)} ${unit} on average${limit === undefined ? "" : `, and its limit is ${countText(limit)}`}.`;
   const alternative = rows.map((row) => row.label + describe(row)).join(" ");
-  const subject = choice.name.includes("/") ? ` of GSI ${choice.name.replace(/.*\//, "")}` : "";
-  return markup`<figure class="cluster"><svg viewBox="0 0 ${clusterWidth} ${rows.length * rowHeight}" role="img" aria-label="${alternative}">${shapes}</svg><figcaption><b>Load per partition${subject}:</b> ${rows[0]!.label && `with "${rows[0]!.label.slice(0, -2)}", `}${describe(rows[0]!)}</figcaption></figure>`;
+  return markup`<figure class="cluster"><svg viewBox="0 0 ${clusterWidth} ${rows.length * rowHeight}" role="img" aria-label="${alternative}">${shapes}</svg><figcaption><b>${rows[0]!.label}</b>${describe(rows[0]!)}</figcaption></figure>`;
 }
 
 /** Each partition is a box as high as the limit. Its load fills it from the bottom, or overflows. */
@@ -50,5 +51,5 @@ function drawBars(bars: readonly PartitionLoad[], busiest: PartitionLoad, scale:
     return markup`${draw("hair", 0, limit)}${draw("ok", 0, Math.min(requested, limit))}${draw("throttled", limit, requested)}`;
   });
   const y = -(busiest.limit ?? 0) * scale;
-  return markup`${shapes}${y < 0 && markup`<path d="M0 ${y}h${clusterWidth - right}" stroke="var(--b1)" stroke-dasharray="5 3"/><text class="tick" x="${clusterWidth - right + 4}" y="${y + 4}">limit</text>`}`;
+  return markup`${shapes}${y < 0 && markup`<path d="M0 ${y}h${clusterWidth - right}" stroke="var(--b1)" stroke-dasharray="5 3"/><text class="tick" x="${clusterWidth - right + 4}" y="${y + 4}">limit ${countText(busiest.limit!)}</text>`}`;
 }

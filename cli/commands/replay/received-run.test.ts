@@ -147,7 +147,7 @@ duration: 1s`,
     (await recipient.type(`trace report.html --request ${request}`)).out,
     new RegExp(`index-write ${request}\\.1 my-table/by-state state-key-\\d \\(item ${key}\\)=`),
   );
-  t.true(/<td>10 per second<\/td><td>100 % put<\/td><td>100\skeys, uniform/.test(page));
+  t.true(/<td>10 per second<\/td><td>100\s% put<\/td><td>100\skeys</.test(page));
   t.is(/(\d+)\ssettings? changed/.exec(page)?.[1], "1");
 });
 

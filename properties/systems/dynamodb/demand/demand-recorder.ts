@@ -79,7 +79,7 @@ export function watchDemand(
         (resource) => ({
           ...describeResource(resource, limits, intervalCount, interval / 1e6),
           ...describeHotKey(resource, findHotKey),
-          loads: listPartitionLoads(resource, history, limits, intervalCount, loadEnds / 1e6),
+          loads: listPartitionLoads(resource, limits, intervalCount, loadEnds / 1e6),
         }),
       );
       if (described.length === 0) return {};
@@ -226,12 +226,11 @@ function findBusiestPartitions(
 
 function listPartitionLoads(
   { name, direction, partitions }: Resource,
-  history: BucketHistory,
   limits: LimitSamples,
   intervalCount: number,
   seconds: number,
 ): readonly PartitionLoad[] {
-  const names = new Set([...history.listPartitions(name), ...partitions.keys()]);
+  const names = new Set([...limits.listInitialPartitions(name), ...partitions.keys()]);
   return [...names].sort().map((partition) => {
     const counter = partitions.get(partition);
     let requested = 0;

@@ -4,6 +4,7 @@ import { getCapacityMode } from "../../../../sim/systems/dynamodb/admission/allo
 import type { Direction } from "../../../../sim/systems/dynamodb/admission/demand.ts";
 import { globalAdmissionControl } from "../../../../sim/systems/dynamodb/admission/global-admission-control.ts";
 import { listTokens } from "../../../../sim/systems/dynamodb/admission/table-account.ts";
+import type { NodeSetup } from "../../../../sim/systems/dynamodb/storage-node/node-setup.ts";
 import { storageNode } from "../../../../sim/systems/dynamodb/storage-node/storage-node.ts";
 import type { World } from "../../../contracts/property.ts";
 import type { ResourceDemand } from "../../../results/capacity-demand.ts";
@@ -21,6 +22,7 @@ export class LimitSamples {
   /** The interval of each sample, and its number in `history`. */
   private readonly samples: { readonly interval: number; readonly number: number }[] = [];
   private hasBurst = false;
+  private routes: NodeSetup["routes"] | undefined;
 
   constructor(history: BucketHistory) {
     this.history = history;
@@ -29,6 +31,7 @@ export class LimitSamples {
   sample(interval: number, world: World): void {
     this.samples.push({ interval, number: this.history.sample(world) });
     for (const { address, state } of world.instancesOf(storageNode)) {
+      this.routes ??= state.setup.routes;
       const { config, tables, rates } = state.admission;
       if (config.admission === "none") continue;
       this.hasBurst = config.burstSeconds > 0;
@@ -82,6 +85,12 @@ export class LimitSamples {
     if (latest !== undefined) return read(latest).at(-1)!.perSecond;
     const first = this.samples.find((sample) => read(sample).length > 0);
     return first && read(first)[0]!.perSecond;
+  }
+
+  listInitialPartitions(name: string): readonly string[] {
+    return [...(this.routes?.values() ?? [])].flatMap(({ table, id }) =>
+      table === name ? id : [],
+    );
   }
 
   describeTable(name: string): Pick<ResourceDemand, "mode" | "hasBurst"> {

@@ -74,7 +74,6 @@ export class BucketHistory {
     write: new Map(),
     read: new Map(),
   };
-  private readonly partitionsByTable = new Map<string, Set<string>>();
   private sampleCount = 0;
 
   /** Takes a sample and returns its number. */
@@ -93,11 +92,6 @@ export class BucketHistory {
   /** Lists the tables for which a node had buckets in the latest sample. */
   listTables(node: Address): Iterable<string> {
     return this.nodes.get(node)?.tables ?? [];
-  }
-
-  /** Lists the partitions that the table had in any sample, including the idle ones. */
-  listPartitions(table: string): Iterable<string> {
-    return this.partitionsByTable.get(table) ?? [];
   }
 
   /** Returns the partition's buckets in a sample, in the order of their nodes. */
@@ -143,8 +137,6 @@ export class BucketHistory {
       const buckets = partitions.get(name);
       if (buckets === undefined) continue;
       node.tables.add(buckets.table);
-      const known = this.partitionsByTable.get(buckets.table) ?? new Set();
-      this.partitionsByTable.set(buckets.table, known.add(name));
       for (const direction of directions) {
         const sampled = this.getBucket(node, name, direction);
         const snapshot = toSnapshot(buckets[direction], clock);

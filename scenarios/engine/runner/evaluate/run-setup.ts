@@ -23,7 +23,7 @@ export function describeRunSetup(
   cases: readonly PreparedCase[],
   results: readonly CaseResult[],
 ): RunSetup {
-  const databases = joinWithAnd([...new Set(cases.map(describeDatabase))]);
+  const databases = mergeCases(cases.map((each) => [describeDatabase(each)]));
   const table = mergeCases(cases.map(describeTable));
   const groups = cases.map(({ assembled }) => assembled.clientGroups.map(listWorkloadFacts));
   const facts = (groups.flat()[0] ?? []).map((_, index) =>
@@ -53,10 +53,11 @@ function mergeCases(valuesByCase: readonly (readonly string[])[]): string {
     values.length > maxListed
       ? [...values.slice(0, maxListed - 1), countOf(values.length - maxListed + 1, "other")]
       : values;
-  const text =
-    listed.length > 2
-      ? `${listed.slice(0, -1).join(", ")}, or ${listed.at(-1)}`
-      : listed.join(" or ");
+  const comma = listed.some((value) => value.includes(", ")) ? ";" : ",";
+  const isPair = listed.length === 2 && comma === ",";
+  const text = listed
+    .map((value, index) => (index > 0 && index === listed.length - 1 ? `or ${value}` : value))
+    .join(isPair ? " " : `${comma} `);
   return text && count < valuesByCase.length ? `${text} in ${countOf(count, "case")}` : text;
 }
 
@@ -71,7 +72,8 @@ function describeDatabase(each: PreparedCase): string {
   );
   const hasChoice = new Set(Object.values(getSystemDriver(system).reads)).size > 1;
   const reads = hasChoice ? mergeCases([levels]) : "";
-  return `${getTitle(each)}${reads && ` (${reads} reads)`}`;
+  const phrase = /strong|eventual/.test(reads) ? `${reads} reads` : `reads at ${reads}`;
+  return `${getTitle(each)}${reads && ` (${phrase})`}`;
 }
 
 /** Only a system that meters its usage has capacity units. */

@@ -1,0 +1,98 @@
+/** An overview says and draws what was simulated, before its measurements. */
+
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import { parseHTML } from "linkedom";
+import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
+import { createCatalogCli } from "./stored-run.test-helper.ts";
+
+const collapse = (text: string | null | undefined) => (text ?? "").replaceAll(/\s+/g, " ");
+
+async function runOverview(t: ExecutionContext, command: string, files = {}) {
+  const { type, directory } = createCatalogCli(t, files);
+  const { out, err, code } = await type(...`run ${command} --seed 7 --jobs 1`.split(" "));
+  t.is(code, 0, err);
+  return { text: collapse(out), directory };
+}
+
+async function readPage(t: ExecutionContext, command: string, files = {}) {
+  const { text, directory } = await runOverview(t, `${command} --report-only --out o`, files);
+  const { document } = parseHTML(readFileSync(join(directory, "o/overview.html"), "utf8"));
+  const sections = [...document.querySelectorAll(".scenario")].map((section) => ({
+    setup: collapse(section.querySelector(".setup")?.textContent),
+    caption: collapse(section.querySelector(".cluster figcaption")?.textContent),
+    alternative: collapse(section.querySelector(".cluster svg")?.getAttribute("aria-label")),
+    order: [...section.querySelectorAll("h2, .setup, .lesson, .cluster, .picture")].map(
+      ({ className }) => className,
+    ),
+    bytes: section.querySelector(".cluster")?.outerHTML.length ?? 0,
+    count: (selector: string) => section.querySelectorAll(`.cluster ${selector}`).length,
+    readCircles: () => [...section.querySelectorAll(".film-copy")].map((it) => it.textContent),
+  }));
+  return { text, title: document.querySelector("h1")!.textContent, sections };
+}
+
+test("each topic has its setup and a picture of its cluster, under a title with the databases", async (t) => {
+  const { text, title, sections } = await readPage(t, coreScenarios.join(" "));
+  t.is(title, "A simulation of DynamoDB, compared with Dynamo and Cassandra");
+  for (const { setup, order } of sections) {
+    t.regex(setup, /^Setup: DynamoDB.* Workload: \d+ requests per second/);
+    t.true(text.includes(setup), "the terminal has the same line");
+    t.deepEqual(order, ["", "setup", "lesson", "cluster", "picture"]);
+  }
+  t.true(sections.reduce((sum, { bytes }) => sum + bytes, 0) < 40_000);
+  const [election, quorum, cap, gsi, hot] = sections;
+
+  t.regex(election!.setup, /Fault at 1 s for 4 s: the leader crashed, a follower crashed, or /);
+  t.regex(election!.alternative, /old leader, down.*new leader, waiting/);
+  t.is(election!.count(".film-lease"), 1);
+
+  t.regex(quorum!.caption, /^W=2, one down, .* With 1 of these 3 replicas down, .* acknowledgment/);
+  const written = /writes (\d+)/.exec(quorum!.caption)![1]!;
+  t.deepEqual(quorum!.readCircles(), [written, written]);
+
+  t.regex(cap!.setup, /DynamoDB \(strong reads\), Dynamo, or Cassandra \(reads at ONE\)/);
+  t.regex(cap!.caption, /With 2 of these 3 replicas unreachable, .* the request fails/);
+  t.regex(cap!.alternative, /zone a: old leader.*zone c: new leader/);
+  t.is(cap!.count(".film-cut"), 1);
+
+  t.regex(gsi!.setup, /a GSI \(provisioned, 200 RCU and 10 WCU\).* crashed in 1 case\.$/);
+  t.regex(gsi!.alternative, /table leader.*old GSI leader, down/);
+  t.regex(gsi!.caption, /the GSI, where \S+ receives it 1\.95 s after/);
+  t.is(gsi!.count(".film-arrow"), 1);
+
+  t.regex(hot!.setup, /10,000 WCU\..* 1 key or 1 key in 50 shards, 50 KB items.* No fault\.$/);
+  // The workload has 243 writes of 50 WCU in 6 s.
+  t.regex(hot!.caption, /busiest of 10 partitions received 2,025 WCU .* limit is 1,000\.$/);
+  const countBars = (tone: string) => hot!.count(`rect[fill="var(--${tone})"]`);
+  t.deepEqual(["hair", "ok", "throttled"].map(countBars), [20, 11, 1]);
+});
+
+const plain = "systems: dynamodb\nworkload: { rate: 20/s }\nduration: 1s\n";
+
+test("the setup follows controls, paths and flags, also without a report", async (t) => {
+  const controlled = `${plain}table: { wcu: 100 }
+faults: [{ at: 200ms, crash: follower, for: 300ms }]
+controls: { wcu: { set: table.wcu, values: [100, 200] } }`;
+  const files = { "a.yaml": controlled, "b.yaml": controlled };
+  for (const [flags, expected] of [
+    ["--set wcu=200", /Table: provisioned, .* 200 WCU\./],
+    ["--set faults.0.for=500ms", /Fault at 200 ms for 500 ms: /],
+    ["--rate 30/s --item-bytes 2KB --duration 2s", /30 requests per second .* for 2 s, .* 2 KB items/],
+    ["--system mongodb", /Setup: MongoDB[^.]*\. Workload: .* a secondary crashed\./],
+  ] as const)
+    t.regex((await runOverview(t, `a.yaml b.yaml --no-report ${flags}`, files)).text, expected);
+});
+
+test("other deployments have a setup, a title and a legible picture", async (t) => {
+  const faults = [1, 2, 3].map((at) => `{ at: ${at}00ms, pause: follower, for: 50ms }`);
+  const { title, sections } = await readPage(t, "a.yaml b.yaml", {
+    "a.yaml": `${plain.replace("dynamodb", "[postgres, mysql]")}faults: [${faults}]`,
+    "b.yaml": `${plain}table: { regions: [us-east-1, eu-west-1] }`,
+  });
+  t.is(title, "A simulation of PostgreSQL, MySQL and DynamoDB");
+  t.regex(sections[0]!.setup, /^Setup: PostgreSQL.* or MySQL.* 3 faults occurred\.$/);
+  t.regex(sections[1]!.setup, /in 2 Regions\. Workload of 2 groups of clients, per group: 10 req/);
+  t.deepEqual([".film-zone", '.film-zone[x="0"]'].map(sections[1]!.count), [4, 2]);
+});

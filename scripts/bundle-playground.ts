@@ -1,11 +1,8 @@
 import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
-import { minify } from "@swc/core";
-import { build, type Plugin } from "esbuild";
-import { browserModules } from "./browser-modules/plugin.ts";
+import type { Plugin } from "esbuild";
+import { bundleWorker } from "./bundle-worker.ts";
 import { listScenarioSources, toScenarioName } from "./paths.js";
-
-const root = new URL("../", import.meta.url);
+import { shortenNames } from "./shorten-names.js";
 
 /** A link carries the text of a catalog file, so the worker needs only the parsed scenario. */
 const omitScenarioText: Plugin = {
@@ -42,20 +39,5 @@ export async function bundlePlayground(): Promise<string> {
 import { loadHclParser } from "./scripts/browser-modules/hcl-parser.js";
 const scenarios = { ${imports.join(", ")} };
 serve(self, scenarios, loadHclParser);`;
-  const { outputFiles } = await build({
-    ...browserModules,
-    plugins: [omitScenarioText, omitReportScript, ...(browserModules.plugins ?? [])],
-    stdin: { contents, resolveDir: fileURLToPath(root), loader: "js" },
-    bundle: true,
-    minify: true,
-    // Escapes would double the size of the tables of text encodings.
-    charset: "utf8",
-    format: "iife",
-    platform: "browser",
-    target: "es2022",
-    write: false,
-  });
-  // SWC's names compress better than esbuild's. It only renames, so the code does the same.
-  const format = { comments: "some" } as const;
-  return (await minify(outputFiles[0]!.text, { compress: false, ecma: 2022, format })).code;
+  return shortenNames(await bundleWorker(contents, [omitScenarioText, omitReportScript]));
 }

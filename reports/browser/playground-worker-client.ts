@@ -7,6 +7,8 @@ export type WorkerReply<Value> =
 export interface WorkerClient<Request, Value> {
   /** Cancels the previous request, whose promise then resolves to undefined. */
   run(request: Request): Promise<WorkerReply<Value> | undefined>;
+  /** Starts the worker before its first request. */
+  start(): void;
   cancel(): void;
 }
 
@@ -17,8 +19,9 @@ let scriptUrl: string | undefined;
  * terminates the worker, and the next request starts a new one.
  *
  * @param kind the name of the worker's handler
+ * @param script the worker's code, unless the page has it as text
  */
-export function createWorkerClient<Request, Value>(kind: string): WorkerClient<Request, Value> {
+export function createWorkerClient<Request, Value>(kind: string, script?: Blob): WorkerClient<Request, Value> {
   let worker: Worker | undefined;
   let resolvePending: ((reply: WorkerReply<Value> | undefined) => void) | undefined;
 
@@ -33,7 +36,7 @@ export function createWorkerClient<Request, Value>(kind: string): WorkerClient<R
   }
   function start(): Worker {
     scriptUrl ??= URL.createObjectURL(
-      new Blob([document.getElementById("simulator")!.textContent!], { type: "text/javascript" }),
+      new Blob([script ?? document.getElementById("simulator")!.textContent!], { type: "text/javascript" }),
     );
     const started = new Worker(scriptUrl);
     started.onmessage = ({ data }) => {
@@ -51,6 +54,7 @@ export function createWorkerClient<Request, Value>(kind: string): WorkerClient<R
   }
   return {
     cancel,
+    start: () => void (worker ??= start()),
     run(request) {
       cancel();
       return new Promise((resolve) => {

@@ -12,6 +12,7 @@ const maxLengths: Readonly<Record<keyof typeof scripts, number>> = {
   studyScript: 330_000,
   playgroundScript: 100_000,
   planTabScript: 6_000,
+  overviewScript: 6_000,
 };
 
 for (const [key, { text, digest }] of Object.entries(scripts)) {
@@ -37,7 +38,7 @@ for (const [key, { text, digest }] of Object.entries(scripts)) {
       /fetch|XMLHttp|import|WebSocket|Storage|cookie|Date|performance|setTimeout|setInterval|eval|https?:/,
     );
     // These scripts show text that the `markup` template has escaped.
-    if (!["report", "playground", "planTab"].includes(name)) t.notRegex(text, /innerHTML/);
+    if (!["report", "playground", "planTab", "overview"].includes(name)) t.notRegex(text, /innerHTML/);
   });
 }
 

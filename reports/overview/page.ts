@@ -22,16 +22,19 @@ import { embedFragment } from "../site/excerpts.ts";
 import { type Markup, markup, trusted } from "../text/escape.ts";
 import { clusterStyle } from "./cluster.ts";
 import { chartGap, type OverviewPicture } from "./picture.ts";
+import { renderRerunPanel, renderSimulator, rerunScripts, rerunStyle } from "./reruns.ts";
 
 export interface OverviewRun {
   readonly result: RunResult;
   readonly picture: OverviewPicture;
-  /** The relative URL of the run's own report. */
-  readonly report: string;
+  /** The relative URL of the run's own report. A rerun in the page has none. */
+  readonly report?: string | undefined;
   /** Absent for a scenario in code. */
   readonly file?: { readonly name: string; readonly text: string } | undefined;
   /** The relative URL that opens the file in the playground. */
   readonly playground?: string | undefined;
+  /** The data from which the simulator reruns the scenario. Without it, there are no controls. */
+  readonly source?: object | undefined;
 }
 
 const style = `
@@ -41,17 +44,21 @@ html{scroll-padding-top:0}h1.question{font-size:27px}
 .lesson{margin-top:10px;padding:10px 18px;background:var(--raised);border-left:5px solid var(--ok);border-radius:3px}.lesson p:first-child{font-size:17px;line-height:1.4}.lesson p+p{margin-top:3px}
 .picture{margin:16px 0 12px}.picture>h3,.picture .lead h2{font-size:13px;font-weight:400;color:var(--soft)}.picture section{margin-top:0}.picture .key-list{margin:2px 0 0;gap:2px 10px}.picture .key-list li{gap:4px}
 .charts{display:grid;grid-template-columns:repeat(var(--columns),minmax(0,1fr));gap:6px ${chartGap}px}.charts figure{margin-top:4px}.charts figcaption{margin-bottom:2px;font-size:15px}
-.actions{display:flex;flex-wrap:wrap;gap:8px;align-items:center;margin-top:12px}.actions .primary{color:var(--paper);background:var(--ok);border-color:var(--ok)}.actions span{margin-left:6px}
+.actions{display:flex;flex-wrap:wrap;gap:8px;align-items:center;margin-top:12px}.actions .primary{color:var(--paper);background:var(--ok);border-color:var(--ok)}.actions span:not(.small){display:contents}.actions span{margin-left:6px}
 .scenario pre{margin:8px 0;padding:10px 14px;white-space:pre-wrap;background:var(--raised);border-radius:3px}main>.replay{margin-top:36px}
 @media (max-width:900px){.charts{grid-template-columns:repeat(min(2,var(--columns)),minmax(0,1fr))}}
 @media (max-width:700px){h1.question{font-size:22px}.scenario>h2{font-size:19px}.lesson{padding:10px 12px}.lesson p:first-child{font-size:15px}.charts{grid-template-columns:minmax(0,480px)}.actions span{margin-left:0}}
 `;
 
-/** @param metrics the names of the metrics that get a column in every scenario that has them */
+/**
+ * @param metrics the names of the metrics that get a column in every scenario that has them
+ * @param simulator the compressed worker in Base64, if a run has a `source`
+ */
 export function renderOverview(
   runs: readonly OverviewRun[],
   replay: string,
   metrics?: readonly string[],
+  simulator?: string,
 ): string {
   const results = runs.map(({ result }) => result);
   const { verdict, sentence } = summarizeRuns(results);
@@ -61,41 +68,50 @@ export function renderOverview(
       markup`<li><a href="#scenario-${index + 1}">${result.scenario}${result.verdict !== "holds" && markup` ${renderVerdictBadge(result.verdict)}`}</a></li>`,
   );
   const seeds = [...new Set(results.map(({ seed }) => seed))];
-  return renderPlainPage(title, [
-    markup`<style>${trusted(style + clusterStyle)}</style>${patternSheet}`,
+  const ifChanged = (text: string) => simulator && markup`<span class="if-changed">${text}</span>`;
+  const content = [
+    markup`<style>${trusted(style + clusterStyle + (simulator ? rerunStyle : ""))}</style>${patternSheet}`,
     renderPageHeader({
       command: "run",
       subject: `${seeds.length > 1 ? "seeds" : "seed"} ${seeds.join(", ")}`,
       question: title,
       ...(verdict === "holds"
-        ? { link: markup`<span>${sentence}</span>` }
+        ? { link: markup`<span>${ifChanged("Before your changes: ")}${sentence}</span>` }
         : {
             answer: {
               tone: verdict === "broken" ? "bad" : "unknown",
               label: `Verdict: ${verdict}`,
-              details: [sentence],
+              details: [[ifChanged("Before your changes: "), sentence]],
             },
           }),
     }),
     markup`<nav aria-label="Scenarios"><ul class="contents">${contents}</ul></nav>`,
     runs.map((run, index) => renderSection(run, `scenario-${index + 1}`, metrics)),
-    markup`<p class="replay"><code>${replay}</code><span class="small soft">reproduces these runs exactly</span></p>`,
-  ]).markup;
+    markup`<p class="replay"><code>${replay}</code><span class="small soft">reproduces these runs exactly${ifChanged(", without your changes")}</span></p>`,
+    simulator && renderSimulator(simulator),
+  ];
+  return renderPlainPage(title, content, simulator && rerunScripts).markup;
 }
 
-function renderSection(run: OverviewRun, id: string, metrics?: readonly string[]): Markup {
-  const { result, picture, report, file, playground } = run;
+/** A rerun replaces the elements with `data-part`. */
+export function renderSection(run: OverviewRun, id: string, metrics?: readonly string[]): Markup {
+  const { result, picture, report, file, playground, source } = run;
   const scorecard = createBriefScorecard(result, metrics);
-  const rows = scorecard.rows.map((row) => ({
+  const rows = scorecard.rows.map(({ link = "", ...row }) => ({
     ...row,
     cells: row.cells.map((cell) => cell && shortenCell(cell)),
-    link: `${report}${row.link ?? ""}`,
+    ...(report && { link: report + link }),
   }));
+  // The controls show their own values. Such a run has no other changed setting.
+  const changes = report ? (result.changes ?? []) : [];
+  const reportLink = report && markup`<a class="button" href="${report}">Open the report</a>`;
+  const command = markup`<p class="replay"><code>${result.replay}</code><span class="small soft">repeats this run, with fingerprint <span class="fingerprint">${result.fingerprint}</span>, and writes its report</span></p>`;
   return markup`<section class="scenario" id="${id}">${result.question && markup`<p class="eyebrow">${result.scenario}</p>`}<h2>${result.question || result.scenario}</h2>
-<div class="opening"><div>${result.setup && markup`<p class="setup">${result.setup.text}</p>`}${renderAnnouncements(result)}${renderRunAnswer(result)}${renderWarnings(result.cases)}</div>${trusted(picture.cluster)}</div>
+${source && renderRerunPanel(result, id, source)}<div data-part>
+<div class="opening"><div>${result.setup && markup`<p class="setup">${result.setup.text}</p>`}${renderAnnouncements({ ...result, changes })}${renderRunAnswer(result)}${renderWarnings(result.cases)}</div>${trusted(picture.cluster)}</div>
 <div class="picture">${embedFragment(trusted(picture.charts), `${id}-`, report)}</div>
-${renderScorecard({ ...scorecard, rows })}
-<p class="actions">${playground && markup`<a class="button primary" href="${playground}">Change this scenario</a>`}<a class="button" href="${report}">Open the report</a>${file && markup`<a class="button" download="${file.name}" href="${toDataUrl(file.text)}">Save the scenario file</a>`}${isLesson(result) && markup`<span class="small soft">${explainVerdict(result)}</span>`}</p>
+${renderScorecard({ ...scorecard, rows })}${!report && command}</div>
+<p class="actions">${playground && markup`<a class="button primary" href="${playground}">Change this scenario</a>`}<span data-part>${reportLink}</span>${file && markup`<a class="button" download="${file.name}" href="${toDataUrl(file.text)}">Save the scenario file</a>`}<span class="small soft" data-part>${isLesson(result) && explainVerdict(result)}</span></p>
 ${file && markup`<details><summary>Show ${file.name}</summary><pre><code>${file.text}</code></pre></details>`}</section>
 `;
 }

@@ -64,9 +64,9 @@ function applyTourLead(result: RunResult): RunResult {
 
 /**
  * Prepares a part of a page for another page, where its IDs must be unique. Links to the rest of
- * its own page lead to `file`.
+ * its own page lead to `file`, or are removed without one.
  */
-export function embedFragment({ markup: html }: Markup, prefix: string, file: string): Markup {
+export function embedFragment({ markup: html }: Markup, prefix: string, file?: string): Markup {
   const ids = new Set([...html.matchAll(/ id="([^"]*)"/g)].map(([, id]) => id));
   const rename = (id: string): string => (ids.has(id) ? markup`${prefix}`.markup + id : id);
   // Text cannot contain these patterns, because its quotation marks are escaped.
@@ -76,8 +76,8 @@ export function embedFragment({ markup: html }: Markup, prefix: string, file: st
         list.split(" ").map(rename).join(" "),
       )
       .replaceAll(/(?<=="url\(#)[^)"]*/g, rename)
-      .replaceAll(/(?<= href=")#([^"]*)/g, (_, id: string) =>
-        ids.has(id) ? `#${rename(id)}` : `${file}#${id}`,
+      .replaceAll(/ href="#([^"]*)"/g, (_, id: string) =>
+        ids.has(id) ? ` href="#${rename(id)}"` : file ? ` href="${file}#${id}"` : "",
       ),
   );
 }

@@ -19,7 +19,7 @@ import { openSource, readScenarioSource } from "../scenario-file/scenario-reader
 import { catalogScenario } from "./catalog-scenario.ts";
 
 /** The last key of the file. A copy does not have it. */
-interface CatalogEntry {
+export interface CatalogEntry {
   readonly topic: Topic;
   /** The number of seeds on which the expectations are known to hold. Default 100. */
   readonly seeds?: number;
@@ -45,7 +45,7 @@ export function readCatalogFile(
   return makeEditable(named, text, { name }, toNamed);
 }
 
-function addCatalogEntry(
+export function addCatalogEntry(
   read: Scenario,
   { topic, claims = {}, metrics = [], seeds }: CatalogEntry,
 ) {

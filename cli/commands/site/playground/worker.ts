@@ -4,21 +4,14 @@ import type { LabRequest, LabState } from "../../../../reports/browser/lab-proto
 import type { PlanTabRequest } from "../../../../reports/browser/plan-tab-request.ts";
 import type { Catalog } from "./lab-catalog.ts";
 import { renderLabReport, runLabRequest, runLabSeeds } from "./lab-request.ts";
+import { type Port, serveRequests } from "./serve-requests.ts";
 
-interface Port {
-  onmessage: (event: { readonly data: { readonly kind: string; readonly request: never } }) => void;
-  postMessage(reply: { readonly value: unknown } | { readonly error: string }): void;
-}
-
-/**
- * Passes each request of the page to the handler for its kind. An exception becomes an error reply.
- */
 export function serve(
   port: Port,
   catalog: Catalog,
   loadHclParser: (base64: string) => Promise<void>,
 ): void {
-  const handlers: Readonly<Record<string, (request: never) => unknown>> = {
+  serveRequests(port, {
     lab: (request: LabRequest) => runLabRequest(request, catalog),
     report: (state: LabState) => renderLabReport(state, catalog),
     spread: (state: LabState) => runLabSeeds(state, catalog),
@@ -28,12 +21,5 @@ export function serve(
     },
     "read-scenario": async (file: File) =>
       (await import("./lab-open.ts")).readDroppedScenario(file),
-  };
-  port.onmessage = async ({ data: { kind, request } }) => {
-    try {
-      port.postMessage({ value: await handlers[kind]!(request) });
-    } catch (error) {
-      port.postMessage({ error: error instanceof Error ? error.message : String(error) });
-    }
-  };
+  });
 }

@@ -4,12 +4,12 @@ import { bundleWorker } from "./bundle-worker.ts";
 import { listScenarioSources, toScenarioName } from "./paths.js";
 import { shortenNames } from "./shorten-names.js";
 
-/** A link carries the text of a catalog file, so the worker needs only the parsed scenario. */
+/** A link carries the text of a catalog file. The worker needs it only to apply its controls. */
 const omitScenarioText: Plugin = {
   name: "omit-scenario-text",
   setup(bundler) {
     bundler.onLoad({ filter: /catalog.*\.generated\.ts$/ }, ({ path }) => ({
-      contents: readFileSync(path, "utf8").replace(/^export const text.*$/m, 'const text = "";'),
+      contents: readFileSync(path, "utf8").replace(/^export const text(?!.*\\ncontrols:).*$/m, 'const text = "";'),
       loader: "ts",
     }));
   },

@@ -8,6 +8,10 @@ export interface LabState {
   /** The text of a scenario file. */
   readonly file?: string;
   readonly scenario?: string;
+  /** A catalog scenario whose copy becomes `file`. */
+  readonly from?: string;
+  /** The values of the file's own controls, as a query string such as "shards=5&wcu=1000". */
+  readonly set?: string | undefined;
   /** The leader lease of a catalog scenario. */
   readonly lease?: string;
   /** A JSON list of faults that replaces those of a catalog scenario. */
@@ -67,6 +71,8 @@ export interface LabView {
   readonly state: LabState;
   /** The controls that apply to this state, by name. */
   readonly controls: Readonly<Record<string, LabControl>>;
+  /** The file's own controls, as escaped HTML. */
+  readonly choices: string;
   readonly duration: number;
   readonly lanes: Chart;
   /** The statuses of each node in time order, in the order of the diagram. */

@@ -19,7 +19,17 @@ export function listActiveFaults({ faults }: LabView, place: string): readonly L
   );
 }
 
-export function showControls({ state, controls }: LabView): void {
+function showChoices(html: string): void {
+  const element = getById("lab-choices");
+  const focused = element.querySelector<HTMLInputElement>(":focus");
+  element.innerHTML = html;
+  selectAll<HTMLInputElement>(":checked", element)
+    .find(({ name }) => name === focused?.name)
+    ?.focus({ preventScroll: true });
+}
+
+export function showControls({ state, controls, choices }: LabView): void {
+  showChoices(choices);
   getById<HTMLSelectElement>("lab-scenario").value = state.scenario ?? "";
   const seed = getById<HTMLInputElement>("lab-seed");
   if (document.activeElement !== seed) seed.value = state.seed;

@@ -1,6 +1,6 @@
 /** The lab: the playground's tab for editing a scenario and injecting faults. A worker runs it. */
 
-import { findEnclosing, getById, saveFile } from "./dom.ts";
+import { findEnclosing, getById, saveFile, selectAll } from "./dom.ts";
 import { linkLimitText, readLabLink, writeLabLink } from "./lab-link.ts";
 import {
   type LabEdit,
@@ -89,7 +89,8 @@ async function run(request: LabRequest, options: RunOptions = {}): Promise<void>
   const isEdit = !isLink && JSON.stringify(view?.state) !== JSON.stringify(reply.value.state);
   view = reply.value;
   clearSpread();
-  if (request.edits.length > 0 && view.state.file !== undefined) editor.value = view.state.file;
+  if (view.state.file !== undefined && view.state.file !== request.state.file)
+    editor.value = view.state.file;
   showView(view, time);
   getById("lab-share").textContent = "Copy link";
   if (earlierError)
@@ -111,7 +112,9 @@ function fail(message: string): void {
 /** Runs the current state with changes. Edits apply to the text in the editor, so none is lost. */
 function update(change: Partial<LabState>, ...newEdits: readonly LabEdit[]): void {
   const base = pendingRequest ?? { state: view?.state ?? starter, edits: [] };
-  let state: LabState = { ...base.state, ...change };
+  // An edited text may have other controls.
+  const isRewritten = base.state.file !== undefined && base.state.file !== editor.value;
+  let state: LabState = { ...base.state, ...(isRewritten && { set: undefined }), ...change };
   if (state.scenario === undefined) state = { ...state, file: editor.value };
   else if (newEdits.length > 0) {
     // The diagram still shows another scenario.
@@ -135,7 +138,7 @@ function followLink(): void {
   // A link to a tab alone leaves the lab as it is.
   if (view !== undefined && Object.keys(link.state).length === 0)
     return void writeLabLink(view.state, timeSlider.value);
-  const hasScenario = link.state.scenario !== undefined;
+  const hasScenario = (link.state.scenario ?? link.state.from) !== undefined;
   if (!hasScenario) editor.value = link.state.file ?? starter.file;
   const state = { seed: starter.seed, ...link.state, ...(!hasScenario && { file: editor.value }) };
   seedInput.value = state.seed;
@@ -211,6 +214,11 @@ panel.addEventListener("change", (event) => {
   if (control === "lease") update({ lease: value });
   else if (select !== reads && select !== writes) update({}, { kind: "set", control, value });
   else update({}, { kind: "levels", reads: reads.value, writes: writes.value });
+});
+getById("lab-choices").addEventListener("change", () => {
+  const inputs = selectAll<HTMLInputElement>("#lab-choices :checked:not([data-default])");
+  const values = new URLSearchParams(inputs.map(({ dataset, value }) => [dataset.name!, value]));
+  update({ set: String(values) || undefined });
 });
 getSelect("scenario").addEventListener("change", () => {
   const scenario = getSelect("scenario").value;

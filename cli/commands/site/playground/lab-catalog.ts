@@ -1,17 +1,38 @@
-/** Applies the lab's faults and lease to a scenario of the catalog. */
+/** Applies the lab's faults and controls to a scenario of the catalog. */
 
 import type { LabEdit, LabState } from "../../../../reports/browser/lab-protocol.ts";
 import { resolveScenarioAlias } from "../../../../scenarios/catalog/aliases.ts";
 import { replaceFaults } from "../../../../scenarios/engine/overrides/fault-replacement.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
 import { InputError, tryParseJson } from "../../../../scenarios/inputs/parsing.ts";
+import { editScenario } from "../../../../scenarios/engine/overrides/edit-scenario.ts";
+import { copyScenarioFile } from "../../../../scenarios/scenario-file/copy.ts";
 import { cut } from "../../../../sim/faults/cut.ts";
 import { readSchedule } from "../../../../sim/faults/read-schedule.ts";
 import { type Duration, seconds } from "../../../../sim/kernel/time.ts";
 import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
+import { rejectUnknownControls } from "./lab-file.ts";
 import { editFaultList } from "./lab-edits.ts";
 
-export type Catalog = Readonly<Record<string, () => Promise<{ readonly default: Scenario }>>>;
+export type Catalog = Readonly<Record<string, () => Promise<CatalogModule>>>;
+
+interface CatalogModule {
+  readonly default: Scenario;
+  /** The playground has only the text of the files with controls. */
+  readonly text?: string;
+}
+
+function findName(catalog: Catalog, given: string): string {
+  const name = resolveScenarioAlias(given);
+  if (Object.hasOwn(catalog, name)) return name;
+  throw new InputError(`unknown scenario "${name}"${didYouMean(name, Object.keys(catalog))}`);
+}
+
+export async function copyCatalogFile(catalog: Catalog, name: string): Promise<string> {
+  const { text } = await catalog[findName(catalog, name)]!();
+  if (text) return copyScenarioFile(text);
+  throw new InputError(`from needs a scenario with controls: use scenario=${name}`);
+}
 
 export interface CatalogChoice {
   readonly scenario: Scenario;
@@ -24,11 +45,12 @@ export async function loadCatalogScenario(
   catalog: Catalog,
   labState: LabState,
   edits: readonly LabEdit[],
+  values: Readonly<Record<string, string>>,
 ): Promise<CatalogChoice> {
-  const name = resolveScenarioAlias(labState.scenario!);
-  if (!Object.hasOwn(catalog, name))
-    throw new InputError(`unknown scenario "${name}"${didYouMean(name, Object.keys(catalog))}`);
-  const scenario = (await catalog[name]!()).default;
+  const name = findName(catalog, labState.scenario!);
+  const listed = (await catalog[name]!()).default;
+  rejectUnknownControls(listed, values);
+  const scenario = await editScenario(listed, values);
   const state = { ...labState, scenario: name };
   if (state.cuts) {
     const entries = [...scenario.faults, ...parseCuts(state.cuts, scenario)];

@@ -10,7 +10,11 @@ import { parseScenario } from "../../../../scenarios/scenario-file/scenario-file
 import { openSource } from "../../../../scenarios/scenario-file/scenario-reader.ts";
 import { minutes } from "../../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
+import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
+import { editScenario } from "../../../../scenarios/engine/overrides/edit-scenario.ts";
 import { countText } from "../../../../sim/parts/text/number-text.ts";
+
+type ControlValues = Readonly<Record<string, string>>;
 
 export const labFileName = "lab.yaml";
 
@@ -31,12 +35,27 @@ export async function parseLabFile(text: string): Promise<LabFile> {
   return { scenario, setup: setup!, notes };
 }
 
+/** Returns the file's scenario with other values of its controls. */
+export async function setControls({ scenario }: LabFile, text: string, values: ControlValues) {
+  rejectUnknownControls(scenario, values);
+  if (Object.keys(values).length > 0) readLabSetups(text, values);
+  return editScenario(scenario, values);
+}
+
+export function rejectUnknownControls({ file }: Scenario, values: ControlValues): void {
+  const names = file?.controls?.map(({ name }) => name) ?? [];
+  const unknown = Object.keys(values).find((name) => !names.includes(name));
+  if (unknown === undefined) return;
+  const hint = names.length > 0 ? didYouMean(unknown, names) : ": the scenario has no controls";
+  throw new InputError(`unknown control "${unknown}"${hint}`);
+}
+
 /**
  * Reads the table and the workload of each case without simulating anything.
  *
  * @throws InputError also if the run is too large for the lab
  */
-export function readLabSetups(text: string): readonly FileSetup[] {
+export function readLabSetups(text: string, values: ControlValues = {}): readonly FileSetup[] {
   const document = parseScenarioDocument(text, labFileName);
   const file = new Entry(document);
   if (isObject(file.value)) rejectFileReferences(file);
@@ -45,7 +64,7 @@ export function readLabSetups(text: string): readonly FileSetup[] {
       `the lab cannot read the table file "${reference}": describe the table inline, such as table: {wcu: 100}, or use npx quorate run`,
     );
   };
-  const setups = openSource({ text, document, options: { readTable } }).map(({ setup }) => setup);
+  const setups = openSource({ text, document, options: { readTable } }, values).map(({ setup }) => setup);
   const requests = setups.flatMap(({ loads }) => loads).reduce((sum, it) => sum + it.requests, 0);
   for (const setup of setups) rejectLargeRun(file, setup, requests);
   return setups;

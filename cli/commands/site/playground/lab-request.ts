@@ -15,6 +15,7 @@ import { renderRequestsPanel } from "../../../../reports/inspector/requests-pane
 import { renderAnswer } from "../../../../reports/layout/page-header.ts";
 import { renderLeadSection } from "../../../../reports/lead/lead-section.ts";
 import { renderCaseTimeline } from "../../../../reports/lead/requests/request-charts.ts";
+import { renderControls } from "../../../../reports/overview/controls.ts";
 import { renderReport } from "../../../../reports/page.ts";
 import { renderAnnouncements } from "../../../../reports/panels/announcements.ts";
 import { describeRunAnswer } from "../../../../reports/panels/banner.ts";
@@ -33,14 +34,14 @@ import { parseSeed } from "../../../options/seed.ts";
 import { createRunFile } from "../../../run-store/run-record.ts";
 import { describeRunChanges } from "../../run/run-changes.ts";
 import { listScenarioTableLines } from "../../run/table-lines.ts";
-import { type Catalog, loadCatalogScenario } from "./lab-catalog.ts";
+import { type Catalog, copyCatalogFile, loadCatalogScenario } from "./lab-catalog.ts";
 import { listNodes } from "./lab-cluster.ts";
 import { leaseSetting, listCatalogControls, listFileControls } from "./lab-controls.ts";
 import { renderCluster, renderFaultList } from "./lab-diagram.ts";
 import { editScenarioText } from "./lab-edits.ts";
 import { listFaults } from "./lab-faults.ts";
 import { expandEdit } from "./lab-features.ts";
-import { type LabFile, parseLabFile } from "./lab-file.ts";
+import { type LabFile, parseLabFile, setControls } from "./lab-file.ts";
 import { recordFleet } from "./lab-fleet.ts";
 import { namePartitions } from "./lab-partitions.ts";
 import { buildLaneChart, renderEvents } from "./lab-timeline.ts";
@@ -119,11 +120,15 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
       .split(/( data-[\w-]+="[^"]*")/)
       .map((text, index) => (index % 2 === 0 ? applyDisplayNames(text, recording.cases) : text))
       .join("");
+  // A catalog scenario's other changes could replace the values that its controls set.
+  const hasChoices = result.controls && (file || (state.lease ?? faultEntries) === undefined);
+  const hasLease = !hasChoices && state.set === undefined;
   return {
     state: { ...state, seed: String(seed) },
     controls: file
       ? listFileControls(file, nodes.length)
-      : listCatalogControls(result.cases[caseIndex]!),
+      : hasLease ? listCatalogControls(result.cases[caseIndex]!) : {},
+    choices: hasChoices ? renderControls(result, "lab-").markup : "",
     duration,
     nodes,
     faults,
@@ -156,21 +161,30 @@ export async function runLabSeeds(state: LabState, catalog: Catalog): Promise<st
     .markup;
 }
 
-function listChanges({ lease, isEarlier }: LabState, { topology }: Scenario) {
-  const changes: Record<string, string> = lease === undefined ? {} : { [leaseSetting]: lease };
+const readValues = (set: string | undefined) => Object.fromEntries(new URLSearchParams(set));
+
+function listChanges({ set, lease, isEarlier }: LabState, { topology }: Scenario) {
+  const changes = readValues(set);
+  if (lease !== undefined) changes[leaseSetting] = lease;
   for (const [key, value] of isEarlier ? Object.entries(earlierTopology) : [])
     if (key in topology) changes[`topology.${key}`] = String(value);
   return changes;
 }
 
-const loadScenario = (request: LabRequest, catalog: Catalog): Promise<LoadedScenario> =>
-  request.state.scenario === undefined
+async function loadScenario(request: LabRequest, catalog: Catalog): Promise<LoadedScenario> {
+  const { from, ...state } = request.state;
+  const { edits } = request;
+  if (from !== undefined)
+    return loadFile({ state: { ...state, file: await copyCatalogFile(catalog, from) }, edits });
+  return state.scenario === undefined
     ? loadFile(request)
-    : loadCatalogScenario(catalog, request.state, request.edits);
+    : loadCatalogScenario(catalog, state, edits, readValues(state.set));
+}
 
 async function loadFile({ state, edits }: LabRequest): Promise<LoadedScenario> {
   let text = state.file!;
   let file = await parseLabFile(text);
+  const controls = listControlNames(file);
   for (const edit of edits) {
     try {
       const { placement } = file.scenario.topology;
@@ -190,8 +204,17 @@ async function loadFile({ state, edits }: LabRequest): Promise<LoadedScenario> {
     }
   }
   const faultEntries = (file.setup.fields.faults?.value ?? []) as readonly unknown[];
-  return { scenario: file.scenario, state: { ...state, file: text }, entries: faultEntries, file };
+  // An edit of a fault removes the controls that set it.
+  const removed = controls.filter((name) => !listControlNames(file).includes(name));
+  const values = new URLSearchParams(state.set);
+  for (const name of removed) values.delete(name);
+  const set = String(values) || undefined;
+  const scenario = await setControls(file, text, readValues(set));
+  return { scenario, state: { ...state, set, file: text }, entries: faultEntries, file };
 }
+
+const listControlNames = ({ scenario }: LabFile) =>
+  scenario.file!.controls?.map(({ name }) => name) ?? [];
 
 function renderResult({ result, cases }: RunRecording, hasQuestion: boolean): Markup {
   const views = cases.map((each, index) => createCaseView(each, index + 1, cases.length));

@@ -1,9 +1,10 @@
 /** The static parts of the lab. `reports/browser/playground.ts` fills in the rest. */
 
+import { controlStyle } from "../../../../reports/overview/controls.ts";
+import { coreScenarios } from "../../../../scenarios/catalog/core-scenarios.ts";
 import { type Markup, markup } from "../../../../reports/text/escape.ts";
 import { topics } from "../../../../scenarios/engine/topics.ts";
 import type { ListedScenario } from "../../../catalog/listed-scenario.ts";
-import { labPresets } from "./lab-presets.ts";
 
 export const starterFile = `# The lab's controls and buttons edit this file. You can edit it too.
 systems:
@@ -42,24 +43,21 @@ export function renderLabTab(scenarios: readonly ListedScenario[]): Markup {
       ([name, label]) =>
         markup`<label hidden>${label}<select id="lab-${name}" data-control="${name}"></select><em></em></label>`,
     );
-  // A preset is a link, so that the browser's Back button restores the user's own file.
-  const presets = labPresets.map(
-    ({ title, file, time }) =>
-      markup`<a href="#${String(new URLSearchParams({ file, time: String(time) }))}">${title}</a>`,
-  );
-  return markup`<div class="lab-start"><nav id="lab-presets" aria-label="Presets">${presets}</nav><div id="lab-answer"></div><label>Scenario <select id="lab-scenario"><option value="">Your own</option>${groups}</select></label><label>Seed <input id="lab-seed" inputmode="numeric" value="7"></label><button type="button" id="lab-next">Next seed</button></div>
+  // A topic is a link, so that the browser's Back button restores the user's own file.
+  const presets = coreScenarios.map((name) => markup`<a href="#from=${name}">${name}</a>`);
+  return markup`<div class="lab-start"><nav id="lab-presets" aria-label="Topics">${presets}</nav><div id="lab-answer"></div><label>Scenario <select id="lab-scenario"><option value="">Your own</option>${groups}</select></label><label>Seed <input id="lab-seed" inputmode="numeric" value="7"></label><button type="button" id="lab-next">Next seed</button></div>
 <div class="lab-controls">${renderControls(controlLabels)}<details id="lab-workload"><summary>Workload and table</summary><div class="lab-controls">${renderControls(workloadLabels)}</div></details></div>
 <div class="lab-board" data-for-result hidden><div><h2><label for="lab-time">1. Select a time</label></h2><div class="lab-timeline"><output id="lab-clock" for="lab-time" aria-live="off"></output><input id="lab-time" type="range" min="0" max="59.9" step="0.1" value="10"><div id="lab-lanes" aria-hidden="true"></div></div><div id="lab-notes"></div></div>
 <div><h2>2. Break or heal the cluster at <span id="lab-at"></span></h2><div id="lab-cluster"></div></div></div>
 <div class="lab-row"><ul id="lab-faults" aria-label="Faults" tabindex="-1"></ul><span id="lab-busy" hidden>Simulating… <button type="button" id="lab-cancel">Cancel</button></span><label class="lab-picture" hidden>Picture <select id="lab-picture" data-control="picture"></select><em></em></label><button type="button" id="lab-seeds">Run 20 seeds</button><button type="button" id="lab-edit" data-for-file>Edit file</button><button type="button" id="lab-report">Download report</button><button type="button" id="lab-share">Copy link</button></div>
 <p id="lab-error" role="alert" hidden></p><p id="lab-status" role="status"></p>
-<div id="lab-announcements"></div><div id="lab-spread" tabindex="-1"></div><div id="lab-result" data-keeps-url></div>
+<div id="lab-choices" class="choices"></div><div id="lab-announcements"></div><div id="lab-spread" tabindex="-1"></div><div id="lab-result" data-keeps-url></div>
 <div class="lab-file"><h2 data-for-file><label for="lab-text">Scenario file</label></h2><textarea id="lab-text" data-for-file rows="12" spellcheck="false" autocomplete="off" wrap="off" aria-describedby="lab-file-note">${starterFile}</textarea><p id="lab-file-note" class="small" data-for-file></p>
 <p class="lab-row"><button type="button" id="lab-run" data-for-file>Run (Ctrl+Enter)</button><button type="button" id="lab-discard" data-for-file>Discard edits</button><button type="button" id="lab-download">Download</button><button type="button" id="lab-open">Open a file…</button><input type="file" id="lab-file" hidden><span class="small soft">You can also drop a scenario file on this tab. It stays in your browser.</span></p>
 <p class="replay" data-for-result hidden><code id="lab-replay"></code><span class="small soft">gives the same fingerprint: <code id="lab-fingerprint"></code></span></p></div>`;
 }
 
-export const labStyle = `
+export const labStyle = `${controlStyle}
 #panel-lab{overflow-wrap:anywhere}#panel-lab button{padding:5px 10px;border-color:var(--faint)}
 .lab-start,#lab-presets{display:flex;flex-wrap:wrap;gap:6px 12px;align-items:center}.lab-start{margin-bottom:8px;font-size:12px;color:var(--soft)}#lab-presets{gap:6px;margin-right:auto}#lab-presets a{padding:4px 10px;font-size:13px;font-weight:650;text-decoration:none;color:var(--ink);background:var(--ok-tint);border:1px solid var(--ok);border-radius:15px}#lab-presets a:hover{background:var(--ok-soft)}
 #lab-answer,#lab-workload:not(:has(label:not([hidden]))){display:none}#lab-workload{margin:0}#lab-workload summary{line-height:29px}
@@ -80,7 +78,7 @@ export const labStyle = `
 .lab-row,#lab-faults{display:flex;flex-wrap:wrap;gap:6px 8px;align-items:center;font-size:13px}.lab-row{margin:8px 0}#lab-faults{flex:1 1 300px;list-style:none;margin:0;padding:0}
 .lab-fault{display:flex;align-items:center;padding-left:10px;background:var(--raised);border:1px solid var(--hair);border-radius:4px}#panel-lab .lab-fault button{border:0;background:none}
 #lab-error{margin:8px 0;padding:8px 14px;background:var(--failed-tint);border-left:5px solid var(--failed)}#lab-file-note{color:var(--failed)}#lab-status{position:absolute;width:1px;height:1px;overflow:hidden;clip-path:inset(50%)}
-#lab-announcements ul{margin:8px 0}#lab-spread{outline:0}#lab-result section{margin-top:12px}[data-state=running] :is(#lab-result,#lab-answer){opacity:.45}
+#lab-choices:not(:empty){margin:14px 0 4px}#lab-announcements ul{margin:8px 0}#lab-spread{outline:0}#lab-result section{margin-top:12px}[data-state=running] :is(#lab-result,#lab-answer){opacity:.45}
 .lab-file{margin-top:24px}#lab-text{display:block;width:100%;font-family:var(--mono);line-height:1.5}
 @media (max-width:900px){#lab-answer{display:block;width:100%}#lab-cluster{max-height:none}.lab-board{grid-template-columns:minmax(0,1fr)}}
 `;

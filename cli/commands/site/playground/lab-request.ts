@@ -24,6 +24,7 @@ import { renderStudySection } from "../../../../reports/study/study-section.ts";
 import { type Markup, markup } from "../../../../reports/text/escape.ts";
 import { createCaseView } from "../../../../reports/viewer/case-view.ts";
 import { mergeIdenticalCases } from "../../../../scenarios/engine/overrides/merge-cases.ts";
+import { omitEdits } from "../../../../scenarios/engine/overrides/variants.ts";
 import { formatReplayCommand, runWithObservers } from "../../../../scenarios/engine/run.ts";
 import type { Assembled } from "../../../../scenarios/engine/runner/prepare/assemble.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
@@ -154,7 +155,7 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
 export async function runLabSeeds(state: LabState, catalog: Catalog): Promise<string> {
   const { scenario, file, entries } = await loadScenario({ state, edits: [] }, catalog);
   const changes = listChanges(state, scenario);
-  const result = await runStudy(scenario, { seeds: 20, settings: changes });
+  const result = await runStudy(scenario, { seeds: 20, settings: omitEdits(changes, scenario.file) });
   const formatReplay = (_: unknown, seed: number) =>
     `${formatReplayCommand(scenario.name, seed, changes)}${!file && entries ? " --faults faults.json" : ""}`;
   return markup`${renderAnswer(result.outcome)}${renderStudySection(result, formatReplay)}<h2 class="sub">Seed ${state.seed}</h2>`

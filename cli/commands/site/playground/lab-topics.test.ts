@@ -1,38 +1,40 @@
 import test from "ava";
 import { findAccessibilityViolations } from "../../../../reports/browser.test-helper.ts";
+import { coreScenarios } from "../../../../scenarios/catalog/core-scenarios.ts";
 import { linkTo, openLab, replayDownload, settle } from "./lab.test-helper.ts";
 
 const smallFile = "systems: [dynamodb]\nworkload: {rate: 20/s, keys: 5}\nduration: 15s\n";
 
-/** The headline of each preset, and the heading of its picture. */
-const presets = [
-  ["Leader election", /^Writes unavailable for [12]\.\d+\ss/, /follower took over/],
-  ["Quorum writes", /^Writes unavailable for [45]\.\d+\ss/, /Requests and nodes over time/],
-  ["Network partition", /majority side.*minority side/, /each side/],
-  ["GSI lag", /GSI by-state lagged by up to \d\.\d+\ss/, /Lag over time/],
-  ["Hot partition", /throttled \(hot-key exceeded a partition's limit/, /Capacity requested/],
-] as const;
-
 test.serial(
-  "each preset shows its topic, and the command line replays it [needs chromium]",
+  "each topic opens with its controls, and the command line replays a change [needs chromium]",
   async (t) => {
-    const { page, getFingerprint, assertQuiet } = await openLab(t, linkTo(smallFile));
+    const { page, follow, getFingerprint, assertQuiet } = await openLab(t, linkTo(smallFile));
+    const waitForChange = (before: string) =>
+      page.locator("#lab-fingerprint", { hasNotText: before }).waitFor({ timeout: 300_000 });
     await settle(page);
-    t.is(await page.locator("#lab-presets a").count(), presets.length);
-    for (const [name, headline, picture] of presets) {
+    t.deepEqual(await page.locator("#lab-presets a").allTextContents(), [...coreScenarios]);
+    for (const name of coreScenarios) {
       const before = await getFingerprint();
       await page.getByRole("link", { name, exact: true }).click();
-      await page.locator("#lab-fingerprint", { hasNotText: before }).waitFor({ timeout: 300_000 });
-      t.regex((await page.textContent("#lab-status"))!, headline);
-      t.regex((await page.locator("#lab-result section h2").first().textContent())!, picture);
+      await waitForChange(before);
+      t.regex(await page.inputValue("#lab-text"), /^controls:/m);
+      const original = await getFingerprint();
+      await page.press("#lab-choices fieldset:first-child :checked", "ArrowRight");
+      await waitForChange(original);
+      t.is(await page.locator("#lab-choices :focus:checked:not([data-default])").count(), 1);
       t.is(await replayDownload(t, page), await getFingerprint(), name);
     }
+    const last = await getFingerprint();
+    await page.reload();
+    t.is(await getFingerprint(), last);
+    t.is(await follow("#scenario=hot-partition-throttling&seed=7&set=shards%3D1&v=2"), "");
+    t.is(await getFingerprint(), last);
     assertQuiet();
   },
 );
 
 test.serial(
-  "on a phone, a preset reveals its result and Back restores the file [needs chromium]",
+  "on a phone, a topic reveals its result and Back restores the file [needs chromium]",
   async (t) => {
     const viewport = { width: 390, height: 700 };
     const { page, getFingerprint, assertQuiet } = await openLab(t, linkTo(smallFile), { viewport });
@@ -44,7 +46,7 @@ test.serial(
     t.true(await isOnFirstScreen("#lab-presets"));
     t.true(await isOnFirstScreen("#lab-answer .outcome"));
     t.is(await page.locator(".lab-controls select:visible").count(), 2);
-    await page.getByRole("link", { name: "GSI lag" }).click();
+    await page.getByRole("link", { name: "gsi-lag" }).click();
     await page.locator("#lab-fingerprint", { hasNotText: first }).waitFor({ timeout: 300_000 });
     t.true(await isOnFirstScreen("#lab-answer .outcome"));
     t.regex((await page.textContent("#lab-answer"))!, /GSI/);

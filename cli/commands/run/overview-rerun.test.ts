@@ -1,0 +1,203 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import test, { type ExecutionContext } from "ava";
+import type { RunResult } from "../../../properties/results/run-result.ts";
+import {
+  findAccessibilityViolations,
+  openBrowser,
+  openPage,
+} from "../../../reports/browser.test-helper.ts";
+import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
+import { listVariants } from "../../../scenarios/engine/overrides/variants.ts";
+import { createTestCli } from "../../commands.test-helper.ts";
+import { rerunSection } from "./overview-rerun.ts";
+
+const plain = "systems: dynamodb\nworkload: { rate: 20/s }\nduration: 1s\n";
+const hostile = "</script><img id=injected src=x>";
+const files = {
+  "plain.yaml": plain,
+  "rate.yaml": `${plain}table: table.json
+question: "${hostile}"
+controls:
+  rate:
+    label: "${hostile}"
+    set: workload.rate
+    values: { slow: 20/s, "<b>fast": 40/s, invalid: never }
+`,
+  "other.yaml": `${plain}controls: { rate: { set: workload.rate, values: [20/s, 40/s] } }`,
+  "table.json": JSON.stringify({
+    Table: {
+      TableName: "orders",
+      KeySchema: [{ AttributeName: "id", KeyType: "HASH" }],
+      ProvisionedThroughput: { ReadCapacityUnits: 50, WriteCapacityUnits: 50 },
+    },
+  }),
+};
+
+function openCli(t: ExecutionContext) {
+  const { type, directory } = createTestCli(t).with({
+    scenarios: new URL("../../../scenarios/catalog/", import.meta.url),
+  });
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
+  async function run(words: readonly string[]) {
+    const { out, err, code } = await type("run", ...words, "--jobs", "1", "--json");
+    t.is(code, 0, err);
+    return JSON.parse(out);
+  }
+  return {
+    getFingerprint: async (...words: readonly string[]): Promise<string> =>
+      (await run([...words, "--no-report"])).fingerprint,
+    async writeOverview(...words: readonly string[]) {
+      const { runs } = await run([...words, "--seed", "7", "--report-only", "--out", "o"]);
+      const html = readFileSync(join(directory, "o/overview.html"), "utf8");
+      return { html, runs: runs as readonly RunResult[] };
+    },
+  };
+}
+
+const id = "scenario-1";
+const readSource = (html: string) => JSON.parse(/id="scenario-1-source">(.*?)</.exec(html)![1]!);
+
+/** The setup, answer, pictures and table of the first section, without the links to a report. */
+const readResult = (html: string) =>
+  /<div data-part>.*?<\/table>/s
+    .exec(html)![0]
+    .replaceAll(/<a href="[^"]*">(.*?)<\/a>/g, "$1")
+    .replace(/<ul class="announced">.*?<\/ul>\n/, "");
+
+for (const [name, given, values] of [
+  ["hot-partition-throttling", "rate=10/s", { rate: "10/s" }],
+  ["rate.yaml", "rate=40/s", { rate: "40/s" }],
+] as const)
+  test(`a rerun of ${name} has the section that the command line writes`, async (t) => {
+    const { writeOverview } = openCli(t);
+    const { html } = await writeOverview(name, "other.yaml");
+    const changed = await writeOverview(name, "other.yaml", "--set", given);
+    const section = await rerunSection({ id, source: readSource(html), values });
+    t.not(readResult(section), readResult(html));
+    t.is(readResult(section), readResult(changed.html));
+    t.true(section.includes(`<code>${changed.runs[0]!.replay}</code>`));
+    t.true(section.includes(changed.runs[0]!.fingerprint));
+    t.notRegex(section, /href="(?!#)/);
+  });
+
+test("a run has controls only if the page can repeat it", async (t) => {
+  const { writeOverview } = openCli(t);
+  for (const [flags, count] of [
+    ["", 2],
+    ["--set rate=40/s", 2],
+    ["--set workload.rate=30/s", 0],
+    ["--set leaderLease=3s", 0],
+    ["--rate 30/s", 0],
+    ["--for 500ms", 0],
+    ["--system dynamodb", 0],
+    ["--bill", 0],
+  ] as const) {
+    const words = flags.split(" ").filter(Boolean);
+    const { html } = await writeOverview("other.yaml", "rate.yaml", ...words);
+    t.is(html.split('class="try"').length - 1, count, flags);
+    t.is(/<script|worker-src/.test(html), count > 0, flags);
+  }
+});
+
+test("the five topics rerun by mouse and keyboard, from one file [needs chromium]", async (t) => {
+  const { writeOverview, getFingerprint } = openCli(t);
+  const { html } = await writeOverview(...coreScenarios);
+  t.true(Buffer.byteLength(html) <= 1_500_000);
+  const browser = await openBrowser(t);
+
+  const unscripted = (await openPage(t, browser, html, { javaScriptEnabled: false })).page;
+  t.is(await unscripted.locator(":is(input, button, .try):visible").count(), 0);
+  t.is(await unscripted.locator(".scorecard:visible").count(), coreScenarios.length);
+
+  const { page, errors, requests } = await openPage(t, browser, html, { offline: true });
+  t.is(await page.locator(".try:visible").count(), coreScenarios.length);
+  const section = page.locator(".scenario").last();
+  const waitForCommand = (ending: RegExp) =>
+    section.locator(".replay code", { hasText: ending }).waitFor({ timeout: 300_000 });
+  const original = await section.locator(".lesson").innerText();
+
+  await section.getByRole("radio", { name: "1", exact: true }).click();
+  await waitForCommand(/--set shards=1$/);
+  t.regex(await section.locator(".scorecard").innerText(), /key in 1 shard\b.*was /s);
+  t.regex((await section.getByRole("status").textContent())!, /1\sshard\b/);
+  t.is(await section.locator("a[href*='report.html']").count(), 0);
+  t.true(await page.getByText("Before your changes").isVisible());
+  const words = (await section.locator(".replay code").innerText()).split(" ").slice(3);
+  t.is(await section.locator(".fingerprint").innerText(), await getFingerprint(...words));
+
+  for (const key of ["ArrowRight", "ArrowRight", "Tab", "ArrowLeft"])
+    await page.keyboard.press(key);
+  await waitForCommand(/--set shards=5 --set rate=10\/s$/);
+  t.is(await page.getAttribute(":focus", "value"), "10/s");
+  t.is(page.workers().length, 1);
+  for (const [width, colorScheme] of [
+    [390, "dark"],
+    [1280, "light"],
+  ] as const) {
+    await page.setViewportSize({ width, height: 930 });
+    await page.emulateMedia({ colorScheme });
+    t.deepEqual(await findAccessibilityViolations(page), []);
+    t.is(await page.evaluate("document.documentElement.scrollWidth"), width);
+  }
+
+  await section.getByRole("button", { name: "Reset" }).press("Enter");
+  t.is(await section.locator(".lesson").innerText(), original);
+  t.is(await page.getAttribute(":focus", "value"), "50");
+  t.true(await section.getByRole("link", { name: "Open the report" }).isVisible());
+  // The result is cached.
+  await section.getByRole("radio", { name: "1", exact: true }).click();
+  t.regex(await section.locator(".replay code").innerText(), /--set shards=1$/);
+  t.deepEqual([errors, requests], [[], []]);
+});
+
+test("text stays text, and an error or a reset keeps the result [needs chromium]", async (t) => {
+  const { html } = await openCli(t).writeOverview("rate.yaml", "plain.yaml");
+  const { page, errors } = await openPage(t, await openBrowser(t), html);
+  const waitForCommand = () => page.locator(".fingerprint").waitFor({ timeout: 300_000 });
+  t.is(await page.locator(".try").count(), 1);
+  await page.evaluate(`document.querySelector("[value$=fast]").click();
+    Promise.resolve().then(() => document.querySelector(".try button").click())`);
+  t.is(await page.locator("[data-running], [data-changed]").count(), 0);
+
+  await page.getByRole("radio", { name: "<b>fast" }).click();
+  await waitForCommand();
+  await page.getByRole("radio", { name: "invalid" }).click();
+  await page.getByRole("alert").getByText(/^Cannot run rate=invalid: .*never/).waitFor();
+  t.true(await page.getByRole("radio", { name: "<b>fast" }).isChecked());
+  t.regex((await page.textContent("section .replay code"))!, /--set 'rate=<b>fast'$/);
+  t.is(await page.locator("#injected, [data-running]").count(), 0);
+  t.deepEqual(errors, []);
+});
+
+/** Calls the page's worker directly, because the page never reruns its own values. */
+const startWorker = `(async () => {
+  const bytes = Uint8Array.from(atob(simulator.textContent), (it) => it.charCodeAt(0));
+  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
+  const worker = new Worker(URL.createObjectURL(await new Response(stream).blob()));
+  window.rerun = (request) => new Promise((resolve) => {
+    worker.onmessage = ({ data }) => resolve(data.error ?? /"fingerprint">(\\w+)/.exec(data.value)[1]);
+    worker.postMessage({ kind: "rerun", request });
+  });
+})()`;
+
+for (const name of coreScenarios)
+  test.serial(
+    `every combination of ${name} has the command line's fingerprint [needs chromium]`,
+    async (t) => {
+      const { writeOverview, getFingerprint } = openCli(t);
+      const { html, runs } = await writeOverview(name, "plain.yaml");
+      const { page } = await openPage(t, await openBrowser(t), html);
+      await page.evaluate(startWorker);
+      const listed = Object.fromEntries(runs[0]!.controls!.map((it) => [it.name, it.values]));
+      for (const { values } of listVariants(listed)) {
+        const request = JSON.stringify({ id, source: readSource(html), values });
+        const flags = Object.entries(values).flatMap((entry) => ["--set", entry.join("=")]);
+        const [inPage, expected] = await Promise.all([
+          page.evaluate(`rerun(${request})`),
+          getFingerprint(name, "--seed", "7", ...flags),
+        ]);
+        t.is(inPage, expected, flags.join(" "));
+      }
+    },
+  );

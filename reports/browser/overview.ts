@@ -57,6 +57,7 @@ function enableControls(panel: HTMLElement): void {
   const inputs = selectAll<HTMLInputElement>("input", panel);
   const source = readJson(`${section.id}-source`);
   const results = new Map<Selection, string>([["", section.innerHTML]]);
+  const playground = section.querySelector<HTMLAnchorElement>("a.primary");
   let shown: Selection = "";
   let isRunning = false;
 
@@ -89,6 +90,10 @@ function enableControls(panel: HTMLElement): void {
     for (const [index, part] of listParts(section).entries()) part.replaceWith(parts[index]!);
     markChangedFigures(section, earlier);
     shown = selection;
+    if (playground) {
+      const values = selection && `&set=${encodeURIComponent(selection)}`;
+      playground.hash = playground.hash.replace(/&set=.*|$/, values);
+    }
     section.toggleAttribute("data-changed", selection !== "");
     // The controls stay under the pointer, even if text above them has changed.
     scrollBy(0, panel.getBoundingClientRect().top - top);

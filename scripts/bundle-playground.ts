@@ -9,7 +9,10 @@ const omitScenarioText: Plugin = {
   name: "omit-scenario-text",
   setup(bundler) {
     bundler.onLoad({ filter: /catalog.*\.generated\.ts$/ }, ({ path }) => ({
-      contents: readFileSync(path, "utf8").replace(/^export const text(?!.*\\ncontrols:).*$/m, 'const text = "";'),
+      contents: readFileSync(path, "utf8").replace(
+        /^export const text(?!.*\\ncontrols:).*$/m,
+        'const text = "";',
+      ),
       loader: "ts",
     }));
   },

@@ -35,7 +35,8 @@ const listFigures = (section: HTMLElement) =>
   new Map(
     selectAll(".scorecard tbody tr", section).flatMap((row, index, { length }) =>
       selectAll("td[data-heading] > b", row).map(
-        (figure) => [`${index}/${length} ${figure.parentElement!.dataset.heading}`, figure] as const,
+        (figure) =>
+          [`${index}/${length} ${figure.parentElement!.dataset.heading}`, figure] as const,
       ),
     ),
   );

@@ -21,7 +21,10 @@ let scriptUrl: string | undefined;
  * @param kind the name of the worker's handler
  * @param script the worker's code, unless the page has it as text
  */
-export function createWorkerClient<Request, Value>(kind: string, script?: Blob): WorkerClient<Request, Value> {
+export function createWorkerClient<Request, Value>(
+  kind: string,
+  script?: Blob,
+): WorkerClient<Request, Value> {
   let worker: Worker | undefined;
   let resolvePending: ((reply: WorkerReply<Value> | undefined) => void) | undefined;
 
@@ -36,7 +39,9 @@ export function createWorkerClient<Request, Value>(kind: string, script?: Blob):
   }
   function start(): Worker {
     scriptUrl ??= URL.createObjectURL(
-      new Blob([script ?? document.getElementById("simulator")!.textContent!], { type: "text/javascript" }),
+      new Blob([script ?? document.getElementById("simulator")!.textContent!], {
+        type: "text/javascript",
+      }),
     );
     const started = new Worker(scriptUrl);
     started.onmessage = ({ data }) => {

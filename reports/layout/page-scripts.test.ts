@@ -38,7 +38,8 @@ for (const [key, { text, digest }] of Object.entries(scripts)) {
       /fetch|XMLHttp|import|WebSocket|Storage|cookie|Date|performance|setTimeout|setInterval|eval|https?:/,
     );
     // These scripts show text that the `markup` template has escaped.
-    if (!["report", "playground", "planTab", "overview"].includes(name)) t.notRegex(text, /innerHTML/);
+    if (!["report", "playground", "planTab", "overview"].includes(name))
+      t.notRegex(text, /innerHTML/);
   });
 }
 

@@ -19,7 +19,8 @@ import type { Io } from "../../terminal/io.ts";
 import { printable } from "../../terminal/printable.ts";
 import { canOpenInLab } from "../site/playground/lab-file.ts";
 import { playgroundPage } from "../site/playground/page.ts";
-import { readWorkerBundle } from "../site/worker-bundle.ts";
+import { readOverviewWorker, readWorkerBundle } from "../site/worker-bundle.ts";
+import { createRerunSource } from "./rerun-source.ts";
 import type { RunRequest } from "./run-request.ts";
 
 /** @param finished the run of each request */
@@ -31,10 +32,15 @@ export async function writeOverviewPage(
   command: string,
 ): Promise<void> {
   const texts = await Promise.all(requests.map((request) => readScenarioFile(io, request)));
+  const sources = requests.map((each, at) =>
+    createRerunSource(each, finished[at]!.result, texts[at]?.text),
+  );
+  const simulator = sources.some(Boolean) ? readOverviewWorker() : undefined;
   const withFiles = finished.map(({ result, picture, report }, index) => ({
     result,
     picture,
     report,
+    source: simulator ? sources[index] : undefined,
     file: texts[index] && { ...texts[index], text: copyScenarioFile(texts[index].text) },
   }));
   const inputs = requests.flatMap(({ scenario, parameters }) =>
@@ -45,7 +51,7 @@ export async function writeOverviewPage(
   const links = runs.map(linkPlayground);
   const playground = links.some(Boolean) ? renderPlayground(io, files.root) : undefined;
   const linked = runs.map((run, at) => (playground ? { ...run, playground: links[at] } : run));
-  const page = renderOverview(linked, replay, requests[0]!.flags.metrics);
+  const page = renderOverview(linked, replay, requests[0]!.flags.metrics, simulator);
   const pages = [
     { name: "overview.html", contents: [page] },
     ...(playground ? [{ name: "playground.html", contents: [playground] }] : []),

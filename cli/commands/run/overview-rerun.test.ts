@@ -163,7 +163,10 @@ test("text stays text, and an error or a reset keeps the result [needs chromium]
   await page.getByRole("radio", { name: "<b>fast" }).click();
   await waitForCommand();
   await page.getByRole("radio", { name: "invalid" }).click();
-  await page.getByRole("alert").getByText(/^Cannot run rate=invalid: .*never/).waitFor();
+  await page
+    .getByRole("alert")
+    .getByText(/^Cannot run rate=invalid: .*never/)
+    .waitFor();
   t.true(await page.getByRole("radio", { name: "<b>fast" }).isChecked());
   t.regex((await page.textContent("section .replay code"))!, /--set 'rate=<b>fast'$/);
   t.is(await page.locator("#injected, [data-running]").count(), 0);

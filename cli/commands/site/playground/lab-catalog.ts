@@ -2,17 +2,17 @@
 
 import type { LabEdit, LabState } from "../../../../reports/browser/lab-protocol.ts";
 import { resolveScenarioAlias } from "../../../../scenarios/catalog/aliases.ts";
+import { editScenario } from "../../../../scenarios/engine/overrides/edit-scenario.ts";
 import { replaceFaults } from "../../../../scenarios/engine/overrides/fault-replacement.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
 import { InputError, tryParseJson } from "../../../../scenarios/inputs/parsing.ts";
-import { editScenario } from "../../../../scenarios/engine/overrides/edit-scenario.ts";
 import { copyScenarioFile } from "../../../../scenarios/scenario-file/copy.ts";
 import { cut } from "../../../../sim/faults/cut.ts";
 import { readSchedule } from "../../../../sim/faults/read-schedule.ts";
 import { type Duration, seconds } from "../../../../sim/kernel/time.ts";
 import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
-import { rejectUnknownControls } from "./lab-file.ts";
 import { editFaultList } from "./lab-edits.ts";
+import { rejectUnknownControls } from "./lab-file.ts";
 
 export type Catalog = Readonly<Record<string, () => Promise<CatalogModule>>>;
 

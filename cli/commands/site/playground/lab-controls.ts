@@ -32,8 +32,7 @@ export function listFileControls(file: LabFile, nodes: number): Controls {
   const { setup } = file;
   // A control sets one shared key, which a case, a tenant or another key could override.
   const { hasCases, controls } = file.scenario.file!;
-  if (hasCases || controls || setup.tenants.length > 0 || setup.load.hasFileOnlyKeys)
-    return {};
+  if (hasCases || controls || setup.tenants.length > 0 || setup.load.hasFileOnlyKeys) return {};
   const [first] = [setup.fields.systems!.value].flat();
   const [name = ""] = String(isObject(first) ? first.system : first)
     .toLowerCase()

@@ -129,6 +129,7 @@ function editFaults(
   const index = entries.findIndex((entry) => JSON.stringify(entry) === edit.entry);
   if (index === -1) throw new InputError("that fault has changed since the last run");
   const item = list.items[index];
+  removeControls(document, `${path.join(".")}.`, index);
   if (edit.kind === "remove" || edit.at <= readFaults(entries[index], "the fault")[0]!.from) {
     list.delete(index);
     if (list.items.length === 0 && !isInFirstCase) document.delete("faults");
@@ -136,4 +137,16 @@ function editFaults(
     item.delete("for");
     item.set("until", formatTime(edit.at));
   } else rejectAlias("that fault");
+}
+
+/** A control names a fault by its position and a key, and an edit can change both. */
+function removeControls(document: Document, listPath: string, firstIndex: number): void {
+  const isAffected = (path: string) =>
+    path.startsWith(listPath) && Number.parseInt(path.slice(listPath.length), 10) >= firstIndex;
+  const controls: Record<string, { set: string | string[] }> = document.toJS().controls ?? {};
+  const names = Object.keys(controls).filter((name) =>
+    [controls[name]!.set].flat().some(isAffected),
+  );
+  for (const name of names) document.deleteIn(["controls", name]);
+  if (names.length === Object.keys(controls).length) document.delete("controls");
 }

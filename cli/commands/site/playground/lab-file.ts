@@ -1,6 +1,7 @@
 /** Parses the lab's scenario file with the command line's reader, within the lab's limits. */
 
 import { labLimits } from "../../../../reports/browser/lab-protocol.ts";
+import { editScenario } from "../../../../scenarios/engine/overrides/edit-scenario.ts";
 import type { Scenario } from "../../../../scenarios/engine/scenario.ts";
 import { InputError, isObject } from "../../../../scenarios/inputs/parsing.ts";
 import { parseScenarioDocument } from "../../../../scenarios/scenario-file/document.ts";
@@ -11,7 +12,6 @@ import { openSource } from "../../../../scenarios/scenario-file/scenario-reader.
 import { minutes } from "../../../../sim/kernel/time.ts";
 import { formatDuration } from "../../../../sim/parts/text/duration-text.ts";
 import { didYouMean } from "../../../../sim/parts/text/nearest.ts";
-import { editScenario } from "../../../../scenarios/engine/overrides/edit-scenario.ts";
 import { countText } from "../../../../sim/parts/text/number-text.ts";
 
 type ControlValues = Readonly<Record<string, string>>;
@@ -64,7 +64,9 @@ export function readLabSetups(text: string, values: ControlValues = {}): readonl
       `the lab cannot read the table file "${reference}": describe the table inline, such as table: {wcu: 100}, or use npx quorate run`,
     );
   };
-  const setups = openSource({ text, document, options: { readTable } }, values).map(({ setup }) => setup);
+  const setups = openSource({ text, document, options: { readTable } }, values).map(
+    ({ setup }) => setup,
+  );
   const requests = setups.flatMap(({ loads }) => loads).reduce((sum, it) => sum + it.requests, 0);
   for (const setup of setups) rejectLargeRun(file, setup, requests);
   return setups;

@@ -4,7 +4,7 @@ import type { LabEdit, LabState, LabView } from "../../../../reports/browser/lab
 import { copyScenarioFile } from "../../../../scenarios/scenario-file/copy.ts";
 import { readCatalogText } from "../../../catalog/catalog.ts";
 import { editScenarioText } from "./lab-edits.ts";
-import { runLabRequest } from "./lab-request.ts";
+import { runLabRequest, runLabSeeds } from "./lab-request.ts";
 import { renderLabTab } from "./lab-tab.ts";
 import { playgroundPage } from "./page.ts";
 
@@ -167,4 +167,32 @@ test("a click crashes a node of a topic, whose answer then no longer applies", a
   t.is(faults.length, 2);
   t.notRegex(headline, /leader's crash left/);
   t.notRegex(html.result, /Unexpected failure/);
+});
+
+const withControls = `${smallFile("dynamodb")}faults: [{at: 1s, crash: leader, for: 2s}]
+controls:
+  down: {set: faults.0.for, values: [2s, 4s]}
+  rate: {set: workload.rate, values: [2/s, 1/s, 50000/s]}
+`;
+
+test("a control changes the run, and is removed with the fault that it sets", async (t) => {
+  const state = { file: withControls, set: "down=4s&rate=1/s" };
+  const { faults, replay, choices } = await run(state);
+  t.is(faults[0]!.until, 5_000_000);
+  t.regex(replay, /--set down=4s --set rate=1\/s$/);
+  t.regex(choices, /value="4s" checked/);
+  const healed = await run(state, { kind: "heal", entry: faults[0]!.entry, at: 4_000_000 });
+  t.is(healed.faults[0]!.until, 4_000_000);
+  t.regex(healed.replay, /--seed 1 --set rate=1\/s$/);
+  t.notRegex(healed.choices, /down/);
+  for (const [set, message] of [
+    ["rat=1/s", /unknown control "rat": did you mean rate/],
+    ["rate=50000/s", /at most 100,000/],
+  ] as const)
+    await t.throwsAsync(run({ ...state, set }), { message });
+});
+
+test("the spread of seeds has the values of the controls", async (t) => {
+  const html = await runLabSeeds({ seed: "1", file: withControls, set: "rate=1/s" }, catalog);
+  t.regex(html, /--set rate=1\/s/);
 });

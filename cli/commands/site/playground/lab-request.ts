@@ -128,7 +128,9 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
     state: { ...state, seed: String(seed) },
     controls: file
       ? listFileControls(file, nodes.length)
-      : hasLease ? listCatalogControls(result.cases[caseIndex]!) : {},
+      : hasLease
+        ? listCatalogControls(result.cases[caseIndex]!)
+        : {},
     choices: hasChoices ? renderControls(result, "lab-").markup : "",
     duration,
     nodes,
@@ -155,7 +157,10 @@ export async function runLabRequest(request: LabRequest, catalog: Catalog): Prom
 export async function runLabSeeds(state: LabState, catalog: Catalog): Promise<string> {
   const { scenario, file, entries } = await loadScenario({ state, edits: [] }, catalog);
   const changes = listChanges(state, scenario);
-  const result = await runStudy(scenario, { seeds: 20, settings: omitEdits(changes, scenario.file) });
+  const result = await runStudy(scenario, {
+    seeds: 20,
+    settings: omitEdits(changes, scenario.file),
+  });
   const formatReplay = (_: unknown, seed: number) =>
     `${formatReplayCommand(scenario.name, seed, changes)}${!file && entries ? " --faults faults.json" : ""}`;
   return markup`${renderAnswer(result.outcome)}${renderStudySection(result, formatReplay)}<h2 class="sub">Seed ${state.seed}</h2>`

@@ -1,8 +1,8 @@
 /** The static parts of the lab. `reports/browser/playground.ts` fills in the rest. */
 
 import { controlStyle } from "../../../../reports/overview/controls.ts";
-import { coreScenarios } from "../../../../scenarios/catalog/core-scenarios.ts";
 import { type Markup, markup } from "../../../../reports/text/escape.ts";
+import { coreScenarios } from "../../../../scenarios/catalog/core-scenarios.ts";
 import { topics } from "../../../../scenarios/engine/topics.ts";
 import type { ListedScenario } from "../../../catalog/listed-scenario.ts";
 

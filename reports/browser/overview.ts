@@ -1,6 +1,7 @@
 /** Reruns a scenario of the overview in a worker when one of its controls changes. */
 
 import { getById, readJson, selectAll } from "./dom.ts";
+import { markChanges } from "./overview-changes.ts";
 import { createWorkerClient, type WorkerClient } from "./playground-worker-client.ts";
 
 /** The values of the controls that differ from the page's own run, as a query string. */
@@ -29,27 +30,6 @@ const getSimulator = () => (simulator ??= startSimulator());
 let queue = Promise.resolve();
 
 const listParts = (root: ParentNode) => selectAll("[data-part]", root);
-
-/** Returns the figures of the table, by their row and column. */
-const listFigures = (section: HTMLElement) =>
-  new Map(
-    selectAll(".scorecard tbody tr", section).flatMap((row, index, { length }) =>
-      selectAll("td[data-heading] > b", row).map(
-        (figure) =>
-          [`${index}/${length} ${figure.parentElement!.dataset.heading}`, figure] as const,
-      ),
-    ),
-  );
-
-function markChangedFigures(section: HTMLElement, earlier: ReadonlyMap<string, HTMLElement>): void {
-  const read = ({ textContent }: HTMLElement) => textContent.replace(/^[▲✖]\s/, "");
-  for (const [key, figure] of listFigures(section)) {
-    const before = read(earlier.get(key) ?? figure);
-    if (before === read(figure)) continue;
-    const note = { className: "was", textContent: `was ${before}` };
-    figure.after(" ", Object.assign(document.createElement("span"), note));
-  }
-}
 
 function enableControls(panel: HTMLElement): void {
   const section = panel.closest("section")!;
@@ -83,13 +63,12 @@ function enableControls(panel: HTMLElement): void {
 
   function show(selection: Selection): void {
     const { top } = panel.getBoundingClientRect();
-    const earlier = listFigures(section);
     // The worker has escaped all text.
     const template = document.createElement("template");
     template.innerHTML = results.get(selection)!;
+    markChanges(section, template.content);
     const parts = listParts(template.content);
     for (const [index, part] of listParts(section).entries()) part.replaceWith(parts[index]!);
-    markChangedFigures(section, earlier);
     shown = selection;
     if (playground) {
       const values = selection && `&set=${encodeURIComponent(selection)}`;
@@ -107,8 +86,8 @@ function enableControls(panel: HTMLElement): void {
     section.toggleAttribute("data-running", !isReady);
     reset.hidden = selection === "";
     alert.textContent = error;
-    const answer = section.querySelector<HTMLElement>(".lesson, .result")!.innerText;
-    status.textContent = error ? "" : isReady ? answer : "Simulating…";
+    const answer = selectAll(".lesson p, .result p", section).map((line) => line.textContent);
+    status.textContent = error ? "" : isReady ? answer.join(" ") : "Simulating…";
     if (!isReady) queue = queue.then(rerun);
   }
 

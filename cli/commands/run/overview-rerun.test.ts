@@ -115,16 +115,17 @@ test("the five topics rerun by mouse and keyboard, from one file [needs chromium
   const section = page.locator(".scenario").last();
   const waitForCommand = (ending: RegExp) =>
     section.locator(".replay code", { hasText: ending }).waitFor({ timeout: 300_000 });
-  const original = await section.locator(".lesson").innerText();
+  const original = await section.locator(".lesson").textContent();
 
   await section.getByRole("radio", { name: "1", exact: true }).click();
   await waitForCommand(/--set shards=1$/);
-  t.regex(await section.locator(".scorecard").innerText(), /key in 1 shard\b.*was /s);
-  t.regex((await section.getByRole("status").textContent())!, /1\sshard\b/);
+  t.regex((await section.locator(".scorecard").textContent())!, /key in 1\sshard(?!s).*before: None/s);
+  t.regex((await section.locator("mark").first().textContent())!, /^1\sshard/);
+  t.regex((await section.getByRole("status").textContent())!, /partition/);
   t.is(await section.locator("a[href*='report.html']").count(), 0);
   t.true(await page.getByText("Before your changes").isVisible());
-  const words = (await section.locator(".replay code").innerText()).split(" ").slice(3);
-  t.is(await section.locator(".fingerprint").innerText(), await getFingerprint(...words));
+  const words = (await section.locator(".replay code").textContent())!.split(" ").slice(3);
+  t.is(await section.locator(".fingerprint").textContent(), await getFingerprint(...words));
 
   for (const key of ["ArrowRight", "ArrowRight", "Tab", "ArrowLeft"])
     await page.keyboard.press(key);
@@ -142,12 +143,12 @@ test("the five topics rerun by mouse and keyboard, from one file [needs chromium
   }
 
   await section.getByRole("button", { name: "Reset" }).press("Enter");
-  t.is(await section.locator(".lesson").innerText(), original);
+  t.is(await section.locator(".lesson").textContent(), original);
   t.is(await page.getAttribute(":focus", "value"), "50");
   t.true(await section.getByRole("link", { name: "Open the report" }).isVisible());
   // The result is cached.
   await section.getByRole("radio", { name: "1", exact: true }).click();
-  t.regex(await section.locator(".replay code").innerText(), /--set shards=1$/);
+  t.regex((await section.locator(".replay code").textContent())!, /--set shards=1$/);
   t.deepEqual([errors, requests], [[], []]);
 });
 

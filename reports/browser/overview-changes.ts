@@ -10,7 +10,8 @@ const listFigures = (root: ParentNode) =>
   new Map(
     selectAll(".scorecard tbody tr", root).flatMap((row, index, { length }) =>
       selectAll("td[data-heading] > b", row).map(
-        (figure) => [`${index}/${length} ${figure.parentElement!.dataset.heading}`, figure] as const,
+        (figure) =>
+          [`${index}/${length} ${figure.parentElement!.dataset.heading}`, figure] as const,
       ),
     ),
   );
@@ -25,7 +26,10 @@ function markWords(before: string, after: string): (string | Node)[] {
   const start = words.findIndex((word, at) => word !== old[at]);
   if (start === -1) return [after];
   const end = words.findLastIndex((word, at) => word !== old[at + old.length - words.length]) + 1;
-  const changed = words.slice(start, Math.max(start + 1, end)).join("").trimEnd();
+  const changed = words
+    .slice(start, Math.max(start + 1, end))
+    .join("")
+    .trimEnd();
   const prefix = words.slice(0, start).join("");
   return [prefix, create("mark", changed), after.slice(prefix.length + changed.length)];
 }

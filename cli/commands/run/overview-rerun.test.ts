@@ -58,22 +58,26 @@ function openCli(t: ExecutionContext) {
 const id = "scenario-1";
 const readSource = (html: string) => JSON.parse(/id="scenario-1-source">(.*?)</.exec(html)![1]!);
 
-/** The setup, answer, pictures and table of the first section, without the links to a report. */
+/**
+ * The setup, answer, pictures and table of the first section. A rerun has no links to a report, and
+ * does not repeat the values of its controls.
+ */
 const readResult = (html: string) =>
   /<div data-part>.*?<\/table>/s
     .exec(html)![0]
     .replaceAll(/<a href="[^"]*">(.*?)<\/a>/g, "$1")
-    .replace(/<ul class="announced">.*?<\/ul>\n/, "");
+    .replace(/<ul class="announced">.*?<\/ul>\n/, "")
+    .replace(/With rate=\d+\/s: /, "");
 
-for (const [name, given, values] of [
-  ["hot-partition-throttling", "rate=10/s", { rate: "10/s" }],
-  ["rate.yaml", "rate=40/s", { rate: "40/s" }],
+for (const [name, rate] of [
+  ["hot-partition-throttling", "10/s"],
+  ["rate.yaml", "40/s"],
 ] as const)
   test(`a rerun of ${name} has the section that the command line writes`, async (t) => {
     const { writeOverview } = openCli(t);
     const { html } = await writeOverview(name, "other.yaml");
-    const changed = await writeOverview(name, "other.yaml", "--set", given);
-    const section = await rerunSection({ id, source: readSource(html), values });
+    const changed = await writeOverview(name, "other.yaml", "--set", `rate=${rate}`);
+    const section = await rerunSection({ id, source: readSource(html), values: { rate } });
     t.not(readResult(section), readResult(html));
     t.is(readResult(section), readResult(changed.html));
     t.true(section.includes(`<code>${changed.runs[0]!.replay}</code>`));
@@ -119,7 +123,10 @@ test("the five topics rerun by mouse and keyboard, from one file [needs chromium
 
   await section.getByRole("radio", { name: "1", exact: true }).click();
   await waitForCommand(/--set shards=1$/);
-  t.regex((await section.locator(".scorecard").textContent())!, /key in 1\sshard(?!s).*before: None/s);
+  t.regex(
+    (await section.locator(".scorecard").textContent())!,
+    /key in 1\sshard(?!s).*before: None/s,
+  );
   t.regex((await section.locator("mark").first().textContent())!, /^1\sshard/);
   t.regex((await section.getByRole("status").textContent())!, /partition/);
   t.is(await section.locator("a[href*='report.html']").count(), 0);

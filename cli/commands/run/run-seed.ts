@@ -76,11 +76,13 @@ function planSeed(request: RunRequest, { seed, record, scratch, onProgress }: Se
       ...(output.recording.result.changes ?? []),
       ...describeRunChanges(request.parameters, hadFaults, findLoadEnd(request)),
     ];
-    const { sentence, checkSummary } = output.recording.result;
+    const { sentence, checkSummary, explanation, controls } = output.recording.result;
     const prefix = formatConditionsPrefix(request.parameters);
+    // The answer of a file with controls states their values itself.
+    const hasValues = explanation && controls && request.parameters.changes.bug === undefined;
     const annotations = {
       replay,
-      sentence: prefix + sentence,
+      sentence: hasValues ? sentence : prefix + sentence,
       ...(checkSummary && { checkSummary: prefix + checkSummary }),
       ...(changes.length === 0 ? {} : { changes }),
     };

@@ -317,6 +317,8 @@ export const keyRules: KeyRules = {
   // An oracle adds expectations, because only a finished run tells which of them hold.
   // The `study` oracle adds this key.
   vary: { when: () => false },
+  // The `control` oracle adds this key.
+  controls: { when: () => false },
   // The `cases` oracle adds these.
   cases: { when: () => false },
   answer: { when: () => false },

@@ -213,6 +213,24 @@ async function* checkCases({ file, cases, rerun }: FileRun): Complaints {
   if (verdict === "holds" && sentence !== answer) yield `wrong answer: ${sentence}`;
 }
 
+/** Restores the file's rate with a control, and expects its run and its answer. */
+async function* checkControl({ file, cases, rerun }: FileRun): Complaints {
+  const { rate } = file.workload;
+  if (rate === undefined) return;
+  const controlled = {
+    ...file,
+    workload: { ...file.workload, rate: "7/s" },
+    controls: { pace: { set: "workload.rate", values: { own: rate } } },
+    answer: "The pace was {pace}.",
+  };
+  const { code, out, err } = await rerun("run", controlled, "--set", "pace=own", "--json");
+  if (code > 2) return yield `exit code ${code}: ${err}`;
+  const { verdict, sentence, cases: results }: RunResult = JSON.parse(out);
+  if (results.some(({ fingerprint }, index) => fingerprint !== cases[index]!.fingerprint))
+    yield "another fingerprint: with a control";
+  if (verdict === "holds" && sentence !== "The pace was own.") yield `wrong answer: ${sentence}`;
+}
+
 /** The file's relative path counts as a second scenario. */
 async function* checkOverview({ file, cases, code, rerun }: FileRun): Complaints {
   const overview = await rerun("run", file, "file.yaml");
@@ -270,4 +288,5 @@ export const rerunOracles: Readonly<Record<string, (run: FileRun) => Complaints>
   overview: checkOverview,
   matrix: checkMatrixCell,
   "late-fault": checkLateFault,
+  control: checkControl,
 };

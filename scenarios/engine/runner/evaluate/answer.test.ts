@@ -2,6 +2,7 @@ import test from "ava";
 import type { RunResult } from "../../../../properties/results/run-result.ts";
 import leaderCrash from "../../../catalog/generated/leader-crash.generated.ts";
 import { scenarioFiles } from "../../../test/baselines/scenario-names.test-helper.ts";
+import { formatValue } from "../../overrides/controls.ts";
 import type { Scenario } from "../../scenario.ts";
 import { type Answer, about, buildAnswer, type Figures } from "./answer.ts";
 import { listUnknownLeadNames, validateAnswer } from "./lead.ts";
@@ -92,6 +93,7 @@ const figures = {
   failover: () => "phases",
   loss: () => "a loss",
   finding: () => "a finding",
+  setting: () => "its value",
 };
 
 const listNumbers = (text: string): readonly string[] => text.match(/\d[\d,.]*\d|\d/g) ?? [];
@@ -106,7 +108,7 @@ const publishedNumbers: Readonly<Record<string, string>> = {
   // The difference of two metrics, which have the same value in this test.
   "stream-through-failover-and-split": "0",
   "auto-increment-ids": "1,000 100",
-  "hot-partition-throttling": "1,000 10,000 2,000",
+  "hot-partition-throttling": "1,000",
 };
 
 for (const [name, file] of scenarioFiles) {
@@ -122,12 +124,13 @@ for (const [name, file] of scenarioFiles) {
     const parts = [...outcome, ...result, ...cause];
     if (scenario.cases.length > 1) t.true(parts.every((part) => part.cases.length > 0));
     t.true(parts.some(({ text }) => typeof text === "function"));
-    // Numbers from the question, a case name, a label or a published source are allowed.
+    // Numbers from the question, a case name, a label, a control or a published source are allowed.
     const labels = Object.values(scenario.lead?.labels ?? {});
     const known = [
       scenario.question,
       ...scenario.cases.map((each) => each.name),
       ...labels,
+      ...(scenario.file?.controls ?? []).map((each) => formatValue(each.default)),
       "p50 p99 w:1",
       publishedNumbers[name],
     ];

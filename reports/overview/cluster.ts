@@ -7,6 +7,7 @@ import type {
 } from "../../properties/results/animation.ts";
 import type { DrawnMessage } from "../../properties/results/diagram-data.ts";
 import { getCaseLabel } from "../../properties/results/lead.ts";
+import type { CaseRecording } from "../../properties/results/run-result.ts";
 import { instantText } from "../../sim/parts/text/number-text.ts";
 import { isReplica, listRolePeriods } from "../animation/animation-labels.ts";
 import { layOutStill } from "../animation/animation-layout.ts";
@@ -28,27 +29,42 @@ export const clusterStyle = `${animationPictureStyle}
 /** More nodes would not be legible. */
 const maxReplicas = 9;
 
-/** @param showsSides prefers a request during a network partition to the case's main animation */
+/** Draws the first case that has a suitable animation. */
 export function renderCluster(
   { result, leadCases }: LeadInput,
   showsSides: boolean,
 ): Markup | undefined {
-  const { film, films = {}, result: main } = leadCases[0]!.recording;
-  const stills = [film ?? [], Object.values(films)].flat().map(reduceToKeyStep);
+  for (const { recording } of leadCases) {
+    const still = chooseStill(recording, showsSides);
+    const label = result.cases.length > 1 ? `${getCaseLabel(result, recording.result)}, at` : "At";
+    if (still) return renderStill(still, label);
+  }
+  return undefined;
+}
+
+/** @param showsSides prefers a request during a network partition to the case's main animation */
+function chooseStill({ film, films = {}, result }: CaseRecording, showsSides: boolean) {
+  const stills = [film ?? [], Object.values(films)]
+    .flat()
+    // An invariant that a setting gives up says less than its effect on clients.
+    .filter(({ about }) => about !== "violation" || result.verdict !== "holds")
+    .filter(({ roles }) => roles.some(isReplica) && roles.filter(isReplica).length <= maxReplicas)
+    .map(reduceToKeyStep);
   const hasSides = ({ cuts, steps }: Animation) => cuts.length > 0 && steps[0]!.requests.length > 0;
-  const still = (showsSides && stills.find(hasSides)) || stills[0];
-  const replicas = still?.roles.filter(isReplica) ?? [];
-  if (!still || replicas.length === 0 || replicas.length > maxReplicas) return undefined;
-  const step = still.steps[0]!;
-  // The later sentences of a step are details, unless they say what is wrong.
-  const text = step.isWrong ? step.text : step.text.replace(/(?<=\.) .*/s, "");
+  return (showsSides && stills.find(hasSides)) || stills[0];
+}
+
+function renderStill(still: Animation, label: string): Markup {
+  const [step, replicas] = [still.steps[0]!, still.roles.filter(isReplica)];
+  // Later sentences are details, unless they say what is wrong or how long a fault goes unnoticed.
+  const isWhole = step.isWrong || (still.about === "fail-over" && step.requests.length > 0);
+  const text = isWhole ? step.text : step.text.replace(/(?<=\.) .*/s, "");
   const caption = describeMissingNodes(still, replicas) + text;
   const states = replicas.map((role) => {
     const { title, note } = getPeriod(role, still);
     return `${role.machine} in zone ${role.zone}: ${[title, note].filter(Boolean).join(", ")}.`;
   });
   const described = { ...still, steps: [{ ...step, text: states.join(" ") }] };
-  const label = result.cases.length > 1 ? `${getCaseLabel(result, main)}, at` : "At";
   return markup`<figure class="cluster">${drawAnimationStill(described, 0, layOutStill(still, clusterWidth))}<figcaption><b>${label} ${instantText(step.from, 2)}:</b> ${caption}</figcaption></figure>`;
 }
 

@@ -7,6 +7,8 @@ import { parseHTML } from "linkedom";
 import { coreScenarios } from "../../../scenarios/catalog/core-scenarios.ts";
 import { createCatalogCli } from "./stored-run.test-helper.ts";
 
+const plain = "systems: dynamodb\nworkload: { rate: 20/s }\nduration: 1s\n";
+
 const collapse = (text: string | null | undefined) => (text ?? "").replaceAll(/\s+/g, " ");
 
 async function runOverview(t: ExecutionContext, command: string, files = {}) {
@@ -69,7 +71,12 @@ test("each topic has its setup and a picture of its cluster, under a title with 
   t.deepEqual(["hair", "ok", "throttled"].map(countBars), [20, 11, 1]);
 });
 
-const plain = "systems: dynamodb\nworkload: { rate: 20/s }\nduration: 1s\n";
+test("under another write quorum, the picture shows the effect on clients", async (t) => {
+  const files = { "a.yaml": `${plain}controls: { quorum: { set: writeQuorum, values: [1, 2] } }` };
+  const { sections } = await readPage(t, "quorum-writes a.yaml --set quorum=1", files);
+  t.regex(sections[0]!.caption, /^W=1, .* was acknowledged, but it is missing/);
+  t.is(sections[0]!.count(".film-core"), 3);
+});
 
 test("the setup follows controls, paths and flags, also without a report", async (t) => {
   const controlled = `${plain}table: { wcu: 100 }
@@ -79,7 +86,10 @@ controls: { wcu: { set: table.wcu, values: [100, 200] } }`;
   for (const [flags, expected] of [
     ["--set wcu=200", /Table: provisioned, .* 200 WCU\./],
     ["--set faults.0.for=500ms", /Fault at 200 ms for 500 ms: /],
-    ["--rate 30/s --item-bytes 2KB --duration 2s", /30 requests per second .* for 2 s, .* 2 KB items/],
+    [
+      "--rate 30/s --item-bytes 2KB --duration 2s",
+      /30 requests per second .* for 2 s, .* 2 KB items/,
+    ],
     ["--system mongodb", /Setup: MongoDB[^.]*\. Workload: .* a secondary crashed\./],
   ] as const)
     t.regex((await runOverview(t, `a.yaml b.yaml --no-report ${flags}`, files)).text, expected);

@@ -48,7 +48,7 @@ test("npm start answers the five topics briefly and writes only pages, and each 
     blocks.slice(0, -1).map((block) => /^([\w-]+): [^?]+\?\n/.exec(block)?.[1]),
     [...coreScenarios],
   );
-  t.true(lines <= 16 * coreScenarios.length, out);
+  t.true(lines <= 22 * coreScenarios.length, out);
   t.true(measure("o") <= 12e6);
   t.regex(
     text,

@@ -52,7 +52,7 @@ test("npm start answers the five topics briefly and writes only pages, and each 
   t.true(measure("o") <= 12e6);
   t.regex(
     text,
-    /DynamoDB rejected the minority side's writes \(CP\)\. Dynamo and Cassandra accepted/,
+    /DynamoDB with strong reads gave up availability \(CP\), Dynamo gave up consistency \(AP\)/,
   );
   t.regex(blocks.at(-2)!, /^ {2}case .* throttled\n/m);
   t.notRegex(blocks[0]!, /^ {2}case .* throttled\n/m);
